@@ -35,11 +35,14 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+from designer.app.canvas.rendering.qt_marks import rect_f
+from designer.app.present.slide_window import SlideWindow
 from designer.app.runtime.background import TaskRunner
 from designer.app.runtime.garbage_collection import Collector
 from designer.app.services.preferences import Preferences, Theme
 from designer.app.window.workspace import Workspace
 from designer.assets.samples import INVENTORY
+from designer.report.slides.deck import SLIDE
 from tests.support.immediate import ImmediateExecutor
 
 _IMAGES = ROOT / "docs" / "tutorials" / "images"
@@ -158,10 +161,13 @@ class User:
             raise LookupError(f"{label} did not write {name}")
 
     def shoot(self, name: str, folder: Path = _IMAGES) -> None:
-        """Save the window, with its dialog on top, as a PNG with a palette."""
+        """Save the window, with its dialog on top, or else the slide that covers it, as a PNG with a palette."""
         self._settle()
         picture = self.window.grab()
-        if (dialog := QApplication.activeModalWidget()) is not None:
+        dialog = QApplication.activeModalWidget()
+        if isinstance(dialog, SlideWindow):
+            picture = dialog.view.grab(dialog.view.from_slide.mapRect(rect_f(SLIDE)).toRect())
+        elif dialog is not None:
             painter = QPainter(picture)
             painter.fillRect(picture.rect(), QColor(0, 0, 0, 70))
             painter.drawPixmap(picture.rect().center() - dialog.rect().center(), dialog.grab())
@@ -261,6 +267,11 @@ def article(user: User) -> None:
     user.click("Document")
     user.with_file("cluster.pdf", user.click, "Export PDF…")
     user.with_file("cluster.geocluster", user.menu, "Save")
+    user.click("Present")
+    for _ in range(3):
+        user.press(Qt.Key.Key_PageDown)
+    user.shoot("article-slide")
+    user.press(Qt.Key.Key_Escape)
 
 
 def inventory(user: User) -> None:

@@ -14,6 +14,11 @@ class Catalogue:
         if source and not source.startswith(_MO_MAGIC):
             source = compile_po(source)
         self._translations = GNUTranslations(BytesIO(source)) if source else NullTranslations()
+        self._source = source
+
+    def __reduce__(self) -> tuple[object, ...]:
+        """A film takes its translator to another process, and gettext's plural rule cannot be pickled."""
+        return Catalogue, (self._source,)
 
     def text(self, english: str, context: str = "") -> str:
         if context:

@@ -56,12 +56,19 @@ class Film:
         self.is_closeup = has_closeup(timeline)
         self._diagram = NetworkFrames if is_about_network(design, timeline) else FilmOverview
         self._options = options
+        self._has_counters = True
         self._bars: dict[int, SceneItem] = {}
+
+    def __getstate__(self) -> dict[str, object]:
+        """The frames hold caches that cannot be pickled, so a copy of the film composes its own."""
+        return {name: value for name, value in vars(self).items() if name != "_frames"}
 
     @cached_property
     def _frames(self) -> CloseUp | FilmOverview | NetworkFrames:
-        frames = CloseUp if self.is_closeup else self._diagram
-        return frames(self.design, self.timeline, self.ruler, self.translator, options=self._options)
+        shown = self.design, self.timeline, self.ruler, self.translator
+        if self.is_closeup:
+            return CloseUp(*shown, options=self._options)
+        return self._diagram(*shown, options=self._options, has_counters=self._has_counters)
 
     def fitted(
         self, width: float, height: float, readable: float = SCREEN_TEXT, *, has_counters: bool = True
@@ -71,16 +78,13 @@ class Film:
             return self
 
         @cache
-        def frames(least: float) -> FilmOverview | NetworkFrames:
-            options = replace(self._options, least_text=least)
-            return self._diagram(
-                self.design, self.timeline, self.ruler, self.translator, options=options, has_counters=has_counters
-            )
+        def with_text(least: float) -> Film:
+            film = copy(self)  # without the frames
+            film._options = replace(self._options, least_text=least)  # noqa: SLF001 - a copy of itself
+            film._has_counters, film._bars = has_counters, {}  # noqa: SLF001 - as above
+            return film
 
-        film = copy(self)
-        least_text = least_text_in(lambda least: frames(least).bounds, width, height, readable)
-        film._frames, film._bars = frames(least_text), {}  # noqa: SLF001 - a copy of itself
-        return film
+        return with_text(least_text_in(lambda least: with_text(least).bounds, width, height, readable))
 
     def for_slide(self) -> "Film":
         """Return the film as it is exported."""

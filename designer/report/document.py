@@ -26,6 +26,7 @@ from designer.report.versions.history import current_version, printed_details
 
 if TYPE_CHECKING:
     from designer.inventory.as_built.collected import CollectedCluster
+    from designer.report.slides.deck import Deck
 
 Progress = Callable[[float], None]
 DocumentKind = Literal["pdf", "docx", "xlsx"]
@@ -33,7 +34,7 @@ DOCUMENT_KINDS: tuple[DocumentKind, ...] = get_args(DocumentKind)
 ReportKind = Literal[DocumentKind, "pptx"]
 REPORT_KINDS: tuple[ReportKind, ...] = get_args(ReportKind)
 _SHARE_OF_SUBJECT, _ANALYSED, _ASSEMBLED = 0.25, 0.25, 0.75
-_SLIDES_ANALYSED, _SLIDES_COMPOSED = 0.05, 0.15
+_SLIDES_COMPOSED = 0.15
 
 
 def report(  # noqa: PLR0913 - the document's options
@@ -138,13 +139,18 @@ class DocumentWriter:
             warn=self._warnings.append,
         )
 
-    def slides(self, progress: Progress) -> bytes:
-        """Return the PowerPoint file. With several variants, the subject needs its comparison."""
-        from designer.report.office.powerpoint.writer import powerpoint  # noqa: PLC0415 - only slides need it
-        from designer.report.slides.compose import build_deck  # noqa: PLC0415 - as above
+    def deck(self, progress: Progress) -> "Deck":
+        """Return the slides as values. With several variants, the subject needs its comparison."""
+        from designer.report.slides.compose import build_deck  # noqa: PLC0415 - only slides need it
 
-        evidence = self._gathered(scaled_progress(progress, 0.0, _SLIDES_ANALYSED))
-        deck = build_deck(evidence, scaled_progress(progress, _SLIDES_ANALYSED, _SLIDES_COMPOSED))
+        evidence = self._gathered(scaled_progress(progress, 0.0, _ANALYSED))
+        return build_deck(evidence, scaled_progress(progress, _ANALYSED, 1.0))
+
+    def slides(self, progress: Progress) -> bytes:
+        """Return the deck as a PowerPoint file."""
+        from designer.report.office.powerpoint.writer import powerpoint  # noqa: PLC0415 - only slides need it
+
+        deck = self.deck(scaled_progress(progress, 0.0, _SLIDES_COMPOSED))
         later = scaled_progress(progress, _SLIDES_COMPOSED, 1.0)
         return powerpoint(deck, self.translator, reproducible=self.reproducible, progress=later)
 

@@ -36,15 +36,17 @@ def find_subject(
     progress: Callable[[float], None] | None = None,
     *,
     with_comparison: bool,
+    known: Sequence[Assessment] = (),
 ) -> DocumentSubject:
     """Assess all designs, or only ``design_id``, as the first two thirds of ``progress``.
 
+    A ``known`` assessment saves that work if its design, reliability figures and prices are the project's.
     Raises :class:`ReportFailed` for a project without designs and ``UnknownElement`` for an unknown design.
     """
     designs = project.designs if design_id is None else (project.design(design_id),)
     if not designs:
         raise ReportFailed("report-empty", msg("The project has no design to document. Add one first."))
-    variants = tuple(assess(design, project) for design in designs)
+    variants = tuple(_assessed(design, project, known) for design in designs)
     tell = progress or (lambda _share: None)
     comparison = rank(project, variants, lambda share: tell(2 * share / 3)) if with_comparison else None
     first = _first(project, variants, comparison) if design_id is None and needs_ranking(project) else None
@@ -77,6 +79,11 @@ def unexplained_choice(project: Project, first: Design | None) -> Message | None
     if first is None or project.recommended in {None, first.id} or project.recommendation_reason.strip():
         return None
     return msg("The figures favour {label}, and the recommendation has no reason.", label=first.label)
+
+
+def _assessed(design: Design, project: Project, known: Sequence[Assessment]) -> Assessment:
+    fresh = assess(design, project)
+    return next((variant for variant in known if variant == fresh), fresh)
 
 
 def _first(project: Project, variants: Sequence[Assessment], comparison: Ranking | None) -> Design | None:

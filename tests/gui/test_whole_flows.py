@@ -14,6 +14,7 @@ from designer.app.bars.palette_rail import mime_of
 from designer.app.canvas.placer import PLACEABLES
 from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.document.document_controller import Mode
+from designer.app.present.slide_window import SlideWindow
 from designer.app.window.main_window import MainWindow
 from designer.app.window.workspace import Workspace
 from designer.drawing.graphics.geometry import Point
@@ -370,7 +371,7 @@ def test_whatever_can_be_asked_for_can_be_done_and_undone(
 
         window.actions_set.trigger(action_id)
         QTest.keyClick(window.canvas.view, Qt.Key.Key_Escape)
-        for shown in (*window.findChildren(QDialog), *window.findChildren(QMenu)):
+        for shown in (*window.findChildren(QDialog), *window.findChildren(QMenu), *window.findChildren(SlideWindow)):
             shown.close()
     window.search.box.hide()
 

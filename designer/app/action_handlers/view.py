@@ -3,13 +3,12 @@
 from collections.abc import Callable
 from functools import partial
 
-from PySide6.QtCore import Signal
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QWidget
 
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.canvas.picture_view import ZOOM_STEP, PictureView
 from designer.app.canvas.placer import ARROW_ID
-from designer.app.canvas.presenter import fill_screen
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.document.window_part import WindowPart
@@ -108,7 +107,8 @@ class ViewHandlers(WindowPart):
         setattr(self._context.preferences, setting, not getattr(self._context.preferences, setting))
 
     def _toggle_full_screen(self) -> None:
-        fill_screen(self._window, full=not self._window.isFullScreen())
+        """Change only this flag, so that a maximised window is maximised again afterwards."""
+        self._window.setWindowState(self._window.windowState() ^ Qt.WindowState.WindowFullScreen)
         self.mark()
 
     def _set_theme(self, theme: Theme) -> None:

@@ -10,7 +10,6 @@ from designer.app.canvas.drawn_variant import DrawnVariant
 from designer.app.canvas.inline_editing import InlineEditing
 from designer.app.canvas.insertion import insertion, joinable
 from designer.app.canvas.navigator import Navigator
-from designer.app.canvas.picture_view import FIT_UP_TO
 from designer.app.canvas.placer import ARROW_ID, LINK_ID, PLACEABLES, Placeable
 from designer.app.canvas.tool_host import CanvasToolHost
 from designer.app.canvas.tools.connect import ConnectTool
@@ -34,8 +33,6 @@ from designer.drawing.graphics.scene import Scene
 from designer.drawing.views.view import View
 from designer.editing.undo.command import Command
 from designer.model.design import Design
-
-_PRESENTED_MAX_ZOOM = 3.0
 
 
 class DesignCanvas(QWidget):
@@ -127,14 +124,6 @@ class DesignCanvas(QWidget):
         self._navigator.restore_view()
         self.overlays.show_selection(self._controller.selection)
         self.view_shown.emit()
-
-    def set_presenting(self, *, presenting: bool) -> None:
-        """Leave the diagram alone on the canvas, as large as it fits, or bring the editor back."""
-        self.view.fits_up_to = _PRESENTED_MAX_ZOOM if presenting else FIT_UP_TO
-        for buttons in (self.overlays.view_switch, self.overlays.zoom_buttons):
-            buttons.setVisible(not presenting)
-        self.overlays.show_selection(() if presenting else self._controller.selection)
-        self._drawn.set_presenting(presenting=presenting)
 
     # Tools
 

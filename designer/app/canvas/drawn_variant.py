@@ -15,7 +15,7 @@ from designer.base.errors import EditRefused
 from designer.base.texts import Message
 from designer.drawing.diagram.compose import PictureOptions, details_among
 from designer.drawing.diagram.drag_preview import DragPreview
-from designer.drawing.diagram.legibility import LARGEST_TEXT, PRESENTED_TEXT, SCREEN_TEXT, least_text_at
+from designer.drawing.diagram.legibility import LARGEST_TEXT, SCREEN_TEXT, least_text_at
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.badges import badges_of, findings_overlay
@@ -51,7 +51,6 @@ class DrawnVariant(QObject):
         self._least_text = 0.0
         self._full_width = 0.0
         self.shown_view = View.OVERVIEW
-        self._is_presented = False
         controller.selection_changed.connect(self._follow_selection)
         view.settled.connect(self._compose_for_scale)
         view.scale_changed.connect(self._follow_zoom)
@@ -107,11 +106,6 @@ class DrawnVariant(QObject):
         self.shown_view, self._plain = view, None
         self._least_text = self._wanted_text()
         self.show_document()
-
-    def set_presenting(self, *, presenting: bool) -> None:
-        """Draw for an audience, in large type and without badges or legend, or for work again."""
-        self._is_presented = presenting
-        self.show_view(self.shown_view)
 
     def show_findings(self) -> None:
         """Redraw if the findings are up to date and differ from those shown."""
@@ -169,8 +163,6 @@ class DrawnVariant(QObject):
 
     def _extent(self, design: Design, scene: Scene) -> Rect | None:
         """Return the area to fit, if it is larger than the scene."""
-        if self._is_presented:
-            return None
         if not self.is_overview:
             return scene.bounds.united(scene.bounds.moved(0, -_SWITCH_ROOM)) if scene.items else None
         # A drawing by hand is fitted with room for what is still to come, so that the view need not move for it.
@@ -180,9 +172,7 @@ class DrawnVariant(QObject):
     def _wanted_text(self) -> float:
         """Return the least text size. Outside the overview it changes the layout, so it does not follow the zoom."""
         if self.is_overview:
-            return least_text_at(self._view.current_scale, PRESENTED_TEXT if self._is_presented else SCREEN_TEXT)
-        if self._is_presented:
-            return LARGEST_TEXT
+            return least_text_at(self._view.current_scale)
         return LARGEST_TEXT if self._view.viewport().width() < _COMPACT_BELOW * self._full_width else 0.0
 
     def _follow_zoom(self) -> None:
@@ -198,7 +188,7 @@ class DrawnVariant(QObject):
     def _findings_of(self, design: Design | None) -> tuple[Finding, ...]:
         judgement = self._controller.judgement
         is_judged = design is not None and judgement.design_id == design.id
-        return judgement.findings if is_judged and not self._is_presented else ()
+        return judgement.findings if is_judged else ()
 
     def _without_badges(self, design: Design) -> Scene:
         """Return the scene without finding badges, cached per design and revealed details."""
@@ -209,9 +199,7 @@ class DrawnVariant(QObject):
             if not self.is_overview:
                 self._full_width = draw().bounds.width
                 self._least_text = self._wanted_text()
-            options = PictureOptions(
-                legend=not self._is_presented, least_text=self._least_text, is_on_screen=True, revealed=revealed
-            )
+            options = PictureOptions(least_text=self._least_text, is_on_screen=True, revealed=revealed)
             self._plain = design, revealed, draw(options=options)
         return self._plain[2]
 

@@ -47,6 +47,12 @@ def style_window(application: QApplication, window: QWidget, ink: Palette) -> No
         window.setStyleSheet(sheet)
 
 
+def style_apart(window: QWidget, ink: Palette) -> None:
+    """Give a window these colours, whatever the theme of the application and of its parent."""
+    window.setPalette(widget_palette(ink))
+    window.setStyleSheet(style_sheet(ink, _icon_files(ink)))
+
+
 def _icon_files(ink: Palette) -> dict[str, str]:
     """Write the recoloured icons to files, since a style sheet refers to images by path."""
     paths = {}

@@ -29,7 +29,6 @@ from designer.app.canvas.accessibility import CanvasAnnouncer
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.canvas.outlines import Outlines
 from designer.app.canvas.placer import all_placeables
-from designer.app.canvas.presenter import Presenter
 from designer.app.cluster_setup.platform_button import PlatformButton
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.removal_keys import RemovalGuard
@@ -48,8 +47,6 @@ from designer.app.window.mode_switch import ModeController
 from designer.app.window.pages import Pages
 from designer.app.window.panel_handlers import PanelHandlers
 from designer.app.window.part_opener import PartOpener
-from designer.app.window.slide_show import SlideShow
-from designer.app.window.slide_title import SlideTitle
 from designer.app.window.window_layout import WindowLayout
 from designer.base.lazy import cached_property
 from designer.base.texts import msg, msg_in
@@ -58,6 +55,7 @@ from designer.editing.layout import bounds
 if TYPE_CHECKING:
     from designer.app.files.welcome import WelcomePage
     from designer.app.modes.compare.compare_page import ComparePage
+    from designer.app.present.presenter import Presenter
     from designer.app.tour.tour import Tour
 
 
@@ -180,6 +178,16 @@ class MainWindow(QMainWindow):
         tour.ended.connect(self._modes.focus_page)
         return tour
 
+    @cached_property
+    def presenter(self) -> "Presenter":
+        """Shows the project's slides over this window."""
+        from designer.app.present.presenter import Presenter  # noqa: PLC0415 - not needed at startup
+
+        return Presenter(self._controller, self._context, self)
+
+    def _present(self) -> None:
+        self.presenter.begin(self.pages.document_order(), self.pages.compared_assessments())
+
     def ask_tour(self) -> None:
         if self.has_host:
             self.tour_asked.emit()
@@ -211,9 +219,6 @@ class MainWindow(QMainWindow):
         self.projects = ProjectTabs(context)
         self._column = column(self.projects, self.variants, self._line, grows(self.pages), spacing=0)
         self.setCentralWidget(container(self._column))
-        self.presenter = Presenter(self, self.projects)
-        self.slide_title = SlideTitle(controller, context, self.pages, self.presenter)
-        self._column.insertWidget(0, self.slide_title)
 
     def _build_bars(self) -> None:
         self.search = SearchHandlers(self._controller, self._context, self.actions_set, canvas=self.canvas, window=self)
@@ -233,14 +238,10 @@ class MainWindow(QMainWindow):
 
     def _build_modes(self) -> None:
         controller, preferences = self._controller, self._context.preferences
-        modes = self._modes = ModeController(
-            controller, preferences, self.pages, panels=self.panels, presenter=self.presenter, centre=self._column
-        )
+        modes = self._modes = ModeController(controller, self.pages, panels=self.panels, centre=self._column)
         modes.project_bars = (self.tool_bar,)
         modes.variant_bars = (self.variants, self._line)
         modes.design_tools = (self.variants.tools, self.rail, self.canvas.overlays.zoom_buttons)
-        self.presenter.changed.connect(modes.follow_presenter)
-        SlideShow(controller, self.pages, self.presenter, self.strip)
         self.saved_layout = WindowLayout(self, self.panels, controller, preferences, modes=modes)
 
     def _bind_actions(self) -> None:
@@ -282,7 +283,7 @@ class MainWindow(QMainWindow):
         bind("window.previous_project", partial(self.project_stepped.emit, -1))
         bind("file.export", ExportOpener(self._controller, self._context, self.pages, self.actions_set).ask)
         bind("file.export_animation", self.pages.export_animation)
-        bind("view.present", self.presenter.toggle)
+        bind("view.present", self._present)
         bind("help.tour", self.ask_tour)
         for action_id in self.actions_set.ids():
             self.addAction(self.actions_set.action(action_id))

@@ -14,10 +14,12 @@ if TYPE_CHECKING:
     from designer.app.files.welcome import WelcomePage
     from designer.app.modes.compare.compare_page import ComparePage
     from designer.app.modes.compare.joint_player import JointPlayer
+    from designer.app.modes.document.document_job import DocumentOrder
     from designer.app.modes.document.document_page import DocumentPage
     from designer.app.modes.requirements.requirements_page import RequirementsPage
     from designer.app.modes.simulate.playback import Playback
     from designer.app.modes.simulate.simulate_page import SimulatePage
+    from designer.assessment.assess import Assessment
 
 _LAZY_PAGES = ("welcome", "requirements", "compare", "simulate", "document")
 
@@ -27,8 +29,6 @@ class Pages(QStackedWidget):
     """Carries the newly built :class:`WelcomePage`, so that its signals can be connected."""
     compare_made = Signal(object)
     """The :class:`ComparePage`, likewise."""
-    subject_changed = Signal()
-    """Another view, run or film is shown."""
     move_played = Signal()
     vms_asked = Signal()
     import_asked = Signal()
@@ -41,7 +41,6 @@ class Pages(QStackedWidget):
         self._context = context
         self.canvas = canvas
         self.addWidget(canvas)
-        canvas.view_shown.connect(self.subject_changed)
 
     @cached_property
     def welcome(self) -> "WelcomePage":
@@ -69,7 +68,6 @@ class Pages(QStackedWidget):
         from designer.app.modes.compare.compare_page import ComparePage  # noqa: PLC0415 - loads a mode's page
 
         page = ComparePage(self._controller, self._context)
-        page.player.open_changed.connect(self.subject_changed)
         self.addWidget(page)
         self.compare_made.emit(page)
         return page
@@ -79,7 +77,6 @@ class Pages(QStackedWidget):
         from designer.app.modes.simulate.simulate_page import SimulatePage  # noqa: PLC0415 - loads a mode's page
 
         page = SimulatePage(self._controller, self._context)
-        page.requested.connect(self.subject_changed)
         page.move_played.connect(self.move_played)
         self.addWidget(page)
         return page
@@ -105,6 +102,20 @@ class Pages(QStackedWidget):
     def playback(self) -> "Playback | JointPlayer":
         """The active playback: that of Compare while its player is shown, otherwise that of Simulate."""
         return self.compare.player if self.plays_jointly else self.simulate.playback
+
+    def document_order(self) -> "DocumentOrder":
+        """Return the settings of Document mode, or those that it will open with."""
+        from designer.app.modes.document.document_job import DocumentOrder  # noqa: PLC0415 - not needed at startup
+
+        if self.has("document"):
+            return self.document.settings.order()
+        return DocumentOrder(language=self._context.preferences.language)
+
+    def compared_assessments(self) -> tuple["Assessment", ...]:
+        """Return the assessments of Compare's finished comparison, if it has one that is up to date."""
+        if not self.has("compare") or self.compare.is_stale or self.compare.comparison is None:
+            return ()
+        return self.compare.comparison.assessments
 
     def export_animation(self) -> None:
         (self.compare.player if self.plays_jointly else self.simulate).animation.ask()

@@ -8,8 +8,6 @@ from designer.drawing.graphics.lettering import USUAL_SIZE
 
 SCREEN_TEXT = 11.0
 """Smallest text on a screen, in pixels."""
-PRESENTED_TEXT = 16.0
-"""Smallest text in a presentation, in pixels."""
 PAPER_TEXT = 7.4
 """Smallest text on A4, in points; the shorter Letter page reduces it to 7."""
 SIMPLE_TEXT = USUAL_SIZE + 1

@@ -122,15 +122,6 @@ class ComparePage(QWidget):
         self.choose(former.chosen)
         self.player.copy_state_from(former.player)
 
-    def set_presenting(self, *, presenting: bool) -> None:
-        """Leave only the overview and the recommendation, in larger type, or bring everything back."""
-        if presenting:
-            self.tabs.setCurrentWidget(self.overview)
-        for controls in (self._bar, self.player.controls):
-            controls.setVisible(not presenting)
-        self.overview.set_presenting(presenting=presenting)
-        self.card.set_presenting(presenting=presenting)
-
     def refresh(self) -> None:
         """Recompute the comparison, discarding any computation in progress."""
         project = self._controller.project
@@ -168,8 +159,8 @@ class ComparePage(QWidget):
         self._down = splitter(self.pictures, self._results, vertical=True)
         self._down.setHandleWidth(9)
         self._down.setStyleSheet("QSplitter::handle { background: transparent; }")  # the gap between the cards
-        self._bar = container(self._build_bar())
-        left = column(self._bar, self.tabs.detail_bar, grows(self._down), margins=(PADDING, _GAP // 2), spacing=_GAP)
+        bar = container(self._build_bar())
+        left = column(bar, self.tabs.detail_bar, grows(self._down), margins=(PADDING, _GAP // 2), spacing=_GAP)
         self.card = RecommendationCard(self._controller, self._context)
         self.card.setObjectName("recommendation")
         self.card.play_requested.connect(self.play_requested)
@@ -343,14 +334,13 @@ class ComparePage(QWidget):
 
     # The film of all variants
 
-    def play_deciding(self) -> bool:
-        """Play the failure that tells the variants apart best, once they are compared. False if there is no film."""
+    def play_deciding(self) -> None:
+        """Play the failure that tells the variants apart best, once they are compared."""
         if not has_joint_film(designs := self._designs()):
-            return False
+            return
         if self._debounce.isActive() or not self.again.isHidden():
             self.refresh()
         self.player.play(designs, None if self._ranking is None else deciding_event(self._ranking.assessments))
-        return True
 
     def _play_failure(self, event: str) -> None:
         self.player.play(self._designs(), joint_failure(self._designs(), event))

@@ -125,8 +125,8 @@ class JointPlayer(QFrame):
         self.export = push_button(context, msg("Export…"), self.animation.ask)
         close = push_button(context, msg("Close"), self.stop)
         parts = (self.button, grows(self.slider), self.choice, self.export, close)
-        self.controls = container(row(*parts, margins=(2 * PADDING, 0, 2 * PADDING, PADDING), spacing=PADDING))
-        self._stack = stack(self.waiting, container(column(grows(self.picture), self.controls, spacing=0)))
+        controls = container(row(*parts, margins=(2 * PADDING, 0, 2 * PADDING, PADDING), spacing=PADDING))
+        self._stack = stack(self.waiting, container(column(grows(self.picture), controls, spacing=0)))
         self.setLayout(column(self._stack))
 
     def _open(self, designs: Sequence[Design], event: JointEvent | None) -> None:

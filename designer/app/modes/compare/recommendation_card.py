@@ -24,7 +24,7 @@ from designer.editing.commands.variants import AddRegisterEntry, RecommendDesign
 from designer.editing.undo.command import Command
 from designer.requirements.differences import differences
 
-_POINTS, _PRESENTED_POINTS = 9.75, 12.0
+_POINTS = 9.75
 _SHORT_LABEL = 16
 """Names of up to this many characters are set large."""
 _BUTTON_TEXT_WIDTH, _LINK_NAME_WIDTH = 150, 110
@@ -48,7 +48,6 @@ class RecommendationCard(QWidget):
         self._comparison: Comparison | Ranking | None = None
         self._recommendation: Recommendation | None = None
         self._label = ""
-        self._is_presenting = False
         self._head = section_head(context, msg("Recommendation"))
         self.name = plain_label(context, "", face=Face.SEMIBOLD, role=Role.PRIMARY, wrap=True)
         self.name.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
@@ -62,8 +61,8 @@ class RecommendationCard(QWidget):
         tip = msg("Adds the decision to the document, with its options and reasons")
         self.record = push_button(context, msg("Record decision…"), self._ask_decision, tip=tip)
         self.prices = push_button(context, msg("Enter prices…"), self.prices_asked)
-        self._buttons = container(column(self._adopted, self.adopt, row(self.record, self.prices), spacing=6))
-        parts = (self._head, self.name, grows(scroll), self._buttons)
+        buttons = container(column(self._adopted, self.adopt, row(self.record, self.prices), spacing=6))
+        parts = (self._head, self.name, grows(scroll), buttons)
         self.setLayout(column(*parts, margins=(16, 16, PADDING, PADDING), spacing=6))
 
     def show_comparison(self, comparison: Comparison | Ranking) -> None:
@@ -94,14 +93,6 @@ class RecommendationCard(QWidget):
         self._texts.addStretch(1)
         self._show_buttons()
 
-    def set_presenting(self, *, presenting: bool) -> None:
-        """An audience gets larger type, and nothing that edits the project."""
-        if presenting != self._is_presenting:
-            self._is_presenting = presenting
-            self._buttons.setVisible(not presenting)
-            if self._comparison is not None:
-                self.show_comparison(self._comparison)
-
     def add_suggestion(self) -> None:
         if self._comparison is not None and (suggestion := self._comparison.suggestion) is not None:
             self._add_variant(AddDerivedDesign(suggestion.design, self._context.text(suggestion.label)))
@@ -126,7 +117,7 @@ class RecommendationCard(QWidget):
             link = self._link(msg("Open Requirements"), "openRequirements")
             link.clicked.connect(lambda _checked: self._controller.set_mode(Mode.REQUIREMENTS))
             self._texts.addWidget(link, 0, Qt.AlignmentFlag.AlignLeft)
-            link.setVisible(not self._is_presenting)
+            link.show()
         self._add(recommendation.deciding)
         if recommendation.price_request is not None:
             self._add(recommendation.price_request)
@@ -171,7 +162,6 @@ class RecommendationCard(QWidget):
         box.setLayout(column(head, self._paragraph(sentence), aligned(button, LEFT), margins=(PADDING, 2 * UNIT)))
         self._texts.addSpacing(UNIT)
         self._add_widget(box)
-        button.setVisible(not self._is_presenting)
 
     def _show_risks(self, recommendation: Recommendation, *, is_overruled: bool) -> None:
         """List the risks behind a link that unfolds them."""
@@ -213,8 +203,7 @@ class RecommendationCard(QWidget):
         widget.show()
 
     def _paragraph(self, text: Message | str, role: Role = Role.TEXT) -> QLabel:
-        points = _PRESENTED_POINTS if self._is_presenting else _POINTS
-        return plain_label(self._context, text, points=points, role=role, wrap=True)
+        return plain_label(self._context, text, points=_POINTS, role=role, wrap=True)
 
     def _link(self, text: Message, name: str) -> QPushButton:
         link = push_button(self._context, text)

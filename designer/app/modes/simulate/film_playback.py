@@ -1,4 +1,4 @@
-"""Playback of a film: its pacing as the axis, its opening and closing, and stepping by beat."""
+"""Playback of a film: its pacing as the axis, with its opening and closing."""
 
 from dataclasses import dataclass, replace
 from itertools import pairwise
@@ -7,8 +7,6 @@ from designer.app.modes.simulate.playback import Clock, Cursor, Pace, Playback, 
 from designer.base.lazy import cached_property
 from designer.film.beat import BeatKind, Cue
 from designer.film.film import Film
-
-_BEFORE_NEXT_BEAT_S = 1e-6
 
 
 @dataclass(frozen=True)
@@ -66,12 +64,6 @@ class FilmPace(Pace):
             return replace(self.film.step_cue(cursor.step), time_us=cursor.time_us)
         return self.film.cue_at(cursor.screen_s)
 
-    def end_of_beat(self, number: int) -> Cursor:
-        beat = self.film.beats[number]
-        if beat.kind is BeatKind.CLOSING:
-            return self.end
-        return self._on_screen(beat.start_s + beat.length_s - _BEFORE_NEXT_BEAT_S)
-
     def _on_screen(self, screen_s: float) -> Cursor:
         cue = self.film.cue_at(screen_s)
         return Cursor(max(cue.step, 0), cue.time_us, screen_s)
@@ -91,26 +83,3 @@ class FilmPlayback(Playback):
     @property
     def cue(self) -> Cue | None:
         return self.pace.cue(self.cursor) if isinstance(self.pace, FilmPace) else None
-
-    def next_beat(self) -> None:
-        """Play the next beat and pause at its end; with reduced motion or the constant clock, jump there."""
-        pace = self.pace
-        if not isinstance(pace, FilmPace):
-            return
-        self.pause()
-        number = pace.cue(self.cursor).beat + 1
-        if number == len(pace.film.beats):
-            self._move(pace.end)
-        elif self._reduced_motion or pace.clock is Clock.CONSTANT:
-            self._move(pace.end_of_beat(number))
-        else:
-            self.seek(pace.film.beats[number].start_s)
-            self.play_until(pace.end_of_beat(number))
-
-    def previous_beat(self) -> None:
-        """Go to the end of the previous beat."""
-        pace = self.pace
-        if isinstance(pace, FilmPace):
-            self.pause()
-            number = pace.cue(self.cursor).beat - 1
-            self._move(pace.end_of_beat(number) if number > 0 else pace.start)

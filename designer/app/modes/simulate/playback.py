@@ -166,7 +166,6 @@ class Playback(QObject):
         self._reduced_motion = False
         self._pace = Pace(Track(), Clock.EVENT)
         self._cursor = Cursor()
-        self._stop: Cursor | None = None
 
     @property
     def track(self) -> Track:
@@ -235,13 +234,7 @@ class Playback(QObject):
         self._timer.start()
         self.playing_changed.emit(True)
 
-    def play_until(self, stop: Cursor) -> None:
-        """Play, and pause on reaching a cursor."""
-        self.play()
-        self._stop = stop
-
     def pause(self) -> None:
-        self._stop = None
         if self.is_playing:
             self._timer.stop()
             self.playing_changed.emit(False)
@@ -316,11 +309,10 @@ class Playback(QObject):
         self._axis_position += (now - self._last_tick_s) * self._speed
         self._last_tick_s = now
         pace = self._pace
-        stop = self._stop or pace.end
-        has_arrived = self._axis_position >= pace.position(stop)
-        target = stop if has_arrived else pace.cursor_at(self._axis_position)
+        has_arrived = self._axis_position >= pace.position(pace.end)
+        target = pace.end if has_arrived else pace.cursor_at(self._axis_position)
         if has_arrived:
-            self._move(stop)
+            self._move(target)
             self.pause()
         elif not self._reduced_motion:
             self._move(target)

@@ -45,13 +45,13 @@ class RunView(QWidget):
         self.moment: Moment | None = None
         self.title = ""
         self.film_screen = FilmScreen(context, playback)
-        self._controls = self._build_controls()
+        controls = self._build_controls()
         self.details = self._build_details()
         self._stage = splitter(self.film_screen, self.details)
         self._stage.setHandleWidth(1)
         self._stage.setStretchFactor(0, 1)
         self.details.hide()
-        self.setLayout(column(grows(self._stage), self._controls, spacing=0))
+        self.setLayout(column(grows(self._stage), controls, spacing=0))
         self.details_button.toggled.connect(self._show_details)
         playback.cursor_changed.connect(self._show_cursor)
         self.ruler.sought.connect(playback.seek)
@@ -76,7 +76,7 @@ class RunView(QWidget):
 
     def focus_default(self) -> None:
         """Set the focus so that Space plays the run."""
-        (self.film_screen.canvas if self._controls.isHidden() else self.ruler).setFocus()
+        self.ruler.setFocus()
 
     @property
     def facts(self) -> RunFacts | None:
@@ -86,12 +86,6 @@ class RunView(QWidget):
     def offered_action(self) -> NextAction | None:
         """The administrator's next action, once playback has reached the last step."""
         return self._next_action if self._step == self._playback.track.last else None
-
-    def set_presenting(self, *, presenting: bool) -> None:
-        """Leave only the picture and a large caption, or bring everything back."""
-        self._controls.setVisible(not presenting)
-        self.details.setVisible(self.details_button.isChecked() and not presenting)
-        self.film_screen.set_presenting(presenting=presenting)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Apply the playback shortcuts in the canvas and in lists, which keep the keys that move between rows."""

@@ -50,8 +50,6 @@ class RunRequest:
 class SimulatePage(QWidget):
     move_played = Signal()
     """The film of a planned move, such as a live migration, has begun to play."""
-    requested = Signal()
-    """Another run is being computed."""
 
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -64,8 +62,6 @@ class SimulatePage(QWidget):
         self._facts: RunFacts | None = None
         self._branches = Branches()
         self._is_chosen = False
-        self._slide = -1
-        """The place in the presentation of the listed scenario that was last loaded; a fork keeps it."""
         self.playback = FilmPlayback(self)
         self.playback.set_reduced_motion(context.preferences.reduced_motion)
         self._build()
@@ -93,10 +89,7 @@ class SimulatePage(QWidget):
         design, scenario = request.design, request.scenario
         self.playback.pause()
         self._request = request
-        self.requested.emit()
         self.scenarios.select(request.scenario)
-        slides = self._slides()
-        self._slide = slides.index(self.scenarios.scenario) if self.scenarios.scenario in slides else self._slide
         self._stack.setCurrentWidget(self._waiting)
         self._waiting.set_text(self._context, msg("Simulating…"), scenario_title(design, scenario))
         self._context.tasks.submit(
@@ -113,52 +106,8 @@ class SimulatePage(QWidget):
             self.run_scenario(with_failover(design, failure(target)))
 
     def focus_default(self) -> None:
-        """Set the focus so that Space plays the run and, outside presenter mode, Enter the selected scenario."""
-        (self.canvas if self._side.isHidden() else self.scenarios.rows).setFocus(Qt.FocusReason.OtherFocusReason)
-
-    def set_presenting(self, *, presenting: bool) -> None:
-        self._side.setVisible(not presenting)
-        self.view.set_presenting(presenting=presenting)
-
-    def present_first(self) -> None:
-        """Load the first scenario of a presentation."""
-        self._present(0)
-
-    def turn_slide(self, *, back: bool) -> bool:
-        """Go one beat on, then take the administrator's next action, then load the next scenario.
-
-        Returns False if there is nothing more in that direction.
-        """
-        if self.is_computing:
-            return True
-        cue = self.playback.cue if self.shows_run else None
-        if cue is not None and back and cue.beat > 0:
-            self.playback.previous_beat()
-        elif cue is not None and not back and not self.playback.is_at_end:
-            self.playback.next_beat()
-        elif cue is not None and not back and self.view.offered_action is not None:
-            self._take_next_action()
-        else:
-            return self._present(self._slide + (-1 if back else 1))
-        return True
-
-    def _present(self, place: int) -> bool:
-        """Load the scenario at this place of the presentation, if there is one."""
-        design, slides = self._controller.design, self._slides()
-        if design is None or not 0 <= place < len(slides):
-            return False
-        self._is_chosen = True
-        self._compute(RunRequest(design, slides[place]))
-        return True
-
-    def _slides(self) -> list[Scenario]:
-        """Return the listed scenarios but the plain failback, which has nothing to do in a healthy cluster."""
-        listed = (offer.scenario for offer in self.scenarios.offers)
-        return [
-            scenario
-            for scenario in listed
-            if scenario.actions or (scenario.movement and scenario.movement.kind is not MovementKind.FAILBACK)
-        ]
+        """Set the focus so that Space plays the run and Enter the selected scenario."""
+        self.scenarios.rows.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def copy_state_from(self, former: "SimulatePage") -> None:
         """Copy the run and playback position from a window that is replaced after a language or theme change."""
@@ -181,11 +130,6 @@ class SimulatePage(QWidget):
     def request(self) -> RunRequest | None:
         """The last requested run, or None."""
         return self._request
-
-    @property
-    def title(self) -> Message | str:
-        request = self._request
-        return msg("Simulation") if request is None else scenario_title(request.design, request.scenario)
 
     @property
     def facts(self) -> RunFacts | None:

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QApplication, QLabel, QPushButton, QScrollArea
+from PySide6.QtWidgets import QApplication, QPushButton, QScrollArea
 
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
@@ -151,24 +151,3 @@ def test_on_a_laptop_nothing_is_cut_and_nothing_scrolls(qtbot, preferences, task
     assert [text for text, _, _ in painted_lines(page) if text.endswith("…")] == []
     assert page.overview.table.verticalScrollBar().maximum() == 0
     assert page.card.findChild(QScrollArea).verticalScrollBar().maximum() == 0
-
-
-@pytest.mark.qt_log_ignore("This plugin does not support", extend=True)
-def test_a_presentation_has_larger_type(open_window, workspace):
-    window = open_window(fresh())
-    workspace.controller.set_mode(Mode.COMPARE)
-
-    def sizes():
-        page = window.pages.compare
-        deciding = next(label for label in page.card.findChildren(QLabel) if label.text() == page.card.texts()[0])
-        return [
-            font.pointSizeF() for font in (painted_lines(page)[0][1], page.overview.targets.font(), deciding.font())
-        ]
-
-    before = sizes()
-    window.presenter.toggle()
-    during = sizes()
-    window.presenter.toggle()
-
-    assert all(larger > usual for larger, usual in zip(during, before, strict=True))
-    assert sizes() == before

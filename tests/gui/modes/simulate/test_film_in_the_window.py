@@ -1,4 +1,4 @@
-"""Simulate plays the film: frames, captions, pacing, the next action, presenting and exporting."""
+"""Simulate plays the film: frames, captions, pacing, the next action and exporting."""
 
 from collections.abc import Callable, Iterator
 from concurrent.futures import Executor, Future
@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QFileDialog, QPushButton
 
 from designer.app.document.document_controller import DocumentController, Mode
@@ -246,17 +245,6 @@ def test_the_reduced_motion_preference_reaches_the_frame(page, preferences):
     assert page.canvas.canvas.value == film.frame(page.playback.cue, reduced_motion=True)
 
 
-def test_the_next_beat_plays_and_pauses_at_its_end(wall):
-    wall.playback.next_beat()
-    assert wall.playback.is_playing
-    wall.wait(1000.0)
-    assert (wall.playback.is_playing, wall.playback.cue.beat) == (False, 1)
-    assert wall.playback.cue.step == wall.film.beats[1].steps[-1]
-
-    wall.playback.previous_beat()
-    assert wall.playback.cue.step == -1
-
-
 @pytest.mark.slow
 def test_a_beat_of_many_steps_opens_in_the_event_list(qtbot, page):
     page.play_event("site:site-p")
@@ -285,37 +273,6 @@ def test_one_button_takes_the_next_action_and_plays_on(qtbot, page):
 
     assert page.facts.timeline.end.quorum.living == ("s1",)
     assert (page.playback.is_playing, page.playback.cursor.step) == (True, waited)
-
-
-@pytest.mark.slow
-def test_a_presentation_has_large_captions_and_a_clicker_steps_by_beat(window):
-    page = window.pages.simulate
-    title = page.view.film_screen.caption.title
-    page.view.details_button.setChecked(True)
-    usual = title.font().pointSizeF()
-    window.actions_set.trigger("view.present")
-    assert title.font().pointSizeF() > 1.5 * usual
-    assert not any(part.isVisible() for part in (page.scenarios, page.view.card, page.view.tabs, page.view.transport))
-
-    beats, key = [], Qt.Key
-    for pressed in (key.Key_PageDown, key.Key_Right, key.Key_Space, key.Key_Down, key.Key_PageUp, key.Key_Left):
-        QTest.keyClick(page.canvas, pressed)
-        beats.append(page.playback.cue.beat)
-    QTest.keyClick(page.canvas, key.Key_Escape)
-
-    assert beats == [1, 2, 3, 4, 3, 2]
-    assert title.font().pointSizeF() == usual
-    assert page.view.card.isVisible()
-
-
-@pytest.mark.slow
-def test_the_clicker_takes_the_next_action_at_the_end(page):
-    page.play_event("site:site-p")
-    page.playback.to_end()
-
-    page.turn_slide(back=False)
-
-    assert page.facts.timeline.end.quorum.living == ("s1",)
 
 
 def _export(window: MainWindow, action_id: str, path: Path) -> str:

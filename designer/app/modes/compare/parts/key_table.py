@@ -24,7 +24,6 @@ _LARGER_TYPE = ((2.25, 62, 340), (1.0, 56, 280))
 """The points by which the type grows in cells of at least this height and width."""
 _SIGN, _SIGN_RADIUS = 24, 8.5
 _POINTS, _SMALLEST_POINTS, _NOTE_SHARE = 9.75, 9.0, 0.875
-_PRESENTED_POINTS = 12.0
 
 Line = tuple[str, QFont, bool]
 """The text and font of one line of a cell, and whether it belongs to the note."""
@@ -35,7 +34,6 @@ class KeyTable(ComparedTable):
 
     def __init__(self, context: AppContext) -> None:
         super().__init__(context, "overviewTable", msg("Overview of the variants"), least=0)
-        self.is_presenting = False
         self.heads = VariantHeads(context)
         self.setHorizontalHeader(self.heads)
         self.cells = _CellDelegate(context, self.heads)
@@ -52,15 +50,14 @@ class KeyTable(ComparedTable):
         if variants < 1 or not self.facts.rows:
             return
         rows, height = len(self.facts.rows), self.contentsRect().height()
-        points = _PRESENTED_POINTS if self.is_presenting else _POINTS
-        columns_width = self.viewport().width() - self._titles_width(points)
+        columns_width = self.viewport().width() - self._titles_width(_POINTS)
         wide = columns_width // variants
         self.heads.fit_height(min(height - rows * _USUAL_ROW, int(height * _HEADS_SHARE)), columns_width)
         high = max(_LOWEST_ROW, (height - self.heads.height()) // rows)
         growth = next(
             (more for more, least_high, least_wide in _LARGER_TYPE if high >= least_high and wide >= least_wide), 0
         )
-        points += growth
+        points = _POINTS + growth
         titles = self._titles_width(points)
         self.set_widths([titles, *[(self.viewport().width() - titles) // variants] * variants], stretch=variants)
         self.verticalHeader().setDefaultSectionSize(high)

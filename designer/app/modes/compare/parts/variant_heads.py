@@ -39,7 +39,6 @@ class VariantHeads(QHeaderView):
         self.marked_column = -1
         self.starred: str | None = None
         self.name_points = 12.0
-        self.is_editable = True
         self.stars = [self._button() for _ in range(MAX_VARIANTS)]
         for place, star in enumerate(self.stars):
             star.setCheckable(True)
@@ -61,8 +60,8 @@ class VariantHeads(QHeaderView):
     def show_designs(self, designs: Sequence[Design], suggested: Design | None) -> None:
         self.designs, self.suggested = designs, suggested
         for place, star in enumerate(self.stars):
-            star.setVisible(self.is_editable and place < len(designs))
-        self.add.setVisible(self.is_editable and suggested is not None)
+            star.setVisible(place < len(designs))
+        self.add.setVisible(suggested is not None)
         if suggested is not None:
             name = self._context.text(msg("Adds “{label}” to the project", label=suggested.label))
             self.add.setToolTip(name)

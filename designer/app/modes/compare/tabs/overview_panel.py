@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
-from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import column, grows, row
 from designer.app.modes.compare.parts.compare_parts import RATING_STYLES
 from designer.app.modes.compare.parts.key_table import KeyTable
@@ -20,7 +19,7 @@ from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
 
 _COMPUTING = msg_in("comparison", "computing…")
-_POINTS, _PRESENTED_POINTS = 9.0, 11.0
+_POINTS = 9.0
 
 
 class OverviewPanel(QWidget):
@@ -41,7 +40,9 @@ class OverviewPanel(QWidget):
         self._events: dict[tuple[str, str], str] = {}
         self._rows: Sequence[KeyRow] = ()
         self._targets_of = ""
-        self.targets, self.footnote = (plain_label(context, "", role=Role.DIM, wrap=True) for _ in range(2))
+        self.targets, self.footnote = (
+            plain_label(context, "", points=_POINTS, role=Role.DIM, wrap=True) for _ in range(2)
+        )
         for label in (self.targets, self.footnote):
             label.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
             label.setContentsMargins(PADDING, UNIT, PADDING, UNIT)
@@ -56,7 +57,6 @@ class OverviewPanel(QWidget):
         self.table.heads.sectionDoubleClicked.connect(self._open_variant)
         line = row(grows(self.targets), self.change)
         self.setLayout(column(line, grows(self.table), self.footnote, spacing=UNIT))
-        self.set_presenting(presenting=False)
 
     def show_comparison(self, comparison: Ranking) -> None:
         designs, suggestion = [variant.design for variant in comparison.assessments], comparison.suggestion
@@ -98,17 +98,6 @@ class OverviewPanel(QWidget):
         below = table.viewport().mapToGlobal(table.visualRect(index).center())
         QToolTip.showText(below, index.data(Qt.ItemDataRole.ToolTipRole), table)
 
-    def set_presenting(self, *, presenting: bool) -> None:
-        for label in (self.targets, self.footnote):
-            label.setFont(interface_font(_PRESENTED_POINTS if presenting else _POINTS))
-        self.change.setVisible(not presenting)
-        heads = self.table.heads
-        heads.is_editable = not presenting
-        heads.show_designs(heads.designs, heads.suggested)
-        self.table.is_presenting = presenting
-        self.table.fit()
-        self.table.viewport().update()
-
     def _show_heads(self, designs: Sequence[Design], suggested: Design | None, caveats: Sequence[Message]) -> None:
         self.table.heads.show_designs(designs, suggested)
         show_or_hide(self.footnote, self._context.text(sentences(*caveats)) if caveats else "")
@@ -140,6 +129,6 @@ class OverviewPanel(QWidget):
         topic, design_id = table.chosen
         if topic and index.column() == table.heads.suggested_column:
             self.explain_in_place()
-        elif topic and not table.is_presenting:
+        elif topic:
             design_id = design_id or table.heads.designs[0].id
             self.details_requested.emit(topic, design_id, self._events.get((topic, design_id), ""))

@@ -15,7 +15,6 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import PADDING, push_button, styled_label
 from designer.base.texts import Message, msg, msg_n
-from designer.drawing.diagram.legibility import PRESENTED_TEXT, SCREEN_TEXT
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.scene import Scene
@@ -32,7 +31,7 @@ _MAX_ACTION_WIDTH = 280
 _TITLE_POINTS, _DETAIL_POINTS = 14.0, 10.0
 _USUAL_STAGE = QSize(1146, 600)
 """Caption and counters grow on a larger stage, as the picture does."""
-_LEAST_PRESENTED, _PRESENTED_SCALE, _MOST_SCALE = 1.6, 1.25, 2.2
+_MOST_SCALE = 2.2
 _DETAIL_LINES = 2
 
 
@@ -64,7 +63,6 @@ class CaptionBar(QWidget):
         super().__init__()
         self._context = context
         self._beat: Beat | None = None
-        self.is_large = False
         self.setObjectName("captionBar")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         background, ink = (Role.TRACK, Role.TEXT) if context.is_dark else (Role.TEXT, Role.PANEL)
@@ -95,11 +93,6 @@ class CaptionBar(QWidget):
     @property
     def beat(self) -> Beat | None:
         return self._beat
-
-    def set_large(self, *, large: bool) -> None:
-        """Switch between a desk and an audience, which gets no button for the steps."""
-        self.is_large = large
-        self._offer_steps()
 
     def set_scale(self, scale: float) -> None:
         self.title.setFont(interface_font(_TITLE_POINTS * scale, Face.SEMIBOLD))
@@ -134,7 +127,7 @@ class CaptionBar(QWidget):
     def _offer_steps(self) -> None:
         count = 0 if self._beat is None else len(self._beat.steps)
         self.open_steps.setText(self._context.text(msg_n("Show {n} step", "Show {n} steps", count)))
-        self.open_steps.setVisible(count > 1 and not self.is_large)
+        self.open_steps.setVisible(count > 1)
 
 
 class FilmScreen(QWidget):
@@ -159,14 +152,9 @@ class FilmScreen(QWidget):
         self.setLayout(column(self.counters, grows(self.canvas), self.caption, spacing=0))
         self.caption.open_steps.clicked.connect(self._open_beat)
         playback.cursor_changed.connect(self._show_frame)
-        self._fitted: tuple[Film, QSize, float, Film] | None = None
+        self._fitted: tuple[Film, QSize, Film] | None = None
         self.canvas.resized.connect(self._show_frame)
         context.preferences.changed.connect(self._on_preference_changed)
-
-    def set_presenting(self, *, presenting: bool) -> None:
-        self.caption.set_large(large=presenting)
-        self._scale_texts()
-        self._show_frame()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
@@ -174,8 +162,6 @@ class FilmScreen(QWidget):
 
     def _scale_texts(self) -> None:
         scale = max(1.0, min(self.width() / _USUAL_STAGE.width(), self.height() / _USUAL_STAGE.height()))
-        if self.caption.is_large:
-            scale = max(scale * _PRESENTED_SCALE, _LEAST_PRESENTED)
         scale = round(min(scale, _MOST_SCALE), 1)
         if scale != self._scale:
             self._scale = scale
@@ -213,11 +199,11 @@ class FilmScreen(QWidget):
 
     def _fitting(self, film: Film) -> Film:
         """Return the film composed for the size of the canvas."""
-        size, readable = self.canvas.viewport().size(), PRESENTED_TEXT if self.caption.is_large else SCREEN_TEXT
-        if self._fitted is None or self._fitted[:3] != (film, size, readable):
+        size = self.canvas.viewport().size()
+        if self._fitted is None or self._fitted[:2] != (film, size):
             width, height = size.width() - 2 * _FIT_MARGIN, size.height() - 2 * _FIT_MARGIN
-            self._fitted = film, size, readable, film.fitted(width, height, readable, has_counters=False)
-        return self._fitted[3]
+            self._fitted = film, size, film.fitted(width, height, has_counters=False)
+        return self._fitted[2]
 
     def _open_beat(self) -> None:
         if self.caption.beat is not None:

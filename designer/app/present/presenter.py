@@ -1,0 +1,81 @@
+"""Starts a presentation: opens its window, and builds the slides in the background."""
+
+from collections.abc import Sequence
+from functools import partial
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import QTimer
+from PySide6.QtWidgets import QWidget
+
+from designer.app.document.document_controller import DocumentController
+from designer.app.document.window_part import WindowPart
+from designer.app.modes.document.document_job import DocumentOrder
+from designer.app.present.deck_job import Presentation, has_cluster, nothing_to_present, prepare_presentation
+from designer.app.present.slide_window import PREPARING, SlideWindow
+from designer.app.runtime.background import JobOutcome
+from designer.app.services.context import AppContext
+from designer.app.services.notices import Notice, notice_of
+from designer.model.project import Project
+
+if TYPE_CHECKING:
+    from designer.assessment.assess import Assessment
+
+CHANNEL = "slides"
+_POLL_MS = 150
+
+
+class Presenter(WindowPart):
+    """Keeps the last slides, so that an unchanged project is presented again at once."""
+
+    def __init__(self, controller: DocumentController, context: AppContext, window: QWidget) -> None:
+        super().__init__(controller, context, window)
+        self._source: tuple[Project, DocumentOrder] | None = None
+        """What ``_presentation`` is built from."""
+        self._presentation: Presentation | None = None
+        self.slides: SlideWindow | None = None
+        self._progress_timer = QTimer(self, interval=_POLL_MS)
+        self._progress_timer.timeout.connect(self._show_progress)
+
+    def begin(self, order: DocumentOrder, known: Sequence["Assessment"] = ()) -> None:
+        """``order`` holds the settings of Document mode, and ``known`` what Compare has assessed."""
+        if self.slides is not None:
+            return
+        self._controller.open_field.take()
+        project = self._controller.project
+        if not any(map(has_cluster, project.designs)):
+            refusal = nothing_to_present()
+            self._controller.notify(Notice(refusal.message, hint=refusal.hint))
+            return
+        if (project, order) != self._source:
+            self._source, self._presentation = (project, order), None
+        self.slides = SlideWindow(self._context, self._window)
+        self.slides.closed.connect(self._end)
+        self.slides.open_full_screen()
+        if self._presentation is not None:
+            self.slides.present(self._presentation)
+        else:
+            self._progress_timer.start()
+            job = partial(prepare_presentation, project, order, known)
+            self._context.tasks.submit(CHANNEL, job, self._on_prepared, name=PREPARING, heavy=True)
+
+    def _show_progress(self) -> None:
+        share = self._context.tasks.job_progress(CHANNEL)
+        if self.slides is not None and share:
+            self.slides.show_progress(share)
+
+    def _on_prepared(self, outcome: JobOutcome[Presentation]) -> None:
+        assert self.slides is not None  # closing the window abandons the job
+        self._progress_timer.stop()
+        self._presentation = outcome.value
+        if outcome.value is not None:
+            self.slides.present(outcome.value)
+            return
+        self.slides.close()
+        if outcome.refusal is not None and not outcome.is_cancelled:
+            self._controller.notify(notice_of(outcome.refusal))
+
+    def _end(self) -> None:
+        self._progress_timer.stop()
+        self._context.tasks.forget(CHANNEL)
+        self.slides = None
+        self._window.activateWindow()
