@@ -74,7 +74,7 @@ def _error_clauses(variants: Iterable[Assessment]) -> Iterator[Message]:
     """Variants with the same errors share one clause."""
     flawed = [variant for variant in variants if variant.meets_targets and variant.errors]
     for errors, labels in multimap((variant.errors, variant.design.label) for variant in flawed).items():
-        named = msg_n("the open error {titles}", "the open errors {titles}", len(errors), titles=_quoted(errors))
+        named = msg_n("the error {titles}", "the errors {titles}", len(errors), titles=_quoted(errors))
         yield msg_n("{labels} has {errors}", "{labels} have {errors}", len(labels), labels=tuple(labels), errors=named)
 
 

@@ -45,6 +45,8 @@ _NAMES = {
     "volumes-size": msg_in("target for", "storage capacity"),
     "copies": msg_in("target for", "a place at the second site"),
 }
+_PLAIN_NAMES = {"rto": msg_in("target for", "recovery time"), "rpo": msg_in("target for", "data loss")}
+"""For a director, who need not know the abbreviations."""
 _CLAIMS: dict[tuple[str, FailureCase | None], Message | SiteText] = {
     ("automatic-recovery", FailureCase.COMPONENT): msg("recovers from every failed component without an administrator"),
     ("automatic-recovery", FailureCase.SITE): SiteText(
@@ -87,10 +89,10 @@ def target_name(check: TargetCheck) -> Message:
 
 
 def the_targets_text(design: Design, checks: Sequence[TargetCheck]) -> Message:
-    """Name targets as the object of "misses": ``the targets for RTO and RPO after a lost site (Gold)``."""
+    """Name targets as the object of "misses": ``the target for data loss after a lost site (Gold)``."""
     phrases = []
     for case, of_case in multimap((_case_to_name(check), check) for check in checks).items():
-        phrase = msg("{items}", items=target_names(design, of_case))
+        phrase = msg("{items}", items=target_names(design, of_case, plainly=True))
         if case is not None:
             phrase = msg("{targets} {after}", targets=phrase, after=worded_for(_AFTER[case], design))
         if tiers := tuple(tier_text(tier) for tier in dict.fromkeys(_tiers_of(of_case))):
@@ -100,11 +102,13 @@ def the_targets_text(design: Design, checks: Sequence[TargetCheck]) -> Message:
     return msg_n("the target for {targets}", "the targets for {targets}", count, targets=tuple(phrases))
 
 
-def target_names(design: Design, checks: Sequence[TargetCheck]) -> tuple[Message, ...]:
+def target_names(design: Design, checks: Sequence[TargetCheck], *, plainly: bool = False) -> tuple[Message, ...]:
     """Name each kind of target once. A variant that does not recover at all needs no word on how."""
     names = {}
     for check in checks:
         names[check.id] = worded_for(_ON_SITE, design) if check.id == "restart-on-site" else target_name(check)
+        if plainly and check.id in _PLAIN_NAMES:
+            names[check.id] = _PLAIN_NAMES[check.id]
     if "recovery" in names:
         for implied in ("automatic-recovery", "rto", "rpo"):
             names.pop(implied, None)

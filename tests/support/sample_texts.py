@@ -16,7 +16,7 @@ _ARTICLE: dict[str, _Text] = {
     ),
     "decision": (
         (
-            "Approve variant 2+1 if the vendor confirms MirrorView/CE, and accept that failover to Kolín is manual "
+            "Approve 2+1 if the vendor confirms MirrorView/CE, and accept that failover to Kolín is manual "
             "and takes about an hour."
         ),
         (

@@ -40,8 +40,8 @@ from designer.report.story.headlines import risks_headline
 from designer.report.story.told_risks import MOST_RISKS, told_risks
 from designer.report.story.variant_figures import VariantFigures, server_failure_cell, site_loss_cell, targets_cell
 
-MOST_WORDS = 280
-"""With the page's header and footer, this stays within 300. The diagram's labels do not count."""
+MOST_WORDS = 276
+"""With the page's header, footer and numbers, this stays within 300. The diagram's labels do not count."""
 _LEAST_WORDS = 12
 _DIAGRAM_HEIGHT = 150.0
 
@@ -187,7 +187,7 @@ def _variants(advice: ClientAdvice, *, names_errors: bool) -> Iterator[Table]:
     rows[0] = tuple(replace(cell, highlighted=len(rows) > 1) for cell in rows[0])
     errors = open_errors_text(variants) if names_errors else None
     note = sentences(*figures.notes, *advice.ranking_caveats, errors, *advice.design_caveats)
-    yield Table(msg("Key figures"), tuple(map(Column, titles)), tuple(rows), note)
+    yield Table(msg("Variants"), tuple(map(Column, titles)), tuple(rows), note)
 
 
 def _cost_parts(variant: Assessment) -> tuple[Cell, Cell]:

@@ -5,7 +5,7 @@ from designer.assessment.targets import tier_text
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, exact_duration_text
 from designer.model.design import Design
-from designer.model.policy import FailureCase
+from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.tiers import tier_groups, tier_targets
 from designer.report.content import Column, Table
 from designer.report.row_grouping import rows_of_equals
@@ -18,14 +18,7 @@ def tiered_need(design: Design) -> Message | None:
     groups, count, tiers = tier_groups(design), 0, []
     for group in groups:
         if targets := tier_targets(design, group.tier, FailureCase.SITE):
-            limits = (("RTO", targets.rto_s), ("RPO", targets.rpo_s))
-            stated = tuple(
-                msg("{name} {time}", name=name, time=exact_duration_text(time_s * US_PER_S))
-                for name, time_s in limits
-                if time_s is not None
-            )
-            name = tier_text(group.name)
-            tiers.append(msg("{value} ({origin})", value=name, origin=stated) if stated else name)
+            tiers.append(_tier_need(tier_text(group.name), targets))
             count += len(group.vms)
     if not tiers:
         return msg("The design must run {vms}.", vms=msg_n("{n} VM", "{n} VMs", len(design.vms))) if groups else None
@@ -34,6 +27,18 @@ def tiered_need(design: Design) -> Message | None:
         msg("When a site is lost, {n} of {total} VMs must recover: {tiers}.", n=count, total=total, tiers=listed),
         msg("When a rack is lost, {n} of {total} VMs must recover: {tiers}.", n=count, total=total, tiers=listed),
     ).in_document(design)
+
+
+def _tier_need(tier: Message, targets: RecoveryTargets) -> Message:
+    """Give the RTO and the RPO in a director's words: "Gold within 15 min without data loss"."""
+    need = tier
+    if targets.rto_s is not None:
+        need = msg("{tier} within {time}", tier=need, time=exact_duration_text(targets.rto_s * US_PER_S))
+    if targets.rpo_s is None:
+        return need
+    if not targets.rpo_s:
+        return msg("{tier} without data loss", tier=need)
+    return msg("{tier} with at most {time} of data lost", tier=need, time=exact_duration_text(targets.rpo_s * US_PER_S))
 
 
 def tier_members(design: Design) -> tuple[Table, ...]:

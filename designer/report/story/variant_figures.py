@@ -90,7 +90,8 @@ def site_loss_cell(variant: Assessment) -> Cell:
 def targets_cell(variant: Assessment, *, names_missed: bool) -> Cell:
     text = targets_label(variant)
     if names_missed and variant.missed_targets and not variant.idle_count:
-        text = msg("Missed: {targets}", targets=target_names(variant.design, variant.missed_targets))
+        names = target_names(variant.design, variant.missed_targets, plainly=True)
+        text = msg("Missed: {targets}", targets=names)
     if not variant.meets_targets:
         return Cell(text, Tone.BAD)
     return Cell(text, Tone.CAUTION if variant.errors else Tone.PLAIN)

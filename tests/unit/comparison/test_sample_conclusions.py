@@ -35,7 +35,7 @@ def test_the_compromise_of_the_article_wins_for_its_authors_reasons():
 
     assert str(found.deciding) == (
         "2+1 is the least costly variant that meets every target, even if one kind of estimate is a third off; "
-        "2+1 and 2+2 have the open error “SRDF/CE on MirrorView arrays”."
+        "2+1 and 2+2 have the error “SRDF/CE on MirrorView arrays”."
     )
     assert str(found.gives_up[0]).replace("\u00a0", " ") == (
         "If a site is lost, recovery needs an administrator (about 62 min) and the VMs run with less memory."

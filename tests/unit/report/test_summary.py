@@ -211,7 +211,7 @@ def test_long_texts_are_cut_to_one_page_of_300_words_and_printed_in_full_after_i
     with pypdfium2.PdfDocument(report(Project(designs=(SMALL,), document=details), translator=ENGLISH)) as pdf:
         pages = [page.get_textpage().get_text_range() for page in pdf]
 
-    assert all(part in pages[2] for part in ("We recommend", "these risks remain", "Decision requested"))
+    assert all(part in pages[2] for part in ("We recommend", "risks remain", "Decision requested"))
     assert len(pages[2].split()) - diagram_words(of(SMALL)) <= 300
     assert all(any(end in page for page in pages) for end in ("need-end", "ask-end"))
 

@@ -42,7 +42,7 @@ def test_one_table_judges_the_tiers():
 def test_the_summary_asks_only_for_what_must_survive():
     text = words(summary_section(evidence()))
 
-    assert "4 of 6 VMs must recover: ERP (RTO 15 min and RPO 0 s) and Standard (RTO 4 h and RPO 15 min)." in text
+    assert "4 of 6 VMs must recover: ERP within 15 min without data loss and Standard within 4 h with at" in text
     assert "2 VMs (Test) rely on backup, which is outside this design." in text
     assert "all vms" not in text.lower()
 

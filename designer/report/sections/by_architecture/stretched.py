@@ -62,7 +62,9 @@ class StretchedWriter(ArchitectureWriter):
             msg("The cluster must keep {vms} in service when a server fails or a rack is lost.", vms=vms),
         )
         option = msg("Quorum: {mode}.", mode=QUORUM_MODE[design.cluster.quorum.mode])
-        return DesignPhrases(worded_for(need, design), _layout(design), _members(design), option, cluster_scope(design))
+        return DesignPhrases(
+            worded_for(need, design), _server_counts(design), _members(design), option, cluster_scope(design)
+        )
 
     def headline(self, design: Design) -> Message:
         cluster = msg("one cluster has {servers}", servers=_server_counts(design))
@@ -117,13 +119,6 @@ class StretchedWriter(ArchitectureWriter):
         unused = [texts_for(product).unused_timings for product in products_of(design)] or [frozenset()]
         own = titles if swaps_roles(design) else titles | _REVERSAL
         return {name: title for name, title in own.items() if any(name not in of_kind for of_kind in unused)}
-
-
-def _layout(design: Design) -> Message:
-    servers = _server_counts(design)
-    if design.site_with_role(SiteRole.THIRD) is None:
-        return servers
-    return msg("{servers}, with a third site that decides which side goes on", servers=servers)
 
 
 def _server_counts(design: Design) -> Message:

@@ -208,8 +208,8 @@ def _layout(design: Design) -> Message:
     return msg(
         "{primary} at the primary site and {standby} on standby, with {product}",
         product=clusters.settings.title,
-        primary=servers_text(clusters.primary),
-        standby=servers_text(clusters.standby),
+        primary=msg_n("{n} server", "{n} servers", len(clusters.primary.nodes)),
+        standby=len(clusters.standby.nodes),
     )
 
 
