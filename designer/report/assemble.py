@@ -135,8 +135,8 @@ def _body(
     for key, chapter in keys.items():
         generated = _chapter(chapter, evidence, profile, wanted) if chapter and chapter not in skipped else ()
         chapters[key] = authored_chapter(key, generated, details, translator)
-        if chapters[key] and profile is Profile.HLD and key in OPENS_PAGE:
-            chapters[key] = (PageBreak(if_full=0.5), *chapters[key])
+        if chapters[key] and profile is Profile.HLD and chapter is not None and chapter in OPENS_PAGE:
+            chapters[key] = (PageBreak(if_full=OPENS_PAGE[chapter]), *chapters[key])
         if progress is not None:
             progress(len(chapters) / len(keys))
     if profile is Profile.HLD:

@@ -169,7 +169,7 @@ def highlighted(*cells: Cell | Text) -> tuple[Cell, ...]:
 class Table:
     """A table with an optional ``note`` below it. Only a table with a ``caption`` is numbered.
 
-    A short table stays on one page, and a ``whole`` one up to half a page's height.
+    A short table stays on one page, and a ``whole`` one up to three quarters of a page's height.
     """
 
     caption: Text

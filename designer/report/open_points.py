@@ -10,6 +10,8 @@ from designer.base.texts import Message, msg
 from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.model.project_data.register import RegisterKind
+from designer.report.chapter import Chapter
 from designer.report.markdown import missing_images
 from designer.report.outline import chapter_title, omitted_chapters, ordered_chapters
 from designer.report.profile import Profile
@@ -79,6 +81,9 @@ def placeholders_in(project: Project, profile: Profile) -> Iterator[Message]:
             yield msg("Missing image in the chapter “{title}”: {name}", title=title, name=name)
         for excerpt in _excerpts(f"{text.title}\n{text.markdown}"):
             yield msg("Placeholder in the chapter “{title}”: {excerpt}", title=title, excerpt=excerpt)
+    for entry in project.registers:
+        if entry.kind is RegisterKind.REQUIREMENT and not entry.reason and Chapter.REGISTERS not in omitted:
+            yield msg("The requirement {id} has no design response.", id=entry.id)
     others = own_texts(project.evolve(document=details.evolve(chapters=())))
     for typed in (*others, details.document_id, details.version, details.template.company):
         yield from (msg("Placeholder: {excerpt}", excerpt=excerpt) for excerpt in _excerpts(typed))

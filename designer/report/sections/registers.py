@@ -7,7 +7,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.comparison.compare import criterion_title
 from designer.model.project_data.register import REQUIREMENT_ANSWER, RegisterEntry, RegisterKind
 from designer.report.chapter import Chapter
-from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Text, Tone
+from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import Evidence
 from designer.report.sections.hld.conclusions.requirements import defaults_sentence, requirements_conclusion
 from designer.report.sections.requirements import requirements_table, tiers_table
@@ -94,13 +94,9 @@ def _sizing_assumptions(facts: tuple[Row, ...]) -> Table | None:
 
 
 def _table(kind: RegisterKind, entries: tuple[RegisterEntry, ...], *, with_ids: bool) -> Table:
-    """Show only columns that have content; requirements always have the answer column."""
+    """Show only columns that have content."""
     is_requirement = kind is RegisterKind.REQUIREMENT
-    used = [
-        name
-        for name in _FIELDS
-        if any(getattr(entry, name) for entry in entries) or (is_requirement and name == "reason")
-    ]
+    used = [name for name in _FIELDS if any(getattr(entry, name) for entry in entries)]
     titles = _FIELDS | ({"reason": REQUIREMENT_ANSWER} if is_requirement else {})
     columns = (
         Column(msg("ID")),
@@ -112,11 +108,7 @@ def _table(kind: RegisterKind, entries: tuple[RegisterEntry, ...], *, with_ids: 
 
 
 def _row(entry: RegisterEntry, used: list[str]) -> tuple[Cell | Text, ...]:
-    values: list[Cell | Text] = [Cell(entry.id, mono=True), entry.text]
-    fields: dict[str, Cell | Text] = {name: getattr(entry, name) for name in used}
-    if entry.kind is RegisterKind.REQUIREMENT and not entry.reason:
-        fields["reason"] = Cell(msg("not answered yet"), Tone.FAINT)
-    return (*values, *fields.values())
+    return Cell(entry.id, mono=True), entry.text, *(getattr(entry, name) for name in used)
 
 
 def _options(entry: RegisterEntry) -> Table:

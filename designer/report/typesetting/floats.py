@@ -1,4 +1,4 @@
-"""Fill the page before a figure that does not fit: reduce the figure, or let the text after it go first."""
+"""Fill the page before a figure or a whole table that does not fit: reduce a figure, or let what follows go first."""
 
 from reportlab.platypus import CondPageBreak, Flowable, NextPageTemplate, PageBreak
 
@@ -13,6 +13,10 @@ class Floating(Kept):
     """A figure with its caption, which may wait for the next page."""
 
 
+class FloatingTable(Floating):
+    """A table that is not split. While it waits, figures may pass it too, since they are numbered apart."""
+
+
 class Floats:
     """Reorders the story during one layout pass."""
 
@@ -22,13 +26,15 @@ class Floats:
 
     def arrange(self, story: list[Flowable], area: TextFrame, page: int) -> None:
         """Put first in ``story`` what comes next on this page."""
-        if self._waiting is not None and (page != self._page or _stops_float(story, area)):
+        if self._waiting is not None and (page != self._page or _stops(self._waiting, story, area)):
             story.insert(0, self._waiting)
             self._waiting = None
         first = story[0]
         if not isinstance(first, Kept) or _fit(first, area) or not isinstance(first, Floating):
             return
-        if area.room_left > _SMALL_GAP * area.sheet.room_height and not _stops_float(story[1:], area):
+        if self._waiting is not None or stacked_height(first.parts, area.sheet) <= area.room_left:
+            return
+        if area.room_left > _SMALL_GAP * area.sheet.room_height and not _stops(first, story[1:], area):
             self._waiting, self._page = story.pop(0), page
             self.arrange(story, area, page)
 
@@ -42,7 +48,19 @@ def _fit(kept: Kept, area: TextFrame) -> bool:
     return picture.reduce_by(stacked_height(kept.parts, area.sheet) - area.room_left)
 
 
-def _stops_float(story: list[Flowable], area: TextFrame) -> bool:
+def _stops(waiting: Flowable, story: list[Flowable], area: TextFrame) -> bool:
+    return _stops_table(story) if isinstance(waiting, FloatingTable) else _stops_figure(story, area)
+
+
+def _stops_table(story: list[Flowable]) -> bool:
+    """A table stays in its section, and before the next table."""
+    if len(story) < 2 or isinstance(story[0], PageBreak | CondPageBreak | NextPageTemplate):
+        return True
+    parts = story[0].parts if isinstance(story[0], Kept) else (story[0],)
+    return any(isinstance(part, Anchored) and not part.key.startswith("figure") for part in parts)
+
+
+def _stops_figure(story: list[Flowable], area: TextFrame) -> bool:
     """Whether a waiting figure must be placed before the rest of the story."""
     if len(story) < 2 or isinstance(story[0], PageBreak | NextPageTemplate | Floating):
         return True

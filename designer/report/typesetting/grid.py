@@ -110,6 +110,16 @@ class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
     def has_assumed(self) -> bool:
         return any(row.has_assumed for row in self._rows)
 
+    @property
+    def start_height(self) -> float:
+        """The least that can stand at the foot of a page: the header, and the rows that stay with the first."""
+        height = fsum(row.height for row in self._repeated)
+        for row in self._rows:
+            height += min(row.height, _HIGH_ROW)  # a higher row is split
+            if not row.stays_with_next:
+                break
+        return height
+
     def wrap(self, _available_width: float, _available_height: float) -> tuple[float, float]:
         return self.width, self.height
 

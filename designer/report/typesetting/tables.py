@@ -10,6 +10,7 @@ from reportlab.platypus import Table as PdfTable
 from designer.drawing.graphics.ink import Face, Role
 from designer.report.content import Align, Cell, Column, Facts, FigureOrigin, GroupRow, KeyFigures, Table, Text
 from designer.report.origins import ASSUMED
+from designer.report.typesetting.floats import FloatingTable
 from designer.report.typesetting.flowables import Kept
 from designer.report.typesetting.grid import (
     HAIRLINE,
@@ -35,8 +36,9 @@ from designer.report.typesetting.styles import (
 )
 from designer.report.typesetting.text import Typesetter
 
-_SHORT_TABLE, WHOLE_TABLE = 170.0, 350.0
+_SHORT_TABLE, WHOLE_TABLE = 170.0, 520.0
 ROOM_FOR_START = 110.0
+_CAPTION_ROOM = 36.0
 _LAST_TOGETHER = 2
 """The minimum number of rows on a table's last page."""
 _WIDE_WORD = 120.0
@@ -55,12 +57,17 @@ def table_flowables(table: Table, caption: Flowable | None, setter: Typesetter, 
     if caption is None:
         made.spaceBefore = _BEFORE_TABLE
     above = [] if caption is None else [caption]
-    return [Kept([*above, made])] if table.whole and made.height <= WHOLE_TABLE else placed_whole_if_short(made, *above)
+    if table.whole and made.height <= WHOLE_TABLE:
+        return [FloatingTable([*above, made])]
+    return placed_whole_if_short(made, *above)
 
 
 def placed_whole_if_short(grid: Grid, *above: Flowable) -> list[Flowable]:
     """Keep a short table on one page, and begin a long one only where a few rows fit."""
-    return [Kept([*above, grid])] if grid.height <= _SHORT_TABLE else [CondPageBreak(ROOM_FOR_START), *above, grid]
+    if grid.height <= _SHORT_TABLE:
+        return [Kept([*above, grid])]
+    room = max(ROOM_FOR_START, grid.start_height + _CAPTION_ROOM * len(above))
+    return [CondPageBreak(room), *above, grid]
 
 
 def facts_flowable(facts: Facts, setter: Typesetter, width: float) -> Grid:

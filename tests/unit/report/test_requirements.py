@@ -12,6 +12,7 @@ from designer.model.project_data.register import RegisterKind
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import Cell, Table, walk
 from designer.report.evidence import gather
+from designer.report.open_points import placeholders_in
 from designer.report.profile import Profile, number_for
 from designer.report.sections.failures import failures_section
 from designer.report.sections.hld.outages import outages_chapter
@@ -64,10 +65,12 @@ def test_every_outage_that_is_longer_than_promised_says_so():
     ]
 
 
-def test_a_requirement_without_an_answer_says_so():
+def test_a_requirement_without_an_answer_is_an_open_point_and_no_note_to_the_client():
     _, typed = tables(Targets())
+    points = placeholders_in(gathered(Targets()).project, Profile.HLD)
 
-    assert "not answered yet" in texts(typed.rows[0])
+    assert texts(typed.rows[0]) == ["VMs stay available."]
+    assert list(map(str, points)) == ["The requirement req-01 has no design response."]
 
 
 @pytest.mark.parametrize(

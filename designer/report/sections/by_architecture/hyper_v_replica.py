@@ -65,7 +65,7 @@ class HyperVReplicaWriter(TwoClustersWriter):
             *citations(("S272",)),
         )
         topics = ((msg("Firewall"), port), (msg("Authentication"), _credentials(authentication)))
-        settings = topics_table(msg("Part"), msg("Design"), topics)
+        settings = topics_table(msg("Part"), msg("Design"), topics, caption=msg("Access to the replica servers"))
         return Section(msg("Replica servers"), (_receivers(design), settings, unreplicated_table(design)))
 
     def wan(self, design: Design) -> Message:

@@ -338,6 +338,26 @@ def test_a_chapter_that_opens_with_a_sentence_and_a_figure_begins_on_the_figure_
     assert "Figure 1" in next(text for text in pages if "1 Architecture" in text)
 
 
+def test_a_whole_table_lets_text_and_figures_go_first_rather_than_being_split() -> None:
+    table = Table("Long", (Column("A"),), (("row",),) * 24, whole=True)
+    blocks = (*[Paragraph("before")] * 18, table, Paragraph("between"), _figure(60, 7), Paragraph("end"))
+
+    _, first, second = page_texts(drawn(tree(*blocks)))
+
+    assert "between" in first
+    assert "Figure 1" in first
+    assert second.count("row") == 24
+
+
+@pytest.mark.parametrize("lines", [27, 28, 29])
+def test_a_caption_stays_with_the_tall_first_rows_of_its_table(lines: int) -> None:
+    table = Table("Tall", (Column("A"),), (("row\nb\nc\nd\ne",),) * 5)
+
+    pages = page_texts(drawn(tree(*[Paragraph("before")] * lines, table)))
+
+    assert "row" in next(text for text in pages if "Table 1" in text)
+
+
 def test_figures_that_wait_for_the_next_page_keep_their_order() -> None:
     blocks = (*[Paragraph("before")] * 15, _figure(450, 7), Paragraph("between"), _figure(60, 7), Paragraph("end"))
 
