@@ -26,7 +26,8 @@ from designer.model.products import product_of, products_of
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.reference.limits import Standing
 from designer.model.tiers import tier_groups, tier_targets
-from designer.planning.extent import oldest_era
+from designer.planning.extent import inter_site_links, oldest_era
+from designer.planning.sizing.distance import is_latency_assumed
 from designer.planning.storage_choice import runs_on, storage_choice_of
 from designer.storage.capacity.usage import fullest_volume
 from designer.storage.racks import SiteText, worded_for
@@ -328,6 +329,9 @@ def _latency_limits(design: Design) -> Iterator[TargetCheck]:
         limit = product.max_rtt_us
         if links and limit is not None and any(product_of(design, lun) == product for lun in mirrored):
             rtt_us, name = max((link.rtt_us, link.name) for link in links)
+            latency = milliseconds_text(rtt_us)
+            if all(map(is_latency_assumed, inter_site_links(design))):
+                latency = msg("{value} ({origin})", value=latency, origin=msg("assumed"))
             is_assumed = limit.standing not in {Standing.PUBLISHED, Standing.ENTERED}
             yield TargetCheck(
                 "latency-limit",
@@ -337,7 +341,7 @@ def _latency_limits(design: Design) -> Iterator[TargetCheck]:
                 if limit.standing is Standing.ENTERED
                 else msg("Latency (RTT) that {product} supports", product=product.label),
                 milliseconds_text(limit.value),
-                milliseconds_text(rtt_us),
+                latency,
                 None if is_assumed and rtt_us <= limit.value else rtt_us <= limit.value,
                 link_text(name),
             )

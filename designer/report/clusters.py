@@ -3,6 +3,7 @@
 from collections.abc import Callable
 
 from designer.base.texts import Message, msg, msg_n
+from designer.model.defaults.names import at_site_text
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.replica.clusters import clusters_of, each_cluster, is_single_host
@@ -25,8 +26,16 @@ def with_replicas(design: Design) -> tuple[Design, ...]:
 
 
 def cluster_title(cluster: Design) -> Message:
-    name = cluster.nodes[0].name if is_plain_host(cluster) else cluster.cluster.name
-    return msg("{value} ({origin})", value=name, origin=tuple(site.name for site in cluster.sites[:1]))
+    return msg("{value} ({origin})", value=_name(cluster), origin=tuple(site.name for site in cluster.sites[:1]))
+
+
+def cluster_at_site(cluster: Design) -> Message:
+    """Name a cluster that has nodes inside a sentence: "HVCLUSTER at the primary site"."""
+    return msg("{what} {where}", what=_name(cluster), where=at_site_text(cluster.name_of(cluster.nodes[0].site)))
+
+
+def _name(cluster: Design) -> str:
+    return cluster.nodes[0].name if is_plain_host(cluster) else cluster.cluster.name
 
 
 def by_cluster(

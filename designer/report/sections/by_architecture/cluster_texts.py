@@ -16,7 +16,7 @@ from designer.model.reference import limits
 from designer.model.witness import WitnessKind
 from designer.model.workload import ServiceRole
 from designer.replica.clusters import each_cluster
-from designer.report.clusters import cluster_title, real_clusters
+from designer.report.clusters import cluster_at_site, real_clusters
 from designer.report.content import Text
 from designer.report.sections.topics import clauses
 from designer.report.terms import QUORUM_MODE
@@ -42,7 +42,7 @@ def servers_scope(design: Design) -> Message:
     return msg(
         "This document covers {systems} for {vms}: the servers, their storage and networks, and the behaviour of "
         "the whole when a part fails.",
-        systems=tuple(cluster_title(cluster) for cluster in each_cluster(design) if cluster.nodes),
+        systems=tuple(cluster_at_site(cluster) for cluster in each_cluster(design) if cluster.nodes),
         vms=role_counts(design.vms, spelled_out=True),
     )
 
