@@ -12,7 +12,7 @@ from designer.report.terms import date_text
 
 def findings_tables(findings: Sequence[Finding]) -> tuple[Table, ...]:
     """Return the table of open findings and that of accepted ones, each only if it has a row."""
-    open_columns = (Column(msg("Open finding")), Column(msg("Remedy"), share=2))
+    open_columns = (Column(msg("Open finding")), Column(msg("Effect or remedy"), share=2))
     accepted_columns = (Column(msg("Accepted finding")), Column(msg("Justification"), share=2))
     tables = (
         Table(msg("Weak points that remain open"), open_columns, tuple(_open_rows(findings))),
@@ -26,16 +26,18 @@ def _title(finding: Finding) -> Text:
 
 
 def _open_rows(findings: Sequence[Finding]) -> Iterator[Row]:
-    for severity, name, tone in (
-        (Severity.ERROR, msg("Error"), Tone.BAD),
-        (Severity.WARNING, msg("Warning"), Tone.CAUTION),
-    ):
+    """An error must be mended, so its row gives the remedy. A warning is a fact that the client must know."""
+    for severity in (Severity.ERROR, Severity.WARNING):
         still_open = (finding for finding in findings if finding.severity is severity and not finding.waived)
         for first, *others in group_by(still_open, lambda finding: finding.rule).values():
-            title = msg("{title}: {value}", title=name, value=_title(first))
+            title = _title(first)
             if others:
                 title = msg("{value} ({origin})", value=title, origin=f"{len(others) + 1}×")
-            yield Cell(title, tone, strong=True), first.remedy
+            if severity is Severity.ERROR:
+                title = msg("{title}: {value}", title=msg("Error"), value=title)
+                yield Cell(title, Tone.BAD, strong=True), first.remedy
+            else:
+                yield Cell(title, Tone.CAUTION, strong=True), first.message
 
 
 def _accepted_rows(findings: Sequence[Finding]) -> tuple[Row, ...]:

@@ -176,8 +176,8 @@ def left_out_text(design: Design, cost: CostFigure | None) -> Message | None:
     return msg("The bill leaves out {items}.", items=items)
 
 
-def bill_note(design: Design, cost: CostFigure | None) -> Message:
-    return sentences(
+def bill_note(design: Design, cost: CostFigure | None) -> Message | None:
+    remarks = (
         recovery_rights_text(design),
         msg("Transceivers, patch leads, boot drives and out-of-band management are not included.")
         if design.switches
@@ -186,6 +186,7 @@ def bill_note(design: Design, cost: CostFigure | None) -> Message:
         None if cost is None else missing_prices(design, cost),
         unchecked_prices(cost),
     )
+    return sentences(*remarks) if any(remarks) else None
 
 
 def _row(item: _Item, cost: CostFigure | None) -> Row:
