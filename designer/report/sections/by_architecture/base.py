@@ -10,6 +10,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.drawing.views.view import View
 from designer.model.design import Design
+from designer.model.link import Network
 from designer.model.products import products_of
 from designer.model.workload import VirtualMachine
 from designer.replica.clusters import local_pools
@@ -75,6 +76,8 @@ class ArchitectureWriter(ABC):
     """The high-level design has no such figures, and so no caveat about them alone."""
     forcing_advice = msg("Forcing quorum should be reserved to named administrators.")
     repair_procedure: Text = FORCE_STORAGE
+    link_purpose = msg("for replication")
+    """What a network link between the sites is ordered for."""
     backup_advice: tuple[Message, ...] = ()
     alerts: tuple[Message, ...] = ()
     collector_limits: tuple[Message, ...] = ()
@@ -131,6 +134,14 @@ class ArchitectureWriter(ABC):
         return core
 
     def network_sentences(self, _design: Design) -> Iterable[Message]:
+        return ()
+
+    def latency(self, _design: Design) -> Iterable[Message]:
+        """Say which latency between the sites is tolerated, and which is expected."""
+        return ()
+
+    def spanning_networks(self, _design: Design) -> Iterable[Network]:
+        """Return the networks that have one subnet at both sites, and so need layer 2 between them."""
         return ()
 
     def wan(self, _design: Design) -> Message | None:

@@ -28,6 +28,7 @@ from designer.report.sections.by_architecture.cluster_texts import (
     witness_needs,
     witness_phrase,
 )
+from designer.report.sections.hld.latency import stretched_latency
 from designer.report.sections.topics import Topic, clauses
 from designer.report.terms import QUORUM_MODE
 from designer.storage.capacity.logs import log_volumes
@@ -51,6 +52,7 @@ class StretchedWriter(ArchitectureWriter):
     }
     glossary: ClassVar[dict[str, Message]] = {}
     unprinted_results = ()
+    link_purpose = msg("for the LAN")
     forcing_advice = msg(
         "Forcing quorum or promoting a copy can lose data and should be reserved to named administrators."
     )
@@ -98,6 +100,12 @@ class StretchedWriter(ArchitectureWriter):
 
     def network_sentences(self, design: Design) -> Iterable[Message]:
         return *_subnets(design), *_paths(design)
+
+    def latency(self, design: Design) -> Iterable[Message]:
+        return stretched_latency(design)
+
+    def spanning_networks(self, design: Design) -> Iterable[Network]:
+        return [network for network in design.networks if network.stretched]
 
     def services(self, design: Design) -> Iterable[tuple[Text, Message]]:
         need = SiteText(

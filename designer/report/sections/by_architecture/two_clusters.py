@@ -31,6 +31,7 @@ from designer.report.sections.by_architecture.cluster_texts import (
     servers_scope,
     witness_needs,
 )
+from designer.report.sections.hld.latency import standby_latency
 from designer.report.sections.inventory.local_storage import local_storage_blocks
 from designer.report.sections.inventory.replication import (
     addresses_text,
@@ -131,6 +132,9 @@ class TwoClustersWriter(ArchitectureWriter):
         yield addresses_text(design)
         if design.network_links:
             yield self.routing
+
+    def latency(self, design: Design) -> Iterable[Message]:
+        return standby_latency(design)
 
     def services(self, design: Design) -> Iterator[tuple[Text, Message]]:
         need = msg("A domain controller and a DNS server that each site reaches when the other is lost.")

@@ -19,6 +19,7 @@ from designer.planning.extent import inter_site_links
 from designer.planning.network.cables import Cable, CableUse
 from designer.planning.network.circuit_speeds import circuit_mbit, needs_fcip
 from designer.planning.network.routing import planned_networks
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.topology.carriers import carriers_of
 
 _FIBRE_CHANNEL = msg_in("circuit", "Fibre Channel")
@@ -84,18 +85,18 @@ def diversity_text(design: Design, orders: Sequence[CircuitOrder]) -> Message | 
 def _network_order(design: Design, link: NetworkLink) -> CircuitOrder:
     if link not in inter_site_links(design):
         return CircuitOrder(link, 1, _ROUTED, link.rate_mbit, msg("to the third site"), owned=link.owned)
-    is_layer_2 = bool(link.switches) or (design.is_stretched and _stretches_a_subnet(design, link))
+    is_layer_2 = bool(link.switches) or _stretches_a_subnet(design, link)
     if any(link in carriers_of(design, mirror) for mirror in design.replication_links):
         purpose = msg("for the LAN and replication")
     else:
-        purpose = msg("for the LAN") if design.is_stretched else msg("for replication")
+        purpose = writer_of(design).link_purpose
     mtu = _largest_mtu(design, circuits_of(design, link)) if is_layer_2 else 0
     return CircuitOrder(link, 1, _LAYER_2 if is_layer_2 else _ROUTED, link.rate_mbit, purpose, mtu, link.owned)
 
 
 def _stretches_a_subnet(design: Design, link: NetworkLink) -> bool:
-    carried = [network for network in design.networks if not link.networks or network.id in link.networks]
-    return any(network.stretched for network in carried)
+    spanning = writer_of(design).spanning_networks(design)
+    return any(not link.networks or network.id in link.networks for network in spanning)
 
 
 def _replication_order(design: Design, link: ReplicationLink) -> CircuitOrder:

@@ -23,7 +23,6 @@ from designer.replica.clusters import clusters_of, used_witness_paths
 from designer.report.content import Block, Cell, Column, Facts, Table, Text
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.circuits import circuit_orders, diversity_text, order_sentences
-from designer.report.sections.hld.latency import latency_sentences
 from designer.storage.racks import SiteText
 
 _Row = tuple[Text, Message]
@@ -85,7 +84,7 @@ def _needs(design: Design, rounded: Callable[[float], Message]) -> Iterator[Mess
 
 
 def _latency(design: Design) -> Iterator[_Row]:
-    if parts := tuple(latency_sentences(design)):
+    if parts := tuple(writer_of(design).latency(design)):
         yield msg("Latency (RTT)"), sentences(*parts)
 
 

@@ -27,30 +27,42 @@ _Limit = tuple[int, Message]
 """The most RTT in microseconds, and the sentence that demands it."""
 
 
-def latency_sentences(design: Design) -> Iterator[Message]:
-    """Yield the limits, and then what to expect; nothing without links between the two sites."""
-    links = [link for link in inter_site_links(design) if not _is_carried(design, link)]
+def stretched_latency(design: Design) -> Iterator[Message]:
+    """Yield the limits of a cluster that spans the links, and then what to expect; nothing without links."""
+    links = _ordered_links(design)
     if not links:
         return
     storage_limit = _storage_limit(design)
     if storage_limit is not None:
         yield storage_limit
     has_lan_alone = storage_limit is None or any(isinstance(link, ReplicationLink) for link in links)
-    if not design.is_stretched:
-        yield msg("Replication is asynchronous, so the design sets no limit.")
-    elif has_lan_alone and design.network_links:
+    if has_lan_alone and design.network_links:
         delay_ms, _ = heartbeat_between_sites(design)
         most = milliseconds_text(delay_ms * US_PER_MS // 2)
         yield msg("At most {rtt} on the LAN, half the cluster's heartbeat interval.", rtt=most)
 
-    if known := [link for link in links if not is_latency_assumed(link)]:
-        yield msg("The expected latency is {rtt}.", rtt=_latencies(known, with_names=known != links))
-    assumed = [link for link in links if is_latency_assumed(link)]
-    if assumed and design.is_stretched:
+    yield from _expected(links)
+    if assumed := [link for link in links if is_latency_assumed(link)]:
         yield msg(
             "The distance is not known, so the write latency and the times in this document assume {rtt}.",
             rtt=_latencies(assumed, with_names=assumed != links),
         )
+
+
+def standby_latency(design: Design) -> Iterator[Message]:
+    """The same between two clusters, where nothing waits for the link."""
+    if links := _ordered_links(design):
+        yield msg("Replication is asynchronous, so the design sets no limit.")
+        yield from _expected(links)
+
+
+def _ordered_links(design: Design) -> list[NetworkLink | ReplicationLink]:
+    return [link for link in inter_site_links(design) if not _is_carried(design, link)]
+
+
+def _expected(links: list[NetworkLink | ReplicationLink]) -> Iterator[Message]:
+    if known := [link for link in links if not is_latency_assumed(link)]:
+        yield msg("The expected latency is {rtt}.", rtt=_latencies(known, with_names=known != links))
 
 
 def _is_carried(design: Design, link: NetworkLink | ReplicationLink) -> bool:
