@@ -20,6 +20,7 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project
+from designer.model.tiers import start_priority
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.reshape import Shape, reshape, shape_of, with_quorum
 from designer.planning.sizing.votes import with_votes
@@ -87,7 +88,8 @@ def _precaution(design: Design, failure: FailureClass, worst: WorstCase, cause: 
     effect = worst.gravest
     if cause in _REHEARSED and effect.not_started:
         return _more_room(effect)
-    if effect.outcome is Outcome.O and worst.rpo_s and cause in {Cause.NO_NODE, Cause.NO_STORAGE}:
+    needs_restore = worst.rpo_s and worst.lossiest.data_loss is not DataLoss.SECONDS
+    if effect.outcome is Outcome.O and needs_restore and cause in {Cause.NO_NODE, Cause.NO_STORAGE}:
         return _REMEDIES[Cause.NO_STORAGE]
     if effect.outcome is Outcome.O and (cause in _REHEARSED or cause is Cause.NO_STORAGE):
         if not failure.is_single:
@@ -205,7 +207,8 @@ def _addition(design: Design, cause: Cause, *, is_single: bool) -> Message | Non
     """Return the part that is missing against this cause, if one is."""
     has_one_route = len({link.route or link.id for link in design.network_links}) <= 1
     has_one_path = any(independent_paths(links_between(design, arrays)) <= 1 for arrays in pairs_by_arrays(design))
-    can_prioritise = oldest_era(design) not in eras_before(Era.W2012) and len({vm.priority for vm in design.vms}) == 1
+    priorities = {start_priority(design, vm) for vm in design.vms}
+    can_prioritise = oldest_era(design) not in eras_before(Era.W2012) and len(priorities) == 1
     additions: tuple[tuple[Cause, bool, Message], ...] = (
         (Cause.SPLIT_BRAIN, has_one_route, msg("Add a second, separate route between the sites.")),
         (Cause.SPLIT_BRAIN, is_single, msg("End the routes on two switches at each site.")),

@@ -87,20 +87,15 @@ def consequence(design: Design, worst: WorstCase) -> Message:
         outage = msg("VMs are unreachable until the repair.")
     elif waiting := max(effect.down_count for effect in worst.effects):
         outage = _wait(design, waiting, rto_text(worst.slowest))
-    return _with_race(design, worst, sentences(outage, _data_loss(worst), _left_out(design, worst, _most_off(worst))))
+    # VMs that stay off as planned in another failure of the class must not seem to add to this one's counts.
+    counted = _most_off(worst)
+    left_out = left_out_text(counted if counted.by_tier else worst.gravest)
+    race = worded_for(_ONLY_IN_RACE, design) if _needs_lost_race(worst) else None
+    return sentences(outage, _data_loss(worst), left_out, race)
 
 
 def left_out_text(effect: Effect) -> Message | None:
     return msg("{title}.", title=effect.left_out_note) if effect.left_out_note else None
-
-
-def _left_out(design: Design, worst: WorstCase, counted: Effect) -> Message | None:
-    """VMs that stay off as planned in another failure than the ``counted`` one must not seem to add to its counts."""
-    other = max(worst.effects, key=lambda effect: effect.planned_off_count)
-    if counted.planned_off_count or not other.planned_off_count:
-        return left_out_text(counted if counted.by_tier else worst.gravest)
-    site = design.name_of(design.node(design.vm(other.left_out[0]).node).site)
-    return msg("If {site} is hit instead, {harm}.", site=site, harm=other.left_out_note or "")
 
 
 def _most_off(worst: WorstCase) -> Effect:
@@ -109,16 +104,6 @@ def _most_off(worst: WorstCase) -> Effect:
 
 def _needs_lost_race(worst: WorstCase) -> bool:
     return all(effect.can_end_well for effect in worst.effects if effect.is_harmful)
-
-
-def _with_race(design: Design, worst: WorstCase, harm: Message) -> Message:
-    if not _needs_lost_race(worst):
-        return harm
-    texts = SiteText(
-        msg("Only if the wrong site wins the race for the witness: {harm}", harm=harm),
-        msg("Only if the wrong rack wins the race for the witness: {harm}", harm=harm),
-    )
-    return worded_for(texts, design)
 
 
 def _recoveries(design: Design, effect: Effect) -> Iterator[Message]:

@@ -6,11 +6,13 @@ from dataclasses import replace
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import open_errors_text
 from designer.assessment.hardware import ServerLot
+from designer.base.grouping import group_by
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.base.units import memory_text
 from designer.costs.bill import money_text
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
+from designer.report.sections.hld.circuits import circuit_orders, circuits_text
 from designer.report.slides.deck import BODY_BOX, Slide, SlideText, SlideTopic
 from designer.report.slides.typesetter import DETAIL_SIZE, NOTE_SIZE, SlideTypesetter, side_by_side
 from designer.report.story.advice import ClientAdvice
@@ -84,6 +86,9 @@ def _equipment(chosen: Assessment) -> Iterator[Message]:
     servers = [_servers_text(lot) for lot in chosen.hardware.lots]
     arrays = [msg_n("{n} array", "{n} arrays", len(design.arrays))] if design.arrays else []
     yield msg("The design has {items}.", items=(*servers, *arrays))
+    alike = group_by(circuit_orders(design), lambda order: (order.kind, order.rate_mbit))
+    if circuits := tuple(circuits_text(orders) for orders in alike.values()):
+        yield msg("Its circuits are {circuits}.", circuits=circuits)
     if any(part.owned for part in (*design.nodes, *design.arrays)):
         yield msg("Equipment that you already own is not in the price.")
 

@@ -79,9 +79,14 @@ class ClientAdvice:
             yield from self._brief_drawbacks() if is_brief else ranking.gives_up
 
     def _brief_drawbacks(self) -> tuple[Message, ...]:
-        """A sound variant whose failover is manual has its figures in the sentence on the loss of a site."""
-        is_told = self.chosen.design.replica is not None and self.chosen.meets_targets
-        return () if is_told else drawbacks(self.chosen)
+        """Leave out what the summary says elsewhere: a standby's manual failover, and VMs that rely on backup."""
+        chosen = self.chosen
+        if not chosen.meets_targets:
+            return drawbacks(chosen)
+        has_standby = chosen.site_switch is not None and not chosen.site_switch.is_live
+        has_room = chosen.headroom is None or chosen.headroom.meets(chosen.design.cluster.targets.headroom_percent)
+        is_harmless = has_room and not any(effect.is_harmful for effect in chosen.singles.of())
+        return () if has_standby or is_harmless else drawbacks(chosen)
 
     @property
     def steps(self) -> tuple[CostStep, ...]:

@@ -103,8 +103,10 @@ class ArchitectureWriter(ABC):
     def other_data_losses(self, causes: Sequence[Message]) -> Message:
         """Summary: name the ways to lose data that its risks leave out."""
         listed = causes[0]
-        for cause in causes[1:]:
-            listed = msg("{first}, or if {second}", first=listed, second=cause)
+        for cause in causes[1:-1]:
+            listed = msg("{first}, {second}", first=listed, second=cause)
+        if len(causes) > 1:
+            listed = msg("{first}, or if {second}", first=listed, second=causes[-1])
         return msg("Data can also be lost if {causes}.", causes=listed)
 
     @abstractmethod
