@@ -11,27 +11,21 @@ from designer.comparison.proposal.start import agreeing_designs, prepared, produ
 from designer.comparison.ranking.order import is_too_far, ranked, standing
 from designer.costs.difference import cost_difference
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
-from designer.model.design import Design
 from designer.model.project import Project
 
 
 def cheaper_counts(
-    project: Project,
-    words: DefaultNames = ENGLISH_NAMES,
-    progress: Callable[[float], None] = lambda _: None,
-    *,
-    like: Design | None = None,
+    project: Project, words: DefaultNames = ENGLISH_NAMES, progress: Callable[[float], None] = lambda _: None
 ) -> dict[str, Message]:
     """Return a sentence for the best variant of each product that other node counts undercut, by the variant's id.
 
-    Node counts that the project already has on that product are no news, and are not mentioned. With ``like``, only
-    that variant's product is searched.
+    Node counts that the project already has on that product are no news, and are not mentioned.
     """
     project = prepared(project)
     designs = sizable_designs(project, shown="")
     hints = {}
     for product, on_product in group_by(designs, product_of).items():
-        if product is None or (like is not None and product != product_of(like)):
+        if product is None:
             continue
         agreeing = agreeing_designs(on_product)
         present = [assess(design, project) for design in agreeing]

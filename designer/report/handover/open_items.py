@@ -5,7 +5,6 @@ from enum import Enum, auto
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
-from designer.comparison.proposal.cheaper_counts import cheaper_counts
 from designer.costs.kind_texts import quoted_details
 from designer.costs.lost_prices import quoted_in_other_size
 from designer.costs.price_rows import price_rows, sized_title
@@ -54,7 +53,6 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
         labels = tuple(msg("“{title}”", title=design.label) for design in outdated)
         text = msg("The automatic sizes of {variants} are out of date; Resize updates them.", variants=labels)
         yield OpenItem(text, CheckPlace.REQUIREMENTS)
-    yield from _cheaper_node_count(subject)
     if FCIP_GATEWAYS in left_out_of_bill(subject.assessment):
         text = msg("Fibre Channel between the sites needs FCIP gateways. They are not in the bill.")
         yield OpenItem(text, CheckPlace.PRICES)
@@ -74,14 +72,6 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
             names=names,
         )
         yield OpenItem(text, CheckPlace.VERSIONS)
-
-
-def _cheaper_node_count(subject: DocumentSubject) -> Iterator[OpenItem]:
-    """The search takes seconds, so it covers only the documented variant, unless the architect has chosen that."""
-    if subject.project.recommended is not None:
-        return
-    if hint := cheaper_counts(subject.project, like=subject.design).get(subject.design.id):
-        yield OpenItem(hint, CheckPlace.COMPARE)
 
 
 def _price_items(subject: DocumentSubject) -> Iterator[OpenItem]:

@@ -20,7 +20,6 @@ from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import baseline
 from designer.drawing.graphics.marks import Group, Mark, Text, area, dot, line
 from designer.drawing.graphics.ruler import TextRuler
-from designer.film.beat import Cue
 from designer.report.slides.deck import (
     CELL_PADDING_X,
     COUNTER_BOX,
@@ -30,7 +29,6 @@ from designer.report.slides.deck import (
     LEADING,
     PANEL_RADIUS,
     Deck,
-    SlideFilm,
     SlidePicture,
     SlideTable,
     SlideText,
@@ -65,11 +63,6 @@ def slide_marks(deck: Deck, index: int, ruler: TextRuler) -> SlideMarks:
         elif isinstance(part, SlidePicture):
             pictures.append(_placed(part.scene.marks, part.scene.bounds, part.box))
     return SlideMarks(tuple(_text_marks(slide.title, ruler)), tuple(own), tuple(pictures))
-
-
-def film_marks(part: SlideFilm, cue: Cue, *, reduced_motion: bool = False) -> Group:
-    frame = part.film.captioned(cue, reduced_motion=reduced_motion)
-    return _placed(frame.marks, part.film.captioned_bounds, part.box)
 
 
 def _placed(marks: tuple[Mark, ...], bounds: Rect, box: Rect) -> Group:

@@ -17,6 +17,7 @@ from designer.comparison.ranking.steps import CostStep
 from designer.comparison.suggestion import Suggestion, suggestion_for
 from designer.comparison.summary.key_rows import differences_note
 from designer.model.era import facts
+from designer.model.policy import FailureCase
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.requirements import errors_note
@@ -79,14 +80,13 @@ class ClientAdvice:
             yield from self._brief_drawbacks() if is_brief else ranking.gives_up
 
     def _brief_drawbacks(self) -> tuple[Message, ...]:
-        """Leave out what the summary says elsewhere: a standby's manual failover, and VMs that rely on backup."""
-        chosen = self.chosen
-        if not chosen.meets_targets:
-            return drawbacks(chosen)
-        has_standby = chosen.site_switch is not None and not chosen.site_switch.is_live
-        has_room = chosen.headroom is None or chosen.headroom.meets(chosen.design.cluster.targets.headroom_percent)
-        is_harmless = has_room and not any(effect.is_harmful for effect in chosen.singles.of())
-        return () if has_standby or is_harmless else drawbacks(chosen)
+        """Leave out what the summary says elsewhere: VMs that rely on backup, and a site loss that has a sentence."""
+        chosen, design = self.chosen, self.chosen.design
+        harmful_cases = {effect.case for effect in chosen.singles.of() if effect.is_harmful}
+        if writer_of(design).site_loss(chosen, with_figures=True) is not None:
+            harmful_cases.discard(FailureCase.SITE)
+        has_room = chosen.headroom is None or chosen.headroom.meets(design.cluster.targets.headroom_percent)
+        return () if chosen.meets_targets and has_room and not harmful_cases else drawbacks(chosen)
 
     @property
     def steps(self) -> tuple[CostStep, ...]:
