@@ -31,7 +31,7 @@ from designer.report.handover.order import Handover, HandoverOrder
 from designer.report.versions.history import next_version
 
 _CHANNEL = "handover"
-_HEIGHT_WITHOUT_LISTS = 540
+_HEIGHT_WITHOUT_LISTS = 572
 
 
 class ExportDialog(Dialog):

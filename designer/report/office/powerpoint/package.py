@@ -12,6 +12,7 @@ import pptx
 from pptx.enum.shapes import PP_PLACEHOLDER
 from pptx.opc.constants import CONTENT_TYPE, NAMESPACE, RELATIONSHIP_TYPE
 from pptx.presentation import Presentation
+from pptx.util import Emu
 
 from designer.base.texts import Translator
 from designer.report.branding import logo_of
@@ -121,8 +122,8 @@ def _add_notes_master(presentation: Presentation) -> None:
     for shape in master.placeholders:
         if shape.placeholder_format.type is PP_PLACEHOLDER.SLIDE_IMAGE:
             width = round(shape.height * SLIDE.width / SLIDE.height)
-            shape.left -= (width - shape.width) // 2
-            shape.width = width
+            shape.left = Emu(shape.left - (width - shape.width) // 2)
+            shape.width = Emu(width)
     relation = presentation.part.relate_to(master.part, RELATIONSHIP_TYPE.NOTES_MASTER)
     (listed,) = elements(f'<p:notesMasterIdLst><p:notesMasterId r:id="{relation}"/></p:notesMasterIdLst>')
     presentation.element.insert(1, listed)  # after the list of slide masters

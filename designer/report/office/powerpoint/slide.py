@@ -120,7 +120,8 @@ class SlideWriter:
         placeholder = self._page.notes_slide.notes_placeholder
         assert placeholder is not None
         paragraphs = "".join(map(self._text.plain_paragraph, self._slide.notes))
-        placeholder.element.txBody[:] = elements(INHERITED_FRAME + paragraphs)
+        (body,) = placeholder.element.xpath("p:txBody")
+        body[:] = elements(INHERITED_FRAME + paragraphs)
 
 
 def _rounded(panel: TextArea) -> str:
