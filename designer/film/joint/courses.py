@@ -212,12 +212,24 @@ def _endings(design: Design, effect: Effect) -> list[str]:
     return [f"{winner}+{effect.event}" for winner in winners] if effect.is_race else [effect.event]
 
 
-def _played(design: Design, scenario: Scenario) -> VariantCourse:
+def recovery_run(design: Design, effect: Effect) -> Timeline:
+    """Run an assessed failure to the end of its recovery; of a race, the ending that leaves VMs down longer."""
+    scenarios = (with_failover(design, failure_scenario(ending)) for ending in _endings(design, effect))
+    timelines = (_run_with_administrator(design, scenario)[1] for scenario in scenarios)
+    return max(timelines, key=lambda timeline: (len(timeline.left_down), timeline.blackout_us))
+
+
+def _run_with_administrator(design: Design, scenario: Scenario) -> tuple[Scenario, Timeline]:
     """Run the scenario, and continue with whatever an administrator can do for the VMs short of a repair."""
     timeline = run(design, scenario, checks_invariants=False)
     while timeline.left_down and (step := next_action(design, scenario, timeline)) and any(map(_act, step.actions)):
         scenario = step.applied_to(scenario)
         timeline = run(design, scenario, checks_invariants=False)
+    return scenario, timeline
+
+
+def _played(design: Design, scenario: Scenario) -> VariantCourse:
+    scenario, timeline = _run_with_administrator(design, scenario)
     counts = tuple(_counts(design, timeline))
     acts = {action.at_ms * US_PER_MS: text for action in scenario.actions if (text := _act(action))}
     tone = Judgement.GOOD if timeline.outcome.is_favourable and not acts else Judgement.DOUBTFUL

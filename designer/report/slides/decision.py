@@ -21,8 +21,8 @@ from designer.report.story.implementation import phase_names
 from designer.report.story.left_out import left_out_of_bill
 from designer.report.story.told_risks import told_risks
 
-_RISKS = Rect(BODY_BOX.x, 112, BODY_BOX.width, 384)
-_ORDER = Rect(BODY_BOX.x, 104, BODY_BOX.width, 316)
+_RISKS = Rect(BODY_BOX.x, 116, BODY_BOX.width, 380)
+_ORDER = Rect(BODY_BOX.x, 116, BODY_BOX.width, 304)
 _PHASES = Rect(BODY_BOX.x, 432, BODY_BOX.width, 56)
 _WIDE_SPACE = 24.0
 _MOST_LEFT_OUT = 3

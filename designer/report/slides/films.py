@@ -1,11 +1,11 @@
 """The two slides that are films: a planned move to the other site, and the loss of a site."""
 
+from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg, sentences
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.film.beat import BeatKind
 from designer.film.film import Film
-from designer.film.joint.courses import joint_courses
-from designer.film.joint.events import joint_failure
+from designer.film.joint.courses import recovery_run
 from designer.model.design import Design
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.report.sections.by_architecture.lookup import writer_of
@@ -39,9 +39,9 @@ def failure_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | 
     headline, effect = failure_headline(advice.chosen), telling_failure(advice.chosen)
     if headline is None or effect is None:
         return None
-    scenario = joint_courses((design,), joint_failure((design,), effect.event)).courses[0].scenario
-    timeline = None if scenario is None else try_migration(design, scenario)[0]
-    if timeline is None:
+    try:
+        timeline = recovery_run(design, effect)
+    except SimulationRefused:
         return None
     explanation = sentences(effect.reason, writer_of(design).phrases(design).times_note)
     film = _film(design, timeline, typesetter)

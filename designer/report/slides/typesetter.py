@@ -19,6 +19,7 @@ from designer.report.slides.deck import (
     VerticalAnchor,
 )
 from designer.report.slides.fitting import fitted_table, fitted_text
+from designer.report.typesetting.typography import with_no_break_spaces
 
 TITLE_SIZE, BODY_SIZE, DETAIL_SIZE, NOTE_SIZE = 25.0, 22.0, 18.0, 15.0
 _ROLE_BY_TONE = {Tone.CAUTION: Role.PENDING, Tone.BAD: Role.FAILED, Tone.GOOD: Role.ONLINE, Tone.FAINT: Role.DIM}
@@ -31,7 +32,7 @@ class SlideTypesetter:
 
     def line(self, text: Text) -> str:
         """Translate the text. A line break that the architect typed becomes a space."""
-        return " ".join(self.translator.render(text).splitlines())
+        return with_no_break_spaces(" ".join(self.translator.render(text).splitlines()), self.translator.language)
 
     def heading(self, text: Text, size: float = BODY_SIZE, role: Role = Role.TEXT) -> SlideText:
         return SlideText(self.line(text), size, role, is_bold=True)
@@ -75,7 +76,8 @@ class SlideTypesetter:
         return Slide(topic, heading, tuple(parts), self.notes(notes))
 
     def notes(self, notes: Iterable[Text | None]) -> tuple[str, ...]:
-        return tuple(dict.fromkeys(self.line(note) for note in notes if note))
+        paragraphs = (line for note in notes if note for line in self.translator.render(note).splitlines())
+        return tuple(dict.fromkeys(filter(None, paragraphs)))
 
 
 def side_by_side(row: Rect, count: int, gap: float) -> list[Rect]:
