@@ -8,7 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from itertools import chain
-from math import ceil
+from math import ceil, inf
 
 from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.figures.survivors import Placement, after_losses, left_out_for, not_counted_text, settled
@@ -89,6 +89,18 @@ class Headroom:
         """The free share. Memory that is too fragmented for a waiting VM is no headroom."""
         return min(self.grown.free_percent, 0.0) if self.not_started else self.grown.free_percent
 
+    @property
+    def fits_only_without_buffers(self) -> bool:
+        return self.pool.needed_mib <= self.pool.available_mib < self.pool.wanted_mib
+
+    def most_memory_growth(self, least_free_percent: int) -> float:
+        """Return the percentage by which today's load can grow while this share of the memory stays free."""
+        return _growth_to(self.pool.available_mib * (100 - least_free_percent) / 100, self.pool.wanted_mib)
+
+    def most_cpu_growth(self, most_vcpus_per_core: float) -> float:
+        """Return the percentage by which today's load can grow before the cores carry more than this."""
+        return _growth_to(most_vcpus_per_core * self.pool.cores, self.pool.vcpus)
+
     def meets(self, target_percent: int | None) -> bool:
         """Whether every VM starts and the target is met; without a target, whether the VMs get what they want."""
         return not self.not_started and self.percent >= (target_percent or 0)
@@ -117,6 +129,10 @@ def worst_cpu_load(design: Design) -> Headroom | None:
 def after_growth(design: Design, figure: Message) -> Message:
     """Say that a figure includes the growth, if the design has any."""
     return msg("{figure} after growth", figure=figure) if _growth(design) else figure
+
+
+def _growth_to(capacity: float, load: float) -> float:
+    return round(100 * capacity / load - 100, 6) if load else inf
 
 
 def _growth(design: Design) -> int:

@@ -70,7 +70,7 @@ def test_a_requirement_without_an_answer_is_an_open_point_and_no_note_to_the_cli
     points = placeholders_in(gathered(Targets()).project, Profile.HLD)
 
     assert texts(typed.rows[0]) == ["VMs stay available."]
-    assert list(map(str, points)) == ["The requirement req-01 has no design response."]
+    assert list(map(str, points)) == ["The requirement req-1 has no design response."]
 
 
 @pytest.mark.parametrize(

@@ -32,7 +32,7 @@ from designer.report.sections.hld.latency import stretched_latency
 from designer.report.sections.topics import Topic, clauses
 from designer.report.terms import QUORUM_MODE
 from designer.storage.capacity.logs import log_volumes
-from designer.storage.racks import SiteText, has_racks, heartbeat_between_sites, worded_for
+from designer.storage.racks import SiteText, heartbeat_between_sites, worded_for
 from designer.storage.selection import protected_volumes
 from designer.topology.carriers import carriers_of
 
@@ -170,9 +170,9 @@ def _extent(design: Design) -> Iterator[Message]:
     ids = {site.id for site in cluster_sites(design)}
     distances = [link.distance_km for link in design.network_links if {link.a, link.b} <= ids]
     distances += [link.distance_km for link in design.replication_links]
-    km = min(filter(None, distances), default=0)
-    if km and not has_racks(design):
-        yield msg("It spans {sites}, {km}\u00a0km apart.", sites=sites, km=km)
+    if km := min(filter(None, distances), default=0):
+        at_sites = msg("It spans {sites}, {km}\u00a0km apart.", sites=sites, km=km)
+        yield SiteText(at_sites, msg("It spans two racks.")).in_document(design)
 
 
 def _has_room_at_each_site(assessment: Assessment) -> bool:

@@ -181,7 +181,7 @@ def test_every_page_tells_its_number_and_the_fingerprint(reader: PdfReader) -> N
 
 
 def test_the_text_of_the_pictures_can_be_searched(reader: PdfReader) -> None:
-    options = " ".join(page_texts(reader)[2:]).partition("Options considered")[2].partition("The variants")[0]
+    options = " ".join(page_texts(reader)[2:]).partition("Options considered")[2].partition("Architecture")[0]
 
     assert options.count("Primary site") >= 3
 

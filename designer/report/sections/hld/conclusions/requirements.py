@@ -12,7 +12,7 @@ from designer.requirements.table import HEADROOM, TARGETS, VCPU_RATIO
 
 def requirements_conclusion(assessment: Assessment) -> Message:
     need = as_sentence(need_headline(assessment.design))
-    return sentences(need, _targets_met(assessment), defaults_sentence(assessment))
+    return sentences(need, _targets_met(assessment), _assumed_limits(assessment), defaults_sentence(assessment))
 
 
 def defaults_sentence(assessment: Assessment) -> Message | None:
@@ -48,6 +48,17 @@ def errors_sentence(assessment: Assessment) -> Message | None:
         len(assessment.errors),
         titles=tuple(msg("“{title}”", title=title) for title in assessment.errors),
     )
+
+
+def _assumed_limits(assessment: Assessment) -> Message | None:
+    """Such a limit has a row in the table, but counts neither as met nor as missed."""
+    count = sum(check.target is not None and check.is_met is None for check in assessment.targets)
+    text = msg_n(
+        "A further limit is only assumed, and remains to be confirmed.",
+        "{n} further limits are only assumed, and remain to be confirmed.",
+        count,
+    )
+    return text if count else None
 
 
 def _targets_met(assessment: Assessment) -> Message:

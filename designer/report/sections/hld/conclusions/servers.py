@@ -1,7 +1,7 @@
 """Why these servers: the failure that they must carry, what it leaves, and whether memory or CPU runs out first."""
 
 from collections.abc import Iterator
-from math import floor, inf
+from math import floor
 
 from designer.analysis.figures.survivors import not_counted_text
 from designer.analysis.headroom import Headroom, checked_headroom, worst_cpu_load
@@ -54,19 +54,15 @@ def servers_conclusion(assessment: Assessment) -> Message:
 
 
 def _memory_limit(design: Design, room: Headroom) -> _Limit:
-    usable_mib = room.pool.available_mib * (100 - (design.cluster.targets.headroom_percent or 0)) / 100
-    return _Limit(msg_in("tighter limit", "memory"), room, _spare_percent(usable_mib, room.pool.wanted_mib))
+    least_free = design.cluster.targets.headroom_percent or 0
+    return _Limit(msg_in("tighter limit", "memory"), room, room.most_memory_growth(least_free))
 
 
 def _cpu_limit(design: Design, load: Headroom | None) -> Iterator[_Limit]:
     """Without a target for the vCPUs per core, CPU sets no limit."""
     most = design.cluster.requirements.vcpus_per_core
     if load is not None and most is not None:
-        yield _Limit(msg_in("tighter limit", "CPU"), load, _spare_percent(most * load.pool.cores, load.pool.vcpus))
-
-
-def _spare_percent(capacity: float, load: float) -> float:
-    return round(100 * capacity / load - 100, 6) if load else inf
+        yield _Limit(msg_in("tighter limit", "CPU"), load, load.most_cpu_growth(most))
 
 
 def _origin(design: Design, hardest: Headroom, *, is_enough: bool) -> Message:
@@ -145,5 +141,5 @@ def _memory_shortage(assessment: Assessment) -> Iterator[Message]:
     elif (loss := assessment.tightest_site_loss) is not None and shortage(design, loss.memory) is not None:
         yield msg("All VMs start only because Dynamic Memory gives them less than they demand, so they run slower.")
         yield from filter(None, (not_counted_text(design, loss.effect.event.partition(":")[2]),))
-    elif room.pool.needed_mib <= room.pool.available_mib < room.pool.wanted_mib:
+    elif room.fits_only_without_buffers:
         yield msg("In the worst case the VMs fit only because Dynamic Memory reduces their buffers.")
