@@ -10,8 +10,8 @@ from designer.costs.lost_prices import quoted_in_other_size
 from designer.costs.price_rows import price_rows, sized_title
 from designer.report.open_points import open_errors, placeholders_in
 from designer.report.profile import Profile
+from designer.report.sections.story.left_out import FCIP_GATEWAYS, left_out_of_bill
 from designer.report.stated_facts import text_warnings
-from designer.report.story.left_out import FCIP_GATEWAYS, left_out_of_bill
 from designer.report.subject import DocumentSubject
 from designer.report.versions.history import current_version, history, printed_details
 from designer.requirements.differences import differences

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from designer.base.record import record
-from designer.base.texts import Decimal, Message, Translator
+from designer.base.texts import Decimal, Message, Param, Translator
 
 _SLOT = "\ue000"
 _UNIT = re.compile(r"[^\d\"\\,;:()]{0,16}")
@@ -80,7 +80,7 @@ def in_one_unit(column: Sequence[FormattedNumber | None]) -> list[FormattedNumbe
 
 def _with_slots(message: Message, numbers: list[Decimal], translator: Translator) -> str:
     """Render the message with a slot in place of each number, and collect the numbers."""
-    parameters = []
+    parameters: list[tuple[str, Param]] = []
     for name, value in message.params:
         if isinstance(value, Message):
             parameters.append((name, _with_slots(value, numbers, translator)))

@@ -8,7 +8,7 @@ from designer.report.clusters import real_clusters
 from designer.report.content import Align, Cell, Column, Paragraph, Row, Section, Table, highlighted
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.story.headlines import as_sentence, migration_headline
+from designer.report.sections.story.headlines import as_sentence, migration_headline
 from designer.resilience.failover.replica_failover import planned_failovers
 from designer.resilience.failover.switch_order import switch_order
 from designer.runbook.tiers import backup_names

@@ -34,11 +34,16 @@ from designer.report.evidence import Evidence
 from designer.report.languages import cut_alike, document_translators
 from designer.report.paper import PORTRAIT
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.headlines import risks_headline
+from designer.report.sections.story.told_risks import MOST_RISKS, told_risks
+from designer.report.sections.story.variant_figures import (
+    VariantFigures,
+    server_failure_cell,
+    site_loss_cell,
+    targets_cell,
+)
 from designer.report.sections.variants import alt_text
-from designer.report.story.advice import ClientAdvice
-from designer.report.story.headlines import risks_headline
-from designer.report.story.told_risks import MOST_RISKS, told_risks
-from designer.report.story.variant_figures import VariantFigures, server_failure_cell, site_loss_cell, targets_cell
 
 MOST_WORDS = 276
 """With the page's header, footer and numbers, this stays within 300. The diagram's labels do not count."""

@@ -1,7 +1,7 @@
 """The deck on the documented variant: title, need, options, design, migration, the loss of a site, risks, decision.
 
-A slide's title is a headline of ``designer.report.story``, with which a chapter of the document also opens. A slide
-that has no headline does not apply, and is left out: one variant has no options, and one site no migration.
+A slide's title is a headline of ``sections.story``, with which a chapter of the document also opens. A slide that
+has no headline does not apply, and is left out: one variant has no options, and one site no migration.
 """
 
 from collections.abc import Callable
@@ -9,6 +9,7 @@ from collections.abc import Callable
 from designer.base.texts import msg
 from designer.report.evidence import Evidence
 from designer.report.sections.control import watermark
+from designer.report.sections.story.advice import ClientAdvice
 from designer.report.slides.decision import decision_slide, risks_slide
 from designer.report.slides.deck import FOOTER_BOX, FOOTER_SIZE, Deck, Slide
 from designer.report.slides.diagrams import design_slide, title_slide
@@ -16,7 +17,6 @@ from designer.report.slides.films import failure_slide, migration_slide
 from designer.report.slides.need import need_slide
 from designer.report.slides.options import options_slide
 from designer.report.slides.typesetter import SlideTypesetter
-from designer.report.story.advice import ClientAdvice
 from designer.report.terms import STATUS
 
 _SLIDES: tuple[Callable[[ClientAdvice, SlideTypesetter], Slide | None], ...] = (

@@ -10,16 +10,17 @@ from designer.base.grouping import group_by
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.base.units import memory_text
 from designer.costs.bill import money_text
+from designer.costs.parts import listed_parts
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
 from designer.report.sections.hld.circuits import circuit_orders, circuits_text
+from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.headlines import risks_headline
+from designer.report.sections.story.implementation import phase_names
+from designer.report.sections.story.left_out import left_out_of_bill
+from designer.report.sections.story.told_risks import told_risks
 from designer.report.slides.deck import BODY_BOX, Slide, SlideText, SlideTopic
 from designer.report.slides.typesetter import DETAIL_SIZE, NOTE_SIZE, SlideTypesetter, side_by_side
-from designer.report.story.advice import ClientAdvice
-from designer.report.story.headlines import risks_headline
-from designer.report.story.implementation import phase_names
-from designer.report.story.left_out import left_out_of_bill
-from designer.report.story.told_risks import told_risks
 
 _RISKS = Rect(BODY_BOX.x, 116, BODY_BOX.width, 380)
 _ORDER = Rect(BODY_BOX.x, 116, BODY_BOX.width, 304)
@@ -89,7 +90,7 @@ def _equipment(chosen: Assessment) -> Iterator[Message]:
     alike = group_by(circuit_orders(design), lambda order: (order.kind, order.rate_mbit))
     if circuits := tuple(circuits_text(orders) for orders in alike.values()):
         yield msg("Its circuits are {circuits}.", circuits=circuits)
-    if any(part.owned for part in (*design.nodes, *design.arrays)):
+    if any(part.owned for part in listed_parts(design)):
         yield msg("Equipment that you already own is not in the price.")
 
 

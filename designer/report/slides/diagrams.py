@@ -6,12 +6,12 @@ from designer.drawing.graphics.geometry import Rect
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.control import title_of
+from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.headlines import design_headline
 from designer.report.sections.variants import alt_text
 from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlidePicture, SlideTopic, VerticalAnchor
 from designer.report.slides.fitting import fitted_box
 from designer.report.slides.typesetter import SlideTypesetter
-from designer.report.story.advice import ClientAdvice
-from designer.report.story.headlines import design_headline
 from designer.report.terms import date_text
 
 READABLE_TEXT = 12.0

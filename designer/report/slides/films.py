@@ -9,12 +9,12 @@ from designer.film.joint.courses import recovery_run
 from designer.model.design import Design
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.headlines import as_sentence, failure_headline, migration_headline, telling_failure
 from designer.report.slides.deck import BODY_BOX, Slide, SlideFilm, SlideTopic
 from designer.report.slides.diagrams import READABLE_TEXT
 from designer.report.slides.fitting import fitted_box
 from designer.report.slides.typesetter import SlideTypesetter
-from designer.report.story.advice import ClientAdvice
-from designer.report.story.headlines import as_sentence, failure_headline, migration_headline, telling_failure
 from designer.runbook.acceptance.migration import try_migration
 
 _CAPTION_ROOM = 70.0

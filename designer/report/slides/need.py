@@ -11,10 +11,10 @@ from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.tiers import TierGroup, tier_groups, tier_targets
 from designer.report.content import Cell, Text, Tone
+from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.headlines import need_headline, needed_case
 from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlideTable, SlideTopic, TextArea
 from designer.report.slides.typesetter import BODY_SIZE, SlideTypesetter, below, side_by_side
-from designer.report.story.advice import ClientAdvice
-from designer.report.story.headlines import need_headline, needed_case
 
 _FIGURES = Rect(BODY_BOX.x, 150, BODY_BOX.width, 190)
 _TIERS = Rect(BODY_BOX.x, 120, BODY_BOX.width, 270)

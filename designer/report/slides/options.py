@@ -9,13 +9,18 @@ from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
 from designer.report.content import Cell, Tone
+from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.headlines import options_headline
+from designer.report.sections.story.variant_figures import (
+    VariantFigures,
+    server_failure_cell,
+    site_loss_cell,
+    targets_cell,
+)
 from designer.report.sections.variants import alt_text
 from designer.report.slides.deck import BODY_BOX, CELL_PADDING_X, Slide, SlidePicture, SlideTopic
 from designer.report.slides.fitting import fitted_box
 from designer.report.slides.typesetter import SlideTypesetter, below, side_by_side
-from designer.report.story.advice import ClientAdvice
-from designer.report.story.headlines import options_headline
-from designer.report.story.variant_figures import VariantFigures, server_failure_cell, site_loss_cell, targets_cell
 
 _TITLES_WIDTH = 216.0
 _TEXT_SIZE, _NOTE_SIZE = 16.0, 12.0

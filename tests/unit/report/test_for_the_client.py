@@ -24,7 +24,7 @@ from designer.report.sections.hld.operations import (
     security_section,
 )
 from designer.report.sections.hld.purchase import purchase_section
-from designer.report.story.left_out import left_out_of_bill
+from designer.report.sections.story.left_out import left_out_of_bill
 from tests.support.blueprints import built
 from tests.support.designs import changed_all
 from tests.support.shipped import gathered, sample_project

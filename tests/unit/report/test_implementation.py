@@ -13,8 +13,8 @@ from designer.report.outline import arranged, printed_chapters
 from designer.report.profile import Profile
 from designer.report.sections.hld.implementation import implementation_section
 from designer.report.sections.planned_tests import planned_tests
-from designer.report.story.implementation import phases
-from designer.report.story.waves import waves
+from designer.report.sections.story.implementation import phases
+from designer.report.sections.story.waves import waves
 from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all
 from tests.support.shipped import gathered, sample_project

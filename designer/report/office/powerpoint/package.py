@@ -119,7 +119,7 @@ def _add_presentation(package: _Package, default_style: str) -> None:
 def _add_notes_master(presentation: Presentation) -> None:
     """Add python-pptx's notes master, with a 16:9 picture of the slide, and list it, which python-pptx does not."""
     master = presentation.notes_master
-    for shape in master.placeholders:
+    for shape in master.shapes:  # all are placeholders
         if shape.placeholder_format.type is PP_PLACEHOLDER.SLIDE_IMAGE:
             width = round(shape.height * SLIDE.width / SLIDE.height)
             shape.left = Emu(shape.left - (width - shape.width) // 2)

@@ -28,7 +28,7 @@ from designer.report.sections.by_architecture.cluster_texts import (
     witness_needs,
     witness_phrase,
 )
-from designer.report.sections.hld.latency import stretched_latency
+from designer.report.sections.latency import stretched_latency
 from designer.report.sections.topics import Topic, clauses
 from designer.report.terms import QUORUM_MODE
 from designer.storage.capacity.logs import log_volumes

@@ -31,7 +31,6 @@ from designer.report.sections.by_architecture.cluster_texts import (
     servers_scope,
     witness_needs,
 )
-from designer.report.sections.hld.latency import standby_latency
 from designer.report.sections.inventory.local_storage import local_storage_blocks
 from designer.report.sections.inventory.replication import (
     addresses_text,
@@ -39,6 +38,7 @@ from designer.report.sections.inventory.replication import (
     unreplicated_table,
 )
 from designer.report.sections.inventory.storage import arrays_table, lun_map
+from designer.report.sections.latency import standby_latency
 from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.missing_copy import missing_copy_warning
 from designer.report.sections.topics import Topic

@@ -16,8 +16,8 @@ from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.open_findings import findings_tables
 from designer.report.sections.inventory.infrastructure import operating_settings
 from designer.report.sections.missing_copy import missing_copy_warning
+from designer.report.sections.story.headlines import as_sentence, design_headline
 from designer.report.sections.topics import Topic, clauses, lines, topics_table
-from designer.report.story.headlines import as_sentence, design_headline
 from designer.report.terms import EDITION, ENABLER
 from designer.requirements.stored_texts import current_description
 from designer.storage.selection import enabler_pairs

@@ -9,8 +9,8 @@ from designer.model.design import Design
 from designer.report.chapter import Chapter
 from designer.report.content import Align, Block, Cell, Column, FigureOrigin, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import Evidence
-from designer.report.story.implementation import ImplementationPhase, phases, reuses_equipment
-from designer.report.story.waves import Wave, copy_mbit, least_time_s, replication_mbit, waves
+from designer.report.sections.story.implementation import ImplementationPhase, phases, reuses_equipment
+from designer.report.sections.story.waves import Wave, copy_mbit, least_time_s, replication_mbit, waves
 
 
 def implementation_chapter(evidence: Evidence) -> Section | None:

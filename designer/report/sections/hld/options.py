@@ -38,7 +38,7 @@ from designer.report.languages import cut_alike, document_translators
 from designer.report.paper import PORTRAIT
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.conclusions.requirements import errors_sentence
-from designer.report.story.headlines import as_sentence, options_headline
+from designer.report.sections.story.headlines import as_sentence, options_headline
 from designer.report.terms import JUDGEMENT
 from designer.requirements.stored_texts import current_description
 

@@ -22,7 +22,7 @@ from designer.report.content import Block, Cell, Column, GroupRow, Paragraph, Ro
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.requirements import errors_note
-from designer.report.story.headlines import as_sentence, failure_headline
+from designer.report.sections.story.headlines import as_sentence, failure_headline
 from designer.report.terms import JUDGEMENT
 from designer.storage.failover_table import DataLoss
 

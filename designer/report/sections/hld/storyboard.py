@@ -16,7 +16,7 @@ from designer.model.node import Node
 from designer.model.workload import VirtualMachine
 from designer.report.content import Paragraph, Storyboard, StoryFrame
 from designer.report.evidence import AnalysedDesign
-from designer.report.story.headlines import as_sentence, migration_headline
+from designer.report.sections.story.headlines import as_sentence, migration_headline
 from designer.report.terms import PHASE
 from designer.runbook.acceptance.migration import typical_migration
 from designer.storage.lookup import kind_of

@@ -63,7 +63,7 @@ from designer.planning.network.routing import Router, router_of
 from designer.replica.clusters import each_cluster, used_witness_paths
 from designer.report.content import Align, Cell, Column, Formula, GroupRow, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
-from designer.report.story.left_out import left_out_of
+from designer.report.sections.story.left_out import left_out_of
 from designer.report.terms import medium_text
 from designer.topology.carriers import is_on_routes
 

@@ -14,10 +14,10 @@ from designer.report.chapter import Chapter
 from designer.report.content import Cell, Paragraph, Section, Table, texts_in
 from designer.report.evidence import gather
 from designer.report.profile import Profile
+from designer.report.sections.story.headlines import failure_headline
 from designer.report.sections.summary import summary_section
 from designer.report.slides.compose import build_deck
 from designer.report.slides.deck import SlideTable, SlideTopic, TextArea
-from designer.report.story.headlines import failure_headline
 from tests.support.designs import changed_all
 from tests.support.shipped import compared, gathered, sample_project
 

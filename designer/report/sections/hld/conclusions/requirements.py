@@ -6,7 +6,7 @@ from designer.assessment.target_texts import target_name, the_targets_text
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.requirements import FactOrigin
 from designer.model.tiers import tier_groups
-from designer.report.story.headlines import as_sentence, need_headline
+from designer.report.sections.story.headlines import as_sentence, need_headline
 from designer.requirements.table import HEADROOM, TARGETS, VCPU_RATIO
 
 

@@ -83,11 +83,11 @@ def _product_limits(design: Design) -> Iterator[_Limit]:
         limit = product.longest_rtt_us(lun.mode)
         if limit is None:
             continue
-        values = {"rtt": milliseconds_text(limit.value), "product": replication_label(product, lun.mode)}
+        rtt, name = milliseconds_text(limit.value), replication_label(product, lun.mode)
         if limit.standing in {Standing.PUBLISHED, Standing.ENTERED}:
-            text = msg("At most {rtt} for replication, the limit of {product}.", **values)
+            text = msg("At most {rtt} for replication, the limit of {product}.", rtt=rtt, product=name)
         else:
-            text = msg("At most {rtt} for replication, the assumed limit of {product}.", **values)
+            text = msg("At most {rtt} for replication, the assumed limit of {product}.", rtt=rtt, product=name)
         yield limit.value, text
 
 

@@ -155,7 +155,7 @@ def _copies_in_sync(design: Design) -> Message | None:
 
 
 def _lost_parts(design: Design, failures: Sequence[str]) -> tuple[Message, ...]:
-    tested = set()
+    tested: set[LossKind] = set()
     for event in failures:
         losses = parse_target(event, design)[0]
         tested.update(loss.kind for loss in losses)

@@ -17,7 +17,7 @@ from designer.comparison.summary.key_rows import cost_reference
 from designer.costs.bill import money_text
 from designer.report.content import Cell, Tone
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.story.advice import ClientAdvice
+from designer.report.sections.story.advice import ClientAdvice
 from designer.requirements.equipment_texts import uncounted_cost_text
 from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, worded_for
