@@ -241,7 +241,7 @@ CAVEATS: tuple[Caveat, ...] = (
         _compresses_on_fast_network,
         msg(
             "Above 10\u00a0Gbit/s or with RDMA, compression may save less than assumed, and SMB Direct is usually "
-            "faster. Do not choose the transport by these times."
+            "faster."
         ),
     ),
     Caveat(

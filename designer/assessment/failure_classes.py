@@ -9,7 +9,7 @@ from designer.analysis.outage_causes import Cause, cause_of
 from designer.analysis.single_verdicts import rows_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import Evaluation, evaluation_of, single_evaluations
-from designer.assessment.failure_lines import FailureLine
+from designer.assessment.failure_lines import TierLine
 from designer.assessment.failure_names import Event, PartClass, Parts, class_name, parts_of
 from designer.assessment.node_pairs import can_pairs_add_harm
 from designer.assessment.sequences import failure_then_site_evaluations, site_then_node_evaluations
@@ -47,7 +47,7 @@ class FailureClass:
     tier_causes: tuple[tuple[str, Cause | None], ...] = ()
     """The cause of each tier's gravest effect, by the tier's name."""
 
-    def of_line(self, line: FailureLine) -> "FailureClass":
+    def of_line(self, line: TierLine) -> "FailureClass":
         """Return the class as the VMs of one line of a table see it."""
         if not line.tiers:
             return self

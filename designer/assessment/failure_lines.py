@@ -17,7 +17,7 @@ from designer.model.tiers import tier_title
 
 
 @record
-class FailureLine:
+class TierLine:
     """``worst`` holds the effects on the VMs of ``tiers`` alone. Without ``tiers`` the line is about every tier.
 
     A line that ``is_left_out`` is about the VMs that stay off as planned or have no replica, to which the times of
@@ -48,11 +48,11 @@ class FailureLine:
         return text if self.title is None else msg("{name}: {value}", name=self.title, value=text)
 
 
-def failure_lines(design: Design, worst: WorstCase) -> tuple[FailureLine, ...]:
+def failure_lines(design: Design, worst: WorstCase) -> tuple[TierLine, ...]:
     """Split one failure, or a class of them. The VMs that the design covers come first, in start order."""
     names = [name for name, _ in worst.effects[0].by_tier]
     if not names:
-        return tuple(FailureLine((), worst, is_left_out) for is_left_out in _parts(worst))
+        return tuple(TierLine((), worst, is_left_out) for is_left_out in _parts(worst))
 
     alike: dict[tuple[bool, object], list[str]] = {}
     for name in names:
@@ -64,9 +64,9 @@ def failure_lines(design: Design, worst: WorstCase) -> tuple[FailureLine, ...]:
     lines = []
     for (is_left_out, _), tiers in alike.items():
         if tiers == names:
-            lines.append(FailureLine((), worst, is_left_out))
+            lines.append(TierLine((), worst, is_left_out))
         else:
-            lines.append(FailureLine(tuple(tiers), worst.of_tiers(tiers), is_left_out))
+            lines.append(TierLine(tuple(tiers), worst.of_tiers(tiers), is_left_out))
     return tuple(sorted(lines, key=lambda line: line.is_left_out))
 
 

@@ -7,7 +7,7 @@ from designer.analysis.outage_causes import Cause
 from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.failure_classes import FailureClass
-from designer.assessment.failure_lines import FailureLine
+from designer.assessment.failure_lines import TierLine
 from designer.assessment.outcome_words import left_out_note, stay_off_note
 from designer.assessment.targets import rpo_text, rto_text
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
@@ -44,7 +44,7 @@ def what_happens(design: Design, failure: FailureClass) -> Message:
     return sentences(running, *(msg("{title}.", title=capitalised(note)) for note in notes))
 
 
-def who_stays_off(design: Design, line: FailureLine, lines: Sequence[FailureLine]) -> Message:
+def who_stays_off(design: Design, line: TierLine, lines: Sequence[TierLine]) -> Message:
     """Count the VMs that a line leaves out, and name their site if another of the ``lines`` tells of the other one."""
     note = left_out_note(len(line.effect.left_out), line.effect.planned_off_count)
     same_tiers = (other for other in lines if other is not line and set(other.tiers) & set(line.tiers))

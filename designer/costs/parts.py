@@ -295,7 +295,8 @@ def _others(design: Design) -> Iterator[BomItem]:
     if design.switches:
         name, sites = msg("Fibre Channel switch"), [design.site(it.site) for it in fabric_switches(design)]
     else:
-        name, sites = msg("Storage fabric"), [site for site in fabric_sites(design) for _ in range(site.fabrics)]
+        name = msg("Fibre Channel fabric (one or more switches)")
+        sites = [site for site in fabric_sites(design) for _ in range(site.fabrics)]
     for owned, count in Counter(site.fabrics_owned for site in sites).items():
         yield BomItem(FABRIC, PartGroup.OTHER, name, count, owned=owned)
     if design.mediator is not None:

@@ -52,8 +52,10 @@ def _texts(project: Project) -> Iterator[str]:
     yield from (details.summary, details.decision_asked, project.recommendation_reason, details.template.footer)
     for chapter in details.chapters:
         yield from (chapter.title, chapter.markdown)
+    yield from (cost.name for cost in project.prices.named_costs)
     for design in project.designs:
         yield from (design.label, design.description)
+        yield from (cost.name for cost in design.cluster.costs.named_costs)
         yield from (text for box in design.shown_boxes for text in (box.name, box.detail))
         yield from (arrow.name for arrow in design.shown_arrows)
         for waiver in design.waivers:

@@ -3,13 +3,13 @@
 from dataclasses import replace
 
 from designer.assets.samples import sample
-from designer.costs.parts import parts_of
+from designer.costs.parts import OTHER, parts_of
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.note import Waiver
 from designer.model.policy import Targets
-from designer.model.prices import Price, PriceList
+from designer.model.prices import NamedCost, Price, PriceList
 from designer.model.project import Project
 from designer.model.project_data.part_kinds import SURVIVORS
 from designer.model.project_data.register import (
@@ -383,14 +383,14 @@ _PRICES = {
     "mediator": Price(once=1000),
     "witness/": Price(once=1000),
     "witness-link": Price(yearly=1200),
-    "other": Price(once=30_000),
 }
 """In euros, by how the kind of a part starts."""
 
 
 def _example_prices(project: Project) -> PriceList:
-    prices = PriceList(currency="EUR", years=5, is_example=True)
-    for part in (part for design in project.designs for part in parts_of(design)):
+    services = NamedCost(name="Installation services", price=Price(once=30_000))
+    prices = PriceList(currency="EUR", years=5, is_example=True, named_costs=(services,))
+    for part in (part for design in project.designs for part in parts_of(design) if part.kind != OTHER):
         (price,) = (price for start, price in _PRICES.items() if part.kind.startswith(start))
         is_smaller_array = (part.unsized_kind or "").endswith(SURVIVORS)
         prices = prices.with_price(part.kind, Price(once=95_000, yearly=9500) if is_smaller_array else price)

@@ -164,7 +164,17 @@ def _article_design(blueprint: Blueprint, description: str) -> Design:
         ),
     )
     # The single node of 2+1 runs the VMs only under memory pressure, so there is no room to grow.
-    return with_stated_growth(design, 0).evolve(layout=arrange(design))
+    return _with_existing_storage_and_links(with_stated_growth(design, 0).evolve(layout=arrange(design)))
+
+
+def _with_existing_storage_and_links(design: Design) -> Design:
+    """The project buys only the servers and their licences, so the variants' costs compare those."""
+    return design.evolve(
+        sites=tuple(site.evolve(fabrics_owned=True) for site in design.sites),
+        arrays=tuple(array.evolve(owned=True) for array in design.arrays),
+        replication_links=tuple(link.evolve(owned=True) for link in design.replication_links),
+        network_links=tuple(link.evolve(owned=True) for link in design.network_links),
+    )
 
 
 _PLACES = {PRIMARY: "Praha", SECONDARY: "Kolín"}

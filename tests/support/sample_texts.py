@@ -6,6 +6,7 @@ from designer.model.project_data.register import Translation
 
 _Text = tuple[str, str]
 
+_COST_NAMES = {"Installation services": "Instalační služby"}
 _ARTICLE: dict[str, _Text] = {
     "need": (
         ("Six virtual servers must survive a failed host, and run in Kolín if Praha is lost."),
@@ -61,11 +62,11 @@ _ARTICLE: dict[str, _Text] = {
     ),
     "materials": (
         (
-            "The arrays with MirrorView/S, the storage fabrics and both links are in place, and are listed only for "
-            "completeness. Once the vendor has confirmed MirrorView/CE, order it instead of SRDF/CE."
+            "The existing arrays are licensed for MirrorView/S. Once the vendor has confirmed MirrorView/CE, order it "
+            "instead of SRDF/CE."
         ),
         (
-            "Pole s MirrorView/S, sítě SAN i obě linky už existují a jsou uvedeny jen pro úplnost. Jakmile výrobce "
+            "Stávající pole mají licenci na MirrorView/S. Jakmile výrobce "
             "potvrdí MirrorView/CE, objednejte je místo SRDF/CE."
         ),
     ),
@@ -107,13 +108,13 @@ _ACTIVE_ACTIVE: dict[str, _Text] = {
         (
             "The project delivers six servers, two arrays, the witness and the mediator, up to the acceptance tests. "
             "It does not include:\n\n"
-            "- the migration of the existing VMs, which is planned separately,\n"
+            "- the work of moving the existing VMs, which follows the acceptance tests and is priced separately,\n"
             "- changes to the applications inside the VMs,\n"
             "- recovery from a disaster that affects both sites."
         ),
         (
             "Projekt dodá šest serverů, dvě pole, witness a mediátor, až po akceptační testy. Nezahrnuje:\n\n"
-            "- migraci stávajících VM, která se plánuje samostatně,\n"
+            "- práce na přesunu stávajících VM, který následuje po akceptačních testech a oceňuje se zvlášť,\n"
             "- úpravy aplikací uvnitř VM,\n"
             "- obnovu po havárii, která zasáhne obě lokality."
         ),
@@ -178,5 +179,6 @@ def with_texts(name: str, project: Project) -> Project:
     document = project.document.evolve(summary=english.pop("need"), decision_asked=english.pop("decision"))
     document = document.evolve(title=english.pop("title", document.title))
     document = document.evolve(chapters=tuple(ChapterText(chapter=key, markdown=text) for key, text in english.items()))
-    czech = (Translation(text=text, language="cs", said=said) for text, said in texts.values())
+    pairs = [*texts.values(), *((cost.name, _COST_NAMES[cost.name]) for cost in project.prices.named_costs)]
+    czech = (Translation(text=text, language="cs", said=said) for text, said in pairs)
     return project.evolve(document=document.with_translations(czech))

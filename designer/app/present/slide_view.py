@@ -12,7 +12,7 @@ from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.base.texts import msg
 from designer.film.beat import Cue
-from designer.report.slides.deck import SLIDE, Slide, SlideTable, TextArea
+from designer.report.slides.deck import SLIDE, Slide, SlideTable, SlideTextBox
 
 _SURROUND = "#202020"
 
@@ -88,7 +88,7 @@ class SlideView(QWidget):
 def _spoken_lines(slide: Slide) -> Iterator[str]:
     """Yield what follows the title, in reading order: paragraphs, rows, and the descriptions of pictures."""
     for part in slide.parts:
-        if isinstance(part, TextArea):
+        if isinstance(part, SlideTextBox):
             yield from (paragraph.text for paragraph in part.paragraphs)
         elif isinstance(part, SlideTable):
             for row in part.rows:

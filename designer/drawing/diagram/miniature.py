@@ -204,7 +204,9 @@ class Miniature:
         at = Point(left, baseline(middle, style.size))
         room = frame.right - padding / 2 - left
         # "Secondary" tells a default name from the other better than "Secon…y site" does.
-        names = (site.name, site.name.split()[0]) if has_default_name([site.name]) else (site.name,)
+        names = (
+            (site.name, self.lettering.shown(site.name).split()[0]) if has_default_name([site.name]) else (site.name,)
+        )
         yield self.lettering.line(self.lettering.fitting(names, style, room), at, style, room=room)
 
     def _server_room(self, frame: Rect) -> Rect:

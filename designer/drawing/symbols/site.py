@@ -77,7 +77,7 @@ def _title_and_figures(look: SiteLook, at: Point, style: Style, lettering: Lette
     """
     room, whole = look.width - _PADDING - at.x, title_text(look.name, look.place)
     is_down = look.health is Health.DOWN
-    titles = (whole, look.name, look.name.partition(" ")[0])
+    titles = (whole, look.name, lettering.shown(look.name).partition(" ")[0])
     title = lettering.fitting(titles if lettering.is_brief else titles[:1], style, room)
     beside = titles if is_down or look.hardware else (title,)
     figures_style = _FAILED_STYLE if is_down else _COUNTS

@@ -8,9 +8,9 @@ from designer.base.texts import Message, msg, sentences
 from designer.costs.kind_texts import quoted_details
 from designer.costs.lost_prices import quoted_in_other_size
 from designer.costs.price_rows import price_rows, sized_title
+from designer.report.left_out import FCIP_GATEWAYS, left_out_of_bill
 from designer.report.open_points import open_errors, placeholders_in
 from designer.report.profile import Profile
-from designer.report.sections.story.left_out import FCIP_GATEWAYS, left_out_of_bill
 from designer.report.stated_facts import text_warnings
 from designer.report.subject import DocumentSubject
 from designer.report.versions.history import current_version, history, printed_details

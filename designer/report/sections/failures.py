@@ -7,7 +7,7 @@ from functools import reduce
 from designer.analysis.caveats import Result, caveats_note
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import effect_of
-from designer.assessment.failure_lines import FailureLine, failure_lines
+from designer.assessment.failure_lines import TierLine, failure_lines
 from designer.assessment.failure_rating import rate_failure, rate_verdict
 from designer.assessment.outcome_words import Judgement, impact_of, left_out_note
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
@@ -223,7 +223,7 @@ def _results(design: Design, row: FailureRow, effect: Effect) -> Iterator[_Resul
         yield _Result(outcome, _outage(design, own), data_lost, _procedure(design, row.verdict, own), own)
 
 
-def _left_out_result(line: FailureLine) -> _Result:
+def _left_out_result(line: TierLine) -> _Result:
     effect = line.effect
     outcome = Cell(line.named(left_out_note(len(effect.left_out), effect.planned_off_count)), Tone.CAUTION)
     if line.is_restored:
@@ -249,7 +249,7 @@ def _title(design: Design, group: FailureGroup, row: FailureRow) -> Cell:
     return Cell(title, capital=True, strong=True)
 
 
-def _outcome(design: Design, verdict: Verdict, line: FailureLine) -> Cell:
+def _outcome(design: Design, verdict: Verdict, line: TierLine) -> Cell:
     """A missed RTO or RPO is named in its own column; any other reason for the colour is named here."""
     impact = line.effect.impact if line.tiers else impact_of(design, verdict)
     rating = rate_failure(design, line.effect)

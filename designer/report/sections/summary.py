@@ -125,7 +125,8 @@ class _Page:
         advice = self._advice
         case = tuple(self._case(own.reason))
         lacks_figures = set(case).isdisjoint(drawbacks(advice.chosen))
-        site_loss = writer_of(advice.chosen.design).site_loss(advice.chosen, with_figures=lacks_figures)
+        has_room = self.risk_count > 1  # the table has the figures too
+        site_loss = writer_of(advice.chosen.design).site_loss(advice.chosen, with_figures=lacks_figures and has_room)
         steps = (
             Paragraph(step.brief if self._is_brief else step.text, label=msg("{title}.", title=step.title))
             for step in advice.steps

@@ -13,11 +13,11 @@ from designer.costs.bill import money_text
 from designer.costs.parts import listed_parts
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
+from designer.report.left_out import left_out_of_bill
 from designer.report.sections.hld.circuits import circuit_orders, circuits_text
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import risks_headline
 from designer.report.sections.story.implementation import phase_names
-from designer.report.sections.story.left_out import left_out_of_bill
 from designer.report.sections.story.told_risks import told_risks
 from designer.report.slides.deck import BODY_BOX, Slide, SlideText, SlideTopic
 from designer.report.slides.typesetter import DETAIL_SIZE, NOTE_SIZE, SlideTypesetter, side_by_side

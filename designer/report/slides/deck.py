@@ -71,7 +71,7 @@ class SlideText:
 
 
 @record
-class TextArea:
+class SlideTextBox:
     """Paragraphs that fit into ``box``. With a ``fill`` it is a rounded panel, whose text keeps ``PANEL_PADDING``."""
 
     box: Rect
@@ -115,7 +115,7 @@ class SlideFilm:
     alt: str
 
 
-SlidePart = TextArea | SlideTable | SlidePicture | SlideFilm
+SlidePart = SlideTextBox | SlideTable | SlidePicture | SlideFilm
 
 
 @record
@@ -126,7 +126,7 @@ class Slide:
     """
 
     topic: SlideTopic
-    title: TextArea
+    title: SlideTextBox
     parts: tuple[SlidePart, ...]
     notes: tuple[str, ...]
 

@@ -19,7 +19,7 @@ from designer.report.slides.deck import (
     PANEL_PADDING,
     SlideTable,
     SlideText,
-    TextArea,
+    SlideTextBox,
 )
 
 _SHRINK_STEPS = (1.0, 0.92, 0.85, 0.78, 0.7, 0.62)
@@ -38,7 +38,7 @@ def indent_of(paragraph: SlideText) -> float:
     return BULLET_INDENT if paragraph.has_bullet or paragraph.is_indented else 0.0
 
 
-def text_box(area: TextArea) -> Rect:
+def text_box(area: SlideTextBox) -> Rect:
     return area.box if area.fill is None else area.box.grown(-PANEL_PADDING)
 
 
@@ -53,7 +53,7 @@ def text_height(paragraphs: Sequence[SlideText], width: float, ruler: TextRuler)
     return lines + sum(paragraph.space_before for paragraph in paragraphs[1:])
 
 
-def fitted_text(area: TextArea, ruler: TextRuler) -> TextArea:
+def fitted_text(area: SlideTextBox, ruler: TextRuler) -> SlideTextBox:
     box = text_box(area)
     for share in _SHRINK_STEPS:
         paragraphs = [_shrunk(paragraph, share) for paragraph in area.paragraphs]

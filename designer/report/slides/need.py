@@ -13,7 +13,7 @@ from designer.model.tiers import TierGroup, tier_groups, tier_targets
 from designer.report.content import Cell, Text, Tone
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import need_headline, needed_case
-from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlideTable, SlideTopic, TextArea
+from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlideTable, SlideTextBox, SlideTopic
 from designer.report.slides.typesetter import BODY_SIZE, SlideTypesetter, below, side_by_side
 
 _FIGURES = Rect(BODY_BOX.x, 150, BODY_BOX.width, 190)
@@ -66,7 +66,7 @@ def _figures(design: Design, targets: RecoveryTargets) -> Iterator[tuple[Message
         yield percent_text(growth), msg("growth is allowed for")
 
 
-def _tile(box: Rect, value: Message, meaning: Message, typesetter: SlideTypesetter) -> TextArea:
+def _tile(box: Rect, value: Message, meaning: Message, typesetter: SlideTypesetter) -> SlideTextBox:
     return typesetter.panel(box, typesetter.heading(value, _FIGURE_SIZE, Role.PRIMARY), typesetter.aside(meaning))
 
 

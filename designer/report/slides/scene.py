@@ -32,8 +32,8 @@ from designer.report.slides.deck import (
     SlidePicture,
     SlideTable,
     SlideText,
+    SlideTextBox,
     SlideTopic,
-    TextArea,
     VerticalAnchor,
 )
 from designer.report.slides.fitting import face_of, indent_of, lines_of, text_box, text_height
@@ -56,7 +56,7 @@ def slide_marks(deck: Deck, index: int, ruler: TextRuler) -> SlideMarks:
     own: list[Mark] = [area(rectangle(COVER_BAND), Role.PRIMARY)] if is_cover else [*_footer(deck, index, ruler)]
     pictures: list[Mark] = []
     for part in slide.parts:
-        if isinstance(part, TextArea):
+        if isinstance(part, SlideTextBox):
             own += _text_marks(part, ruler)
         elif isinstance(part, SlideTable):
             own += _table_marks(part, ruler)
@@ -72,14 +72,14 @@ def _placed(marks: tuple[Mark, ...], bounds: Rect, box: Rect) -> Group:
 
 def _footer(deck: Deck, index: int, ruler: TextRuler) -> Iterator[Mark]:
     footer = SlideText(deck.footer, FOOTER_SIZE, Role.DIM)
-    yield from _text_marks(TextArea(FOOTER_BOX, (footer,), VerticalAnchor.MIDDLE), ruler)
+    yield from _text_marks(SlideTextBox(FOOTER_BOX, (footer,), VerticalAnchor.MIDDLE), ruler)
     counter = f"{index + 1} / {len(deck.slides)}"
     width = ruler.width(counter, FOOTER_SIZE, face_of(footer))
     origin = Point(COUNTER_BOX.right - width, baseline(COUNTER_BOX.centre.y, FOOTER_SIZE))
     yield Text(origin, counter, width, FOOTER_SIZE, role=Role.DIM)
 
 
-def _text_marks(part: TextArea, ruler: TextRuler) -> Iterator[Mark]:
+def _text_marks(part: SlideTextBox, ruler: TextRuler) -> Iterator[Mark]:
     if part.fill is not None:
         yield area(rounded_rectangle(part.box, PANEL_RADIUS), part.fill)
     box = text_box(part)
@@ -107,7 +107,7 @@ def _table_marks(table: SlideTable, ruler: TextRuler) -> Iterator[Mark]:
             if column == table.tinted_column:
                 yield area(rectangle(Rect(left, top, width, height)), Role.PRIMARY_TINT)
             inner = Rect(left + CELL_PADDING_X, top, width - 2 * CELL_PADDING_X, height)
-            yield from _text_marks(TextArea(inner, (cell,), VerticalAnchor.MIDDLE), ruler)
+            yield from _text_marks(SlideTextBox(inner, (cell,), VerticalAnchor.MIDDLE), ruler)
             left += width
         top += height
         yield line(polyline((Point(table.box.x, top), Point(table.box.right, top))), Role.LINE)

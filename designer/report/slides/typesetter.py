@@ -14,8 +14,8 @@ from designer.report.slides.deck import (
     SlidePart,
     SlideTable,
     SlideText,
+    SlideTextBox,
     SlideTopic,
-    TextArea,
     VerticalAnchor,
 )
 from designer.report.slides.fitting import fitted_table, fitted_text
@@ -50,11 +50,13 @@ class SlideTypesetter:
     def cell(self, cell: Cell, size: float) -> SlideText:
         return SlideText(self.line(cell.text), size, _ROLE_BY_TONE.get(cell.tone, Role.TEXT), cell.strong)
 
-    def area(self, box: Rect, paragraphs: Iterable[SlideText], anchor: VerticalAnchor = VerticalAnchor.TOP) -> TextArea:
-        return fitted_text(TextArea(box, tuple(paragraphs), anchor), self.ruler)
+    def area(
+        self, box: Rect, paragraphs: Iterable[SlideText], anchor: VerticalAnchor = VerticalAnchor.TOP
+    ) -> SlideTextBox:
+        return fitted_text(SlideTextBox(box, tuple(paragraphs), anchor), self.ruler)
 
-    def panel(self, box: Rect, *paragraphs: SlideText) -> TextArea:
-        panel = TextArea(box, paragraphs, VerticalAnchor.MIDDLE, is_centred=True, fill=Role.PRIMARY_TINT)
+    def panel(self, box: Rect, *paragraphs: SlideText) -> SlideTextBox:
+        panel = SlideTextBox(box, paragraphs, VerticalAnchor.MIDDLE, is_centred=True, fill=Role.PRIMARY_TINT)
         return fitted_text(panel, self.ruler)
 
     def table(

@@ -123,7 +123,7 @@ def test_without_prices_ten_more_servers_do_not_pay_for_fewer_licences():
     found = recommended(servers(7, 16, 768), servers(2, 64, 1024))
 
     assert plain(found.deciding) == (
-        "2+2 is the least costly variant that meets every target, even if one kind of estimate is a third off."
+        "2+2 is the least costly variant that meets every target, even if we misjudge one cost category by a third."
     )
     assert plain(found.step_up.text).startswith("It has 10 servers more and costs about ")
     assert "by our estimate" in plain(found.step_up.text)

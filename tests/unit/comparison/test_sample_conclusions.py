@@ -34,7 +34,7 @@ def test_the_compromise_of_the_article_wins_for_its_authors_reasons():
     found = compared("article").recommendation
 
     assert str(found.deciding) == (
-        "2+1 is the least costly variant that meets every target, even if one kind of estimate is a third off; "
+        "2+1 is the least costly variant that meets every target, even if we misjudge one cost category by a third; "
         "2+1 and 2+2 have the error “SRDF/CE on MirrorView arrays”."
     )
     assert str(found.gives_up[0]).replace("\u00a0", " ") == (

@@ -61,7 +61,10 @@ def test_only_a_default_is_graded_as_documented_or_measured(part, changes, title
 
 
 def test_the_procedures_give_the_worse_ending_of_a_race():
-    times = {str(procedure.title).split()[0]: str(procedure.time) for procedure in outline(active_active())}
+    times = {
+        str(procedure.title).removeprefix("The ").split()[0].capitalize(): str(procedure.time)
+        for procedure in outline(active_active())
+    }
 
     assert "; at worst, outage of" in times["Link"]
     assert "at worst" not in times["Primary"]

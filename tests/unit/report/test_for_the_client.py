@@ -15,6 +15,7 @@ from designer.planning.sizing.distance import with_site_distance
 from designer.report.assemble import assemble
 from designer.report.content import Paragraph, texts_in, texts_of
 from designer.report.languages import document_translators
+from designer.report.left_out import left_out_of_bill
 from designer.report.profile import Profile
 from designer.report.sections.hld.core_network import client_topics
 from designer.report.sections.hld.operations import (
@@ -24,7 +25,6 @@ from designer.report.sections.hld.operations import (
     security_section,
 )
 from designer.report.sections.hld.purchase import purchase_section
-from designer.report.sections.story.left_out import left_out_of_bill
 from tests.support.blueprints import built
 from tests.support.designs import changed_all
 from tests.support.shipped import gathered, sample_project

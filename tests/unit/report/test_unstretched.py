@@ -98,7 +98,7 @@ def test_two_clusters_are_never_described_as_stretched(name, profile):
 def test_the_summary_opens_with_what_is_built_and_the_manual_failover():
     opening = chapter("3+2", Profile.HLD, Chapter.SUMMARY).partition("Variant")[0]
 
-    assert "a cluster of 3 servers at the primary site and a cluster of 2 servers on standby" in opening
+    assert "3 servers at the primary site and 2 on standby, with Hyper-V Replica" in opening
     assert "Failover to the standby is manual" in opening
     # 30 min to decide, 4 × 10 s to fail over, 1 min to boot and 5 min for the addresses
     assert "37 min" in opening

@@ -6,7 +6,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg_in
 from designer.drawing.graphics.geometry import Rect
 from designer.report.office.powerpoint.markup import PlaceholderKey
-from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlideTable, SlideTopic, TextArea
+from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlideTable, SlideTextBox, SlideTopic
 
 TITLE = PlaceholderKey("title", 0, "Title")
 COVER_TITLE = PlaceholderKey("ctrTitle", 0, "Title")
@@ -55,4 +55,4 @@ def layout_of(slide: Slide) -> MasterLayout:
 
 def is_content(part: SlidePart) -> bool:
     """Whether the part belongs in a placeholder. Panels and pictures are shapes of their own."""
-    return isinstance(part, SlideTable) or (isinstance(part, TextArea) and part.fill is None)
+    return isinstance(part, SlideTable) or (isinstance(part, SlideTextBox) and part.fill is None)

@@ -44,7 +44,7 @@ from designer.report.slides.deck import (
     TITLE_BOX,
     Deck,
     SlideText,
-    TextArea,
+    SlideTextBox,
     VerticalAnchor,
 )
 from designer.report.slides.typesetter import BODY_SIZE, DETAIL_SIZE, NOTE_SIZE, TITLE_SIZE
@@ -115,7 +115,7 @@ class MasterWriter:
         title_frame = self._frame_like(cover.title, HEADING_FILL, font="+mj-lt")
         shapes = [self._placeholder(COVER_TITLE, cover.title.box, title_frame + self._prompt(_TITLE_PROMPT))]
         subtitle = next(filter(is_content, cover.parts), None)
-        if isinstance(subtitle, TextArea) and subtitle.paragraphs:
+        if isinstance(subtitle, SlideTextBox) and subtitle.paragraphs:
             frame = self._frame_like(subtitle, self._text.theme.text_fill(subtitle.paragraphs[0].role))
             shapes.append(self._placeholder(SUBTITLE, subtitle.box, frame + self._prompt(_TEXT_PROMPT)))
         band = (
@@ -155,7 +155,7 @@ class MasterWriter:
         style = self._style(SlideText("", FOOTER_SIZE), self._text.theme.fill(Role.DIM), alignment=alignment)
         return text_frame(VerticalAnchor.MIDDLE, style=style)
 
-    def _frame_like(self, area: TextArea, fill: str, font: str = "+mn-lt") -> str:
+    def _frame_like(self, area: SlideTextBox, fill: str, font: str = "+mn-lt") -> str:
         return text_frame(area.anchor, style=self._style(area.paragraphs[0], fill, font=font))
 
     def _style(self, sample: SlideText, fill: str, *, font: str = "+mn-lt", alignment: str = "l") -> str:

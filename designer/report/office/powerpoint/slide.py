@@ -38,7 +38,7 @@ from designer.report.slides.deck import (
     SlidePart,
     SlidePicture,
     SlideTable,
-    TextArea,
+    SlideTextBox,
 )
 
 _WHOLE_SIDE = 100_000
@@ -73,7 +73,7 @@ class SlideWriter:
 
     def _shape(self, part: SlidePart, key: PlaceholderKey | None, progress: Callable[[float], None]) -> str:
         match part:
-            case TextArea():
+            case SlideTextBox():
                 return self._text_shape(part, key)
             case SlideTable():
                 return table_shape(part, self._label("Table", part.alt), key, self._text)
@@ -82,7 +82,7 @@ class SlideWriter:
             case SlideFilm():
                 return self._image_shape(film_image(part, progress), self._label("Animation", part.alt))
 
-    def _text_shape(self, area: TextArea, key: PlaceholderKey | None) -> str:
+    def _text_shape(self, area: SlideTextBox, key: PlaceholderKey | None) -> str:
         """Return a placeholder, or without a ``key`` a text box or a panel."""
         if key is not None:
             follows_master = area.box == TITLE_BOX
@@ -124,6 +124,6 @@ class SlideWriter:
         body[:] = elements(INHERITED_FRAME + paragraphs)
 
 
-def _rounded(panel: TextArea) -> str:
+def _rounded(panel: SlideTextBox) -> str:
     radius = round(_WHOLE_SIDE * PANEL_RADIUS / min(panel.box.width, panel.box.height))
     return f'<a:prstGeom prst="roundRect"><a:avLst><a:gd name="adj" fmla="val {radius}"/></a:avLst></a:prstGeom>'

@@ -9,7 +9,7 @@ from designer.drawing.graphics.xml_text import xml_safe
 from designer.report.office.archive import LOCALES
 from designer.report.office.powerpoint.markup import emu, hundredths
 from designer.report.office.powerpoint.theme import SlideTheme
-from designer.report.slides.deck import BULLET_INDENT, Deck, SlideText, TextArea, VerticalAnchor
+from designer.report.slides.deck import BULLET_INDENT, Deck, SlideText, SlideTextBox, VerticalAnchor
 from designer.report.slides.fitting import indent_of, lines_of
 
 BULLET = '<a:buClr><a:schemeClr val="accent1"/></a:buClr><a:buFont typeface="Arial"/><a:buChar char="•"/>'
@@ -25,7 +25,7 @@ class SlideTextWriter:
         self.theme = SlideTheme(deck.template)
         self.locale = LOCALES[deck.language]
 
-    def body(self, area: TextArea, padding: float = 0.0, *, breaks_lines: bool = False) -> str:
+    def body(self, area: SlideTextBox, padding: float = 0.0, *, breaks_lines: bool = False) -> str:
         """Return the content of a shape's text body.
 
         ``breaks_lines`` ends the lines where the window does. PowerPoint would also end one after "Hyper-".

@@ -227,11 +227,10 @@ def _routes(design: Design) -> Iterator[Topic]:
     if not links:
         return
     count = len({link.route or link.id for link in links})
-    routes = (
-        msg("One route; cutting it partitions the cluster.")
-        if count == 1
-        else msg_n("{n} separate route.", "{n} separate routes.", count)
-    )
+    if count == 1:
+        yield msg("Routes"), msg("One route; cutting it partitions the cluster.")
+        return
+    routes = msg_n("{n} separate route.", "{n} separate routes.", count)
     delay_ms, threshold = heartbeat_between_sites(design)
     time = exact_duration_text(delay_ms * threshold * US_PER_MS)
     yield (

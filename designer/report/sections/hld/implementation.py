@@ -10,7 +10,7 @@ from designer.report.chapter import Chapter
 from designer.report.content import Align, Block, Cell, Column, FigureOrigin, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import Evidence
 from designer.report.sections.story.implementation import ImplementationPhase, phases, reuses_equipment
-from designer.report.sections.story.waves import Wave, copy_mbit, least_time_s, replication_mbit, waves
+from designer.report.sections.story.waves import MoveWave, copy_mbit, least_time_s, replication_mbit, waves
 
 
 def implementation_chapter(evidence: Evidence) -> Section | None:
@@ -29,7 +29,7 @@ def implementation_section(design: Design, *, has_inventory: bool) -> Section | 
     return Section(Chapter.IMPLEMENTATION.heading, tuple(blocks))
 
 
-def _conclusion(phase_count: int, moves: Sequence[Wave]) -> Message:
+def _conclusion(phase_count: int, moves: Sequence[MoveWave]) -> Message:
     in_phases = msg_n(
         "The design goes into service in {n} phase, and is tested before production depends on it.",
         "The design goes into service in {n} phases, and is tested before production depends on it.",
@@ -57,7 +57,7 @@ def _phases_table(plan: Sequence[ImplementationPhase]) -> Table:
     return Table(msg("Phases from ordering to hand-over"), columns, rows)
 
 
-def _waves_table(design: Design, moves: Sequence[Wave], *, has_inventory: bool) -> Table:
+def _waves_table(design: Design, moves: Sequence[MoveWave], *, has_inventory: bool) -> Table:
     """Replication has columns only if it is slower than the copy, since it cannot be ahead of the data."""
     copy_rate = copy_mbit(design)
     replicated_gib = fsum(wave.replicated_gib for wave in moves)

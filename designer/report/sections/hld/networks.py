@@ -10,6 +10,7 @@ from designer.model.products import products_of
 from designer.report.by_kind import texts_for
 from designer.report.content import Block, Paragraph, Section
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.sections.hld.conclusions.links import lan_rate_reason
 from designer.report.sections.hld.conclusions.networks import network_conclusion
 from designer.report.sections.hld.core_network import core_network_blocks, core_network_topics
 from designer.report.sections.inventory.infrastructure import network_tables, traffic_table
@@ -42,7 +43,7 @@ def short_networks_section(assessment: Assessment, view: tuple[Block, ...] = ())
     if not design.networks and not design.network_links and not design.switches:
         return None
     reasons = _teaming(design) if design.switches else _switching(design)
-    opening = Paragraph(sentences(network_conclusion(assessment), *reasons))
+    opening = Paragraph(sentences(network_conclusion(assessment), lan_rate_reason(design), *reasons))
     traffic = () if design.switches else (traffic_table(design),)
     topics: list[Topic] = []
     if design.vm_networks:

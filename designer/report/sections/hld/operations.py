@@ -21,8 +21,8 @@ from designer.replica.sizing import replicated_vms
 from designer.report.by_kind import POOL_ALERT, texts_for
 from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Bullets, Paragraph, Section
+from designer.report.left_out import BACKUP, priced_as
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.sections.story.left_out import BACKUP, priced_as
 from designer.runbook.provisioning.encryption import encrypts_migrations
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.selection import enabler_pairs, mirrored_volumes, protected_volumes

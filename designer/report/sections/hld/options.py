@@ -5,7 +5,6 @@ from math import ceil
 from textwrap import shorten
 
 from designer.assessment.assess import Assessment
-from designer.assessment.conclusion import targets_sentence
 from designer.assessment.outcome_words import joined
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.automatic_failover import vote_trade_off
@@ -43,7 +42,6 @@ from designer.report.terms import JUDGEMENT
 from designer.requirements.stored_texts import current_description
 
 _ABREAST, _MOST_COLUMNS = 3, 4
-_MOST_SHORTFALLS = 2
 _LONGEST_DESCRIPTION = 300
 _TITLE_WIDTH = 84.0
 
@@ -63,16 +61,20 @@ def options_chapter(evidence: Evidence) -> Block | None:
 
 
 def _conclusion(evidence: Evidence) -> Message:
-    """Name the choice, and the variants that fall short unless they are too many to name."""
-    variants = evidence.compared.assessments
-    short = [variant for variant in variants if not variant.meets_targets]
-    shortfalls = list(map(targets_sentence, short))
-    if len(short) > _MOST_SHORTFALLS:
-        shortfalls = [msg_n("{n} variant misses targets.", "{n} variants miss targets.", len(short))]
+    """Name the choice, and the other variants that fall short."""
+    chosen = evidence.chosen.assessment
+    others = [variant for variant in evidence.compared.assessments if variant.design.id != chosen.design.id]
+    short = tuple(msg("“{title}”", title=variant.design.label) for variant in others if not variant.meets_targets)
+    shortfall = msg_n(
+        "Variant {labels} falls short of the targets.",
+        "Variants {labels} fall short of the targets.",
+        len(short),
+        labels=short,
+    )
     return sentences(
         as_sentence(options_headline(evidence)),
-        errors_sentence(evidence.chosen.assessment),
-        *shortfalls,
+        errors_sentence(chosen),
+        shortfall if short else None,
         msg("The table compares what the variants cost, and what the same failures do to each."),
     )
 

@@ -9,7 +9,7 @@ from designer.analysis.availability.texts import minutes_text, nines_text
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.failure_classes import FailureClass
-from designer.assessment.failure_lines import FailureLine, failure_lines
+from designer.assessment.failure_lines import TierLine, failure_lines
 from designer.assessment.failure_names import arbiter_note
 from designer.assessment.failure_rating import rate_worst
 from designer.assessment.risk_texts import what_happens, who_stays_off
@@ -121,7 +121,7 @@ def _cells(design: Design, worst: WorstCase) -> tuple[Cell, Cell]:
     return _outage(design, worst, tone), _data(design, worst, tone)
 
 
-def _left_out_cells(line: FailureLine) -> tuple[Cell, Cell]:
+def _left_out_cells(line: TierLine) -> tuple[Cell, Cell]:
     """The design does not cover these VMs, so they miss no target."""
     if line.is_restored:
         return Cell(msg("until restored"), Tone.CAUTION), Cell(msg_in("data", "last backup"), Tone.CAUTION)

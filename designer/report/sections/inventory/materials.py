@@ -63,7 +63,7 @@ from designer.planning.network.routing import Router, router_of
 from designer.replica.clusters import each_cluster, used_witness_paths
 from designer.report.content import Align, Cell, Column, Formula, GroupRow, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
-from designer.report.sections.story.left_out import left_out_of
+from designer.report.left_out import left_out_of
 from designer.report.terms import medium_text
 from designer.topology.carriers import is_on_routes
 
@@ -172,7 +172,7 @@ def left_out_text(design: Design, cost: CostFigure | None) -> Message | None:
     if not items:
         return None
     if _priced(cost, OTHER):
-        return msg("Unless its other costs cover them, the bill leaves out {items}.", items=items)
+        return msg("The bill has no item for {items}.", items=items)
     return msg("The bill leaves out {items}.", items=items)
 
 
@@ -284,7 +284,10 @@ def _fabrics(design: Design) -> Iterator[_Item]:
     for owned, sites in group_by(() if design.switches else fabric_sites(design), lambda it: it.fabrics_owned).items():
         where = tuple(msg("{n}\u00a0×\u00a0{site}", n=site.fabrics, site=site.place or site.name) for site in sites)
         yield _Item(
-            sum(site.fabrics for site in sites), msg("Storage fabric"), msg("{places}", places=where), FABRIC
+            sum(site.fabrics for site in sites),
+            msg("Fibre Channel fabric (one or more switches)"),
+            msg("{places}", places=where),
+            FABRIC,
         ).existing_if(owned)
 
 

@@ -109,7 +109,13 @@ def telling_failure(assessment: Assessment) -> Effect | None:
         return None
     has_two_sites = len({node.site for node in assessment.design.nodes}) > 1
     effects = assessment.singles.of(FailureKind.SITE if has_two_sites else FailureKind.NODE)
-    return max(effects, key=lambda effect: (not effect.is_automatic, effect.rto_s, effect.gravity), default=None)
+    return max(effects, key=_harm, default=None)
+
+
+def _harm(effect: Effect) -> tuple[float, ...]:
+    """VMs that stay off weigh more than time, even where that is planned."""
+    off_count = len(effect.left_off) + len(effect.left_out)
+    return not effect.is_automatic, off_count, effect.rto_s, *effect.gravity
 
 
 def failure_headline(assessment: Assessment) -> Message | None:

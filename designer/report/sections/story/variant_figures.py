@@ -16,6 +16,7 @@ from designer.comparison.summary import answers
 from designer.comparison.summary.key_rows import cost_reference
 from designer.costs.bill import money_text
 from designer.report.content import Cell, Tone
+from designer.report.left_out import left_out_of_bill
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.advice import ClientAdvice
 from designer.requirements.equipment_texts import uncounted_cost_text
@@ -67,6 +68,8 @@ class VariantFigures:
             notes.append(msg("{title}.", title=msg("Example prices")))
         if cost is not None and (uncounted := uncounted_cost_text([variant.design for variant in self.variants])):
             notes.append(uncounted)
+        if self._chosen.total.typed_amount and (left_out := left_out_of_bill(self._chosen)):
+            notes.append(msg("Items such as {item} are extra.", item=left_out[0]))
         return tuple(notes)
 
     def cost(self, variant: Assessment) -> Cell:

@@ -32,7 +32,7 @@ _PRIORITIES = {
 
 
 @record
-class Wave:
+class MoveWave:
     """VMs that move together. ``replicated_gib`` is the part of their ``data_gib`` that gets a second copy."""
 
     name: Message
@@ -42,7 +42,7 @@ class Wave:
     is_size_assumed: bool
 
 
-def waves(design: Design) -> tuple[Wave, ...]:
+def waves(design: Design) -> tuple[MoveWave, ...]:
     """Return a wave for each tier, or without tiers for each priority, the least critical first."""
     disks_gib = write_load(design).disks_gib
     replicated_gib = _replicated_gib(design)
@@ -51,7 +51,7 @@ def waves(design: Design) -> tuple[Wave, ...]:
         data_gib = fsum(disks_gib[vm.id] for vm in vms)
         second_copy_gib = fsum(replicated_gib[vm.id] for vm in vms)
         is_size_assumed = any(vm.disk_gib is None for vm in vms)
-        found.append(Wave(name, len(vms), data_gib, second_copy_gib, is_size_assumed))
+        found.append(MoveWave(name, len(vms), data_gib, second_copy_gib, is_size_assumed))
     return tuple(found)
 
 

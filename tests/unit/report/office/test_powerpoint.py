@@ -27,8 +27,8 @@ from designer.report.slides.deck import (
     SlidePicture,
     SlideTable,
     SlideText,
+    SlideTextBox,
     SlideTopic,
-    TextArea,
 )
 from designer.report.slides.fitting import fitted_box
 from tests.support.exported_films import migration_film
@@ -38,17 +38,17 @@ SQUARE = Rect(0, 0, 50, 50)
 SCENE = Scene((SceneItem("square", "", 0, (area(rectangle(SQUARE), Role.FAILED),), Curve("", ()), SQUARE),))
 
 
-def text_area(text: str, box: Rect = BODY_BOX) -> TextArea:
-    return TextArea(box, (SlideText(text, 26),))
+def text_area(text: str, box: Rect = BODY_BOX) -> SlideTextBox:
+    return SlideTextBox(box, (SlideText(text, 26),))
 
 
 def deck_saying(text: str = "Text", template: Template | None = None) -> Deck:
     """A title slide, a slide with every kind of part but a film, and a list."""
     cell = SlideText(text, 16)
     table = SlideTable(Rect(48, 96, 400, 80), (150, 250), (40, 40), ((cell, cell), (cell, SlideText("", 16))), text, 1)
-    panel = TextArea(Rect(500, 300, 200, 80), (replace(cell, role=Role.PRIMARY),), fill=Role.PRIMARY_TINT)
+    panel = SlideTextBox(Rect(500, 300, 200, 80), (replace(cell, role=Role.PRIMARY),), fill=Role.PRIMARY_TINT)
     parts = (table, text_area(text), text_area(text), panel, SlidePicture(Rect(500, 96, 100, 100), SCENE, text))
-    bullets = TextArea(BODY_BOX, (replace(cell, has_bullet=True), replace(cell, is_indented=True)))
+    bullets = SlideTextBox(BODY_BOX, (replace(cell, has_bullet=True), replace(cell, is_indented=True)))
     title = text_area(text, TITLE_BOX)
     slides = (
         Slide(SlideTopic.TITLE, text_area(text, Rect(72, 100, 400, 150)), (text_area(text),), ()),

@@ -13,7 +13,7 @@ from designer.model.project_data.register import DocumentDetails
 from designer.planning.blueprint import Blueprint, build
 from designer.report.evidence import gather
 from designer.report.slides.compose import build_deck
-from designer.report.slides.deck import SLIDE, SlideText, SlideTopic, TextArea
+from designer.report.slides.deck import SLIDE, SlideText, SlideTextBox, SlideTopic
 from designer.report.slides.fitting import fitted_box, fitted_text
 from designer.report.slides.scene import slide_marks
 
@@ -22,7 +22,7 @@ BOX = Rect(0, 0, 300, 60)
 
 
 def fitted(text):
-    return fitted_text(TextArea(BOX, (SlideText(text, 20),)), RULER).paragraphs[0]
+    return fitted_text(SlideTextBox(BOX, (SlideText(text, 20),)), RULER).paragraphs[0]
 
 
 def test_a_short_text_stays_as_it_is():

@@ -17,7 +17,7 @@ from designer.report.profile import Profile
 from designer.report.sections.story.headlines import failure_headline
 from designer.report.sections.summary import summary_section
 from designer.report.slides.compose import build_deck
-from designer.report.slides.deck import SlideTable, SlideTopic, TextArea
+from designer.report.slides.deck import SlideTable, SlideTextBox, SlideTopic
 from tests.support.designs import changed_all
 from tests.support.shipped import compared, gathered, sample_project
 
@@ -39,7 +39,7 @@ def plain(text):
 
 
 def body(slide):
-    areas = [part for part in slide.parts if isinstance(part, TextArea)]
+    areas = [part for part in slide.parts if isinstance(part, SlideTextBox)]
     return " ".join(plain(paragraph.text) for area in areas for paragraph in area.paragraphs)
 
 
@@ -165,6 +165,14 @@ def test_the_slides_follow_the_architects_choice_and_admit_that_it_is_not_first(
     assert "The client owns the racks." in body(slides[SlideTopic.OPTIONS])
     assert slides[SlideTopic.DESIGN].headline.startswith("One cluster has 4 servers at each site")
     assert slides[SlideTopic.FAILURE].film.film.design.id == large.id
+
+
+@pytest.mark.slow
+def test_the_site_whose_loss_leaves_vms_off_is_the_one_that_is_told():
+    """The tier that relies on backup runs at the primary site."""
+    stretched = next(it.assessment for it in gathered("stretch-or-replicate").designs if "stretched" in it.design.label)
+
+    assert plain(failure_headline(stretched)).startswith("If the primary site is lost, the protected VMs run again")
 
 
 def test_a_manual_failover_is_called_manual():

@@ -15,7 +15,7 @@ from designer.model.set_values import is_fixed
 from designer.model.value_kind import ValueKind
 from designer.planning.network.host_ports import port_rate_mbit
 from designer.planning.sizing.links import usual_mbit, with_sized_links
-from designer.replica.links import replica_links
+from designer.replica.links import replica_links, site_links
 from designer.replica.sizing import replica_load
 from designer.topology.carriers import carriers_of
 
@@ -28,6 +28,19 @@ def link_conclusions(assessment: Assessment) -> Iterator[Message]:
             yield sentences(_mirror_need(load), *_mirror_link(design, load))
     if assessment.link_need is not None and not assessment.demand.links:
         yield sentences(_need(assessment.link_need.mbit), *_wan(design))
+
+
+def lan_rate_reason(design: Design) -> Message | None:
+    """Explain the rate of a LAN between the sites. Where it carries replication, the storage chapter does."""
+    routes = site_links(design)
+    carries_replication = any(carriers_of(design, link) for link in design.replication_links)
+    if carries_replication or not have_port_speed(design, routes):
+        return None
+    return msg(
+        "Each link between the sites has the {rate} of a server's port, so that a live migration to the other site "
+        "is not slowed; a slower link would lengthen planned moves.",
+        rate=rate_text(routes[0].rate_mbit),
+    )
 
 
 def have_port_speed(design: Design, routes: Sequence[NetworkLink]) -> bool:
