@@ -62,11 +62,12 @@ _ARTICLE: dict[str, _Text] = {
     ),
     "materials": (
         (
-            "The existing arrays are licensed for MirrorView/S. Once the vendor has confirmed MirrorView/CE, order it "
-            "instead of SRDF/CE."
+            "The MirrorView/S licences are in the bill and in the comparison of costs, in case the present ones do not "
+            "cover this cluster. Once the vendor has confirmed MirrorView/CE, order it instead of SRDF/CE."
         ),
         (
-            "Stávající pole mají licenci na MirrorView/S. Jakmile výrobce "
+            "Licence MirrorView/S jsou v soupisu i v porovnání nákladů pro případ, že stávající tento cluster "
+            "nepokrývají. Jakmile výrobce "
             "potvrdí MirrorView/CE, objednejte je místo SRDF/CE."
         ),
     ),
