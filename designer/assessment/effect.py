@@ -24,6 +24,7 @@ _SUMS_OF_TIERS = (
     "moved_count",
     "planned_off_count",
     "left_off",
+    "left_off_from_backup",
     "not_started",
     "misfits",
     "left_out",
@@ -94,6 +95,8 @@ class Effect:
     needs_resync: bool = False
     planned_off_count: int = 0
     """Those of ``left_out`` whose tier is restored from backup."""
+    left_off_from_backup: int = 0
+    """Those of ``left_off`` whose tier is restored from backup, such as test VMs that make room for the others."""
     loses_only_copy: bool = False
     """Whether some of ``left_out`` have no copy of their disks left."""
     by_tier: tuple[tuple[str, "Effect"], ...] = ()
@@ -116,6 +119,16 @@ class Effect:
     @property
     def left_out_note(self) -> Message | None:
         return left_out_note(len(self.left_out), self.planned_off_count) if self.left_out else None
+
+    @property
+    def protected_off_count(self) -> int:
+        """The VMs that stay off although their tier should survive a disaster."""
+        return len(self.left_off) + len(self.left_out) - self.backup_off_count
+
+    @property
+    def backup_off_count(self) -> int:
+        """The VMs that stay off and rely on backup, whether their own site is lost or they find no room."""
+        return self.planned_off_count + self.left_off_from_backup
 
     @property
     def on_site_count(self) -> int:

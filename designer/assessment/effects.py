@@ -29,7 +29,7 @@ from designer.model.policy import FailureCase
 from designer.model.reference import limits
 from designer.model.site import Site, SiteRole
 from designer.model.switch import Switch
-from designer.model.tiers import tier_groups
+from designer.model.tiers import is_from_backup, tier_groups
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Condition
@@ -177,6 +177,7 @@ def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> 
         down_count=len(down),
         harmed_count=len(down or losing_writes(worse)),
         left_off=tuple(vm.vm for vm in down if not vm.started),
+        left_off_from_backup=sum(is_from_backup(design, design.vm(vm.vm)) for vm in down if not vm.started),
         not_started=worse.not_started,
         misfits=worse.misfits,
         left_out=worse.left_out,

@@ -73,14 +73,14 @@ def failure_lines(design: Design, worst: WorstCase) -> tuple[TierLine, ...]:
 def _parts(worst: WorstCase) -> Iterator[bool]:
     """Yield False if the covered VMs need a line, and True if those that are left out do.
 
-    To stay off is the worst case of a backup tier, so only a shortage that it was not planned for is told as well.
+    To stay off is the worst case of a backup tier, so a shortage is told as well only if it leaves more off.
     """
     most_off = worst.most_left_out
     if not most_off.left_out:
         yield False
         return
     is_planned = most_off.planned_off_count > 0
-    if worst.off_count or (worst.rto_s and not is_planned):
+    if worst.off_count > most_off.planned_off_count or (worst.rto_s and not is_planned):
         yield False
     yield True
 

@@ -143,6 +143,8 @@ def _name(design: Design, part: PartClass) -> Message:
         return failure_words_of(design).only_link
     if part is PartClass.ROUTE and len(design.network_links) < 2:
         return failure_words_of(design).switch
+    if part is PartClass.ROUTE and not design.switches:  # no switch has been evaluated
+        return msg_in("what fails", "a route")
     if part is not PartClass.ARBITER:
         return worded_for(_NAMES[part], design)
     if design.site_with_role(SiteRole.THIRD) is not None:

@@ -99,7 +99,12 @@ def left_out_text(effect: Effect) -> Message | None:
 
 
 def _most_off(worst: WorstCase) -> Effect:
-    return max(worst.effects, key=lambda effect: (len(effect.left_off), effect.down_count))
+    """Return the failure that leaves most VMs off; those that should survive count first."""
+
+    def counts(effect: Effect) -> tuple[int, int, int]:
+        return len(effect.left_off) - effect.left_off_from_backup, len(effect.left_off), effect.down_count
+
+    return max(worst.effects, key=counts)
 
 
 def _needs_lost_race(worst: WorstCase) -> bool:
@@ -143,7 +148,14 @@ def _data_loss(worst: WorstCase) -> Message | None:
 
 
 def _off_and_waiting(design: Design, worst: WorstCase) -> Message:
-    return sentences(_stay_off(design, worst.off_count), *_also_down(_most_off(worst)))
+    """The VMs that rely on backup are counted apart, as in Compare."""
+    effect = _most_off(worst)
+    from_backup = effect.left_off_from_backup
+    protected = len(effect.left_off) - from_backup
+    unprotected = msg_n("{n} VM that relies on backup stays off.", "{n} VMs that rely on backup stay off.", from_backup)
+    return sentences(
+        _stay_off(design, protected) if protected else None, unprotected if from_backup else None, *_also_down(effect)
+    )
 
 
 def _also_down(effect: Effect) -> Iterator[Message]:

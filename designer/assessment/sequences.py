@@ -20,11 +20,13 @@ def site_then_node_evaluations(design: Design) -> tuple[Evaluation, ...]:
 
 
 def site_then_node(design: Design) -> Effect | None:
-    """Return the loss of a site and then a node that leaves most VMs off; None without two sites."""
+    """Return the loss of a site and then a node that leaves most protected VMs off; None without two sites."""
     effects = (evaluation.effect for evaluation in site_then_node_evaluations(design))
-    return max(
-        effects, key=lambda effect: (len(effect.left_off), effect.planned_off_count, effect.gravity), default=None
-    )
+    return max(effects, key=_off_counts, default=None)
+
+
+def _off_counts(effect: Effect) -> tuple[float, ...]:
+    return effect.protected_off_count, effect.backup_off_count, effect.planned_off_count, *effect.gravity
 
 
 def failure_then_site_evaluations(design: Design) -> tuple[Evaluation, ...]:

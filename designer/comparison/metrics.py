@@ -231,14 +231,12 @@ def without_memory(design: Design, effect: Effect | None) -> CriterionValue:
 
 
 def left_off(effect: Effect | None) -> CriterionValue:
-    """Count the VMs that no administrator can start after the event, for lack of memory, nodes or storage."""
+    """Count the VMs that no administrator can start after the event, except those that rely on backup."""
     if effect is None:
         return NOT_APPLICABLE
-    return (
-        CriterionValue(None, effect.reason)
-        if effect.is_idle
-        else CriterionValue(len(effect.left_off), effect.explanation)
-    )
+    if effect.is_idle:
+        return CriterionValue(None, effect.reason)
+    return CriterionValue(len(effect.left_off) - effect.left_off_from_backup, effect.explanation)
 
 
 def blackout(design: Design) -> CriterionValue:

@@ -27,7 +27,7 @@ _SQL_LICENCES = msg_in("left out of the bill", "SQL Server licences")
 _CORE_SWITCHES = msg_in("left out of the bill", "core switches")
 _SWITCHES = msg_in("left out of the bill", "Ethernet switches")
 _CABLING = msg_in("left out of the bill", "cabling")
-_RACKS = msg_in("left out of the bill", "racks")
+_RACKS = msg_in("left out of the bill", "server cabinets")
 _CALS = msg_in("left out of the bill", "CALs")
 
 _NAMES = {
@@ -41,7 +41,7 @@ _NAMES = {
     _CORE_SWITCHES: r"core switch|páteřní",
     _SWITCHES: r"switch",
     _CABLING: r"cabl|kabel",
-    _RACKS: r"\brack",
+    _RACKS: r"\brack|cabinet|rozvaděč",
     _CALS: r"\bCALs?\b",
 }
 """What an item of each kind is called, in English or Czech."""

@@ -355,7 +355,10 @@ def active_active() -> Project:
             "The sizing rests on an assumed mix of VMs; larger ones would use up the memory headroom.",
             "Dimenzování vychází z předpokládané skladby VM; větší VM by vyčerpaly rezervu paměti.",
         ),
-        ("Import an inventory before the servers are ordered.", "Před objednáním serverů importovat inventář."),
+        (
+            "Check the VMs' real sizes before the servers are ordered.",
+            "Před objednáním serverů ověřit skutečné velikosti VM.",
+        ),
     )
     project = made.project(
         "three-plus-three",

@@ -128,6 +128,14 @@ class _FailureRow:
             _number,
         )
 
+    def protected_off(self) -> Measure:
+        """After a disaster, the VMs that rely on backup do not count, whichever site is lost."""
+        return self._measure(
+            lambda worst: max(effect.protected_off_count for effect in worst.effects),
+            lambda when, _: msg("leaves fewer VMs off {when}", when=when),
+            _number,
+        )
+
     def in_kind(self) -> tuple[Measure, ...]:
         recovery = self._measure(attrgetter("recovery"), _recovery_claim)
         loss = self._measure(attrgetter("rpo_s"), _loss_claim, is_better=_loses_noticeably_less)
@@ -218,7 +226,7 @@ OUTCOMES: tuple[Measure, ...] = (
         ),
     ),
     *_LINK.in_kind(),
-    _SITE_THEN_NODE.off(),
+    _SITE_THEN_NODE.protected_off(),
     Measure(
         OverviewTopic.DOWNTIME,
         downtime_s,

@@ -196,7 +196,7 @@ def site_then_node(variant: Assessment) -> OverviewAnswer:
     if effect is None:
         return _blank(metrics.NOT_APPLICABLE.reason)
     if off := len(effect.left_off) + len(effect.left_out):
-        planned = effect.planned_off_count
+        planned = effect.backup_off_count
         as_planned = msg("{count} more as planned", count=planned) if planned else None
         waiting = effect.waiting_count
         by_hand = msg_n("{n} is started by hand", "{n} are started by hand", waiting) if waiting else None

@@ -47,7 +47,7 @@ def _averages_note(variant: Assessment) -> Message | str:
     cases = {"headroom": checked_headroom(variant.design), "vcpu-ratio": worst_cpu_load(variant.design)}
     rooms = (cases.get(check.id) for check in variant.targets if check.target is not None)
     lost = tuple(dict.fromkeys(site_text(variant.design.name_of(room.lost)) for room in rooms if room and room.lost))
-    text = msg("Memory and CPU are averaged over the nodes that survive the worst failure ({lost}).", lost=lost)
+    text = msg("Memory and CPU are averaged over the nodes that are left after the loss of {lost}.", lost=lost)
     return text if lost else ""
 
 

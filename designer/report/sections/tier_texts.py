@@ -47,7 +47,7 @@ def tier_members(design: Design) -> tuple[Table, ...]:
 
 
 def capacity_note(variant: Assessment) -> Message | None:
-    note = msg("The figures after a disaster omit the lost VMs that are restored from backup.")
+    note = msg("VMs that rely on backup count only while their own site survives.")
     loss = variant.tightest_site_loss if any(it.is_from_backup for it in tier_groups(variant.design)) else None
     return note if loss and loss.memory.nodes else None
 

@@ -96,7 +96,7 @@ def _equipment(chosen: Assessment) -> Iterator[Message]:
 
 def _servers_text(lot: ServerLot) -> Message:
     size = {"cores": msg_n("{n} core", "{n} cores", lot.cores), "memory": memory_text(lot.memory_mib)}
-    return msg_n("{n} server ({cores}, {memory})", "{n} servers ({cores}, {memory})", lot.count, **size)
+    return msg_n("{n} server ({cores}, {memory})", "{n} servers ({cores} and {memory} each)", lot.count, **size)
 
 
 def _price(chosen: Assessment) -> Message:

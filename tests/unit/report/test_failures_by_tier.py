@@ -64,3 +64,25 @@ def test_a_synchronous_mirror_may_lose_no_write_whatever_the_rpo(has_tiers):
 
     assert limit.count("No write is lost.") == (2 if has_tiers else 1)
     assert "At most" not in limit
+
+
+@pytest.mark.slow
+def test_a_site_and_then_a_node_counts_the_same_vms_in_compare_and_in_the_table():
+    """The table has a row for each tier. Compare adds up those that must survive, and names the others apart."""
+    for variant in gathered("stretch-or-replicate").designs:
+        effect = variant.assessment.site_then_node
+        if effect is None:
+            continue
+        off = {name: len(own.left_off) + len(own.left_out) for name, own in effect.by_tier}
+
+        assert effect.protected_off_count == off["ERP"] + off["Standard"]
+        assert effect.backup_off_count == off["Test"]
+
+
+def test_vms_that_rely_on_backup_and_find_no_room_are_not_counted_as_protected():
+    design = sample_project("stretch-or-replicate").design("three-plus-three")
+    effect = evaluated(design, parse_target("site:site-s>node:p1>node:p2", design))
+    tests_off = [vm_id for vm_id in effect.left_off if design.vm(vm_id).tier == "Test"]
+
+    assert tests_off
+    assert effect.protected_off_count == len(effect.left_off) - len(tests_off)

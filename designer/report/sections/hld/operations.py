@@ -85,7 +85,9 @@ def monitoring_section(design: Design) -> Section | None:
 def _need_for_backup(design: Design) -> tuple[Message, ...]:
     advice = writer_of(design).backup_advice
     if protected_volumes(design) or replicated_vms(design):
-        return msg("The VMs still need a backup, because a deletion or ransomware reaches every replica."), *advice
+        return msg(
+            "Replication does not replace a backup, because a deletion or ransomware reaches every replica."
+        ), *advice
     return advice or (msg("The data is not replicated, so the backup is its only other copy."),)
 
 

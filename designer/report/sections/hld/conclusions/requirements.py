@@ -52,13 +52,15 @@ def errors_sentence(assessment: Assessment) -> Message | None:
 
 def _assumed_limits(assessment: Assessment) -> Message | None:
     """Such a limit has a row in the table, but counts neither as met nor as missed."""
-    count = sum(check.target is not None and check.is_met is None for check in assessment.targets)
+    checks = [check for check in assessment.targets if check.target is not None and check.is_met is None]
+    names = tuple(dict.fromkeys(map(target_name, checks)))
     text = msg_n(
-        "A further limit is only assumed, and remains to be confirmed.",
-        "{n} further limits are only assumed, and remain to be confirmed.",
-        count,
+        "The limit for {targets} is only assumed, and remains to be confirmed.",
+        "The limits for {targets} are only assumed, and remain to be confirmed.",
+        len(names),
+        targets=names,
     )
-    return text if count else None
+    return text if names else None
 
 
 def _targets_met(assessment: Assessment) -> Message:
