@@ -17,7 +17,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from time import thread_time
 
-from tests.performance.commands import AIMS, OPTIONS, ROOT, generate
+from tests.performance.commands import COMMANDS, generate
+from tests.performance.earlier import ROOT
 
 BENCHMARKS = (("window",), ("playback",), ("rules",), ("sharing",))
 SAMPLES = ("article", "s2d-campus", "stretch-or-replicate")
@@ -103,7 +104,7 @@ def workload(folder):
         yield f"tests.performance.{name}", *arguments
     for design in ("imported", "sample"):
         project = generate(design, folder)
-        yield from (("designer", command, project, *OPTIONS.get(command, ())) for command in AIMS)
+        yield from (("designer", command, project, *options.split()) for command, options in COMMANDS.items())
     yield "designer", "import", "inventory.csv", "-o", "again.geocluster"
     yield "designer", "runbook", generate("large", folder), "-o", "runbook.md"
     for sample in SAMPLES:

@@ -4,16 +4,15 @@ Run: ``QT_QPA_PLATFORM=offscreen python -m tests.performance.window [WORD...]``;
 of them. Processor time from the input until nothing is left to do: picture, panels and findings stand. Prints the
 median and the 95th percentile. ``--panel NAME`` brings another panel to the front.
 
-The rows of Compare and "If this fails" are elapsed time on the sample of 120 VMs, with the program's own threads and
-worker processes, so they need an idle machine. Compare is measured once, when it is first opened, and divided by the
-time of ``geocluster compare``, which prints the same overview and recommendation. By then the window has checked the
-first variant, and its workers have imported the code but computed nothing; ``--cold`` ends them first.
+The rows of Compare and "If this fails" are elapsed time, on the sample of 120 VMs and on the cluster of 320, with the
+program's own threads and worker processes, so they need an idle machine. Compare is measured once, when it is first
+opened. By then the window has checked the first variant, and its workers have imported the code but computed nothing;
+``--cold`` ends them first. ``beside.py`` divides the rows by those of an earlier commit.
 """
 
 import argparse
 import gc
 import shutil
-import subprocess
 import sys
 import tempfile
 from collections.abc import Callable, Iterator
@@ -23,7 +22,6 @@ from itertools import compress
 from pathlib import Path
 from statistics import median
 from time import perf_counter, process_time, sleep
-from timeit import repeat
 
 from PySide6.QtCore import QEvent, QPoint, QPointF, QSettings, Qt
 from PySide6.QtGui import QMouseEvent
@@ -52,7 +50,7 @@ from tests.support.immediate import ImmediateExecutor
 ROUNDS = 21
 SAMPLE = Path(__file__).parents[2] / "samples" / "active-active.geocluster"
 _NONE, _LEFT = Qt.MouseButton.NoButton, Qt.MouseButton.LeftButton
-_MOMENTS = ("first rows", "failures", "overview", "hidden tabs")
+_MOMENTS = ("first rows", "failures", "recommendation", "overview", "hidden tabs")
 _NO_KEY = Qt.KeyboardModifier.NoModifier
 
 
@@ -156,26 +154,24 @@ class Desk:
 
 
 class SampleDesk:
-    """A window of 1366 by 768 pixels with the sample, whose jobs run in the background."""
+    """A window of 1366 by 768 pixels with a project, whose jobs run in the background."""
 
-    def __init__(self, application: QApplication, folder: Path, *, is_cold: bool) -> None:
-        self._is_cold = is_cold
+    def __init__(self, application: QApplication, folder: Path, project: Path, *, is_cold: bool) -> None:
+        self._name, self._is_cold = project.stem, is_cold
         preferences = Preferences(QSettings(str(folder / "sample.ini"), QSettings.Format.IniFormat))
         self.tasks = TaskRunner()
         self.space = Workspace(application, preferences, self.tasks, recovery_folder=folder)
         self.space.show()
         self.space.window.resize(1366, 768)
-        self.space.open(Path(shutil.copy(SAMPLE, folder)))
+        self.space.open(project)
         _wait_until(lambda: self.space.window.each.guide.failures.cards[0].outcome.text() != "")
 
     def rows(self) -> Iterator[tuple[str, Callable[[], list[float]]]]:
-        for moment in _MOMENTS:
-            yield f"compare: {moment}", lambda moment=moment: [self._comparing[moment]]
-        yield "compare: the command", lambda: self._command
-        for moment in _MOMENTS[-2:]:
-            yield f"compare: {moment}, % of it", lambda at=moment: [100 * self._comparing[at] / median(self._command)]
-        yield "if this fails: the edit stands", lambda: sorted(edit for edit, _ in self._edits)
-        yield "if this fails: the cards follow", lambda: sorted(cards for _, cards in self._edits)
+        if len(self.space.controller.project.designs) > 1:
+            for moment in _MOMENTS:
+                yield f"compare: {moment}", lambda moment=moment: [self._comparing[moment]]
+        yield f"if this fails, {self._name}: the edit stands", lambda: sorted(edit for edit, _ in self._edits)
+        yield f"if this fails, {self._name}: cards follow", lambda: sorted(cards for _, cards in self._edits)
 
     def tidy(self) -> None:
         _rest(1)
@@ -208,8 +204,14 @@ class SampleDesk:
         def note_moments() -> bool:
             page = self.space.window.pages.compare
             known = {row.key for row in page.overview.table.facts.rows if row.cells[1].hint}
-            is_whole = OverviewTopic.DOWNTIME in known and page.card.name.text()
-            reached = (OverviewTopic.HARDWARE in known, OverviewTopic.SITE in known, is_whole, not page.is_stale)
+            recommends = bool(page.card.name.text())
+            reached = (
+                OverviewTopic.HARDWARE in known,
+                OverviewTopic.SITE in known,
+                recommends,
+                recommends and OverviewTopic.DOWNTIME in known,
+                not page.is_stale,
+            )
             _settle()
             for moment in compress(_MOMENTS, reached):
                 times.setdefault(moment, (perf_counter() - start) * 1000)
@@ -219,11 +221,6 @@ class SampleDesk:
         _wait_until(note_moments)
         self.space.controller.set_mode(Mode.DESIGN)
         return times
-
-    @cached_property
-    def _command(self) -> list[float]:
-        run = partial(subprocess.check_output, [sys.executable, "-m", "designer", "compare", str(SAMPLE)])
-        return sorted(1000 * seconds for seconds in repeat(run, "pass", repeat=3, number=1))
 
 
 def _wait_until(is_done: Callable[[], bool]) -> None:
@@ -284,7 +281,7 @@ def _print_rows(desk: Desk | SampleDesk, words: list[str]) -> None:
             desk.tidy()
             times = measure()
             usual, slow = median(times), times[int(len(times) * 0.95)]
-            print(f"{name:<32}{usual:7.1f} /{slow:7.1f}")
+            print(f"{name:<44}{usual:7.1f} /{slow:7.1f}")
     desk.space.window.close_quietly()
 
 
@@ -304,9 +301,12 @@ def main(arguments: list[str]) -> None:
         desk.space.window.panels.show_panel(sides[asked.panel], asked.panel)
         print(f"{sum(1 for _ in desk.design.elements())} elements; ms: median / 95 of 100")
         _print_rows(desk, asked.words)
-        sample = SampleDesk(application, Path(folder), is_cold=asked.cold)
-        _print_rows(sample, asked.words)
-        sample.tasks.shutdown()
+        large = Path(folder, "320 VMs.geocluster")
+        save(Project(designs=(desk.design,)), large)
+        for project in (Path(shutil.copy(SAMPLE, Path(folder, "120 VMs.geocluster"))), large):
+            live = SampleDesk(application, Path(folder), project, is_cold=asked.cold)
+            _print_rows(live, asked.words)
+            live.tasks.shutdown()
 
 
 if __name__ == "__main__":

@@ -26,7 +26,6 @@ from designer.report.handover.open_items import CheckPlace, open_items
 from designer.report.handover.order import Deliverable, HandoverOrder, offered_formats
 from designer.report.office.powerpoint import pictures
 from designer.requirements.commands import SetFact
-from tests.performance.commands import SEPARATE
 from tests.support.blueprints import built
 from tests.support.builders import project_of
 from tests.support.client_facts import RESIZE, edited, unnamed
@@ -34,6 +33,14 @@ from tests.support.commands import in_process
 from tests.support.designs import changed_all
 from tests.support.prices import enter
 
+SEPARATE = (
+    *(("report", "--profile", name, "-o", f"{name}.{kind}") for name in ("hld", "lld") for kind in ("pdf", "docx")),
+    ("report", "-o", "tables.xlsx"),
+    ("runbook", "-o", "runbook.md"),
+    ("runbook", "-o", "runbook.ps1"),
+    ("draw", "-o", "overview.svg"),
+)
+"""The commands that write the same files as ``export``."""
 PROJECT = Project(designs=tuple(build(Blueprint(*shape, vms=2)) for shape in ((1, 1), (2, 1))))
 """Without a witness, only 2+1 keeps quorum when a node fails."""
 RUNBOOK = {Deliverable.RUNBOOK: ("md", "ps1")}
