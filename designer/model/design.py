@@ -232,7 +232,7 @@ class Design(Frozen):
 
     @cached_property
     def reduced(self) -> Self:
-        """The design with one VM of each class, and without the other VMs' groups and exclusive LUNs."""
+        """The design with one VM of each class, and without the groups and LUNs that only the other VMs use."""
         kept = self.classes.vms.counts
         if len(kept) == len(self.vms):
             return self

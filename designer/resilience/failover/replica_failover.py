@@ -3,17 +3,18 @@
 The evaluator and the engine both ask here. Each cluster's condition comes from its own evaluation.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Hashable, Iterable, Mapping
 
 from designer.base.ids import natural_key
 from designer.base.record import evolve, record
 from designer.base.units import US_PER_MS
+from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.replica.clusters import Clusters
 from designer.replica.links import replica_mbit
 from designer.replica.sizing import ReplicaLoad, replica_load
 from designer.resilience.cluster.admission import Loads, in_start_order, needed_mib
-from designer.resilience.cluster.condition import Condition
+from designer.resilience.cluster.condition import Case, Condition
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind
 from designer.resilience.cluster.host_fit import Misfit, incompatibility, why_off
 from designer.resilience.cluster.votes import Quorum, count_votes
@@ -83,19 +84,24 @@ def replica_hosts(clusters: Clusters, standby: Condition, quorum: Quorum) -> dic
         return {}
     case, connected = standby.as_case(clusters.standby), reach_in(clusters.standby, standby.down).connected
     nodes = sorted(filter(connected.__getitem__, strongest.nodes), key=natural_key)
-    by_disks: dict[tuple[tuple[str, ...], str], tuple[str, ...]] = {}
+    by_storage: dict[Hashable, tuple[str, ...]] = {}
     hosts = {}
     for vm in design.vms_by_id(vm.id for vm in clusters.copied):
-        if (vm.luns, vm.node) not in by_disks:
-            luns = tuple(map(design.lun, vm.luns))
-            able = [
-                node_id
-                for node_id in (nodes if luns else {vm.node}.intersection(nodes))
-                if all(case.reaches_volume(lun, node_id) for lun in luns) or case.carrier_of_volumes(luns, node_id)
-            ]
-            by_disks[vm.luns, vm.node] = tuple(sorted(able, key=vm.node.__ne__))
-        hosts[vm.id] = by_disks[vm.luns, vm.node]
+        luns = tuple(map(design.lun, vm.luns))
+        storage = tuple(map(case.state_of, luns))
+        if storage not in by_storage:
+            by_storage[storage] = tuple(node_id for node_id in nodes if _can_use(case, luns, node_id))
+        able = by_storage[storage]
+        own = (vm.node,) if vm.node in able else ()
+        others = tuple(node_id for node_id in able if node_id != vm.node)
+        hosts[vm.id] = own + others if luns else own  # without a LUN, its disks are on its node
     return hosts
+
+
+def _can_use(case: Case, luns: Collection[LunPair], node_id: str) -> bool:
+    """Whether the node reaches all the LUNs, directly or by redirected access."""
+    is_direct = all(case.reaches_volume(lun, node_id) for lun in luns)
+    return is_direct or case.carrier_of_volumes(luns, node_id) is not None
 
 
 def failover_starts(

@@ -2,11 +2,12 @@
 
 import pytest
 
-from designer.model.array import ConsistencyGroup, LunCopy
+from designer.model.array import ConsistencyGroup, LunCopy, PairState
 from designer.model.design import Design
 from designer.model.workload import StartPriority, VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import changed
+from tests.support.mixed_workloads import on_volumes
 
 FOUR = build(Blueprint(1, 1, WitnessPlace.THIRD, vms=4))
 
@@ -56,6 +57,37 @@ def test_vms_on_one_lun_are_a_make_of_their_own_and_a_lun_that_nobody_uses_stays
 
     assert found.classes.vms.counts == {"vm-01": 2, "vm-03": 2}
     assert [lun.id for lun in found.reduced.luns] == ["lun-01", "lun-03", "lun-04"]
+
+
+def test_vms_on_equal_shared_volumes_are_one_class_for_each_node():
+    design = on_volumes(build(Blueprint(2, 1, vms=30)), 5)
+
+    assert design.classes.vms.counts == {"vm-01": 15, "vm-02": 15}
+    assert [lun.id for lun in design.reduced.luns] == ["lun-01", "lun-02"]
+
+
+@pytest.mark.parametrize(
+    "changes", [{"writable": "array-s"}, {"state": PairState.SUSPENDED}, {"csv": False}, {"consistency_group": "a"}]
+)
+def test_a_shared_volume_in_another_state_sets_its_vms_apart(changes):
+    design = on_volumes(FOUR, 2).evolve(consistency_groups=(ConsistencyGroup(id="a", name="a"),))
+
+    assert changed(design, "luns", "lun-02", **changes).classes.vms.counts == {"vm-01": 2, "vm-02": 2}
+
+
+def test_a_vm_outside_the_cluster_ties_the_others_on_its_shared_volume():
+    design = on_volumes(FOUR, 2)
+    design = design.evolve(groups=design.groups[:3])
+
+    assert design.classes.vms.counts == {"vm-01": 2, "vm-02": 1, "vm-04": 1}
+
+
+def test_a_vm_with_a_plain_disk_ties_the_others_on_its_shared_volume():
+    design = on_volumes(FOUR, 2)
+    design = design.evolve(luns=(*design.luns, FOUR.lun("lun-04")))
+    design = changed(design, "vms", "vm-04", luns=("lun-02", "lun-04"))
+
+    assert design.classes.vms.counts == {"vm-01": 2, "vm-02": 1, "vm-04": 1}
 
 
 def test_consistency_groups_of_their_own_leave_vms_alike_and_shared_ones_part_them():
