@@ -12,8 +12,9 @@ from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, area
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.pictograms import switch_front
+from designer.film.joint.census import Census
 from designer.film.joint.connections import connections, cross
-from designer.film.joint.courses import Census, VariantCourse
+from designer.film.joint.courses import VariantCourse
 from designer.model.design import Design
 from designer.model.site import Site
 from designer.topology.down import Down

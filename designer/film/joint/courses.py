@@ -1,4 +1,7 @@
-"""The course of one event in each variant: counts from the engine's run, and the ending from the assessment."""
+"""The course of one event in each variant: how many VMs run when, and the ending in the words of the assessment.
+
+A film takes its counts from a run of the engine. The document's chart needs no run, and reads them from the verdict.
+"""
 
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
@@ -6,8 +9,9 @@ from dataclasses import replace
 from functools import partial
 from math import inf
 
+from designer.analysis.single_verdicts import verdicts_of
 from designer.assessment.effect import Effect, WorstCase
-from designer.assessment.effects import FailureKind, evaluated, single_effects
+from designer.assessment.effects import FailureKind, effect_of, single_effects
 from designer.assessment.outcome_words import Judgement, joined, lost_data_note
 from designer.base.errors import DesignerError, UnknownElement
 from designer.base.record import record
@@ -24,13 +28,16 @@ from designer.engine.kernel.timeline import Timeline
 from designer.engine.kernel.tracking.differences import GroupIndex
 from designer.engine.run import run
 from designer.engine.scripted_failover import with_failover
+from designer.film.joint.census import Census
 from designer.film.joint.events import JointEvent, counterpart, failure_name, failure_scenario
 from designer.film.joint.shared_failure import shared_failure
+from designer.film.joint.verdict_counts import counts_of_verdict
 from designer.film.next_action import next_action
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.resilience.cluster.condition import at_start
-from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
+from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, parse_target
+from designer.resilience.evaluation.verdict import Verdict, evaluate_in_turn
 from designer.storage.failover_table import DataLoss
 from designer.topology.down import Down
 
@@ -44,24 +51,6 @@ _DOES_NOT_APPLY = msg("This event does not apply to this variant.")
 _DRAWN = ("nodes", "arrays", "sites", "links", "switches", "drives", "paths", "fabrics", "witness", "mediator")
 """The failures that a card shows."""
 _NOT_UP = frozenset({VmCondition.OFF, VmCondition.FAILED, VmCondition.SAVED, VmCondition.STARTING})
-
-
-@record
-class Census:
-    """From ``time_us`` on: the VMs that run on each node, in design order, and whether any is starting.
-
-    ``copies`` holds the sites whose storage is a copy that nothing there writes to.
-    """
-
-    time_us: int
-    by_node: tuple[int, ...]
-    down: Down
-    is_starting: bool = False
-    copies: frozenset[str] = frozenset()
-
-    @property
-    def running(self) -> int:
-        return sum(self.by_node)
 
 
 @record
@@ -126,10 +115,25 @@ class JointCourses:
         return max((course.settled_us for course in self.courses), default=0) or microseconds(60)
 
 
+_Endings = Callable[[Design, Effect, Verdict], Iterator[VariantCourse]]
+"""Yields the course of a failure; of a race, one for each ending."""
+
+
 def joint_courses(
     designs: Sequence[Design], event: JointEvent, progress: Callable[[float], None] = lambda _share: None
 ) -> JointCourses:
     """Run the event in each design. ``progress`` gets the share that is done, and may raise to cancel."""
+    return _joint(designs, event, _played_endings, progress)
+
+
+def estimated_courses(designs: Sequence[Design], event: JointEvent) -> JointCourses:
+    """Return enough of the courses for their chart, with Compare's times. Only a script needs the engine."""
+    return _joint(designs, event, _estimated_endings, lambda _share: None)
+
+
+def _joint(
+    designs: Sequence[Design], event: JointEvent, endings_of: _Endings, progress: Callable[[float], None]
+) -> JointCourses:
     title = event.title
     if isinstance(event.what, FailureKind):
         target = event.target or _chosen_failure(designs, event.what, progress)
@@ -140,7 +144,7 @@ def joint_courses(
     for number, design in enumerate(designs):
         progress(number / len(designs))
         try:
-            courses.append(_course(design, event, designs))
+            courses.append(_course(design, event, designs, endings_of))
         except DesignerError as error:
             courses.append(VariantCourse(design, _why_not(design, error, designs)))
     progress(1.0)
@@ -167,7 +171,7 @@ def _why_not(design: Design, error: DesignerError, designs: Sequence[Design]) ->
     return refusal_text(error, designs)
 
 
-def _course(design: Design, event: JointEvent, designs: Sequence[Design]) -> VariantCourse:
+def _course(design: Design, event: JointEvent, designs: Sequence[Design], endings_of: _Endings) -> VariantCourse:
     what = event.what
     if not _runs_vms(design):
         return VariantCourse(design, msg("VMs cannot run") if design.vms else msg("No VMs yet"))
@@ -184,19 +188,21 @@ def _course(design: Design, event: JointEvent, designs: Sequence[Design]) -> Var
     else:
         is_node = [loss.kind for instant in instants for loss in instant] == [LossKind.NODE]
         kind = FailureKind.NODE if is_node else FailureKind.SITE
-    course = _assessed(design, kind, evaluated(design, instants))
+    course = _assessed(design, kind, instants, endings_of)
     own_name = failure_name((design,), own_target)
     return course if own_name == failure_name(designs, target) else replace(course, cause=own_name)
 
 
-def _assessed(design: Design, kind: FailureKind, effect: Effect) -> VariantCourse:
-    """Play the failure, with the worse ending of a race, and end on the words that Compare has for it."""
+def _assessed(design: Design, kind: FailureKind, instants: tuple[Instant, ...], endings_of: _Endings) -> VariantCourse:
+    """Follow the failure, to the worse ending of a race, and end on the words that Compare has for it."""
+    verdict = evaluate_in_turn(design, instants, verdicts_of(design))
+    effect = effect_of(design, instants, verdict)
     worst = WorstCase((effect,))
     answer = failure_answer(design, kind, worst, with_time=effect.is_race)
     kept = None
     if not worst.rpo_s:
         kept = msg("no protected VM loses data") if effect.loses_only_copy else msg("no data lost")
-    endings = (_played(design, with_failover(design, failure_scenario(it))) for it in _endings(design, effect))
+    endings = endings_of(design, effect, verdict)
     return replace(
         max(endings, key=lambda course: (-course.counts[-1].running, course.settled_us)),
         ending=answer.text,
@@ -205,6 +211,18 @@ def _assessed(design: Design, kind: FailureKind, effect: Effect) -> VariantCours
         tone=answer.tone,
         recovery_us=microseconds(worst.rto_s) if worst.rto_s < inf else 0,
     )
+
+
+def _played_endings(design: Design, effect: Effect, _verdict: Verdict) -> Iterator[VariantCourse]:
+    for ending in _endings(design, effect):
+        yield _played(design, with_failover(design, failure_scenario(ending)))
+
+
+def _estimated_endings(design: Design, effect: Effect, verdict: Verdict) -> Iterator[VariantCourse]:
+    if not verdict.branches:
+        yield VariantCourse(design, effect.impact.label, counts=counts_of_verdict(design, verdict))
+    for _, branch in verdict.branches:
+        yield from _estimated_endings(design, effect, branch)
 
 
 def _endings(design: Design, effect: Effect) -> list[str]:

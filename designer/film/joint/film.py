@@ -17,9 +17,10 @@ from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import SYMBOL_Z, Scene, SceneItem, placed
 from designer.film.beat import Beat, BeatKind, Cue
 from designer.film.joint.cards import card_content
+from designer.film.joint.census import Census
 from designer.film.joint.chart import RunningChart, least_chart_height
 from designer.film.joint.connections import connections_height
-from designer.film.joint.courses import Census, JointCourses, VariantCourse
+from designer.film.joint.courses import JointCourses, VariantCourse
 
 _OPENING_S, _FAULT_S, _ACTION_S, _CLOSING_S = 2.0, 1.5, 21.0, 6.0
 _LONGEST_BEAT_S = 8.0

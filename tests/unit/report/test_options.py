@@ -10,10 +10,11 @@ from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.film.joint.courses import joint_courses
+from designer.film.joint.courses import estimated_courses, joint_courses
 from designer.film.joint.deciding import deciding_event
+from designer.film.joint.events import joint_failure
 from designer.model.project import Project
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.content import Figure, Storyboard, Table, texts_in
 from designer.report.evidence import gather
 from designer.report.sections.hld.options import options_chapter
@@ -91,11 +92,29 @@ def test_the_chart_shows_the_deciding_failure_with_the_times_of_the_table(sample
     (cells,) = (cells[1:] for cells in table.rows if str(cells[0].text) == row)
     times = [found[0] for cell in cells if (found := re.search(r"[\d.]+\smin", str(cell.text)))]
     variants = gathered(sample).compared.assessments
-    courses = joint_courses([variant.design for variant in variants], deciding_event(variants)).courses
+    courses = estimated_courses([variant.design for variant in variants], deciding_event(variants)).courses
 
     assert str(figure.caption).startswith(f"{event}:")
     assert len(times) > 1
     assert [str(duration_text(course.settled_us)) for course in courses if course.counts[-1].running] == times
+
+
+def test_the_chart_runs_no_simulation(monkeypatch):
+    monkeypatch.delattr("designer.film.joint.courses.run")
+
+    assert only(Figure, chapter_of((1, 1), (2, 1))[1])
+
+
+@pytest.mark.parametrize("witness", [WitnessPlace.THIRD, WitnessPlace.NONE])
+@pytest.mark.parametrize("target", ["site:site-p", "site:site-s", "node:p1", "link:link-lan"])
+def test_the_chart_begins_and_ends_as_the_film_does(witness, target):
+    designs = [build(Blueprint(2, 2, witness, vms=4))]
+    event = joint_failure(designs, target)
+
+    (drawn,), (played,) = estimated_courses(designs, event).courses, joint_courses(designs, event).courses
+
+    assert (drawn.counts[0].by_node, drawn.counts[-1].running) == (played.counts[0].by_node, played.counts[-1].running)
+    assert (drawn.ending, drawn.tone, drawn.settled_us) == (played.ending, played.tone, played.recovery_us)
 
 
 def test_one_variant_with_vms_gets_no_chart():

@@ -15,7 +15,7 @@ from designer.costs.bill import money_text
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.lettering import Lettering
 from designer.film.joint.chart import joint_chart
-from designer.film.joint.courses import joint_courses
+from designer.film.joint.courses import estimated_courses
 from designer.film.joint.deciding import deciding_event, has_joint_film
 from designer.model.design import Design
 from designer.report.chapter import Chapter
@@ -80,10 +80,10 @@ def _conclusion(evidence: Evidence) -> Message:
 
 
 def _chart(evidence: Evidence) -> Iterator[Figure]:
-    """Yield the last chart of the film of all variants."""
+    """Yield the chart of the failure that tells the variants apart best."""
     variants = evidence.compared.assessments
     designs = [variant.design for variant in variants]
-    if has_joint_film(designs) and (courses := joint_courses(designs, deciding_event(variants))).is_playable:
+    if has_joint_film(designs) and (courses := estimated_courses(designs, deciding_event(variants))).is_playable:
         width = (evidence.sheet or PORTRAIT).room_width
         scene = joint_chart(courses, Lettering(evidence.ruler, evidence.translator), width)
         caption = msg("{event}: VMs running in each variant, with estimated times", event=courses.title)
