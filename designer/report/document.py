@@ -11,7 +11,7 @@ from designer.model.project_data.authoring import Paper
 from designer.report.assemble import assemble, prints_comparison
 from designer.report.chapter import Chapter
 from designer.report.content import Document
-from designer.report.evidence import Evidence, analysed, evidence_for
+from designer.report.evidence import evidence_for
 from designer.report.fonts.ruler import FallbackRuler
 from designer.report.languages import document_translators
 from designer.report.office.worksheets import worksheets
@@ -33,7 +33,7 @@ DocumentKind = Literal["pdf", "docx", "xlsx"]
 DOCUMENT_KINDS: tuple[DocumentKind, ...] = get_args(DocumentKind)
 ReportKind = Literal[DocumentKind, "pptx"]
 REPORT_KINDS: tuple[ReportKind, ...] = get_args(ReportKind)
-_SHARE_OF_SUBJECT, _ANALYSED, _ASSEMBLED = 0.25, 0.25, 0.75
+_SHARE_OF_SUBJECT, _ASSEMBLED = 0.25, 0.75
 _SLIDES_COMPOSED = 0.15
 
 
@@ -68,7 +68,7 @@ def report(  # noqa: PLR0913 - the document's options
     if paper is not None:
         template = project.document.template.evolve(paper=paper)
         project = project.evolve(document=project.document.evolve(template=template))
-    early = scaled_progress(progress, 0.0, _SHARE_OF_SUBJECT * 1.5) if progress else None  # it reports two thirds
+    early = scaled_progress(progress, 0.0, _SHARE_OF_SUBJECT) if progress else None
     if kind == "xlsx" or design_id is not None:
         compares = False
     elif kind == "pptx":
@@ -107,8 +107,8 @@ class DocumentWriter:
         self.translator = document_translators(details, self.translator)[0]
         self._warnings: list[Message] = []
         self.ruler = FallbackRuler()
-        self._today = printed_today(reproducible=self.reproducible)
-        self._evidence: Evidence | None = None
+        today = printed_today(reproducible=self.reproducible)
+        self._evidence = evidence_for(self.subject, self.translator, self.ruler, today=today)
         self._trees: dict[tuple[Profile, Sheet | None], Document] = {}
 
     def write(self, profile: Profile, kind: ReportKind, progress: Progress) -> bytes:
@@ -143,8 +143,7 @@ class DocumentWriter:
         """Return the slides as values. With several variants, the subject needs its comparison."""
         from designer.report.slides.compose import build_deck  # noqa: PLC0415 - only slides need it
 
-        evidence = self._gathered(scaled_progress(progress, 0.0, _ANALYSED))
-        return build_deck(evidence, scaled_progress(progress, _ANALYSED, 1.0))
+        return build_deck(self._evidence, progress)
 
     def slides(self, progress: Progress) -> bytes:
         """Return the deck as a PowerPoint file."""
@@ -158,18 +157,10 @@ class DocumentWriter:
         """Name the unprintable characters and the replaced Word fields in all that was written."""
         return *self.ruler.warnings(), *dict.fromkeys(self._warnings)
 
-    def _gathered(self, progress: Progress) -> Evidence:
-        if self._evidence is None:
-            self._evidence = evidence_for(
-                self.subject, self.translator, self.ruler, today=self._today, progress=progress
-            )
-        return self._evidence
-
     def _tree(self, profile: Profile, sheet: Sheet | None, progress: Progress) -> Document:
-        gathered = self._gathered(scaled_progress(progress, 0.0, _ANALYSED))
         if (profile, sheet) not in self._trees:
-            evidence = replace(gathered, collected=self.collected, sheet=sheet)
-            date, middle = date_text(evidence.date), scaled_progress(progress, _ANALYSED, _ASSEMBLED)
+            evidence = replace(self._evidence, collected=self.collected, sheet=sheet)
+            date, middle = date_text(evidence.date), scaled_progress(progress, 0.0, _ASSEMBLED)
             self._trees[profile, sheet] = assemble(
                 evidence, profile, date, self.without, also=self.also, progress=middle
             )
@@ -179,10 +170,7 @@ class DocumentWriter:
         from designer.report.office.workbook import workbook  # noqa: PLC0415 - only Excel files need it
 
         project, design = self.subject.project, self.subject.design
-        variant = self.subject.assessment
-        on = project.document.date or self._today
-        chosen = self._evidence.chosen if self._evidence else analysed(variant, self.translator, self.ruler, on=on)
-        tables = worksheets(project, chosen, self.without)
+        tables = worksheets(project, self._evidence.chosen, self.without)
         return workbook(
             tables, project, self.translator, design=design, reproducible=self.reproducible, progress=progress
         )

@@ -1,12 +1,13 @@
 """Compute the results that the document reports: findings, failure verdicts, a migration run and diagrams."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from designer.analysis.finding import Finding
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message, Translator
 from designer.comparison.compare import Comparison, Ranking, in_detail
@@ -30,24 +31,51 @@ if TYPE_CHECKING:
 _NO_LEGEND = PictureOptions(legend=False)
 
 
-@record
+@dataclass(frozen=True)
 class AnalysedDesign:
-    """A design with its analysis results."""
+    """An assessment with what only a document needs. Each result is computed when a chapter first asks for it.
 
-    design: Design
-    findings: tuple[Finding, ...]
-    failures: Sequence[Row]
-    migration: Timeline | None
-    migration_refused: Message | None
-    scene: Scene
-    scene_with_legend: Scene
+    Waivers are evaluated ``on`` the document date.
+    """
+
     assessment: Assessment
-    lettering: Lettering | None = None
+    lettering: Lettering
+    on: str = ""
+
+    @property
+    def design(self) -> Design:
+        return self.assessment.design
+
+    @cached_property
+    def findings(self) -> tuple[Finding, ...]:
+        return analyse(self.design, self.on)
+
+    @cached_property
+    def failures(self) -> Sequence[Row]:
+        return _LazyMatrix(self.assessment)
+
+    @property
+    def migration(self) -> Timeline | None:
+        return self._simulated_migration[0]
+
+    @property
+    def migration_refused(self) -> Message | None:
+        return self._simulated_migration[1]
+
+    @cached_property
+    def _simulated_migration(self) -> tuple[Timeline | None, Message | None]:
+        return simulate_migration(self.design)
+
+    @cached_property
+    def scene(self) -> Scene:
+        return compose(self.design, self.lettering.ruler, self.lettering.translator, options=_NO_LEGEND)
+
+    @cached_property
+    def scene_with_legend(self) -> Scene:
+        return compose(self.design, self.lettering.ruler, self.lettering.translator)
 
     def diagram(self, least_text: float, *, legend: bool = True) -> Scene:
         """Return the diagram with no text smaller than ``least_text``."""
-        if self.lettering is None:
-            return self.scene_with_legend if legend else self.scene
         options = PictureOptions(legend=legend, least_text=max(least_text, SIMPLE_TEXT))
         return compose(self.design, self.lettering.ruler, self.lettering.translator, options=options)
 
@@ -101,46 +129,21 @@ def gather(
 ) -> Evidence:
     """Compare and analyse all designs, or only ``design_id``, for any chapter."""
     subject = find_subject(project, design_id, progress, with_comparison=True)
-    evidence = evidence_for(subject, translator, ruler, today=today, progress=progress)
+    evidence = evidence_for(subject, translator, ruler, today=today)
     return replace(evidence, comparison=in_detail(evidence.compared))
 
 
-def evidence_for(
-    subject: DocumentSubject,
-    translator: Translator,
-    ruler: TextRuler,
-    *,
-    today: str = "",
-    progress: Callable[[float], None] | None = None,
-) -> Evidence:
-    """Analyse the variants, as the last third of ``progress``.
-
-    Waivers are evaluated on the document date, or on ``today`` (YYYY-MM-DD) if there is none.
-    """
-    results, on = [], subject.project.document.date or today
-    for number, variant in enumerate(subject.variants, start=1):
-        results.append(analysed(variant, translator, ruler, on=on))
-        if progress is not None:
-            progress((2 + number / len(subject.variants)) / 3)
+def evidence_for(subject: DocumentSubject, translator: Translator, ruler: TextRuler, *, today: str = "") -> Evidence:
+    """Waivers are evaluated on the document date, or on ``today`` (YYYY-MM-DD) if there is none."""
+    on = subject.project.document.date or today
+    results = tuple(analysed(variant, translator, ruler, on=on) for variant in subject.variants)
     chosen = next(result for result in results if result.design.id == subject.design.id)
-    return Evidence(subject.project, tuple(results), chosen, subject.comparison, translator, ruler, on)
+    return Evidence(subject.project, results, chosen, subject.comparison, translator, ruler, on)
 
 
 def analysed(assessment: Assessment, translator: Translator, ruler: TextRuler, *, on: str = "") -> AnalysedDesign:
     """Add what only the document needs to an assessment. Waivers are evaluated ``on`` the document date."""
-    design = assessment.design
-    migration, refused = simulate_migration(design)
-    return AnalysedDesign(
-        design=design,
-        findings=analyse(design, on),
-        failures=_LazyMatrix(assessment),
-        migration=migration,
-        migration_refused=refused,
-        scene=compose(design, ruler, translator, options=_NO_LEGEND),
-        scene_with_legend=compose(design, ruler, translator),
-        assessment=assessment,
-        lettering=Lettering(ruler, translator),
-    )
+    return AnalysedDesign(assessment, Lettering(ruler, translator), on)
 
 
 class _LazyMatrix(Sequence[Row]):

@@ -38,7 +38,7 @@ def find_subject(
     with_comparison: bool,
     known: Sequence[Assessment] = (),
 ) -> DocumentSubject:
-    """Assess all designs, or only ``design_id``, as the first two thirds of ``progress``.
+    """Assess all designs, or only ``design_id``. ``progress`` receives the share of a comparison that is done.
 
     A ``known`` assessment saves that work if its design, reliability figures and prices are the project's.
     Raises :class:`ReportFailed` for a project without designs and ``UnknownElement`` for an unknown design.
@@ -47,8 +47,7 @@ def find_subject(
     if not designs:
         raise ReportFailed("report-empty", msg("The project has no design to document. Add one first."))
     variants = tuple(_assessed(design, project, known) for design in designs)
-    tell = progress or (lambda _share: None)
-    comparison = rank(project, variants, lambda share: tell(2 * share / 3)) if with_comparison else None
+    comparison = rank(project, variants, progress) if with_comparison else None
     first = _first(project, variants, comparison) if design_id is None and needs_ranking(project) else None
     design = (chosen_design(project, first) if design_id is None else None) or designs[0]
     return DocumentSubject(project, design, variants, comparison, unexplained_choice(project, first))

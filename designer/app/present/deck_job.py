@@ -38,7 +38,7 @@ def prepare_presentation(project: Project, order: DocumentOrder, known: Sequence
     from designer.report.subject import find_subject  # noqa: PLC0415 - only the worker needs it
 
     compares = order.design_id is None and len(project.designs) > 1
-    early = scaled_progress(report_progress, 0.0, _SHARE_OF_SUBJECT * 1.5)  # it reports two thirds
+    early = scaled_progress(report_progress, 0.0, _SHARE_OF_SUBJECT)
     subject = find_subject(project, order.design_id, early, with_comparison=compares, known=known)
     if not has_cluster(subject.design):
         raise nothing_to_present()

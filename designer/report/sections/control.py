@@ -42,11 +42,12 @@ def cover(evidence: Evidence, profile: Profile, date: Text) -> Cover:
         if evidence.project.recommended == chosen.id and evidence.is_comparison
         else msg("Variant {label}", label=chosen.label)
     )
+    picture = evidence.chosen.diagram_in(*_COVER_PICTURE)
     return Cover(
         kind=profile.heading,
         title=title_of(evidence.project, evidence.chosen.design),
         customer=details.customer,
-        picture=evidence.chosen.diagram_in(*_COVER_PICTURE) if evidence.chosen.scene.items else None,
+        picture=picture if picture.items else None,
         picture_caption=caption,
         facts=tuple((name, value) for name, value in _identity(details, profile, date) if value),
     )

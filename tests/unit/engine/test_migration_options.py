@@ -4,14 +4,16 @@ import pytest
 
 from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.run import analyse
+from designer.assessment.assess import Assessment
 from designer.base.texts import ENGLISH
 from designer.compat.retired import goodput_mbit
+from designer.drawing.graphics.ruler import BundledRuler
 from designer.engine.kernel.state import MOVEMENTS
 from designer.model.era import Era
 from designer.model.policy import MigrationTransport
 from designer.model.scenario import Movement, MovementKind
 from designer.model.workload import StartPriority
-from designer.report.evidence import AnalysedDesign
+from designer.report.evidence import analysed
 from designer.report.sections.assumptions import assumptions_section
 from designer.resilience.network.migration_path import path_between
 from designer.resilience.network.precopy import PrecopyProgress, precopy, precopy_from
@@ -169,7 +171,7 @@ def test_a_slow_drain_is_found_where_2022_moves_one_vm_at_a_time(parallel, is_fo
 
 
 def test_the_document_lists_the_gain_as_an_assumption():
-    rows = assumptions_section(AnalysedDesign(cluster(Era.W2022), (), (), None, None, None, None, None)).blocks[1].rows
+    rows = assumptions_section(analysed(Assessment(cluster(Era.W2022)), ENGLISH, BundledRuler())).blocks[1].rows
 
     texts = [
         tuple(ENGLISH.render(cell) for cell in row) for row in rows if isinstance(row, tuple) and "compr" in str(row)
