@@ -11,7 +11,7 @@ from designer.comparison.by_architecture import contender_of
 from designer.comparison.criteria import criteria_of, criterion_title
 from designer.comparison.criterion import Criterion
 from designer.comparison.ranking.order import can_be_ranked
-from designer.comparison.recommend import Recommendation, dismissed_questions, recommendation_of
+from designer.comparison.recommend import Recommendation, dismissed_questions, first_place_of, recommendation_of
 from designer.comparison.suggestion import Suggestion, suggestion_for
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
@@ -32,6 +32,7 @@ __all__ = [
     "figures",
     "in_detail",
     "rank",
+    "rank_early",
     "tabulate",
     "with_priorities",
 ]
@@ -132,14 +133,19 @@ def comparison_of(
 
 def rank(project: Project, variants: Sequence[Assessment], progress: Callable[[float], None] | None = None) -> Ranking:
     """Rank the project's variants. ``progress`` receives the fraction of them that are assessed, from 0 to 1."""
-    built = [variant for variant in variants if can_be_ranked(variant)]
-    built.sort(key=lambda variant: project.designs.index(variant.design))
+    built = _rankable(project, variants)
     if progress is not None:
         progress(0.0)
         for done, variant in enumerate(variants, start=1):
-            _ = variant.singles, variant.site_then_node, variant.downtime  # these take longest
+            _ = variant.singles, variant.stated_targets  # of what every ranking needs, these take longest
             progress(done / len(variants))
     return Ranking(tuple(variants), recommendation_of(built, project.priorities.dismissed), suggestion_for(built))
+
+
+def rank_early(project: Project, variants: Sequence[Assessment]) -> Ranking:
+    """Rank the variants as :func:`rank` does, with only the opening of the recommendation."""
+    built = _rankable(project, variants)
+    return Ranking(tuple(variants), first_place_of(built), suggestion_for(built))
 
 
 def in_detail(ranking: Ranking | Comparison) -> Comparison:
@@ -190,6 +196,12 @@ class _ProgressSlice:
     def tell(self, share: float) -> None:
         """Report overall progress, given the progress within this slice."""
         self.progress((self.before + share * self.own) / self.whole)
+
+
+def _rankable(project: Project, variants: Sequence[Assessment]) -> list[Assessment]:
+    """Return them in the project's order, which decides between equals."""
+    built = [variant for variant in variants if can_be_ranked(variant)]
+    return sorted(built, key=lambda variant: project.designs.index(variant.design))
 
 
 def _with_ranking(table: Comparison, ranking: Ranking | Comparison) -> Comparison:

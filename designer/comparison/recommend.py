@@ -1,6 +1,7 @@
 """Recommend the variant that ranks first, with the reason, its neighbours by cost, and the risks that remain."""
 
 from collections.abc import Collection, Sequence
+from dataclasses import field, replace
 from enum import StrEnum
 from typing import Protocol
 
@@ -80,12 +81,17 @@ class Recommendation:
     dismissed: tuple[ReasonTopic, ...] = ()
     takeover: FailoverAdvice | None = None
     tied_with: tuple[str, ...] = ()
-    risks: tuple[Risk, ...] = ()
     price_request: Message | None = None
     price_warning: Message | None = None
     step_down: CostStep | None = None
     step_up: CostStep | None = None
     depends_on: Message | None = None
+    assessment: Assessment | None = field(default=None, compare=False, repr=False)
+
+    @property
+    def risks(self) -> tuple[Risk, ...]:
+        """The risks that remain with the design. They are computed on first use, which takes seconds for many VMs."""
+        return () if self.assessment is None else self.assessment.risks
 
     @property
     def close_call(self) -> tuple[str, ...]:
@@ -139,40 +145,52 @@ class _Ranked(Protocol):
 
 def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str] = ()) -> Recommendation | None:
     """Recommend one of the variants, the earlier of equals; None without any that has VMs."""
-    as_stated = ranked([variant for variant in variants if variant.design.vms])
+    as_stated = _ranked_with_vms(variants)
     if not as_stated:
         return None
     first, *rivals = order = on_common_targets(as_stated)
-    topic, deciding = wording.deciding_sentence(order)
-    tied = [rival for rival in rivals if are_tied(first, rival)]
+    first_place = _first_place(order, as_stated)
     others = [rival for rival in rivals if not are_tied(first, rival)]
-    return Recommendation(
-        design=first.design.id,
-        grounds=(_reason(order, topic, with_open_errors(deciding, as_stated)),),
+    return replace(
+        first_place,
+        grounds=tuple(_with_runner_up(reason, order) for reason in first_place.grounds),
         price=_trade_offs(as_stated[0]),
         dismissed=dismissed_questions(dismissed),
         takeover=None if any(map(_fails_over, order)) else first.derived(_advice),
-        tied_with=tuple(rival.design.id for rival in tied),
-        risks=as_stated[0].risks,
-        price_request=wording.settling_text(first, tied),
-        price_warning=wording.price_warning(first, rivals),
-        step_down=step_down(first, others),
         step_up=step_up(first, others),
         depends_on=conditions_text(first, others),
+        assessment=as_stated[0],
     )
+
+
+def first_place_of(variants: Sequence[Assessment]) -> Recommendation | None:
+    """Return the opening of the recommendation: which variant is first, why, and the step down.
+
+    That needs the annual downtime only for a target or a tie. The rest says what a dearer variant would buy and which
+    risks remain, and takes much longer.
+    """
+    as_stated = _ranked_with_vms(variants)
+    return _first_place(on_common_targets(as_stated), as_stated) if as_stated else None
 
 
 def dismissed_questions(stored: Collection[str]) -> tuple[ReasonTopic, ...]:
     return tuple(question for question in ReasonTopic if question in stored)
 
 
-def architects_choice(project: Project, comparison: _Ranked) -> ArchitectsChoice | None:
+def overruling_choice(project: Project, comparison: _Ranked) -> Assessment | None:
     """Return the project's own choice; None if it has none among the compared designs, or if that ranks first."""
-    variants = {variant.design.id: variant for variant in comparison.assessments}
-    recommendation, chosen = comparison.recommendation, variants.get(project.recommended or "")
-    if recommendation is None or chosen is None or chosen.design.id == recommendation.design:
+    recommendation = comparison.recommendation
+    if recommendation is None or project.recommended == recommendation.design:
         return None
-    first = variants[recommendation.design]
+    return next((variant for variant in comparison.assessments if variant.design.id == project.recommended), None)
+
+
+def architects_choice(project: Project, comparison: _Ranked) -> ArchitectsChoice | None:
+    """Set the :func:`overruling_choice`, if there is one, against the variant that ranks first."""
+    recommendation, chosen = comparison.recommendation, overruling_choice(project, comparison)
+    if recommendation is None or chosen is None:
+        return None
+    first = next(variant for variant in comparison.assessments if variant.design.id == recommendation.design)
     return ArchitectsChoice(
         design=chosen.design.id,
         reason=project.recommendation_reason,
@@ -182,18 +200,45 @@ def architects_choice(project: Project, comparison: _Ranked) -> ArchitectsChoice
     )
 
 
+def _ranked_with_vms(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
+    return ranked([variant for variant in variants if variant.design.vms])
+
+
+def _first_place(order: Sequence[Assessment], as_stated: Sequence[Assessment]) -> Recommendation:
+    """``order`` holds the ranked variants on their common targets, and ``as_stated`` on their own."""
+    first, *rivals = order
+    topic, deciding = wording.deciding_sentence(order)
+    tied = [rival for rival in rivals if are_tied(first, rival)]
+    others = [rival for rival in rivals if not are_tied(first, rival)]
+    return Recommendation(
+        design=first.design.id,
+        grounds=(_reason(order, topic, with_open_errors(deciding, as_stated)),),
+        price=(),
+        tied_with=tuple(rival.design.id for rival in tied),
+        price_request=wording.settling_text(first, tied),
+        price_warning=wording.price_warning(first, rivals),
+        step_down=step_down(first, others),
+    )
+
+
 def _reason(order: Sequence[Assessment], topic: OverviewTopic, text: Message) -> Reason:
-    """Name the runner-up if it is ahead without the target that decides, or in its outcomes where the cost does."""
-    question = _QUESTIONS.get(topic, ReasonTopic.PROMISES)
-    if len(order) == 1:
-        return Reason(question, text)
+    """Where a target decides, name the runner-up if it would be ahead without that target."""
+    if len(order) > 1 and topic is OverviewTopic.TARGETS:
+        first, rival, *_ = order
+        if checks := missed_only_by(rival, first):
+            kind = next((kind for kind, effect in rival.singles.by_kind if effect == checks[0].effect), None)
+            question = ReasonTopic.HEADROOM if checks[0].id == "headroom" else _FAILURES.get(kind, ReasonTopic.PROMISES)
+            is_ahead = missed_counts(rival, but=checks[0]) < missed_counts(first)
+            return Reason(question, text, rival.design.id if is_ahead else None)
+    return Reason(_QUESTIONS.get(topic, ReasonTopic.PROMISES), text)
+
+
+def _with_runner_up(reason: Reason, order: Sequence[Assessment]) -> Reason:
+    """Where the cost decides, name the runner-up if it has a better outcome."""
+    if len(order) == 1 or reason.question is not ReasonTopic.SERVERS:
+        return reason
     first, rival, *_ = order
-    is_ahead = question is ReasonTopic.SERVERS and bool(better_outcomes(rival, first))
-    if topic is OverviewTopic.TARGETS and (checks := missed_only_by(rival, first)):
-        kind = next((kind for kind, effect in rival.singles.by_kind if effect == checks[0].effect), None)
-        question = ReasonTopic.HEADROOM if checks[0].id == "headroom" else _FAILURES.get(kind, ReasonTopic.PROMISES)
-        is_ahead = missed_counts(rival, but=checks[0]) < missed_counts(first)
-    return Reason(question, text, rival.design.id if is_ahead else None)
+    return replace(reason, instead=rival.design.id) if any(better_outcomes(rival, first)) else reason
 
 
 def _advice(variant: Assessment) -> FailoverAdvice | None:

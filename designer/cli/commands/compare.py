@@ -1,11 +1,11 @@
 """``geocluster compare``: the designs of a project side by side."""
 
 from argparse import Namespace
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from functools import partial
 from textwrap import wrap
 
-from designer.assessment.assess import assess
+from designer.assessment.assess import Assessment, assess
 from designer.assessment.outcome_words import OUTCOME_WORDS, Judgement
 from designer.assessment.risks import main_risks
 from designer.assessment.target_texts import targets_text
@@ -52,7 +52,9 @@ def run(arguments: Namespace, console: Console) -> int:
     evaluating, counting = msg("Evaluating failures:"), msg("Calculating availability:")
     if not (arguments.json or arguments.full):
         designs = project.designs if wanted is None else map(project.design, wanted)
-        ranking = rank(project, [assess(design, project) for design in designs], partial(console.progress, counting))
+        variants = [assess(design, project) for design in designs]
+        _prepare_rows(variants, partial(console.progress, counting))
+        ranking = rank(project, variants)
         _print_overview(ranking, console)
         _print_recommendation(project, ranking, console)
         return 0
@@ -67,6 +69,14 @@ def run(arguments: Namespace, console: Console) -> int:
     _print_matrix(comparison, console)
     _print_recommendation(project, comparison, console)
     return 0
+
+
+def _prepare_rows(variants: Sequence[Assessment], progress: Callable[[float], None]) -> None:
+    """Compute the overview's slowest figures, and report the share of the variants that are done."""
+    progress(0.0)
+    for done, variant in enumerate(variants, start=1):
+        _ = variant.singles, variant.site_then_node, variant.downtime
+        progress(done / len(variants))
 
 
 def _document(project: Project, comparison: Comparison, console: Console) -> dict[str, object]:

@@ -6,7 +6,7 @@
 """
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cmp_to_key
 
 from designer.analysis.run import RULES
@@ -116,13 +116,20 @@ def deciding_measure(variant: Assessment, rival: Assessment) -> Measure | None:
     return next((measure for measure in (*OUTCOMES, SERVERS) if measure.is_ahead(variant, rival)), None)
 
 
-def better_outcomes(variant: Assessment, rival: Assessment) -> tuple[Measure, ...]:
-    """Return the measure by which a variant wins each row of outcomes, the most important first."""
-    deciding: dict[OverviewTopic, Measure] = {}
+def better_outcomes(variant: Assessment, rival: Assessment) -> Iterator[Measure]:
+    """Yield the measure by which a variant wins each row of outcomes, the most important first.
+
+    A caller that stops early saves the later figures, such as the downtime.
+    """
+    decided: set[OverviewTopic] = set()
     for measure in OUTCOMES:
-        if measure.is_ahead(variant, rival) or measure.is_ahead(rival, variant):
-            deciding.setdefault(measure.topic, measure)
-    return tuple(measure for measure in deciding.values() if measure.is_ahead(variant, rival))
+        if measure.topic in decided:
+            continue
+        if measure.is_ahead(variant, rival):
+            decided.add(measure.topic)
+            yield measure
+        elif measure.is_ahead(rival, variant):
+            decided.add(measure.topic)
 
 
 def _by_total(variant: Assessment, rival: Assessment) -> int:

@@ -1,6 +1,7 @@
 """The neighbours of the recommended variant by cost: what paying less would lose, and what paying more would buy."""
 
 from collections.abc import Sequence
+from itertools import islice
 
 from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import case_clause, tier_miss
@@ -56,7 +57,7 @@ def step_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
         shortfall = _shortfall(rival, first)
         text = msg("It {cost}, yet {loss}.", cost=cost, loss=shortfall)
         return CostStep(rival.design.id, title, text, _about_it(shortfall))
-    gains = [measure.advantage(rival, first) for measure in better_outcomes(rival, first)[:_MOST_GAINS]]
+    gains = [measure.advantage(rival, first) for measure in islice(better_outcomes(rival, first), _MOST_GAINS)]
     if not gains:
         no_gain = msg("does not recover noticeably better")
         return CostStep(

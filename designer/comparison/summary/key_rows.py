@@ -33,8 +33,10 @@ __all__ = [
     "OverviewTopic",
     "design_caveats",
     "first_rows",
+    "has_availability_target",
     "key_caveats",
     "key_rows",
+    "ranked_rows",
     "rows_before_downtime",
 ]
 
@@ -75,10 +77,20 @@ def first_rows(designs: Sequence[Design], prices: PriceList) -> tuple[KeyRow, ..
 
 def rows_before_downtime(variants: Sequence[Assessment]) -> tuple[KeyRow, ...]:
     """Return the rows that need no availability model; the others have no answers."""
-    needs_downtime = any(variant.design.cluster.targets.availability_percent is not None for variant in variants)
+    needs_downtime = has_availability_target([variant.design for variant in variants])
     return _rows(
         variants, {OverviewTopic.DOWNTIME, OverviewTopic.TARGETS} if needs_downtime else {OverviewTopic.DOWNTIME}
     )
+
+
+def has_availability_target(designs: Sequence[Design]) -> bool:
+    return any(design.cluster.targets.availability_percent is not None for design in designs)
+
+
+def ranked_rows(ranking: Ranking) -> tuple[KeyRow, ...]:
+    """Return the rows as they stand once the variants are ranked, with the suggestion: only the downtime is pending."""
+    suggested = (ranking.suggestion.assessment,) if ranking.suggestion else ()
+    return _rows((*ranking.assessments, *suggested), {OverviewTopic.DOWNTIME}, cost_reference(ranking))
 
 
 def key_caveats(comparison: Comparison | Ranking) -> tuple[Message, ...]:

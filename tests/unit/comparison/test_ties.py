@@ -32,7 +32,7 @@ def test_less_downtime_ranks_first_only_beyond_both_errors(error, decides):
     cells = tuple(CriterionValue(minutes, msg("Availability"), error=error) for minutes in (8, 5))
 
     assert (ranked((worse, better))[0] is better) is decides
-    assert bool(better_outcomes(better, worse)) is decides
+    assert any(better_outcomes(better, worse)) is decides
     assert Criterion("minutes-per-year", msg("Availability"), "min", "lower", cells).best == ((1,) if decides else ())
 
 

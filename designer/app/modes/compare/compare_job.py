@@ -1,19 +1,25 @@
-"""The background jobs that compare variants. They import no widgets, so that they can run in a worker process."""
+"""The background jobs that compare variants. They import no widgets, so that they can run in a worker process.
+
+A function named ``for_…`` is a stage: it computes, for one variant, what the next part of the page will ask it for.
+The others see all variants together, and find their results ready.
+"""
 
 from collections.abc import Callable, Container, Sequence
+from itertools import combinations
 
 from designer.app.runtime.worker import report_progress
 from designer.assessment.assess import Assessment
-from designer.comparison.compare import Ranking, rank, tabulate
+from designer.comparison.compare import Ranking, rank, rank_early, tabulate
 from designer.comparison.overview import overview_of
-from designer.comparison.ranking.order import can_be_ranked
+from designer.comparison.ranking.common_targets import on_common_targets
+from designer.comparison.ranking.measures import OverviewTopic
+from designer.comparison.ranking.order import are_tied, can_be_ranked
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.suggestion import suggestion_for, worth_mending
-from designer.comparison.summary.key_rows import key_caveats, key_rows, rows_before_downtime
+from designer.comparison.summary.key_rows import key_caveats, key_rows, ranked_rows, rows_before_downtime
 from designer.model.project import Project
 
 Stage = Callable[[Assessment], object]
-"""Leaves in an assessment what the next part of the page will ask it for."""
 
 
 def carry_over(project: Project, variants: Sequence[Assessment]) -> list[Assessment]:
@@ -27,15 +33,31 @@ def prepare(stage: Stage, progress: float, variants: Sequence[Assessment]) -> Se
     return variants
 
 
-def for_failure_rows(variant: Assessment) -> None:
-    _ = variant.errors, variant.site_switch, variant.link_need, variant.site_then_node  # shown beside some rivals only
+def for_failure_rows(moot: Container[OverviewTopic], variant: Assessment) -> None:
+    """Some rows are shown only beside certain rivals; ``moot`` holds those that are not."""
+    _ = variant.errors, variant.site_then_node
+    if OverviewTopic.SITE_SWITCH not in moot:
+        _ = variant.site_switch, variant.link_need
     rows_before_downtime((variant,))
 
 
-def for_ranking(variant: Assessment) -> None:
-    key_rows(Ranking((variant,), None, None))
-    if variant.meets_targets:
-        _for_first_place(variant)
+def for_targets(variant: Assessment) -> None:
+    _ = variant.stated_targets
+
+
+def tied_variants(variants: Sequence[Assessment]) -> frozenset[str]:
+    """Return the ids of the variants between which an outcome, and so perhaps the downtime, has to decide."""
+    built = on_common_targets([variant for variant in variants if can_be_ranked(variant)])
+    tied = set()
+    for variant, rival in combinations(built, 2):
+        if are_tied(variant, rival):
+            tied |= {variant.design.id, rival.design.id}
+    return frozenset(tied)
+
+
+def for_tie(tied: Container[str], variant: Assessment) -> None:
+    if variant.design.id in tied:
+        _ = variant.downtime
 
 
 def suggestion_candidates(variants: Sequence[Assessment]) -> frozenset[str]:
@@ -46,11 +68,34 @@ def suggestion_candidates(variants: Sequence[Assessment]) -> frozenset[str]:
 
 
 def for_suggestion(candidates: Container[str], variant: Assessment) -> None:
-    if variant.design.id not in candidates:
-        return
-    _for_first_place(variant)
-    if can_be_ranked(variant):
-        key_rows(Ranking((variant,), None, suggestion_for((variant,))), with_suggestion=True)
+    if variant.design.id in candidates and can_be_ranked(variant):
+        ranked_rows(Ranking((variant,), None, suggestion_for((variant,))))
+
+
+def early_ranking_of(project: Project, variants: Sequence[Assessment]) -> Ranking:
+    """Find the first place, and compute what the overview then reads, so that the GUI thread need not."""
+    ranking = rank_early(project, variants)
+    ranked_rows(ranking)
+    key_caveats(ranking)
+    return ranking
+
+
+def for_overview(first_id: str | None, mended_id: str | None, variant: Assessment) -> None:
+    """Add the downtime, also of the suggestion that mends one variant, and the risks of the one that ranks first."""
+    suggestion = suggestion_for((variant,)) if variant.design.id == mended_id else None
+    key_rows(Ranking((variant,), None, suggestion), with_suggestion=True)
+    if variant.design.id == first_id:
+        _for_first_place(variant)
+
+
+def ranking_of(project: Project, variants: Sequence[Assessment]) -> Ranking:
+    """Rank the variants, and compute what the overview and the card read, so that the GUI thread need not."""
+    ranking = rank(project, variants)
+    key_rows(ranking, with_suggestion=True)
+    key_caveats(ranking)
+    if ranking.recommendation is not None:
+        _ = ranking.recommendation.risks
+    return ranking
 
 
 def for_details(variant: Assessment) -> None:
@@ -59,14 +104,6 @@ def for_details(variant: Assessment) -> None:
     _for_first_place(variant)
 
 
-def ranking_of(project: Project, variants: Sequence[Assessment]) -> Ranking:
-    """Rank the variants, and compute what the overview reads, so that the GUI thread need not."""
-    ranking = rank(project, variants)
-    key_rows(ranking, with_suggestion=True)
-    key_caveats(ranking)
-    return ranking
-
-
 def _for_first_place(variant: Assessment) -> None:
     if can_be_ranked(variant):
-        recommendation_of((variant,))
+        _ = recommendation_of((variant,)), variant.risks

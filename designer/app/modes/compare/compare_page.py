@@ -82,6 +82,7 @@ class ComparePage(QWidget):
         self._build()
         self._comparer = Comparer(context.tasks, self)
         self._comparer.rows_known.connect(self.overview.show_rows)
+        self._comparer.first_known.connect(self._on_first_known)
         self._comparer.ranked.connect(self._on_ranked)
         self._comparer.finished.connect(self._on_result)
         self._controller.document_changed.connect(self._on_document_changed)
@@ -283,13 +284,18 @@ class ComparePage(QWidget):
         self.overview.setEnabled(True)
         if self._focus_later is self.overview.table:
             self._restore_focus()
-        self.card.clear(msg("The recommendation follows when all rows are known."))
+        self.card.clear(msg("The recommendation follows when the variants are ranked."))
         self.waiting.set_text(self._context, *_WAITING)
         self._show_tab_or_waiting()
 
     def _show_tab_or_waiting(self) -> None:
         has_figures = self._comparison is not None or self.tabs.currentWidget() is self.overview
         self._results.setCurrentWidget(self.tabs if has_figures else self.waiting)
+
+    def _on_first_known(self, ranking: Ranking) -> None:
+        self.overview.show_early(ranking)
+        self.card.setEnabled(True)
+        self.card.show_early(ranking)
 
     def _on_ranked(self, ranking: Ranking) -> None:
         self._ranking = ranking
@@ -310,7 +316,7 @@ class ComparePage(QWidget):
             if self._ranking is None:
                 self.overview.abandon()
                 self.player.stop()
-                self.card.clear(reason)
+                self.card.abandon(reason)
             if self._comparison is None:
                 title = msg("Not compared") if outcome.is_cancelled else msg("Nothing to compare")
                 self.waiting.set_text(self._context, title, reason)
@@ -403,8 +409,7 @@ class ComparePage(QWidget):
         self.player.stop()
         self.overview.table.heads.show_star(change.after.recommended)
         if not _affects_results(change):
-            if self._ranking is not None:
-                self.card.show_comparison(self._ranking)
+            self.card.refresh()
             return
         if (
             not _affects_results(change, apart_from="prices")

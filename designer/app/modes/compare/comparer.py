@@ -13,9 +13,10 @@ from designer.app.runtime.compare_workers import worker_count
 from designer.assessment.assess import Assessment, assess
 from designer.base.record import evolve
 from designer.base.texts import msg
+from designer.comparison.by_architecture import moot_topics
 from designer.comparison.compare import in_detail
 from designer.comparison.overview import overview_of
-from designer.comparison.summary.key_rows import rows_before_downtime
+from designer.comparison.summary.key_rows import has_availability_target, rows_before_downtime
 from designer.model.design import Design
 from designer.model.project import Project
 
@@ -31,6 +32,8 @@ class Comparer(QObject):
 
     rows_known = Signal(object)
     """Carries the rows of the overview as they stand before the annual downtime."""
+    first_known = Signal(object)
+    """Carries the early :class:`Ranking`, with the opening of the recommendation."""
     ranked = Signal(object)
     """Carries the :class:`Ranking`, which completes the overview and the recommendation."""
     finished = Signal(object)
@@ -65,13 +68,13 @@ class Comparer(QObject):
         due = [design for design in designs if not self._kept[design.id].has_matrix]
         workers = worker_count(self._tasks, designs)
         if due:
-            yield from self._prepare(due, compare_job.for_failure_rows, 0.0, workers)
-            (rows,) = yield [partial(rows_before_downtime, self._assessed(designs))], False
-            self.rows_known.emit(rows)
-            yield from self._prepare(due, compare_job.for_ranking, 0.2, workers)
-            (candidates,) = yield [partial(compare_job.suggestion_candidates, self._assessed(designs))], False
-            if candidates:
-                yield from self._prepare(designs, partial(compare_job.for_suggestion, candidates), 0.6, workers)
+            yield from self._show_failures(designs, due, workers)
+            yield from self._prepare_ranking(designs, due, workers)
+            (early,) = yield [partial(compare_job.early_ranking_of, project, self._assessed(designs))], False
+            self.first_known.emit(early)
+            first_id = early.recommendation and early.recommendation.design
+            mended_id = early.suggestion and early.suggestion.based_on
+            yield from self._prepare(designs, partial(compare_job.for_overview, first_id, mended_id), 0.5, workers)
         (ranking,) = yield [partial(compare_job.ranking_of, project, self._assessed(designs))], False
         self.ranked.emit(ranking)
         if due:
@@ -80,6 +83,22 @@ class Comparer(QObject):
         ranking = evolve(ranking, assessments=self._assessed(designs))
         (overview,) = yield [lambda: overview_of(in_detail(ranking))], False
         self.finished.emit(JobOutcome(overview))
+
+    def _show_failures(self, designs: Sequence[Design], due: Sequence[Design], workers: int) -> _Steps:
+        yield from self._prepare(due, partial(compare_job.for_failure_rows, moot_topics(designs)), 0.0, workers)
+        (rows,) = yield [partial(rows_before_downtime, self._assessed(designs))], False
+        self.rows_known.emit(rows)
+
+    def _prepare_ranking(self, designs: Sequence[Design], due: Sequence[Design], workers: int) -> _Steps:
+        """Compute the annual downtime only where a target or a tie needs it, and look for a suggestion."""
+        if has_availability_target(designs):
+            yield from self._prepare(due, compare_job.for_targets, 0.2, workers)
+        (tied,) = yield [partial(compare_job.tied_variants, self._assessed(designs))], False
+        if tied:
+            yield from self._prepare(designs, partial(compare_job.for_tie, tied), 0.3, workers)
+        (candidates,) = yield [partial(compare_job.suggestion_candidates, self._assessed(designs))], False
+        if candidates:
+            yield from self._prepare(designs, partial(compare_job.for_suggestion, candidates), 0.4, workers)
 
     def _prepare(self, designs: Sequence[Design], stage: compare_job.Stage, progress: float, workers: int) -> _Steps:
         """A variant goes to the same worker at each stage, which still has its verdicts."""

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
@@ -14,10 +15,11 @@ from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.parts import PADDING, RADIUS, UNIT, Scrolled, clear, plain_label, push_button, section_head
 from designer.assets.translations import translator
-from designer.base.texts import LANGUAGES, Message, msg, sentences
+from designer.base.texts import LANGUAGES, Message, msg, msg_in, sentences
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.decision import options_of, takeover_label, translations_of
-from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice
+from designer.comparison.ranking.steps import CostStep
+from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice, overruling_choice
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.reshape import AddDerivedDesign, AddShape
 from designer.editing.commands.variants import AddRegisterEntry, RecommendDesign
@@ -47,14 +49,16 @@ class RecommendationCard(QWidget):
         self._context = context
         self._comparison: Comparison | Ranking | None = None
         self._recommendation: Recommendation | None = None
+        self._missing_note: Message | None = None
+        """Stands below the opening of the recommendation while the rest is missing."""
         self._label = ""
         self._head = section_head(context, msg("Recommendation"))
         self.name = plain_label(context, "", face=Face.SEMIBOLD, role=Role.PRIMARY, wrap=True)
         self.name.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
         self._texts = column(margins=(0, 0, UNIT, 0), spacing=UNIT)
         self._inside = Scrolled(self._texts)
-        scroll = scroll_area(self._inside)
-        scroll.setAccessibleName(context.text(msg("Recommendation")))
+        self._scroll = scroll_area(self._inside)
+        self._scroll.setAccessibleName(context.text(msg("Recommendation")))
         tip = msg("Makes this variant the subject of the documents")
         self.adopt = push_button(context, msg("Recommendation"), self._adopt, accent=True, tip=tip)
         self._adopted = plain_label(context, msg("The project recommends this variant."), points=9.25, role=Role.DIM)
@@ -62,31 +66,52 @@ class RecommendationCard(QWidget):
         self.record = push_button(context, msg("Record decision…"), self._ask_decision, tip=tip)
         self.prices = push_button(context, msg("Enter prices…"), self.prices_asked)
         buttons = container(column(self._adopted, self.adopt, row(self.record, self.prices), spacing=6))
-        parts = (self._head, self.name, grows(scroll), buttons)
+        parts = (self._head, self.name, grows(self._scroll), buttons)
         self.setLayout(column(*parts, margins=(16, 16, PADDING, PADDING), spacing=6))
+
+    def show_early(self, ranking: Ranking) -> None:
+        """Show the opening of the recommendation. The rest is added below it later, so that nothing moves."""
+        self._comparison = ranking
+        self._missing_note = msg_in("comparison", "computing…")
+        self.refresh()
 
     def show_comparison(self, comparison: Comparison | Ranking) -> None:
         self._comparison = comparison
+        self._missing_note = None
+        self.refresh()
+
+    def refresh(self) -> None:
+        """Show the comparison, if there is one, with the project's present choice."""
+        if (comparison := self._comparison) is None:
+            return
         recommendation = self._recommendation = comparison.recommendation
         clear(self._texts)
         if recommendation is None:
             self._show_name(self._context.text(msg("No recommendation")))
             self._add(msg("No variant has a primary site and VMs yet."), Role.DIM)
         else:
-            choice = architects_choice(self._controller.project, comparison)
             self._label = self._label_of(recommendation.design)
-            self._show_name(self._label, is_overruled=choice is not None)
-            self._show_case(comparison, recommendation)
-            if choice is not None:
-                self._show_choice(choice)
-            self._show_advice(comparison, recommendation)
-            self._show_risks(recommendation, is_overruled=choice is not None)
+            chosen = overruling_choice(self._controller.project, comparison)
+            self._show_name(self._label, is_overruled=chosen is not None)
+            self._show_opening(comparison, recommendation)
+            if self._missing_note is None:
+                self._show_rest(comparison, recommendation)
+            else:
+                self._add(self._missing_note, Role.DIM)
         self._texts.addStretch(1)
         self._show_buttons()
 
+    def abandon(self, reason: Message) -> None:
+        """Say why the comparison ends here. The opening of its recommendation stays, if it is shown."""
+        if self._missing_note is None:
+            self.clear(reason)
+        else:
+            self._missing_note = reason
+            self.refresh()
+
     def clear(self, reason: Message) -> None:
         """Say why there is no recommendation, until the next comparison arrives."""
-        self._comparison = self._recommendation = None
+        self._comparison = self._recommendation = self._missing_note = None
         self._show_name("")
         clear(self._texts)
         self._add(reason, Role.DIM)
@@ -101,6 +126,12 @@ class RecommendationCard(QWidget):
         """Return the headings and paragraphs below the name."""
         return tuple(label.text() for label in self._inside.findChildren(QLabel) if label.isVisibleTo(self._inside))
 
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        """Keep the scroll bar's room free, or the text would wrap anew when a longer card needs the bar."""
+        super().resizeEvent(event)
+        bar_width = self._scroll.verticalScrollBar().sizeHint().width()
+        self._inside.setMaximumWidth(max(self._scroll.contentsRect().width() - bar_width, 0))
+
     # Display
 
     def _show_name(self, name: str, *, is_overruled: bool = False) -> None:
@@ -110,7 +141,7 @@ class RecommendationCard(QWidget):
         self.name.setFont(interface_font(18.0 if len(name) <= _SHORT_LABEL else 12.0, Face.SEMIBOLD))
         self.name.setText(name)
 
-    def _show_case(self, comparison: Comparison | Ranking, recommendation: Recommendation) -> None:
+    def _show_opening(self, comparison: Comparison | Ranking, recommendation: Recommendation) -> None:
         designs = [variant.design for variant in comparison.assessments]
         if differences(designs):
             self._add(msg("The variants' requirements differ."), Role.PENDING)
@@ -123,15 +154,26 @@ class RecommendationCard(QWidget):
             self._add(recommendation.price_request)
         if recommendation.price_warning is not None:
             self._add(recommendation.price_warning, Role.PENDING)
-        for step in recommendation.steps:
-            self._add_head(step.title)
-            self._add(step.text)
+        self._show_step(recommendation.step_down)
+
+    def _show_rest(self, comparison: Comparison | Ranking, recommendation: Recommendation) -> None:
+        self._show_step(recommendation.step_up)
         if recommendation.depends_on is not None:
             self._add_head(msg("What it depends on"))
             self._add(recommendation.depends_on)
         if recommendation.gives_up:
             self._add_head(msg("What you give up"))
             self._add(sentences(*recommendation.gives_up))
+        choice = architects_choice(self._controller.project, comparison)
+        if choice is not None:
+            self._show_choice(choice)
+        self._show_advice(comparison, recommendation)
+        self._show_risks(recommendation, is_overruled=choice is not None)
+
+    def _show_step(self, step: CostStep | None) -> None:
+        if step is not None:
+            self._add_head(step.title)
+            self._add(step.text)
 
     def _show_choice(self, choice: ArchitectsChoice) -> None:
         self._add_head(msg("The architect's choice"))
@@ -228,6 +270,7 @@ class RecommendationCard(QWidget):
         self._adopted.setVisible(advice is not None and recommended == advice.design)
         had_focus = self.adopt.hasFocus()
         self.record.setVisible(advice is not None and recommended is not None)
+        self.record.setEnabled(self._missing_note is None)  # its pros and cons include the downtime
         self.adopt.setVisible(advice is not None and recommended != advice.design)
         if had_focus and self.adopt.isHidden():
             self.record.setFocus()

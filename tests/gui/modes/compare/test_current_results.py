@@ -12,7 +12,7 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 
-NOT_YET = "The recommendation follows when all rows are known."
+NOT_YET = "The recommendation follows when the variants are ranked."
 
 
 @pytest.fixture

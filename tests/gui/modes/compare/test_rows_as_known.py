@@ -4,11 +4,12 @@ from concurrent.futures import Executor, Future
 from functools import partial
 
 import pytest
-from PySide6.QtWidgets import QApplication
+from PySide6.QtWidgets import QApplication, QLabel
 
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.runtime.background import TaskRunner
+from designer.assessment.downtime import downtime_of
 from designer.comparison.summary.key_rows import OverviewTopic
 from designer.editing.commands.properties import SetVote
 from designer.model.project import Project
@@ -109,7 +110,7 @@ def test_no_row_moves(page, held):
 
 
 @pytest.mark.slow
-def test_nothing_is_recommended_until_every_row_is_known(page, held):
+def test_nothing_is_recommended_until_the_variants_are_ranked(page, held):
     def recommends():
         return bool(page.card.name.text()), page.overview.table.heads.marked_column > 0
 
@@ -120,6 +121,40 @@ def test_nothing_is_recommended_until_every_row_is_known(page, held):
 
     page.refresh()
     assert recommends() == (False, False)
+
+
+def run_until_recommended(page, held):
+    while not page.card.name.text():
+        held.run(1)
+
+
+def card_places(page):
+    QApplication.processEvents()
+    QApplication.processEvents()
+    labels = [label for label in page.card.findChildren(QLabel) if label.isVisible()]
+    return {label.text(): (label.mapTo(page, label.rect().topLeft()), label.size()) for label in labels}
+
+
+def test_the_recommendation_precedes_the_downtime_which_then_moves_nothing(page, held):
+    downtime_of.cache_clear()
+    run_until_recommended(page, held)
+    rows, texts = places(page), card_places(page)
+    assert (saying(page, "computing…"), downtime_of.cache_info().misses) == ([OverviewTopic.DOWNTIME], 0)
+    del texts["computing…"]
+
+    held.run(100)
+
+    assert places(page) == rows
+    assert {text: card_places(page)[text] for text in texts} == texts
+    assert len(card_places(page)) > len(texts)
+
+
+def test_cancelling_keeps_the_first_place(page, held, tasks):
+    run_until_recommended(page, held)
+    tasks.cancel_shown()
+
+    assert (bool(page.card.name.text()), saying(page, "Not compared")) == (True, [OverviewTopic.DOWNTIME])
+    assert "computing…" not in page.card.texts()
 
 
 @pytest.mark.slow
@@ -160,7 +195,7 @@ def test_rows_of_a_comparison_that_an_edit_has_overtaken_are_dropped(page, held,
 
 @pytest.mark.slow
 def test_the_recommendation_does_not_wait_for_the_hidden_tabs_and_outlasts_their_cancelling(page, held, tasks):
-    while not page.card.name.text():
+    while saying(page, "computing…"):
         held.run(1)
     tasks.cancel_shown()
 

@@ -14,7 +14,14 @@ from designer.app.widgets.parts import PADDING, UNIT, plain_label, push_button, 
 from designer.assessment.target_texts import targets_text
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.comparison.compare import Ranking
-from designer.comparison.summary.key_rows import KeyRow, OverviewAnswer, design_caveats, key_caveats, key_rows
+from designer.comparison.summary.key_rows import (
+    KeyRow,
+    OverviewAnswer,
+    design_caveats,
+    key_caveats,
+    key_rows,
+    ranked_rows,
+)
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
 
@@ -58,17 +65,12 @@ class OverviewPanel(QWidget):
         line = row(grows(self.targets), self.change)
         self.setLayout(column(line, grows(self.table), self.footnote, spacing=UNIT))
 
+    def show_early(self, ranking: Ranking) -> None:
+        """Show all but the downtime, which then takes its row without moving anything."""
+        self._show_ranked(ranking, ranked_rows(ranking))
+
     def show_comparison(self, comparison: Ranking) -> None:
-        designs, suggestion = [variant.design for variant in comparison.assessments], comparison.suggestion
-        suggested = None
-        if suggestion is not None:
-            suggested = suggestion.design.model_copy(update={"id": "", "label": self._context.text(suggestion.label)})
-        self._show_heads(designs, suggested, key_caveats(comparison))
-        self.show_rows(key_rows(comparison, with_suggestion=True))
-        if (recommendation := comparison.recommendation) is not None:
-            place = [design.id for design in designs].index(recommendation.design)
-            self.table.heads.marked_column = 1 + place if len(designs) > 1 else -1
-            self._show_targets(designs[place])
+        self._show_ranked(comparison, key_rows(comparison, with_suggestion=True))
 
     def begin(self, designs: Sequence[Design], rows: Sequence[KeyRow]) -> None:
         """Show the first rows of a new comparison, in which no variant ranks first yet."""
@@ -97,6 +99,18 @@ class OverviewPanel(QWidget):
         table, index = self.table, self.table.currentIndex()
         below = table.viewport().mapToGlobal(table.visualRect(index).center())
         QToolTip.showText(below, index.data(Qt.ItemDataRole.ToolTipRole), table)
+
+    def _show_ranked(self, comparison: Ranking, rows: Sequence[KeyRow]) -> None:
+        designs, suggestion = [variant.design for variant in comparison.assessments], comparison.suggestion
+        suggested = None
+        if suggestion is not None:
+            suggested = suggestion.design.model_copy(update={"id": "", "label": self._context.text(suggestion.label)})
+        self._show_heads(designs, suggested, key_caveats(comparison))
+        self.show_rows(rows)
+        if (recommendation := comparison.recommendation) is not None:
+            place = [design.id for design in designs].index(recommendation.design)
+            self.table.heads.marked_column = 1 + place if len(designs) > 1 else -1
+            self._show_targets(designs[place])
 
     def _show_heads(self, designs: Sequence[Design], suggested: Design | None, caveats: Sequence[Message]) -> None:
         self.table.heads.show_designs(designs, suggested)

@@ -1,0 +1,55 @@
+"""The first place waits for the annual downtime only where a target or a tie needs it, and never for the risks."""
+
+from dataclasses import replace
+
+from designer.assessment.assess import assess
+from designer.assessment.downtime import downtime_of
+from designer.comparison.compare import rank, rank_early
+from designer.comparison.summary.key_rows import OverviewTopic, key_rows, ranked_rows
+from designer.model.project import Project
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from tests.support.blueprints import built
+from tests.support.designs import with_settings
+
+SMALL, LARGE = (built(Blueprint(nodes, nodes, WitnessPlace.THIRD, vms=2)) for nodes in (2, 4))
+
+
+def ranked_by(ranker, *designs):
+    """Return the ranking, and the number of variants whose downtime it computed."""
+    project = Project(designs=designs)
+    downtime_of.cache_clear()
+    ranking = ranker(project, [assess(design, project) for design in designs])
+    return ranking, downtime_of.cache_info().misses
+
+
+def test_the_cost_decides_without_any_downtime():
+    ranking, _ = ranked_by(rank_early, LARGE, SMALL)
+    pending = [row.topic for row in ranked_rows(ranking) if not row.answers]
+
+    assert (ranking.recommendation.design, pending) == (SMALL.id, [OverviewTopic.DOWNTIME])
+    assert downtime_of.cache_info().misses == 0
+
+
+def test_a_tie_and_a_target_need_it():
+    twin = SMALL.evolve(id="twin", label="Twin")
+
+    assert ranked_by(rank_early, SMALL, twin, LARGE)[1] == 2
+    assert ranked_by(rank_early, with_settings(SMALL, "targets", availability_percent=99.0))[1] == 1
+
+
+def test_the_risks_are_computed_when_they_are_read():
+    ranking, downtime_count = ranked_by(rank, SMALL)
+    (variant,) = ranking.assessments
+
+    assert (downtime_count, "failure_classes" in vars(variant)) == (0, False)
+    assert ranking.recommendation.risks == variant.risks != ()
+
+
+def test_the_whole_ranking_only_adds_to_the_early_one():
+    early, whole = (ranked_by(ranker, LARGE, SMALL)[0] for ranker in (rank_early, rank))
+    rows = key_rows(whole, with_suggestion=True)
+
+    assert early.recommendation.deciding == whole.recommendation.deciding
+    assert ranked_rows(early) == tuple(
+        replace(row, answers=()) if row.topic is OverviewTopic.DOWNTIME else row for row in rows
+    )
