@@ -90,23 +90,30 @@ def _order(failure: FailureClass) -> tuple[object, ...]:
 
 
 def _evaluations(design: Design) -> list[Evaluation]:
-    """The shared fabric is a what-if, unless the replication link is cabled to it."""
-    shares_fabrics = any(runs_on_host_fabrics(design, link) for link in design.replication_links)
-    pairs = node_pairs(design)
-    left_out = pairs if pairs and not can_pairs_add_harm(design) else ()
-    rows = map(rows_of(design), (event for event in events_of(design) if event not in left_out))
-    events = ((parse_target(row.event, design), row.verdict) for row in rows)
     return [
         *(evaluation for _, evaluation in single_evaluations(design)),
-        *(
-            evaluation_of(design, event, verdict)
-            for event, verdict in events
-            if (does_harm(worse_ending(verdict)) or parts_of(design, event) in _ALWAYS_ASKED)
-            and (shares_fabrics or event[0][0].kind is not LossKind.FABRIC_SHARED)
-        ),
+        *_matrix_evaluations(design),
         *site_then_node_evaluations(design),
         *failure_then_site_evaluations(design),
     ]
+
+
+def _matrix_evaluations(design: Design) -> Iterator[Evaluation]:
+    """Yield the events of the matrix that do harm or are always asked about."""
+    shares_fabrics = any(runs_on_host_fabrics(design, link) for link in design.replication_links)
+    pairs = node_pairs(design)
+    harmless_pairs = pairs if pairs and not can_pairs_add_harm(design) else ()
+    row_of = rows_of(design)
+    for expression in events_of(design):
+        if expression in harmless_pairs:
+            continue
+        event = parse_target(expression, design)
+        # The shared fabric is a what-if, unless the replication link is cabled to it.
+        if event[0][0].kind is LossKind.FABRIC_SHARED and not shares_fabrics:
+            continue
+        verdict = row_of(expression).verdict
+        if does_harm(worse_ending(verdict)) or parts_of(design, event) in _ALWAYS_ASKED:
+            yield evaluation_of(design, event, verdict)
 
 
 def _tier_cause(design: Design, evaluations: Sequence[Evaluation], group: TierGroup) -> Cause | None:

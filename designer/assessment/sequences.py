@@ -1,22 +1,32 @@
-"""The loss of a site before or after another failure."""
+"""The loss of a site before or after another failure.
+
+Every node is evaluated, even among equal ones. The recovery time depends on the longest start queue, and so on where
+the placement puts each VM. The node that runs most VMs need not be the one whose loss takes longest, and a risk's
+expected harm adds up the times of all nodes.
+"""
+
+from collections.abc import Iterable
 
 from designer.analysis.renaming import memoize_across_names
+from designer.analysis.single_verdicts import rows_of
 from designer.assessment.effect import Effect
 from designer.assessment.effects import Evaluation, FailureKind, evaluation_of, single_evaluations
 from designer.model.design import Design
-from designer.resilience.cluster.fault_syntax import Instant, failing
+from designer.resilience.cluster.fault_syntax import Instant, failing, format_target
+from designer.resilience.evaluation.matrix import events_of
 from designer.resilience.evaluation.verdict import can_lose_data, evaluate_next
+
+_BEFORE_SITE_LOSS = frozenset({FailureKind.NODE, FailureKind.ARBITER, FailureKind.LINK})
 
 
 @memoize_across_names
 def site_then_node_evaluations(design: Design) -> tuple[Evaluation, ...]:
     """Evaluate the loss of each of the two sites, followed by that of each node that it leaves."""
-    return tuple(
-        _followed_by(design, site, failing((node,)))
-        for site in _site_losses(design)
-        for node in design.nodes
-        if node.site != site.instants[0][0].id
-    )
+    sequences = []
+    for site in _site_losses(design):
+        left = (node for node in design.nodes if node.site != _lost_id(site))
+        sequences += [(site, failing((node,))) for node in left]
+    return _evaluate_all(design, sequences)
 
 
 def site_then_node(design: Design) -> Effect | None:
@@ -35,25 +45,39 @@ def failure_then_site_evaluations(design: Design) -> tuple[Evaluation, ...]:
     A sequence is left out if one of its failures is harmful alone and the other cannot add data loss to that.
     """
     witness_paths = {path.id for path in design.witness_paths}
-    sites, evaluations = _site_losses(design), []
+    sites, sequences = _site_losses(design), []
     for kind, earlier in single_evaluations(design):
-        lost = earlier.instants[0][0].id
-        if kind in {FailureKind.NODE, FailureKind.ARBITER, FailureKind.LINK} or lost in witness_paths:
-            home = design.node(lost).site if kind is FailureKind.NODE else None
-            evaluations += [
-                _followed_by(design, earlier, site.instants[0])
-                for site in sites
-                if site.instants[0][0].id != home and _can_add_harm(design, earlier, site)
-            ]
-    return tuple(evaluations)
+        lost = _lost_id(earlier)
+        if kind not in _BEFORE_SITE_LOSS and lost not in witness_paths:
+            continue
+        home = design.node(lost).site if kind is FailureKind.NODE else None
+        elsewhere = (site for site in sites if _lost_id(site) != home)
+        sequences += [(earlier, site.instants[0]) for site in elsewhere if _can_add_harm(design, earlier, site)]
+    return _evaluate_all(design, sequences)
 
 
 def _site_losses(design: Design) -> list[Evaluation]:
     return [evaluation for kind, evaluation in single_evaluations(design) if kind is FailureKind.SITE]
 
 
-def _followed_by(design: Design, earlier: Evaluation, instant: Instant) -> Evaluation:
-    return evaluation_of(design, (*earlier.instants, instant), evaluate_next(design, earlier.verdict, instant))
+def _lost_id(single: Evaluation) -> str:
+    return single.instants[0][0].id
+
+
+def _evaluate_all(design: Design, sequences: Iterable[tuple[Evaluation, Instant]]) -> tuple[Evaluation, ...]:
+    """Continue each earlier failure with its next one. A sequence that is a row of the matrix shares its verdict."""
+    in_matrix = frozenset(events_of(design))
+    evaluations = []
+    for earlier, instant in sequences:
+        instants = (*earlier.instants, instant)
+        event = format_target(instants)
+        # After a race, the matrix follows both endings, and a sequence only the worse one.
+        if event in in_matrix and not earlier.effect.is_race:
+            verdict = rows_of(design)(event).verdict
+        else:
+            verdict = evaluate_next(design, earlier.verdict, instant)
+        evaluations.append(evaluation_of(design, instants, verdict))
+    return tuple(evaluations)
 
 
 def _can_add_harm(design: Design, earlier: Evaluation, site: Evaluation) -> bool:
