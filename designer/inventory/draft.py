@@ -29,7 +29,8 @@ class ImportOptions:
     with numbered ones. ``wording`` supplies default names.
 
     ``clusters`` names the clusters to take (all by default) and ``excluded`` the VMs to leave out, exactly or by
-    pattern. With a ``target``, the VMs go onto new nodes at the inventory's own sites.
+    pattern. With a ``target``, the VMs go onto new nodes at the inventory's own sites. If designs with
+    the target's nodes are ``built`` already, the draft names and describes those.
 
     In a drawing, ``hosts`` and ``guests`` are the shapes to take as hosts and as VMs, by key or by pattern.
     """
@@ -46,6 +47,7 @@ class ImportOptions:
     excluded: tuple[str, ...] = ()
     target: Target | None = None
     hosts: tuple[str, ...] = ()
+    built: tuple[Design, ...] = ()
 
     def leaves_off(self, machine: Machine) -> bool:
         """Whether the VM is left out for being powered off. One that is in the project already stays."""

@@ -1,6 +1,6 @@
 """The node counts that an architect would quote, each with the smallest server that sizing can give it."""
 
-from functools import cache, reduce
+from functools import cache
 
 from designer.base.record import record
 from designer.comparison.by_architecture import contender_of
@@ -11,12 +11,11 @@ from designer.model.storage.product import StorageProduct
 from designer.model.tiers import is_from_backup
 from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.hardware import NodeSize, node_sizes
-from designer.planning.arithmetic.packing import memory_need_mib
 from designer.planning.blueprint import MAX_NODES_PER_SITE
 from designer.planning.extent import main_sites, oldest_era
 from designer.planning.owned_equipment import LotKey, owned_equipment
 from designer.planning.sizing.disk_demand import disk_demand_of
-from designer.planning.sizing.nodes import NodeNeed, margins_of
+from designer.planning.sizing.nodes import NodeNeed, margins_of, totals_of
 from designer.planning.storage_plans import plan_for
 
 _NO_NEED = NodeNeed(0, 0, 0)
@@ -45,16 +44,19 @@ def count_candidates(design: Design, product: StorageProduct) -> list[CountCandi
     owned = len(owned_mib[0]), len(owned_mib[1])
     model = design.nodes_in(main_sites(design)[0].id)[-1]
     loads = design.vms, _secondary_vms(design)
-    loads_mib = [sum(map(memory_need_mib, vms)) for vms in loads]
+    totals = [totals_of(vms) for vms in loads]
+    loads_mib = [sum(total.needs_mib) for total in totals]
     has_local_vms = len(loads[1]) < len(loads[0])
 
     allowed = [count for count in plan.site_nodes(era) if count <= MAX_NODES_PER_SITE]
     quotable = contender.quotable_counts(allowed, owned, has_local_vms=has_local_vms)
     without_tiers = set(contender.quotable_counts(allowed, owned, has_local_vms=False))
 
+    smallest = _NO_NEED.size(model.os, model.reserve_mib, model.threads_per_core)
+
     @cache
-    def need(site: int, survivors: int) -> NodeNeed:
-        return margins.need(loads[site], survivors)
+    def size_for(site: int, survivors: int) -> NodeSize:
+        return margins.share(totals[site], survivors).size(model.os, model.reserve_mib, model.threads_per_core)
 
     def has_memory(counts: tuple[int, int]) -> bool:
         """Sizing cannot enlarge a site that consists of owned servers."""
@@ -66,8 +68,10 @@ def count_candidates(design: Design, product: StorageProduct) -> list[CountCandi
     def candidate(counts: tuple[int, int]) -> CountCandidate:
         bought = max(counts[0] - owned[0], 0), max(counts[1] - owned[1], 0)
         survivors = contender.survivors(*counts, has_local_vms=has_local_vms)
-        needs = [need(site, left) for site, left in enumerate(survivors) if bought[site]]
-        size = reduce(NodeNeed.joined, needs, _NO_NEED).size(model.os, model.reserve_mib, model.threads_per_core)
+        size = smallest
+        for site, left in enumerate(survivors):
+            if bought[site]:
+                size = _large_enough_for(size, size_for(site, left))
         return CountCandidate(counts, bought, size, needs_tiers=counts not in without_tiers)
 
     pairs = sorted((counts for counts in quotable if plan.allows(*counts)), key=lambda counts: (sum(counts), counts[1]))
@@ -82,6 +86,12 @@ def count_candidates(design: Design, product: StorageProduct) -> list[CountCandi
     most_cores = max(size.cores for size in largest)
     most_mib = max(size.memory_mib for size in largest)
     return [each for each in candidates if each.size.cores <= most_cores and each.size.memory_mib <= most_mib]
+
+
+def _large_enough_for(first: NodeSize, second: NodeSize) -> NodeSize:
+    """Return the size with the CPUs of the one that has more cores, and the larger memory."""
+    cpus = first if first.cores >= second.cores else second
+    return NodeSize(cpus.sockets, cpus.cores_per_socket, max(first.memory_mib, second.memory_mib))
 
 
 def _owned_memory_mib(design: Design) -> tuple[list[int], list[int]]:

@@ -35,7 +35,8 @@ def proposed_draft(
     nodes = tuple(
         Variant(*counts_of(design), product) for design, product in zip(designs, target.products, strict=True)
     )
-    draft = reading.drafted(replace(options, target=replace(target, nodes=nodes, products=(), same_servers=True)))
+    settled = replace(target, nodes=nodes, products=(), same_servers=True)
+    draft = reading.drafted(replace(options, target=settled, built=tuple(designs)))
     first, *others = (
         design.evolve(id=named.id, label=named.label) for design, named in zip(designs, draft.designs, strict=True)
     )

@@ -11,9 +11,11 @@ from designer.comparison.ranking.common_targets import have_different_targets
 from designer.costs.quotations import with_sized_array_prices
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
+from designer.model.policy import FailureCase
 from designer.model.project import Project
 from designer.model.set_values import with_automatic
 from designer.model.storage.product import StorageProduct
+from designer.model.tiers import tier_targets
 from designer.planning.extent import main_sites, node_counts
 from designer.planning.generate import generate
 from designer.planning.network.by_architecture import networking_of
@@ -75,7 +77,25 @@ def _with_sound_parts(design: Design) -> Design:
     """Add a second route and a mediator where they belong, and replicate as often as the RPOs need."""
     design = networking_of(design).with_routes(with_outside_mediator(design) or design)
     faster = contender_of(design).with_shorter_intervals(design)
-    return min((design, *faster), key=_missed_rpos) if faster else design
+    if not faster or not _has_rpo_target(design):
+        return design
+    best, fewest_missed = design, _missed_rpos(design)
+    for candidate in faster:
+        if not fewest_missed:
+            break
+        missed = _missed_rpos(candidate)
+        if missed < fewest_missed:
+            best, fewest_missed = candidate, missed
+    return best
+
+
+def _has_rpo_target(design: Design) -> bool:
+    """Whether the design or one of its tiers limits the data that the loss of a site may cost."""
+    for tier in (None, *design.cluster.requirements.tiers):
+        targets = tier_targets(design, tier, FailureCase.SITE)
+        if targets is not None and targets.rpo_s is not None:
+            return True
+    return False
 
 
 def _missed_rpos(design: Design) -> int:

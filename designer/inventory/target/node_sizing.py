@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from functools import cache, partial
+from functools import partial
 from math import ceil
 
 from designer.base.errors import DesignerError
@@ -17,7 +17,7 @@ from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
 from designer.planning.arithmetic.hardware import THREADS_PER_CORE, NodeSize, node_sizes
 from designer.planning.arithmetic.packing import memory_need_mib
 from designer.planning.sizing.disk_demand import DiskDemand
-from designer.planning.sizing.nodes import Margins
+from designer.planning.sizing.nodes import Margins, totals_of
 from designer.planning.storage_choice import Variant
 from designer.planning.storage_plans import plan_for
 
@@ -39,7 +39,7 @@ class NodeSizing:
         self._vcpus, self._widest = sum(vm.vcpus for vm in vms), max(vm.vcpus for vm in vms)
         self._is_given = target.node_size is not None or target.node_memory_mib is not None
         self._margins = Margins(target.growth_percent, target.headroom_percent, target.vcpus_per_core)
-        self._need = cache(partial(self._margins.need, vms))
+        self._need = partial(self._margins.share, totals_of(vms))
         self._growth = 100 + target.growth_percent
 
     def variants(self) -> tuple[Sized, ...]:

@@ -9,7 +9,6 @@ from designer.inventory.inventory import Inventory
 from designer.inventory.target.by_architecture import assumptions_of
 from designer.inventory.target.plan import TargetPlan
 from designer.inventory.target.proposal import plan_for
-from designer.inventory.target_options import Sized
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.planning.auto_layout import arrange
@@ -29,7 +28,7 @@ from designer.storage.capacity.raw_limits import exceeds_raw_limits, raw_tb
 def sized_draft(estate: Inventory, options: ImportOptions) -> Draft:
     """Build a variant for each size, all with the same VMs. Raises ``DesignerError`` if that is impossible."""
     plan = plan_for(estate, options)
-    first, *others = distinguished([_variant(plan, variant, options) for variant in plan.sizes], options.wording)
+    first, *others = distinguished(list(_variants(plan, options)), options.wording)
     roles = {vm.id: first.site(first.node(vm.node).site).role for vm in first.vms}
     lines = tuple(replace(line, site=roles.get(line.element_id or "")) for line in plan.demand.lines)
     assumptions = (*estate.assumptions, *assumptions_of(plan), *plan.demand.assumptions)
@@ -48,9 +47,18 @@ def _too_many_drives(designs: Sequence[Design], era: Era) -> Iterator[Message]:
                 )
 
 
-def _variant(plan: TargetPlan, variant: Sized, options: ImportOptions) -> Design:
+def _variants(plan: TargetPlan, options: ImportOptions) -> Iterator[Design]:
+    for position, sized in enumerate(plan.sizes):
+        empty = build(replace(plan.blueprint(sized), wording=options.wording))
+        if options.built:
+            yield options.built[position].evolve(id=empty.id, label=empty.label)
+        else:
+            yield _filled(empty, plan, options)
+
+
+def _filled(empty: Design, plan: TargetPlan, options: ImportOptions) -> Design:
+    """Give a design without VMs the plan's VMs and targets, and size it for them."""
     target, demand = plan.target, plan.demand
-    empty = build(replace(plan.blueprint(variant), wording=options.wording))
     names = {} if options.pseudonyms else demand.sites.names
     cluster = empty.cluster.evolve(
         targets=empty.cluster.targets.evolve(headroom_percent=target.headroom_percent),
@@ -74,11 +82,13 @@ def _variant(plan: TargetPlan, variant: Sized, options: ImportOptions) -> Design
 
 def _with_vms(empty: Design, plan: TargetPlan) -> Design:
     """Put all VMs on the first node, and on the first CSV or on LUNs of their own."""
-    vms, luns = [vm.evolve(node=empty.nodes[0].id) for vm in plan.demand.vms], empty.luns
+    first_node, luns = empty.nodes[0].id, empty.luns
     product = platform_of(empty).product
     if product.uses_csv:
-        vms = [vm.evolve(luns=tuple(lun.id for lun in luns[:1])) for vm in vms]
+        first_csv = tuple(lun.id for lun in luns[:1])
+        vms = [vm.evolve(node=first_node, luns=first_csv) for vm in plan.demand.vms]
     else:
+        vms = [vm.evolve(node=first_node) for vm in plan.demand.vms]
         stores = Stores.of(product, (PRIMARY, SECONDARY), empty.arrays, empty.pools)
         luns = tuple(stores.volume(vm.luns[0], PRIMARY, 1) for vm in vms)
     owners = tuple(node.id for node in each_cluster(empty)[0].nodes)

@@ -200,7 +200,8 @@ def _packed(design: Design) -> Design:
         own = [lun for lun, site in zip(luns, sites, strict=True) if site == home]
         disks_gib = sum(design.vm(key).disk_gib or 0 for key in loads)
         placed |= balance(loads, _shares(own, _grown(design, disks_gib)), {})
-    moved = tuple(vm.evolve(luns=(placed[vm.id],)) if vm.id in placed else vm for vm in design.vms)
+    moving = {vm.id for vm in vms if vm.luns != (placed[vm.id],)}
+    moved = tuple(vm.evolve(luns=(placed[vm.id],)) if vm.id in moving else vm for vm in design.vms)
     first = design.luns.index(csvs[0])
     rest = (lun for lun in design.luns[first:] if lun.id not in old)
     design = with_parts(design, luns=(*design.luns[:first], *luns, *rest), vms=moved)

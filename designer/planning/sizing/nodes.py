@@ -44,6 +44,20 @@ class NodeNeed:
 
 
 @record
+class VmTotals:
+    """What some VMs ask of whichever nodes run them: the memory of each, all their vCPUs, and the most of one VM."""
+
+    needs_mib: tuple[int, ...]
+    vcpus: int
+    widest: int
+
+
+def totals_of(vms: Sequence[VirtualMachine]) -> VmTotals:
+    widest = max((vm.vcpus for vm in vms if vm.is_vm), default=0)
+    return VmTotals(tuple(map(memory_need_mib, vms)), sum(vm.vcpus for vm in vms), widest)
+
+
+@record
 class Margins:
     growth_percent: int
     headroom_percent: int
@@ -51,11 +65,14 @@ class Margins:
 
     def need(self, vms: Sequence[VirtualMachine], survivors: int) -> NodeNeed:
         """Return the share of each of the equal nodes that run these VMs."""
-        needs, vcpus = [memory_need_mib(vm) for vm in vms], sum(vm.vcpus for vm in vms)
+        return self.share(totals_of(vms), survivors)
+
+    def share(self, totals: VmTotals, survivors: int) -> NodeNeed:
+        """Do what :meth:`need` does, for a caller that tries many numbers of nodes for the same VMs."""
         return NodeNeed(
-            memory_for_vms_mib(needs, survivors, self.headroom_percent, self.growth_percent),
-            vcpus * (100 + self.growth_percent) / (100 * survivors * self.vcpus_per_core),
-            max((vm.vcpus for vm in vms if vm.is_vm), default=0),
+            memory_for_vms_mib(totals.needs_mib, survivors, self.headroom_percent, self.growth_percent),
+            totals.vcpus * (100 + self.growth_percent) / (100 * survivors * self.vcpus_per_core),
+            totals.widest,
         )
 
     def local_mib(self, vms: Sequence[VirtualMachine], nodes: int) -> int:

@@ -19,6 +19,7 @@ from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind
 from designer.resilience.cluster.host_fit import Misfit, incompatibility, why_off
 from designer.resilience.cluster.votes import Quorum, count_votes
 from designer.resilience.failover.durations import start_ms
+from designer.resilience.failover.representatives import pair_classes
 from designer.resilience.failover.switch_order import PlannedFailover, switch_order
 from designer.topology.carriers import management_network
 from designer.topology.down import Down
@@ -84,17 +85,17 @@ def replica_hosts(clusters: Clusters, standby: Condition, quorum: Quorum) -> dic
         return {}
     case, connected = standby.as_case(clusters.standby), reach_in(clusters.standby, standby.down).connected
     nodes = sorted(filter(connected.__getitem__, strongest.nodes), key=natural_key)
-    by_storage: dict[Hashable, tuple[str, ...]] = {}
+    class_of = pair_classes(case).of
+    by_class: dict[Hashable, tuple[str, ...]] = {}
     hosts = {}
     for vm in design.vms_by_id(vm.id for vm in clusters.copied):
-        luns = tuple(map(design.lun, vm.luns))
-        storage = tuple(map(case.state_of, luns))
-        if storage not in by_storage:
-            by_storage[storage] = tuple(node_id for node_id in nodes if _can_use(case, luns, node_id))
-        able = by_storage[storage]
-        own = (vm.node,) if vm.node in able else ()
-        others = tuple(node_id for node_id in able if node_id != vm.node)
-        hosts[vm.id] = own + others if luns else own  # without a LUN, its disks are on its node
+        alike = vm.node, *map(class_of.__getitem__, vm.luns)
+        if alike not in by_class:
+            luns = tuple(map(design.lun, vm.luns))
+            candidates = nodes if luns else {vm.node}.intersection(nodes)  # without a LUN, its disks are on its node
+            able = [node_id for node_id in candidates if _can_use(case, luns, node_id)]
+            by_class[alike] = tuple(sorted(able, key=vm.node.__ne__))
+        hosts[vm.id] = by_class[alike]
     return hosts
 
 

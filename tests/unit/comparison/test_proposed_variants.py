@@ -2,13 +2,18 @@
 
 import random
 from dataclasses import replace
+from unittest.mock import Mock
 
 import pytest
 
+from designer.assessment import targets
 from designer.assessment.assess import assess
 from designer.base.errors import DesignerError
+from designer.comparison.proposal import start
 from designer.comparison.proposal.propose import proposal_command, propose
 from designer.costs.parts import PartGroup, parts_of
+from designer.inventory.target import variants
+from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.prices import ListedPrice, Price, PriceList
 from designer.model.project import Project
@@ -84,6 +89,18 @@ def test_replica_gets_an_interval_that_meets_the_rpo(rpo_s, interval_s, is_met):
     assert (result.design.replica.interval_s, result.reason is None) == (interval_s, is_met)
 
 
+@pytest.mark.parametrize(("rpo_s", "count"), [(None, 0), (900, 1), (120, 2)])
+def test_intervals_are_tried_only_until_one_meets_the_rpo(monkeypatch, rpo_s, count):
+    """The intervals are 5 minutes, then 30 seconds."""
+    design = tiered(design_on(), (Tier(name="ERP", site=TierTargets(rpo_s=rpo_s)), slice(None)))
+    generated = Mock(wraps=generate)
+    monkeypatch.setattr(start, "generate", generated)
+
+    start.search_start((design,), HYPER_V_REPLICA, ENGLISH_NAMES)
+
+    assert generated.call_count == count
+
+
 @pytest.mark.parametrize(("dear", "nodes"), [(None, 2), (PartGroup.LICENCES, 4), (PartGroup.SERVERS, 2)])
 def test_prices_choose_between_fewer_licences_and_fewer_servers(dear, nodes):
     """192 vCPUs need 48 cores with a node down: 2 x 48, 3 x 32 or 4 x 16.
@@ -114,6 +131,18 @@ def test_an_import_proposes_one_variant_for_each_product(tmp_path, nodes):
     designs = load(tmp_path / "plan.geocluster").designs
     assert [design.label for design in designs] == ["2+2 stretched", "2+1 Replica", "2, one site"]
     assert set(map(witness_place, designs)) == {WitnessPlace.CLOUD}
+
+
+def test_an_import_drafts_and_assesses_each_product_once(tmp_path, monkeypatch):
+    (tmp_path / "vms.csv").write_text("Name,vCPU,Memory GiB,Disk GiB\na,2,8,50\nb,4,16,70\n", encoding="utf-8")
+    drafted, assessed = Mock(wraps=generate), Mock(wraps=targets.single_effects)
+    monkeypatch.setattr(variants, "generate", drafted)
+    monkeypatch.setattr(targets, "single_effects", assessed)
+    options = "--nodes", "auto", "--storage", "activecluster,hyper-v-replica,none"
+
+    in_process("import", "vms.csv", "-o", "plan.geocluster", *options, cwd=tmp_path).check_returncode()
+
+    assert (drafted.call_count, assessed.call_count) == (3, 3)
 
 
 @pytest.mark.slow
