@@ -17,7 +17,7 @@ def annual_minutes(design: Design, typed: TypedReliability = SHIPPED) -> Minutes
     if not design.vms:
         return None
     availability = downtime_of(design, typed)
-    return availability.solution.minutes if availability.study.structure.judge.vms else None
+    return availability.solution.minutes if availability.study.judge.vms else None
 
 
 @lru_cache(maxsize=16)

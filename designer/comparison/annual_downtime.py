@@ -29,7 +29,7 @@ def yearly(design: Design, typed: TypedReliability = SHIPPED) -> AnnualDowntime:
     if not design.vms:
         return AnnualDowntime(design.id, design.label, None, msg("The design has no VM."))
     availability = downtime_of(design, typed)
-    if not availability.study.structure.judge.vms:
+    if not availability.study.judge.vms:
         return AnnualDowntime(design.id, design.label, None, minutes_reason(availability))
     minutes = availability.solution.minutes
     return AnnualDowntime(

@@ -254,7 +254,7 @@ def minutes_per_year(design: Design, typed: TypedReliability = SHIPPED) -> Crite
     if not design.vms:
         return CriterionValue(None, msg("The design has no VM."))
     availability = downtime_of(design, typed)
-    if not availability.study.structure.judge.vms:
+    if not availability.study.judge.vms:
         return CriterionValue(None, minutes_reason(availability))
     return CriterionValue(
         availability.solution.minutes.total,

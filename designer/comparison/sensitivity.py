@@ -40,7 +40,7 @@ def sensitivities(project: Project, design_ids: Sequence[str]) -> tuple[Sensitiv
     by_design = []
     for design in (project.design(design_id) for design_id in design_ids):
         known = downtime_of(design, project.reliability)
-        if known.study.structure.judge.vms:
+        if known.study.judge.vms:
             study, solution = trial_study(design, project.reliability), known.solution
             swings = tornado(study, solution)
             widest = [swing.lever for swing in swings]

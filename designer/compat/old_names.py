@@ -321,7 +321,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "analysis.availability.logic.structure": {"Row": "EquivalentVms"},
     "analysis.availability.logic.symmetry": {"Alias": "Canonicalizer"},
     "analysis.availability.logic.vm_outcomes": {
-        "Ground": "SharedBdds",
+        "Ground": "SharedFunctions",
         "MOST_JUDGED": "analysis.availability.logic.limits:MOST_JUDGED",
         "Situation": "ReplicationCase",
         "is_plain": "is_unconstrained",
@@ -835,7 +835,7 @@ RETIRED_MEMBERS: dict[str, tuple[str, ...]] = {
     "analysis.availability.logic.losses": ("ElementStates.reaches", "ElementStates.replicates"),
     "analysis.availability.logic.structure": ("Structure.takes_limits_lightly",),
     "analysis.availability.logic.vm_outcomes": ("ReplicationCase.levels", "ReplicationCase.limits_decide"),
-    "analysis.availability.outages": ("Outages.stand_ins",),
+    "analysis.availability.outages": ("Outages.below", "Outages.stand_ins"),
     "drawing.diagram.links": ("LinkPainter.wire",),
     "drawing.symbols.display_state": ("DisplayState.written_at",),
     "resilience.cluster.condition": ("Case.missed_us", "Condition.ground_in"),

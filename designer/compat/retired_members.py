@@ -1,12 +1,15 @@
 """Released methods and properties that the program no longer uses. The import hook gives them to their classes."""
 
 from collections.abc import Iterable
+from typing import cast
 
 from designer.analysis.availability.logic.bdd import FALSE
 from designer.analysis.availability.logic.connectivity import Connectivity
+from designer.analysis.availability.logic.frequencies import Passes
 from designer.analysis.availability.logic.losses import ArrayPair, ElementStates
 from designer.analysis.availability.logic.structure import Structure
 from designer.analysis.availability.logic.vm_outcomes import ReplicationCase
+from designer.analysis.availability.logic.weighted_bdd import BddTransitions
 from designer.analysis.availability.outages import Outages
 from designer.compat.retired import Ground
 from designer.drawing.diagram import link_cache
@@ -62,6 +65,14 @@ def levels(self: ReplicationCase) -> dict[str, int]:
 
 limits_decide = property(lambda case: not case.shared.is_unconstrained)
 takes_limits_lightly = property(lambda _: False, doc="Placement limits count in designs of every size.")
+
+
+def _below(self: Outages) -> Passes:
+    """One pass over the conditions of all crossings; only outages on BDDs have it."""
+    return cast(BddTransitions, self.transitions).below
+
+
+below = property(_below)
 
 
 def stand_ins(self: Outages, vms: Iterable[str]) -> dict[int, int]:

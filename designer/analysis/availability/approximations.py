@@ -26,10 +26,10 @@ class Approximation:
 
 def approximations(availability: Availability) -> tuple[Approximation, ...]:
     """List the approximations that were used for this design's annual downtime."""
-    lived, made = availability.study.lived, list[Approximation]()
-    if not lived.judge.vms:
+    study, made = availability.study, list[Approximation]()
+    if not study.likely.judge.vms:
         return ()
-    if availability.study.standby is not None:
+    if study.standby is not None:
         text = msg(
             "The downtime is an approximation for the primary site's VMs. An outage ends with a manual failover if "
             "that is faster than the repair and the standby site is available. Failback and resynchronization are not "
@@ -39,7 +39,7 @@ def approximations(availability: Availability) -> tuple[Approximation, ...]:
     minutes = availability.solution.minutes
     shows = minutes.error > _VISIBLE_SHARE * minutes.total
     remark = msg("±{bound}", bound=bound_text(minutes.error)) if shows else None
-    if not lived.derivation.is_unconstrained:
+    if not study.likely.derivation.is_unconstrained:
         text = msg(
             "VMs that cannot restart are counted for every single failure and the likeliest multiple failures. The "
             "others change the downtime by at most {bound} a year.",
@@ -54,7 +54,13 @@ def approximations(availability: Availability) -> tuple[Approximation, ...]:
             bound=bound_text(borrowed),
         )
         made.append(Approximation("recovery-times", text, remark, borrowed))
-    if lived.blocks or lived.fewest_ignored is not None:
+    if minutes.unlisted:
+        text = msg(
+            "Unlikely combinations of three or more failures are left out; together they last at most {bound} a year.",
+            bound=bound_text(minutes.unlisted),
+        )
+        made.append(Approximation("many-failures", text, remark, minutes.unlisted))
+    elif study.lived.blocks or study.lived.fewest_ignored is not None:
         text = msg(
             "States with very many failed nodes are simplified; together they last less than {bound} a year.",
             bound=bound_text(_LEAST_BOUND_MINUTES),

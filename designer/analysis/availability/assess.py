@@ -1,6 +1,7 @@
 """Availability of a design: exact unavailability, annual downtime by cause, and component importance.
 
-A design is compiled to BDDs once, into a :class:`Study`, which can then be solved quickly for any MTTF and MTTR.
+A :class:`Study` computes the annual downtime on a table of the likely states. Whatever needs every state, or other
+values of MTTF and MTTR, is computed on BDDs, which are built when they are first asked for.
 """
 
 from collections.abc import Mapping
@@ -9,10 +10,14 @@ from dataclasses import replace
 from designer.analysis.availability.importance import Measures, OutageCutSet, measures, pairs, single_points
 from designer.analysis.availability.logic.assumptions import Assumptions, assumptions_of
 from designer.analysis.availability.logic.components import Part, Wiring, wire
-from designer.analysis.availability.logic.frequencies import Passes, Rates, rates_by
-from designer.analysis.availability.logic.states import with_current_votes
-from designer.analysis.availability.logic.structure import Structure, derive_structure
+from designer.analysis.availability.logic.frequencies import Passes, Rates, base_unavailabilities, rates_by
+from designer.analysis.availability.logic.likely_states import likely_states
+from designer.analysis.availability.logic.state_space import StateSpace
+from designer.analysis.availability.logic.states import StateEvaluator, with_current_votes
+from designer.analysis.availability.logic.structure import Structure, structure_in
 from designer.analysis.availability.logic.symmetry import is_negligible, most_down
+from designer.analysis.availability.logic.table import StateTable
+from designer.analysis.availability.logic.weighted_bdd import WeightedBdd
 from designer.analysis.availability.outages import ALL_YEAR, Minutes, Outages, Verdicts, asymmetric_nodes
 from designer.analysis.availability.patching import Patching
 from designer.analysis.availability.standby import NO_RESCUE, Standby
@@ -25,9 +30,13 @@ from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.votes import uses_dynamic_votes
 
 MOST_PAIRS = 12
+_MOST_UNLISTED_SHARE = 0.005
+"""The share of the downtime up to which the states that a table leaves out are accepted as its error."""
 
 Figures = Mapping[str, tuple[float, float]]
 """MTTF and MTTR in hours, by component id."""
+_Downtime = tuple[Minutes, list[float]]
+"""The annual downtime, and each variable's contribution to it, excluding patching."""
 
 
 @record
@@ -78,20 +87,17 @@ def assess_downtime(design: Design, reliability: Reliability, assumptions: Assum
     The exact unavailability and the importance measures are 0 and there are no pairs; :func:`completed` adds them.
     """
     study, cluster = Study(design, reliability, assumptions), each_cluster(design)[0]
-    wiring = study.structure.wiring
+    wiring = study.cluster_wiring
     singles = (wiring.losses_when({variable.id}) for variable in wiring.variables if variable.has_single_cause)
-    study.structure.judge.adopt(cluster, {losses: verdicts_of(cluster)(losses) for losses in singles})
-    availability = Availability(
+    study.judge.adopt(cluster, {losses: verdicts_of(cluster)(losses) for losses in singles})
+    return Availability(
         design=design.id,
         solution=study.solve(with_exact=False),
-        single_points=study.explained(single_points(study.lived, study.probabilities(), cluster)),
+        single_points=study.explained(single_points(study.likely, study.probabilities(), cluster)),
         pairs=(),
         assumptions=study.assumptions,
         study=study,
     )
-    for structure in (study.structure, study.lived):
-        structure.diagram.clear_caches()
-    return availability
 
 
 def completed(availability: Availability, most_pairs: int = MOST_PAIRS) -> Availability:
@@ -102,15 +108,20 @@ def completed(availability: Availability, most_pairs: int = MOST_PAIRS) -> Avail
 
 
 class Study:
-    """A design compiled to BDDs, solvable for any MTTF and MTTR values.
+    """The structure function of a design, solvable for any MTTF and MTTR values.
+
+    It has three forms, each built on first use: :attr:`likely` for the annual downtime at the base values,
+    :attr:`lived` for that at other values, and :attr:`structure` for the exact unavailability. They share the verdicts
+    of the evaluator.
 
     ``tries`` prepares for repeated what-if runs: downtime is computed with numpy, in half the time, and common-cause
     components exist even if their beta factor is 0.
 
-    Large clusters are ``abridged``: states with very many failed nodes are not told apart. Values that make those
-    states matter are solved by :attr:`unabridged`.
+    An ``abridged`` study uses the table, and in the BDDs of a large cluster it does not tell states with very many
+    failed nodes apart. Values that make those states matter are solved by :attr:`unabridged`.
 
-    With Hyper-V Replica the structure is that of the primary cluster, while ``wiring`` has the parts of both sites.
+    With Hyper-V Replica the structure and ``cluster_wiring`` are those of the primary cluster, while ``wiring`` has the
+    parts of both sites.
     """
 
     def __init__(
@@ -128,14 +139,57 @@ class Study:
         self.design = design
         self._design = each_cluster(design)[0]
         own = wire(self._design, reliability, self.assumptions, tries=tries)
-        self.structure: Structure = derive_structure(self._design, own, abridged=abridged)
+        self.cluster_wiring = own
+        self.judge = StateEvaluator(self._design)
         self.standby = (
             Standby(design, own, wire(design, reliability, self.assumptions, tries=tries)) if design.replica else None
         )
         self.wiring: Wiring = self.standby.wiring if self.standby else own
         self._abridged = abridged
         self._base = {part.id: (part.mttf_h.base, part.mttr_h.base) for part in self.wiring.parts}
-        self._outages_by: dict[tuple[frozenset[str], int], Outages] = {}
+        self._outages_by: dict[tuple[StateSpace, frozenset[str], int], Outages] = {}
+
+    @cached_property
+    def diagram(self) -> WeightedBdd:
+        """The BDDs of :attr:`structure`."""
+        return WeightedBdd(base_unavailabilities(self.cluster_wiring))
+
+    @cached_property
+    def structure(self) -> Structure:
+        """The structure function as BDDs, with votes as configured."""
+        return structure_in(self.diagram, self.judge, self.cluster_wiring, abridged=self._abridged)
+
+    @cached_property
+    def lived(self) -> Structure:
+        """The structure function as BDDs, under the current votes of the healthy cluster (dynamic quorum applied)."""
+        if self.counts_configured_votes:
+            return self.structure
+        diagram = WeightedBdd(base_unavailabilities(self.cluster_wiring))
+        return structure_in(diagram, self._current_judge, self.cluster_wiring, abridged=self._abridged)
+
+    @cached_property
+    def likely(self) -> Structure:
+        """The function of :attr:`lived` on a table of the likely states; :attr:`lived` itself if no table will do."""
+        if self._table is None:
+            return self.lived
+        return structure_in(self._table, self._current_judge, self.cluster_wiring)
+
+    @cached_property
+    def _table(self) -> StateTable | None:
+        if self.tries or not self._abridged:
+            return None
+        listed = likely_states(base_unavailabilities(self.cluster_wiring))
+        return None if listed is None else StateTable(listed)
+
+    @property
+    def counts_configured_votes(self) -> bool:
+        """Whether the healthy cluster has the votes that are configured."""
+        return self._current_judge is self.judge
+
+    @cached_property
+    def _current_judge(self) -> StateEvaluator:
+        design = with_current_votes(self._design)
+        return self.judge if design == self.judge.design else StateEvaluator(design, like=self.judge)
 
     @cached_property
     def unabridged(self) -> "Study":
@@ -159,12 +213,12 @@ class Study:
     @cached_property
     def nothing_runs(self) -> bool:
         """Whether the design has VMs and none of them can start, so that they are down all year."""
-        return bool(self._design.vms) and not self.structure.judge.vms
+        return bool(self._design.vms) and not self.judge.vms
 
     @property
     def idle_share(self) -> float:
         """The share of the VMs that cannot run as designed."""
-        return 1.0 - len(self.structure.judge.vms) / len(self._design.vms) if self._design.vms else 0.0
+        return 1.0 - len(self.judge.vms) / len(self._design.vms) if self._design.vms else 0.0
 
     def figures(self, changed: Figures | None = None) -> dict[str, tuple[float, float]]:
         """Return the base MTTF and MTTR of every component, with overrides. Raises ``KeyError`` for an unknown id."""
@@ -204,7 +258,7 @@ class Study:
         figures = self.figures(changed)
         rates = self._rates(changed)
         exact, birnbaum = self._exact(rates) if with_exact else (0.0, {})
-        minutes, shares = self._yearly(rates, assumed or self.assumptions, quick=self.tries)
+        minutes, shares = self._yearly(changed, assumed, quick=self.tries)
         per_hour = {part: 1.0 / (mttf + mttr) for part, (mttf, mttr) in figures.items()}
         added: dict[str, float] = {}
         for share, rate in zip(shares, rates, strict=True):
@@ -219,7 +273,7 @@ class Study:
 
     def minutes(self, changed: Figures | None = None, assumed: Assumptions | None = None) -> Minutes:
         """Compute only the annual downtime. Vectorised: equal-length arrays as inputs give arrays as results."""
-        return self._yearly(self._rates(changed), assumed or self.assumptions, quick=True)[0]
+        return self._yearly(changed, assumed, quick=True)[0]
 
     # --- Exact unavailability -----------------------------------------------------------------------------------------
 
@@ -240,7 +294,9 @@ class Study:
 
     @cached_property
     def _stopped(self) -> Passes:
-        return Passes(self.structure.diagram, [self.structure.stopped])
+        passes = Passes(self.diagram, [self.structure.stopped])
+        self.diagram.clear_caches()
+        return passes
 
     def _exact(self, rates: list[Rates]) -> tuple[float, dict[str, float]]:
         if self.nothing_runs:
@@ -256,22 +312,31 @@ class Study:
 
     # --- Annual downtime ----------------------------------------------------------------------------------------------
 
-    @cached_property
-    def lived(self) -> Structure:
-        """The structure function under the current votes of the healthy cluster (dynamic quorum applied)."""
-        design = with_current_votes(self._design)
-        if design == self.structure.judge.design:
-            return self.structure
-        return derive_structure(design, self.structure.wiring, abridged=self._abridged, like=self.structure.judge)
+    def _yearly(self, changed: Figures | None, assumed: Assumptions | None, *, quick: bool) -> _Downtime:
+        if not self._current_judge.vms:
+            return (ALL_YEAR if self.nothing_runs else Minutes()), [0.0] * len(self.wiring.variables)
+        if changed is None and assumed is None:
+            return self._base_downtime
+        return self._on_bdds(self._rates(changed), assumed or self.assumptions, quick=quick)
 
-    def _yearly(self, rates: list[Rates], assumed: Assumptions, *, quick: bool) -> tuple[Minutes, list[float]]:
-        """Return the annual downtime and each variable's contribution to it, excluding patching."""
-        if not self.lived.judge.vms:
-            return (ALL_YEAR if self.nothing_runs else Minutes()), [0.0] * len(rates)
+    @cached_property
+    def _base_downtime(self) -> _Downtime:
+        """The annual downtime that is shown everywhere: that of the table, unless its error would show."""
+        rates = self._rates()
+        if self._table is not None:
+            minutes, shares = self._downtime_in(self.likely, rates, self.assumptions, quick=False)
+            if minutes.unlisted <= _MOST_UNLISTED_SHARE * minutes.total:
+                return minutes, shares
+        return self._on_bdds(rates, self.assumptions, quick=self.tries)
+
+    def _on_bdds(self, rates: list[Rates], assumed: Assumptions, *, quick: bool) -> _Downtime:
         if not self._holds_for(self.lived, rates):
-            return self.unabridged._yearly(rates, assumed, quick=quick)  # noqa: SLF001 - of this class
-        whole, shares = self._outages(rates).minutes(rates, assumed, quick=quick)
-        surviving = (vm.id for vm in self.lived.judge.vms if vm.id not in self.lived.judge.from_backup)
+            return self.unabridged._on_bdds(rates, assumed, quick=quick)  # noqa: SLF001 - of this class
+        return self._downtime_in(self.lived, rates, assumed, quick=quick)
+
+    def _downtime_in(self, structure: Structure, rates: list[Rates], assumed: Assumptions, *, quick: bool) -> _Downtime:
+        whole, shares = self._outages(structure, rates).minutes(rates, assumed, quick=quick)
+        surviving = (vm.id for vm in structure.judge.vms if vm.id not in structure.judge.from_backup)
         rescue = self.standby.rescue(surviving, rates) if self.standby else NO_RESCUE
         whole = replace(
             whole,
@@ -284,21 +349,23 @@ class Study:
     @property
     def size(self) -> int:
         """How many values per set of rates :meth:`minutes` holds at once."""
-        return self._outages(self._rates()).size + 4 * len(self.wiring.parts)
+        return self._outages(self.lived, self._rates()).size + 4 * len(self.wiring.parts)
 
-    def _outages(self, rates: list[Rates]) -> Outages:
-        """Return the outage model, cached by which nodes are symmetric under these rates."""
-        blocks = self.lived.blocks
-        key = asymmetric_nodes(blocks, rates), most_down(blocks, [rate.down for rate in rates])
+    def _outages(self, structure: Structure, rates: list[Rates]) -> Outages:
+        """Return the outage model, cached by the state space and by which nodes are symmetric under these rates."""
+        odd = asymmetric_nodes(structure.blocks, rates)
+        most = most_down(structure.blocks, [rate.down for rate in rates])
+        key = structure.diagram, odd, most
         if key not in self._outages_by:
-            down, per_hour = [rate.down for rate in self._base_rates], [rate.per_hour for rate in self._base_rates]
-            self._outages_by[key] = Outages(self.lived, self._verdicts, down, *key, per_hour=per_hour)
+            per_hour = [rate.per_hour for rate in self._base_rates]
+            self._outages_by[key] = Outages(structure, self._verdicts, odd, most, per_hour=per_hour)
         return self._outages_by[key]
 
     @cached_property
     def _patching(self) -> Patching:
-        return Patching(self._design, self.lived)
+        """The maintenance windows. They take two failures into account, so the table serves for any rates."""
+        return Patching(self._design, self.likely)
 
     @cached_property
     def _verdicts(self) -> Verdicts:
-        return Verdicts(self.lived, self.standby)
+        return Verdicts(self.likely, self.standby)

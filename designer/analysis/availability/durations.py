@@ -3,20 +3,14 @@
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from math import prod
 
-from designer.analysis.availability.logic.bdd import Bdd
-from designer.analysis.availability.logic.frequencies import Crossing, DowntimeKind, ShortestPaths, likeliest_states
-from designer.analysis.availability.logic.states import Level, level_of
+from designer.analysis.availability.logic.frequencies import LEVEL_AFTER, DowntimeKind
+from designer.analysis.availability.logic.state_space import State, StateSpace, Transition
+from designer.analysis.availability.logic.states import level_of
 from designer.base.grouping import multimap
 from designer.base.lazy import cached_property
 from designer.resilience.cluster.outcome import VmVerdict
 
 US_PER_HOUR = 3_600_000_000
-LEVEL_AFTER = {
-    DowntimeKind.RESTART: Level.LOCAL,
-    DowntimeKind.FAILOVER: Level.AWAY,
-    DowntimeKind.MANUAL: Level.MANUAL,
-    DowntimeKind.OUT: Level.OUT,
-}
 _RARE = 1e-3
 """Frequency, relative to the most frequent restart, below which a restart is evaluated on one symmetric node only."""
 _REMOTE = 1e-6
@@ -26,21 +20,18 @@ _RECOVERY_AT = {level: kind for kind, level in LEVEL_AFTER.items() if kind is no
 
 Recoveries = tuple[tuple[DowntimeKind, float, float], ...]
 """How VMs come back, each way with their share and mean hours. Placement limits can send some another way, or none."""
-Hours = dict[tuple[int, DowntimeKind], Recoveries]
+Hours = dict[Transition, Recoveries]
 """The recoveries after a transition, by the variable that triggers it."""
-_States = dict[tuple[int, DowntimeKind], frozenset[int]]
+_States = dict[Transition, State]
 """The variables that are down after a transition, by the variable that triggers it."""
 
 
-def transition_states(
-    diagram: Bdd, root: int, crossings: tuple[Crossing, ...], down: list[float], *, paths: ShortestPaths | None = None
-) -> _States:
-    """Return the likeliest state after each transition that ends in a recovery."""
+def transition_states(diagram: StateSpace, level: int, likeliest: Mapping[Transition, State]) -> _States:
+    """Return the state after each transition of a level function, given the other failures of the likeliest one."""
     states: _States = {}
-    recovered = tuple(crossing for crossing in crossings if crossing.change is not DowntimeKind.OUT)
-    for (variable, change), others in likeliest_states(diagram, root, recovered, down, paths=paths).items():
+    for (variable, change), others in likeliest.items():
         struck = others | {variable}
-        is_there = diagram.value(root, struck.__contains__) == LEVEL_AFTER[change]
+        is_there = diagram.value_in(level, struck) == LEVEL_AFTER[change]
         states[variable, change] = struck if is_there else others  # else the repair triggers the transition
     return states
 
@@ -64,7 +55,7 @@ class Durations:
         self._down = down
         self._per_hour = per_hour
         self._approximate = approximate
-        self.borrowed: frozenset[tuple[int, DowntimeKind]] = frozenset()
+        self.borrowed: frozenset[Transition] = frozenset()
         """The transitions that are timed in the state of another."""
         if approximate:
             self._states = self._without_remote_states()
@@ -88,15 +79,13 @@ class Durations:
         return computed
 
     @cached_property
-    def rare(self) -> frozenset[tuple[int, DowntimeKind]]:
+    def rare(self) -> frozenset[Transition]:
         """The transitions that :meth:`on_symmetric_node` does not evaluate."""
         often = self._frequencies if self._approximate else {}
         least = _RARE * max(often.values(), default=0.0)
         return frozenset(key for key in often if often[key] < least)
 
-    def _hours_of(
-        self, vms: Sequence[str], exchanged: Mapping[int, int], keys: Iterable[tuple[int, DowntimeKind]]
-    ) -> Hours:
+    def _hours_of(self, vms: Sequence[str], exchanged: Mapping[int, int], keys: Iterable[Transition]) -> Hours:
         """Return the VMs' recoveries after these transitions, each in its likeliest state."""
         verdicts = {key: self._verdicts_of({exchanged.get(at, at) for at in self._states[key]}, vms) for key in keys}
         return {key: _recoveries(tuple(own)) for key, own in verdicts.items()}
@@ -111,7 +100,7 @@ class Durations:
         }
 
     @cached_property
-    def _frequencies(self) -> dict[tuple[int, DowntimeKind], float]:
+    def _frequencies(self) -> dict[Transition, float]:
         """How often per hour each transition happens in its likeliest state, at the base rates."""
         down, per_hour = self._down, self._per_hour
         return {

@@ -72,7 +72,7 @@ def solve_markov(
     if study.nothing_runs:
         return MarkovResult(1.0, 1.0, ALL_YEAR, 0)
     course = _Transitions(study, design, changed, most_down)
-    if not study.structure.judge.vms or not course.rates:
+    if not study.judge.vms or not course.rates:
         return MarkovResult(0.0, 0.0, Minutes(), 0)
     chain = explore(course.first, course.moves_from)
     shares = stationary(chain, lambda state: len(state[0]))
@@ -137,7 +137,7 @@ class _Transitions:
     def __init__(self, study: Study, design: Design | None, changed: Figures | None, most_down: int) -> None:
         figures = study.figures(changed)
         self.study = study
-        self.judge = study.structure.judge
+        self.judge = study.judge
         self.rates: dict[int, tuple[float, float, float]] = {}
         for at, variable in enumerate(study.wiring.variables):
             rates = rates_by(variable, figures)

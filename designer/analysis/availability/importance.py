@@ -198,7 +198,7 @@ def _stopping_order(
 
 
 def _stops_alone(structure: Structure, at: int) -> bool:
-    return structure.diagram.value(structure.stopped, {at}.__contains__) == TRUE
+    return structure.diagram.value_in(structure.stopped, frozenset({at})) == TRUE
 
 
 def _cause(

@@ -91,7 +91,7 @@ class _Simulation:
         if self._study.nothing_runs:
             return Estimate(1.0, 1.0, 1.0, 0.0, 0, 0, 0)
         per_hour = sum(2.0 / (mttf + mttr) for mttf, mttr in self._hours)
-        if not per_hour or not self._study.structure.judge.vms:
+        if not per_hour or not self._study.judge.vms:
             return Estimate(0.0, 0.0, 0.0, 0.0, 0, 0, 0)
         chance = np.random.Generator(np.random.PCG64(seed))
         batches = max(1, -(-events // _BATCH_EVENTS))

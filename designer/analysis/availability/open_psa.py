@@ -23,7 +23,7 @@ def open_psa(study: Study, changed: Figures | None = None) -> str:
 class _Tree:
     def __init__(self, study: Study, changed: Figures | None) -> None:
         self._study = study
-        self._diagram: Bdd = study.structure.diagram
+        self._diagram: Bdd = study.diagram
         self._root = study.structure.stopped
         self._figures = study.figures(changed)
         self._variables = study.wiring.variables
@@ -38,7 +38,7 @@ class _Tree:
         self._gates = _names(gates, taken=(TOP, *self._events.values(), *self._joined.values()))
 
     def document(self) -> str:
-        title = quoteattr(_identifier(self._study.structure.judge.design.id))
+        title = quoteattr(_identifier(self._study.judge.design.id))
         lines = ['<?xml version="1.0" encoding="UTF-8"?>', "<opsa-mef>", f"  <define-fault-tree name={title}>"]
         lines += [line for node in [*reversed(self._inner)] for line in self._node_gate(node)]
         if not self._inner:

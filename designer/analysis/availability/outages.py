@@ -4,30 +4,14 @@ Equivalent VMs are computed together. Of symmetric nodes (see :mod:`.logic.symme
 the result is mapped to the others.
 """
 
-from collections.abc import Container, Iterable, Iterator, Sequence
+from collections.abc import Collection, Container, Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from designer.analysis.availability.durations import (
-    LEVEL_AFTER,
-    US_PER_HOUR,
-    Durations,
-    Hours,
-    Recoveries,
-    transition_states,
-)
+from designer.analysis.availability.durations import US_PER_HOUR, Durations, Hours, Recoveries, transition_states
 from designer.analysis.availability.logic.assumptions import HOURS_PER_YEAR, MINUTES_PER_YEAR, Assumptions
-from designer.analysis.availability.logic.frequencies import (
-    Crossing,
-    DowntimeKind,
-    Passes,
-    Rates,
-    ShortestPaths,
-    VectorPasses,
-    crossings,
-    probability_in,
-    quotient,
-)
+from designer.analysis.availability.logic.frequencies import DowntimeKind, Rates, quotient
+from designer.analysis.availability.logic.state_space import ChancesByKind, Transition, TransitionQuery
 from designer.analysis.availability.logic.states import Level
 from designer.analysis.availability.logic.structure import BEYOND, EquivalentVms, Structure
 from designer.analysis.availability.logic.symmetry import Block
@@ -43,13 +27,9 @@ if TYPE_CHECKING:
     import numpy as np
     from numpy.typing import NDArray
 
-    Below = list[float] | NDArray[np.float64]
-
 _NEAR = (Level.RUNS, Level.LOCAL, Level.AWAY, Level.AWAY, Level.AWAY, Level.AWAY)
 _FAR_CHANGES = (DowntimeKind.FAILOVER, DowntimeKind.MANUAL, DowntimeKind.OUT)
 _MANY_VMS = 200
-_Chances = dict[DowntimeKind, tuple[float, list[float]]]
-"""By transition: the probability of the level that it leads to, and that each trigger is critical."""
 
 
 @record
@@ -58,6 +38,7 @@ class Minutes:
 
     ``approximated`` is no further cause, but the part of the total that rests on borrowed recovery times.
     ``unjudged`` bounds the effect of placement limits in the states that were not evaluated.
+    ``unlisted`` is the time spent in the states that a state table leaves out.
     ``excused`` is the part of the total in which VMs of a backup tier wait for a repair; no target counts it.
     """
 
@@ -69,6 +50,7 @@ class Minutes:
     approximated: float = 0.0
     unjudged: float = 0.0
     excused: float = 0.0
+    unlisted: float = 0.0
 
     @property
     def total(self) -> float:
@@ -82,7 +64,7 @@ class Minutes:
     @property
     def error(self) -> float:
         """The bound on the method's error, for the given component data."""
-        return self.approximated + self.unjudged
+        return self.approximated + self.unjudged + self.unlisted
 
     def with_idle(self, share: float) -> "Minutes":
         """Return the mean over all VMs, if this ``share`` of them is down all year."""
@@ -111,36 +93,28 @@ def asymmetric_nodes(blocks: Iterable[Block], rates: Sequence[Rates]) -> frozens
 
 
 class Outages:
-    """The VMs of a design in equivalence groups. The base unavailabilities ``down`` select the likeliest states.
+    """The VMs of a design in equivalence groups.
 
     ``odd`` nodes are computed individually, because their rates differ from the rest of their block.
     """
 
-    def __init__(  # noqa: PLR0917 - the groups depend on all of these
-        self,
-        lived: Structure,
-        verdicts: "Verdicts",
-        down: list[float],
-        odd: frozenset[str],
-        most: int,
-        *,
-        per_hour: Sequence[float] = (),
+    def __init__(
+        self, lived: Structure, verdicts: "Verdicts", odd: frozenset[str], most: int, *, per_hour: Sequence[float]
     ) -> None:
         """At most ``most`` variables of a block are down at once; see :func:`.logic.symmetry.most_down`.
 
         The base failure frequencies ``per_hour`` tell which transitions are rare.
         """
         self.per_hour = per_hour
-        self.is_large = bool(per_hour) and len(lived.judge.vms) > _MANY_VMS
+        self.is_large = len(lived.judge.vms) > _MANY_VMS
         self.lived = lived
         self.verdicts = verdicts
-        self.down = down
-        self.paths = ShortestPaths(lived.diagram, down)
         self._odd = odd
         self._most = most
         self._groups = tuple(self._build_groups())
         self._stranded = stranded_groups(lived, verdicts.standby)
         self._restored = Restored(lived)
+        self.transitions = lived.diagram.transitions([group.query for group in self._groups])
 
     def _build_groups(self) -> "Iterable[_Group | _SymmetricGroup]":
         """Group the VMs twice: by local behaviour for restarts, and by the remaining behaviour for other outages."""
@@ -185,39 +159,22 @@ class Outages:
                 stand_ins.update(zip(own, left[-1], strict=True))
         return stand_ins
 
-    @cached_property
-    def below(self) -> Passes:
-        """One pass over the conditions of all crossings."""
-        return Passes(self.lived.diagram, self.conditions)
-
-    @cached_property
-    def conditions(self) -> dict[int, int]:
-        """The distinct conditions of all crossings, numbered."""
-        distinct = {crossing.when for group in self._groups for crossing in group.crossings}
-        return {when: at for at, when in enumerate(distinct)}
-
     @property
     def size(self) -> int:
         """How many values :meth:`minutes` holds at once."""
-        stranded = (
-            2 * len(passes.rows) for passes in (*(group.passes for group in self._stranded), self._restored.passes)
-        )
-        return len(self.conditions) + max(*stranded, *(len(group.passes.rows) for group in self._groups))
-
-    @cached_property
-    def _wide_below(self) -> VectorPasses:
-        return VectorPasses(self.below, list(map(self.below.place, self.conditions)))
+        limited = max(group.cells.size for group in self._stranded)
+        return max(self.transitions.size, limited, self._restored.cells.size)
 
     def minutes(self, rates: list[Rates], assumed: Assumptions, *, quick: bool) -> tuple[Minutes, list[float]]:
         """Return the annual downtime and each variable's contribution. ``quick`` uses numpy."""
         down = [rate.down for rate in rates]
         count = len(self.lived.judge.vms)
-        below = (
-            self._wide_below.values(down)
-            if quick
-            else list(map(probability_in(self.lived.diagram, down), self.conditions))
+        chances = self.transitions.chances(down, quick=quick)
+        whole = Minutes(
+            unjudged=MINUTES_PER_YEAR * self.lived.limits.error,
+            unlisted=MINUTES_PER_YEAR * self.lived.diagram.unlisted_probability(down),
         )
-        whole, shares = Minutes(unjudged=MINUTES_PER_YEAR * self.lived.limits.error), [0.0] * len(rates)
+        shares = [0.0] * len(rates)
         for stranded in self._stranded:
             for at, repair, manual in stranded.minutes(rates):
                 whole = _sum(whole, Minutes(repair=repair, manual=manual, excused=repair * stranded.is_excused), 1.0)
@@ -227,7 +184,7 @@ class Outages:
             shares[at] = shares[at] + restart
         for group in self._groups:
             weight = len(group.vms) / count
-            minutes, own = group.minutes(rates, down, below, assumed)
+            minutes, own = group.minutes(chances[group.query], rates, assumed)
             whole = _sum(whole, minutes, weight)
             shares = [share + weight * more for share, more in zip(shares, own, strict=True)]
         return whole, shares
@@ -243,6 +200,7 @@ def _sum(first: Minutes, second: Minutes, weight: float) -> Minutes:
         first.approximated + weight * second.approximated,
         first.unjudged + weight * second.unjudged,
         first.excused + weight * second.excused,
+        first.unlisted + weight * second.unlisted,
     )
 
 
@@ -280,91 +238,49 @@ class _Group:
     ) -> None:
         """``representatives`` maps symmetric variables to their representatives."""
         self.year = year
-        self.root = root
         self.vms = vms
-        self.changes = changes
+        self.query = TransitionQuery(root, changes, left_out=frozenset(representatives))
         self._backup_share = len(year.lived.judge.from_backup.intersection(vms)) / len(vms)
         self._representatives = representatives
-        diagram = year.lived.diagram
-        self.passes = Passes(diagram, [root])
-        self.crossings: tuple[Crossing, ...] = crossings(diagram, root, changes, representatives)
-        states = transition_states(diagram, root, self.crossings, year.down, paths=year.paths)
-        self.durations = Durations(
-            year.verdicts.of_vms, states, vms, year.down, year.per_hour, approximate=year.is_large
+
+    @cached_property
+    def durations(self) -> Durations:
+        year, diagram = self.year, self.year.lived.diagram
+        states = transition_states(diagram, self.query.level, year.transitions.likeliest_states(self.query))
+        return Durations(
+            year.verdicts.of_vms, states, self.vms, diagram.base_down, year.per_hour, approximate=year.is_large
         )
 
-    @cached_property
-    def _triggers(self) -> dict[DowntimeKind, tuple[int, ...]]:
-        """For each transition, the representative variables that can trigger it."""
-        return {
-            change: tuple(sorted({crossing.variable for crossing in self.crossings if crossing.change is change}))
-            for change in self.changes
-        }
-
-    @cached_property
-    def _all_triggers(self) -> dict[DowntimeKind, tuple[tuple[int, int], ...]]:
-        """For each transition, every variable that can trigger it, with the index of its representative."""
-        triggers = {}
-        for change, movers in self._triggers.items():
-            place = {variable: at for at, variable in enumerate(movers)}
-            others = {symmetric: place[like] for symmetric, like in self._representatives.items() if like in place}
-            triggers[change] = tuple(sorted((place | others).items()))
-        return triggers
-
-    @cached_property
-    def _indices(self) -> dict[DowntimeKind, tuple[tuple[int, int, int], ...]]:
-        """For each transition, the indices of the trigger, its BDD node and the condition below it."""
-        conditions = self.year.conditions
-        return {
-            change: tuple(
-                (movers.index(crossing.variable), self.passes.place(crossing.node), conditions[crossing.when])
-                for crossing in self.crossings
-                if crossing.change is change
-            )
-            for change, movers in self._triggers.items()
-        }
-
-    def minutes(
-        self, rates: list[Rates], down: list[float], below: "Below", assumed: Assumptions
-    ) -> tuple[Minutes, list[float]]:
+    def minutes(self, chances: ChancesByKind, rates: list[Rates], assumed: Assumptions) -> tuple[Minutes, list[float]]:
         """Return the annual downtime of these VMs and each variable's contribution."""
-        return self.minutes_at(
-            self.chances(down, below), rates, assumed, self.durations.hours, borrowed=self.durations.borrowed
-        )
-
-    def chances(self, down: list[float], below: "Below") -> "_Chances":
-        reach = self.passes.reach(down, self.root)
-        passed = _as_type_of(below, reach)
-        return {
-            change: (reach[LEVEL_AFTER[change]], self._criticalities(change, passed, below)) for change in self.changes
-        }
+        return self.minutes_at(chances, rates, assumed, self.durations.hours, borrowed=self.durations.borrowed)
 
     def minutes_at(
         self,
-        probabilities: "_Chances",
+        chances: ChancesByKind,
         rates: list[Rates],
         assumed: Assumptions,
         known: Hours,
         *,
-        borrowed: Container[tuple[int, DowntimeKind]],
+        borrowed: Container[Transition],
     ) -> tuple[Minutes, list[float]]:
         """:meth:`minutes` with the durations ``known``, which may be those of other, equivalent VMs."""
         shares, sums, approximated = [0.0] * len(rates), dict.fromkeys(DowntimeKind, 0.0), 0.0
-        standby = self.year.verdicts.standby if DowntimeKind.OUT in self.changes else None
+        standby = self.year.verdicts.standby if DowntimeKind.OUT in chances else None
         rescue = standby.rescue(self.vms, rates) if standby else NO_RESCUE
-        for change, doers in self._all_triggers.items():
-            (share, chances), movers = probabilities[change], self._triggers[change]
-            often = [HOURS_PER_YEAR * rates[at].per_hour * chances[place] for at, place in doers]
-            lengths = [quotient(rates[at].down, rates[at].per_hour) for at, _ in doers]
-            lasting = HOURS_PER_YEAR * share
+        for change, own in chances.items():
+            triggers = self._with_symmetric(own.critical)
+            often = [HOURS_PER_YEAR * rates[at].per_hour * own.critical[like] for at, like in triggers]
+            lengths = [quotient(rates[at].down, rates[at].per_hour) for at, _ in triggers]
+            lasting = HOURS_PER_YEAR * own.at_level
             entries = sum(often)
             if change in {DowntimeKind.MANUAL, DowntimeKind.OUT}:
                 # A state that holds but is never entered is a flaw of the design and never ends.
                 sums[DowntimeKind.OUT] = sums[DowntimeKind.OUT] + 60.0 * lasting * (entries == 0.0)
             # Scale each outage by its cause's repair time, so that the sum equals the total time in the state.
             stretch = quotient(lasting, sum(times * length for times, length in zip(often, lengths, strict=True)))
-            for (at, place), times, length in zip(doers, often, lengths, strict=True):
-                key = (movers[place], change)
+            for (at, like), times, length in zip(triggers, often, lengths, strict=True):
+                key = (like, change)
                 stay = stretch * length
                 for into, hours in self._downtime_of(change, known.get(key, ()), stay, assumed.coverage, rescue=rescue):
                     cost = 60.0 * times * hours
@@ -375,31 +291,15 @@ class _Group:
         minutes = Minutes(
             sums[DowntimeKind.OUT], sums[DowntimeKind.FAILOVER], sums[DowntimeKind.RESTART], sums[DowntimeKind.MANUAL]
         )
-        waiting = probabilities[DowntimeKind.OUT][0] if DowntimeKind.OUT in self.changes else 0.0
+        waiting = chances[DowntimeKind.OUT].at_level if DowntimeKind.OUT in chances else 0.0
         excused = MINUTES_PER_YEAR * self._backup_share * waiting
         return replace(minutes, approximated=approximated, excused=excused), shares
 
-    def _criticalities(self, change: DowntimeKind, reach: "Below", below: "Below") -> list[float]:
-        """Return, for each trigger, the probability that it is critical for the transition."""
-        count = len(self._triggers[change])
-        if not (isinstance(below, list) or isinstance(reach, list)):
-            import numpy as np  # noqa: PLC0415 - already loaded
-
-            movers, nodes, whens = self._index_arrays[change]
-            criticalities: list[float] = np.bincount(movers, reach.take(nodes) * below.take(whens), count).tolist()
-            return criticalities
-        chances = [0.0] * count
-        for mover, node, when in self._indices[change]:
-            chances[mover] += reach[node] * below[when]
-        return chances
-
-    @cached_property
-    def _index_arrays(self) -> "dict[DowntimeKind, NDArray[np.int64]]":
-        import numpy as np  # noqa: PLC0415 - already loaded
-
-        return {
-            change: np.array(ways, dtype=np.int64).reshape(-1, 3).T.copy() for change, ways in self._indices.items()
-        }
+    def _with_symmetric(self, triggers: Collection[int]) -> list[tuple[int, int]]:
+        """Return these variables and all that they represent, in order, each with its representative."""
+        pairs = [(variable, variable) for variable in triggers]
+        pairs += [(variable, like) for variable, like in self._representatives.items() if like in triggers]
+        return sorted(pairs)
 
     def _downtime_of(
         self, change: DowntimeKind, recoveries: Recoveries, stay: float, covered: float, *, rescue: Rescue
@@ -434,14 +334,11 @@ class _SymmetricGroup:
         root = year.seen_from(row.level, _NEAR)
         followed = self._at[row.home]
         self._group = _Group(year, root, followed, (DowntimeKind.RESTART,), year.representatives(followed))
-        self.crossings, self.passes = self._group.crossings, self._group.passes
+        self.query = self._group.query
 
-    def minutes(
-        self, rates: list[Rates], down: list[float], below: "Below", assumed: Assumptions
-    ) -> tuple[Minutes, list[float]]:
+    def minutes(self, chances: ChancesByKind, rates: list[Rates], assumed: Assumptions) -> tuple[Minutes, list[float]]:
         """See :meth:`_Group.minutes`."""
         whole, shares = Minutes(), [0.0] * len(rates)
-        chances = self._group.chances(down, below)
         borrowed = self._group.durations.borrowed | self._group.durations.rare
         for hours, homes in self._by_hours:
             minutes, own = self._group.minutes_at(chances, rates, assumed, hours, borrowed=borrowed)
@@ -484,15 +381,6 @@ def _have_equal_rates(first: list[Rates], second: list[Rates]) -> bool:
 def _is_same(value: "float | NDArray[np.float64]", other: "float | NDArray[np.float64]") -> bool:
     same = value == other
     return same if isinstance(same, bool) else bool(same.all())
-
-
-def _as_type_of(below: "Below", reach: list[float]) -> "Below":
-    """Convert ``reach`` to an array if ``below`` is an array of scalars."""
-    if isinstance(below, list) or below.ndim > 1:
-        return reach
-    import numpy as np  # noqa: PLC0415 - already loaded
-
-    return np.array(reach)
 
 
 def _mean_minimum(hours: float, stay: float) -> float:

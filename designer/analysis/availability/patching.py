@@ -187,7 +187,7 @@ class Patching:
 
     def _similar_pairs(self) -> list[list[tuple[str, int]]]:
         """Group the pairs of a drained node and a further failure by node class: likeliest and fullest first."""
-        design, wiring, down = self._design, self._structure.wiring, self._structure.limits.down
+        design, wiring, down = self._design, self._structure.wiring, self._structure.diagram.base_down
         classes = design.classes.nodes
         class_of = (
             classes.of if len(classes.members) <= _MOST_CLASSES else {node.id: node.site for node in design.nodes}
@@ -235,7 +235,7 @@ class Patching:
 
     @cached_property
     def _stopped(self) -> int:
-        """The BDD for "some VM is not running", without placement limits."""
+        """The condition "some VM is not running", without placement limits."""
         diagram, stops = self._structure.diagram, [int(level in _STOPS) for level in Level]
         return diagram.some({diagram.with_terminals(row.level, stops): None for row in self._structure.rows})
 

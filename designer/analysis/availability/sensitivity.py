@@ -85,7 +85,7 @@ def parameters(study: Study, solution: Solution, most: int = MOST) -> tuple[Sens
         key = (result.part.kind, result.part.element)
         costs[key] = costs.get(key, 0.0) + result.minutes_per_year
         titles.setdefault(key, []).append(result.part.title)
-    design = study.structure.judge.design
+    design = study.judge.design
     costly = sorted((key for key, cost in costs.items() if cost > 0.0), key=lambda key: -costs[key])[:most]
     of_parts = []
     for kind, element in costly:

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator
 
 from designer.analysis.availability.durations import US_PER_HOUR
 from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
-from designer.analysis.availability.logic.bdd import TRUE
-from designer.analysis.availability.logic.frequencies import Passes, Rates, quotient
+from designer.analysis.availability.logic.frequencies import Rates, quotient
+from designer.analysis.availability.logic.state_space import WeightedSum
 from designer.analysis.availability.logic.structure import Structure
 from designer.analysis.availability.standby import NO_RESCUE, Standby
 
@@ -18,18 +18,18 @@ class Stranded:
         own = frozenset(vms)
         cells = [(cell.states, vm) for cell in lived.limits.deciding for vm in cell.stranded if vm in own]
         counts = Counter(states for states, _ in cells)
-        self._shares = {states: count / len(lived.judge.vms) for states, count in counts.items()}
+        shares = {states: count / len(lived.judge.vms) for states, count in counts.items()}
         self._vms = tuple(dict.fromkeys(vm for _, vm in cells))
         self._standby = standby
         self.is_excused = own <= lived.judge.from_backup
-        self.passes = Passes(lived.diagram, self._shares)
+        self.cells = lived.diagram.weighted_sum(shares)
 
     def minutes(self, rates: list[Rates]) -> Iterator[tuple[int, float, float]]:
         """Yield each variable with the minutes that its failures cost until a repair, and until a replica starts."""
         if not self._vms:
             return
         rescue = self._standby.rescue(self._vms, rates) if self._standby else NO_RESCUE
-        for at, stay, per_hour_of_stay in _stays(self.passes, self._shares, rates):
+        for at, stay, per_hour_of_stay in _stays(self.cells, rates):
             repair_h, manual_h = rescue.split(stay)
             yield at, per_hour_of_stay * repair_h, per_hour_of_stay * manual_h
 
@@ -43,25 +43,24 @@ class Restored:
             lost_us = sum(vm.rto_us or 0 for vm in cell.displaced if vm.started)
             if lost_us:
                 self._hours[cell.states] = lost_us / US_PER_HOUR / len(lived.judge.vms)
-        self.passes = Passes(lived.diagram, self._hours)
+        self.cells = lived.diagram.weighted_sum(self._hours)
 
     def minutes(self, rates: list[Rates]) -> Iterator[tuple[int, float]]:
         """Yield each variable with the minutes that its failures cost. A restore goes on if the repair comes first."""
         if self._hours:
-            for at, _, minutes in _stays(self.passes, self._hours, rates):
+            for at, _, minutes in _stays(self.cells, rates):
                 yield at, minutes
 
 
-def _stays(passes: Passes, weights: dict[int, float], rates: list[Rates]) -> Iterator[tuple[int, float, float]]:
+def _stays(cells: WeightedSum, rates: list[Rates]) -> Iterator[tuple[int, float, float]]:
     """Yield each variable, the hours for which its failure keeps the cluster in the cells, and the cost of one hour.
 
     The cost is in minutes a year: 60 times the yearly number of such failures, each counted with its cell's weight.
     """
     down = [rate.down for rate in rates]
-    reach = passes.weighted_reach(down, weights)
-    slopes = passes.slopes(down, reach, passes.values(down, (0.0, 1.0)))
+    mean, slopes = cells.mean_and_slopes(down)
     causes = [chance * slope * (slope > 0.0) for chance, slope in zip(down, slopes, strict=True)]
-    stretch = quotient(reach[TRUE], sum(causes))  # a state of two failures has two causes, and ends with either
+    stretch = quotient(mean, sum(causes))  # a state of two failures has two causes, and ends with either
     for at, (cause, rate) in enumerate(zip(causes, rates, strict=True)):
         stay = stretch * quotient(rate.down, rate.per_hour)
         yield at, stay, quotient(MINUTES_PER_YEAR * stretch * cause, stay)

@@ -194,7 +194,7 @@ def approximation_texts(availability: Availability) -> tuple[Message, ...]:
 
 def left_out_text(availability: Availability) -> Message | None:
     """Name the VMs that cannot run as designed."""
-    judge = availability.study.structure.judge
+    judge = availability.study.judge
     counted = {vm.id for vm in judge.vms}
     names = tuple(vm.name for vm in judge.design.vms if vm.id not in counted)
     if not names:
@@ -267,7 +267,7 @@ def _hours(value: float) -> Decimal:
 
 
 def _votes_text(availability: Availability) -> Message:
-    is_configured = availability.study.lived is availability.study.structure
+    is_configured = availability.study.counts_configured_votes
     if not (is_configured or availability.study.design.is_stretched):
         return msg("Votes are counted as this Windows version assigns them in a healthy cluster.")
     votes = (
@@ -279,7 +279,7 @@ def _votes_text(availability: Availability) -> Message:
             "the site of the core group."
         )
     )
-    design = availability.study.structure.judge.design
+    design = availability.study.judge.design
     if design.witness is None or not design.is_stretched:
         return votes
     era = oldest_era(design)

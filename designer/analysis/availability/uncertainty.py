@@ -55,7 +55,7 @@ def uncertainty(study: Study, *, samples: int = DEFAULT_SAMPLES, seed: int = SEE
     if study.nothing_runs:
         return Range(ALL_YEAR.total, ALL_YEAR.total)
     kinds = dict.fromkeys(part.kind for part in study.wiring.parts)
-    if not kinds or not study.structure.judge.vms:
+    if not kinds or not study.judge.vms:
         return Range(0.0, 0.0)
     scores = {kind: chance.standard_normal((2, samples)) for kind in kinds}
     others = chance.standard_normal((2, samples))

@@ -137,9 +137,7 @@ def _document(availability: Availability, chance: Estimate, spread: Range, conso
             "coverage": assumed.coverage,
             "windows_per_year": assumed.windows_per_year,
             "window_h": assumed.window_h,
-            "votes": "configured"
-            if availability.study.lived is availability.study.structure
-            else "in force while all runs",
+            "votes": "configured" if availability.study.counts_configured_votes else "in force while all runs",
             "texts": [console.text(text) for text in assumption_texts(availability)],
             "figures": [_assumption(figure) for figure in availability.study.reliability.assumptions],
         },
@@ -191,7 +189,7 @@ def _print_result(
     spread: Range,
     course: MarkovResult | None,
 ) -> None:
-    if design.vms and not availability.study.structure.judge.design.vms:
+    if design.vms and not availability.study.judge.design.vms:
         console.say(msg("No VM runs at the primary site, so there is no downtime to calculate."))
         return
     if not design.vms:
@@ -200,7 +198,7 @@ def _print_result(
     left_out = left_out_text(availability)
     if left_out is not None:
         console.say(left_out)
-        if not availability.study.structure.judge.vms:
+        if not availability.study.judge.vms:
             return
     minutes = availability.solution.minutes
     console.say(

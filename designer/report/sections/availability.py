@@ -67,7 +67,7 @@ def availability_section(evidence: Evidence, *, with_figures: bool) -> Section |
     ``with_figures`` adds the MTBF/MTTR table and the Monte Carlo cross-check.
     """
     availability = downtime_of(evidence.chosen.design, evidence.project.reliability)
-    if not availability.study.structure.judge.vms:
+    if not availability.study.judge.vms:
         return None
     spread = uncertainty(availability.study)
     left_out = left_out_text(availability)
@@ -121,7 +121,7 @@ def _intro(evidence: Evidence, availability: Availability, spread: Range) -> Mes
 def _downtime_table(evidence: Evidence) -> Table:
     """One row per cause of downtime, one column per variant."""
     known = [downtime_of(variant.design, evidence.project.reliability) for variant in evidence.designs]
-    with_vms = [result for result in known if result.study.structure.judge.vms]
+    with_vms = [result for result in known if result.study.judge.vms]
     yearly = [result.solution.minutes for result in with_vms]
     rows: list[Row] = [
         (Cell(title, capital=True), *(_minutes_cell(getattr(minutes, name)) for minutes in yearly))
@@ -133,7 +133,7 @@ def _downtime_table(evidence: Evidence) -> Table:
         msg("Annual downtime per VM"),
         (
             Column(msg("Cause"), share=2),
-            *(Column(result.study.structure.judge.design.label, Align.RIGHT) for result in with_vms),
+            *(Column(result.study.judge.design.label, Align.RIGHT) for result in with_vms),
         ),
         tuple(rows),
         note=msg("Averages over all VMs of a variant. Failover times are taken from the failure mode analysis."),
@@ -238,7 +238,7 @@ def _cross_check(availability: Availability) -> list[Block]:
 def _reliability_table(availability: Availability) -> Table:
     kinds = dict.fromkeys(part.kind for part in availability.study.wiring.parts)
     known = availability.study.reliability
-    design = availability.study.structure.judge.design
+    design = availability.study.judge.design
     rows = [_reliability_row(PARTS[kind], graded_for(design, known.of(kind))) for kind in PARTS if kind in kinds]
     rows += [
         _reliability_row(msg("{part}: {element}", part=PARTS[figures.kind], element=design.name_of(element)), figures)

@@ -1,4 +1,4 @@
-"""Quorum arbitration as BDDs: which nodes keep quorum under given votes."""
+"""Quorum arbitration as functions of the state: which nodes keep quorum under given votes."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -12,7 +12,7 @@ from designer.resilience.cluster.votes import Votes, favoured_site
 
 @dataclass(frozen=True)
 class _Winners:
-    """BDDs for winning arbitration: the partition of each node class, and each isolated node.
+    """The conditions for winning arbitration: the partition of each node class, and each isolated node.
 
     ``by_node`` lists the winners per node where two classes could otherwise win at once.
     """
@@ -23,7 +23,7 @@ class _Winners:
 
 
 class QuorumArbitration:
-    """BDDs for which nodes keep quorum under fixed votes (docs/model/quorum.md).
+    """Functions that tell which nodes keep quorum under fixed votes (docs/model/quorum.md).
 
     A partition wins with a majority of its own, or else with the witness. The count goes by node class, which keeps the
     BDDs of a large cluster small; ``count_votes`` lists the partitions of one state instead.
@@ -51,7 +51,7 @@ class QuorumArbitration:
         return any(winners.by_node is not None for _, winners in self._ways)
 
     def some_living(self, conditions: dict[str, int]) -> int:
-        """Return the BDD for "some node has quorum and its condition holds"."""
+        """Return the condition "some node has quorum and its condition holds"."""
         reach, diagram, living = self.reach, self.diagram, FALSE
         apart: dict[int, list[int]] = {}
         for node_id, condition in conditions.items():
@@ -106,14 +106,14 @@ class QuorumArbitration:
         return self._break_tie(favoured, isolated_favoured), self._break_tie(others, isolated_others)
 
     def _some_win(self, of_class: Sequence[int], of_isolated: dict[str, int]) -> int:
-        """Return the BDD for "some partition or isolated node wins"."""
+        """Return the condition "some partition or isolated node wins"."""
         reach, diagram = self.reach, self.diagram
         together = (diagram.both(here, wins) for here, wins in zip(reach.any_connected, of_class, strict=True))
         alone = (diagram.both(self._isolated[node_id], wins) for node_id, wins in of_isolated.items() if wins != FALSE)
         return diagram.either(diagram.some(together), diagram.some(alone))
 
     def _wins_by_node(self, of_class: Sequence[int], of_isolated: dict[str, int]) -> dict[str, int]:
-        """Return, per node, the BDD for "it wins, with its partition or in isolation"."""
+        """Return, per node, the condition "it wins, with its partition or in isolation"."""
         reach, diagram = self.reach, self.diagram
         return {
             node.id: diagram.either(
@@ -124,13 +124,13 @@ class QuorumArbitration:
         }
 
     def _contains_any(self, node_class: int, nodes: frozenset[str]) -> int:
-        """Return the BDD for "this class's partition contains one of the nodes"."""
+        """Return the condition "this class's partition contains one of the nodes"."""
         if all(node.id in nodes for node in self.reach.classes[node_class].nodes):
             return TRUE
         return self._contains(node_class, dict.fromkeys(nodes, TRUE))
 
     def _contains(self, node_class: int, conditions: dict[str, int]) -> int:
-        """Return the BDD for "this class's partition contains a node whose condition holds"."""
+        """Return the condition "this class's partition contains a node whose condition holds"."""
         reach, diagram, contains = self.reach, self.diagram, FALSE
         for heard, other in zip(reach.hears[node_class], reach.classes, strict=True):
             ways = (diagram.both(reach.connected[node.id], conditions.get(node.id, FALSE)) for node in other.nodes)
@@ -169,7 +169,7 @@ class QuorumArbitration:
         )  # fmt: skip
 
     def stand_together(self, one: str, other: str) -> int:
-        """Return the BDD for "both nodes are in one partition", given that the first is in one."""
+        """Return the condition "both nodes are in one partition", given that the first is in one."""
         if one == other:
             return TRUE
         reach, diagram = self.reach, self.diagram

@@ -4,17 +4,15 @@ from collections.abc import Iterator
 from functools import cache
 from itertools import combinations
 
-from designer.analysis.availability.logic.vm_outcomes import ReplicationCase, SharedBdds, can_lose_uplink_alone
+from designer.analysis.availability.logic.state_space import State
+from designer.analysis.availability.logic.vm_outcomes import ReplicationCase, SharedFunctions, can_lose_uplink_alone
 from designer.model.node import Node
-
-State = frozenset[int]
-"""The variables that are down."""
 
 
 class Cells:
     """The partition of a design's states by the conditions on which the placement of VMs depends."""
 
-    def __init__(self, shared: SharedBdds, cases: tuple[ReplicationCase, ...]) -> None:
+    def __init__(self, shared: SharedFunctions, cases: tuple[ReplicationCase, ...]) -> None:
         self._shared = shared
         self._diagram = shared.diagram
         self._cases = cases
@@ -22,19 +20,19 @@ class Cells:
         self._of_nodes = [tuple(self._node_conditions(node)) for node in shared.design.nodes]
 
     def containing(self, state: State) -> int:
-        """Return the BDD of the state's cell."""
+        """Return the function that is true in the state's cell."""
         diagram = self._diagram
-        case = next(case for case in self._cases if diagram.value(case.here, state.__contains__))
+        case = next(case for case in self._cases if diagram.value_in(case.here, state))
         cell = diagram.every(self._as_in(state, conditions) for conditions in self._of_nodes)
         cell = diagram.both(cell, self._as_in(state, self._of_cluster(case)))
-        if diagram.value(case.arbitration.any_living, state.__contains__):
+        if diagram.value_in(case.arbitration.any_living, state):
             return cell
         return diagram.both(cell, self._as_in(state, tuple(self._partition_conditions())))
 
     def _as_in(self, state: State, conditions: tuple[int, ...]) -> int:
-        """Return the BDD for "each condition has the value that it has in this state"."""
-        diagram, is_down = self._diagram, state.__contains__
-        return diagram.every(when if diagram.value(when, is_down) else diagram.negation(when) for when in conditions)
+        """Return the condition "each condition has the value that it has in this state"."""
+        diagram = self._diagram
+        return diagram.every(when if diagram.value_in(when, state) else diagram.negation(when) for when in conditions)
 
     def _node_conditions(self, node: Node) -> Iterator[int]:
         shared, up = self._shared, self._shared.lost.up("nodes", node.id)

@@ -97,7 +97,7 @@ def all_of(*parts: Gate | str) -> Gate:
 
 @record
 class Variable:
-    """A BDD variable: components that matter only through this gate. No component is in two variables.
+    """Components that matter only through this gate. No component is in two variables.
 
     ``event`` names the visible failure; variables that share an event differ only in repair time.
     """

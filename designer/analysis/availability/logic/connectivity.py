@@ -1,7 +1,8 @@
-"""Reachability in the algebra of BDDs, and the node votes that each partition holds."""
+"""Reachability as functions of the state, and the node votes that each partition holds."""
 
-from designer.analysis.availability.logic.bdd import TRUE, Bdd
+from designer.analysis.availability.logic.bdd import TRUE
 from designer.analysis.availability.logic.losses import ElementStates
+from designer.analysis.availability.logic.state_space import StateSpace
 from designer.model.design import Design
 from designer.resilience.cluster.votes import Votes
 from designer.storage.access import StorageAccess
@@ -15,13 +16,13 @@ _MOST_CLASSES = 4
 
 
 class Connectivity:
-    """The rules of ``reach`` and ``access`` as BDDs, and vote counts by node class.
+    """The rules of ``reach`` and ``access`` as functions of the state, and vote counts by node class.
 
     If ``abridged``, a partition with ample spare votes keeps its majority. The count is then exact unless at least
     ``fewest_ignored`` nodes have failed individually, which is None while no count was abridged.
     """
 
-    def __init__(self, design: Design, diagram: Bdd, lost: ElementStates, *, abridged: bool = False) -> None:
+    def __init__(self, design: Design, diagram: StateSpace, lost: ElementStates, *, abridged: bool = False) -> None:
         self._abridged = abridged
         self.fewest_ignored: int | None = None
         self.design = design
@@ -30,7 +31,7 @@ class Connectivity:
         self.access = StorageAccess(self.reach, Mediation(self.reach, _witness_side(lost)))
 
     def has_votes(self, node_class: int, at_least: int, votes: Votes) -> int:
-        """Return the BDD for "this class's partition holds at least ``at_least`` node votes".
+        """Return the condition "this class's partition holds at least ``at_least`` node votes".
 
         It splits by which classes take part, so that the count itself depends on single nodes only.
         """

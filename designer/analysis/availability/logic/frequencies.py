@@ -11,7 +11,7 @@ from math import inf, log, prod
 from typing import TYPE_CHECKING
 
 from designer.analysis.availability.logic.bdd import FALSE, TERMINALS, TRUE, Bdd
-from designer.analysis.availability.logic.components import Gate, Variable
+from designer.analysis.availability.logic.components import Gate, Variable, Wiring
 from designer.analysis.availability.logic.states import UNTIL_REPAIR, Level
 from designer.base.record import record
 
@@ -39,6 +39,14 @@ class DowntimeKind(Enum):
     )
 
 
+LEVEL_AFTER = {
+    DowntimeKind.RESTART: Level.LOCAL,
+    DowntimeKind.FAILOVER: Level.AWAY,
+    DowntimeKind.MANUAL: Level.MANUAL,
+    DowntimeKind.OUT: Level.OUT,
+}
+
+
 @record
 class Rates:
     """A variable's unavailability and failures per hour.
@@ -62,6 +70,12 @@ def rates_by(variable: Variable, figures: Mapping[str, tuple[float, float]]) -> 
     own = {part: figures[part] for part in variable.gate.names()}
     down = {part: mttr / (mttf + mttr) for part, (mttf, mttr) in own.items()}
     return rates_of(variable, down, {part: 1.0 / (mttf + mttr) for part, (mttf, mttr) in own.items()})
+
+
+def base_unavailabilities(wiring: Wiring) -> list[float]:
+    """Return the unavailability of each variable at the base MTTF and MTTR."""
+    figures = {part.id: (part.mttf_h.base, part.mttr_h.base) for part in wiring.parts}
+    return [rates_by(variable, figures).down for variable in wiring.variables]
 
 
 def quotient(above: float, below: float) -> float:

@@ -1,18 +1,18 @@
 """What memory, processors and other placement limits change, by state enumeration in order of probability.
 
-The BDDs ignore these limits, which can only affect a VM that has to move, or one that such a VM displaces. The failure
-evaluator is asked about every single failure, and then about the likeliest other states. The probability of the rest
-bounds the error.
+The level functions ignore these limits, which can only affect a VM that has to move, or one that such a VM displaces.
+The failure evaluator is asked about every single failure, and then about the likeliest other states. The probability of
+the rest bounds the error.
 """
 
 from collections.abc import Callable, Mapping
 
 from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
 from designer.analysis.availability.logic.bdd import FALSE
-from designer.analysis.availability.logic.cells import Cells, State
-from designer.analysis.availability.logic.frequencies import ShortestPaths, probability_in, rates_by
+from designer.analysis.availability.logic.cells import Cells
+from designer.analysis.availability.logic.state_space import State
 from designer.analysis.availability.logic.states import STOPPED, UNTIL_REPAIR, Level
-from designer.analysis.availability.logic.vm_outcomes import ReplicationCase, SharedBdds
+from designer.analysis.availability.logic.vm_outcomes import ReplicationCase, SharedFunctions
 from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.model.design import Design
@@ -34,12 +34,13 @@ def most_evaluations(design: Design) -> int:
 
 @record
 class JudgedCell:
-    """The BDD ``states`` of a cell, the VMs' levels there without limits, and those that limits change.
+    """The ``states`` of a cell, the VMs' levels there without limits, and those that limits change.
 
     ``displaced`` holds the verdicts of the VMs that would keep running if no other VM needed their memory.
     """
 
     states: int
+    probability: float
     unlimited: Mapping[str, Level]
     changed: Mapping[str, Level]
     displaced: tuple[VmVerdict, ...] = ()
@@ -61,7 +62,7 @@ class Limits:
 
     def __init__(
         self,
-        shared: SharedBdds,
+        shared: SharedFunctions,
         cases: tuple[ReplicationCase, ...],
         *,
         unlimited_in: Callable[[State], Mapping[str, Level]],
@@ -70,23 +71,19 @@ class Limits:
         self._cases = cases
         self._diagram = shared.diagram
         self._unlimited_in = unlimited_in
-        base = {part.id: (part.mttf_h.base, part.mttr_h.base) for part in shared.wiring.parts}
-        self.down = [rates_by(variable, base).down for variable in shared.wiring.variables]
-        self._paths = ShortestPaths(self._diagram, self.down)
-        self._probability = probability_in(self._diagram, self.down)
         self.judged: dict[int, JudgedCell] = {}
         self.error = 0.0
 
     def explore(self, within: int, moving: Mapping[int, float]) -> None:
-        """Judge the cells of the states ``within``. ``moving`` gives BDDs for "these VMs move" with the VMs' share."""
+        """Judge the cells of the states ``within``. ``moving`` maps each "these VMs move" to their share."""
         diagram, variables = self._diagram, self._shared.wiring.variables
         singles = (frozenset({at}) for at, variable in enumerate(variables) if variable.has_single_cause)
         for state in singles:
-            if diagram.value(within, state.__contains__):
+            if diagram.value_in(within, state):
                 self.judge(state)
-        unknown = sum(share * self._probability(moves) for moves, share in moving.items())
+        unknown = sum(share * self._diagram.probability(moves) for moves, share in moving.items())
         if self._displaceable_share:
-            unknown += self._displaceable_share * self._probability(within)
+            unknown += self._displaceable_share * self._diagram.probability(within)
         unknown -= sum(map(self._time_at_risk, self.judged.values()))
         covered = diagram.some(self.judged)
         for _ in range(most_evaluations(self._shared.design)):
@@ -94,7 +91,7 @@ class Limits:
                 break
             if (within := diagram.choose(covered, FALSE, within)) == FALSE:
                 break
-            cell = self.judge(frozenset(self._paths.to_true(within)))
+            cell = self.judge(diagram.likeliest_state(within))
             unknown -= self._time_at_risk(cell)
             # Recoveries are timed in their likeliest state, which may need no administrator.
             self.error += self._time_at(cell, cell.changed, frozenset({Level.MANUAL}))
@@ -105,7 +102,7 @@ class Limits:
         """Evaluate the cell of this state in its likeliest state, unless that has been done."""
         states = self._cells.containing(state)
         if states not in self.judged:
-            shared, likeliest = self._shared, frozenset(self._paths.to_true(states))
+            shared, likeliest = self._shared, self._diagram.likeliest_state(states)
             unlimited = levels = self._unlimited_in(likeliest)
             displaced: tuple[VmVerdict, ...] = ()
             if not MOVED.isdisjoint(unlimited.values()):
@@ -114,7 +111,7 @@ class Limits:
                 levels = shared.judge.levels_of(verdicts)
                 displaced = tuple(vm for vm in verdicts if vm.displaced and unlimited.get(vm.vm) is Level.RUNS)
             changed = {vm: level for vm, level in levels.items() if level is not unlimited[vm]}
-            self.judged[states] = JudgedCell(states, unlimited, changed, displaced)
+            self.judged[states] = JudgedCell(states, self._diagram.probability(states), unlimited, changed, displaced)
         return self.judged[states]
 
     @property
@@ -124,8 +121,7 @@ class Limits:
 
     def changed_in(self, state: State) -> Mapping[str, Level]:
         """Return the levels that limits are known to change in this state."""
-        value = self._diagram.value
-        return next((cell.changed for cell in self.deciding if value(cell.states, state.__contains__)), {})
+        return next((cell.changed for cell in self.deciding if self._diagram.value_in(cell.states, state)), {})
 
     @cached_property
     def _cells(self) -> Cells:
@@ -139,8 +135,8 @@ class Limits:
     def _time_at_risk(self, cell: JudgedCell) -> float:
         """Return the share of all VMs' time that limits could affect in the cell."""
         moving = self._time_at(cell, cell.unlimited, MOVED)
-        return moving + self._displaceable_share * self._probability(cell.states)
+        return moving + self._displaceable_share * cell.probability
 
     def _time_at(self, cell: JudgedCell, levels: Mapping[str, Level], counted: frozenset[Level]) -> float:
         """Return the share of all VMs' time that is spent in the cell at one of the ``counted`` levels."""
-        return self._probability(cell.states) * sum(map(counted.__contains__, levels.values())) / len(cell.unlimited)
+        return cell.probability * sum(map(counted.__contains__, levels.values())) / len(cell.unlimited)

@@ -1,8 +1,9 @@
-"""Which elements are up, as BDDs over the variables of the reliability model."""
+"""Which elements are up, as functions of the variables of the reliability model."""
 
 from collections.abc import Hashable, Sequence
 
-from designer.analysis.availability.logic.bdd import FALSE, Bdd
+from designer.analysis.availability.logic.bdd import FALSE
+from designer.analysis.availability.logic.state_space import StateSpace
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by
 from designer.topology.down import Failure
@@ -18,9 +19,9 @@ def array_pairs(design: Design) -> tuple[ArrayPair, ...]:
 
 
 class ElementStates:
-    """BDDs for which elements are up, given the losses that each gate causes."""
+    """Functions that tell which elements are up, given the losses that each gate causes."""
 
-    def __init__(self, design: Design, diagram: Bdd, gates: Sequence[tuple[int, tuple[Loss, ...]]]) -> None:
+    def __init__(self, design: Design, diagram: StateSpace, gates: Sequence[tuple[int, tuple[Loss, ...]]]) -> None:
         self.design = design
         self.diagram = diagram
         self._down: dict[tuple[str, object], int] = {}
@@ -37,10 +38,10 @@ class ElementStates:
                 self._cut[link_id] = diagram.either(function, self._cut.get(link_id, FALSE))
 
     def up(self, failure: Failure, element: Hashable = None) -> int:
-        """Return the BDD for "the element is up". Failures that no gate causes never happen."""
+        """Return the condition "the element is up". Failures that no gate causes never happen."""
         return self.diagram.negation(self._down.get((failure, element), FALSE))
 
     def cut(self, pair: ArrayPair) -> int:
-        """Return the BDD for "every replication link of the pair has failed", regardless of the arrays."""
+        """Return the condition "every replication link of the pair has failed", regardless of the arrays."""
         lines = [link.id for link in self.design.replication_links if {link.a, link.b} == pair]
         return self.diagram.every(self._cut.get(line, FALSE) for line in lines)

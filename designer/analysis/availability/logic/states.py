@@ -20,7 +20,7 @@ from designer.resilience.evaluation.verdict import Verdict, apply_instant, evalu
 
 
 class Level(IntEnum):
-    """Outcome of a VM; the values are BDD terminals.
+    """Outcome of a VM; the values are the terminals of its level function.
 
     In order: unaffected; restarted on the same array; restarted on the other array; down until manual intervention;
     down until repair; off for lack of memory until repair. A manual start that finds no memory is down until repair.
@@ -90,13 +90,17 @@ class StateEvaluator:
         return self._recovered(*self._applied(losses))
 
     def _applied(self, losses: Iterable[Loss]) -> tuple[Case, Quorum, Instant]:
-        """Return the last case, its votes, and the replication links that failed before, which are evaluated once."""
+        """Return the last case, its votes, and the replication links that failed before."""
         *earlier, last = instants_of(self.design, losses)
         if not earlier:
             return *apply_instant(self.design, self._start, last), ()
-        if earlier[0] not in self._after_links:
-            self._after_links[earlier[0]] = evaluate(self.design, earlier, self._start)
-        return *apply_instant(self.design, self._after_links[earlier[0]].after, last), earlier[0]
+        return *apply_instant(self.design, self.after_links(earlier[0]).after, last), earlier[0]
+
+    def after_links(self, links: Instant) -> Verdict:
+        """Return the verdict after these replication links have failed, from which later failures start."""
+        if links not in self._after_links:
+            self._after_links[links] = evaluate(self.design, (links,), self._start)
+        return self._after_links[links]
 
     def _recovered(self, case: Case, quorum: Quorum, links: Instant) -> tuple[VmVerdict, ...]:
         key = _key(case, quorum, (self, links) if links else None)

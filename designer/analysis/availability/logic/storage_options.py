@@ -87,11 +87,11 @@ class StorageOptions:
         return self._at[key]
 
     def keeps(self, vm: VirtualMachine, group: ResourceGroup | None, node: Node) -> int:
-        """Return the BDD for "the node has its own paths to a writable side of all the VM's LUNs"."""
+        """Return the condition "the node has its own paths to a writable side of all the VM's LUNs"."""
         return self.diagram.some(when for way, when in self.at(vm, group, node) if way.keeps)
 
     def long_pause(self, vm: VirtualMachine) -> int:
-        """Return the BDD for "the arrays arbitrate, and the VM's I/O stops for longer than the disk timeout"."""
+        """Return the condition "the arrays arbitrate, and the VM's I/O stops for longer than the disk timeout"."""
         design = self.design
         luns = (lun for lun in map(design.lun, vm.luns) if kind_of(design, lun).has_mediator and not lun.domino)
         slow = (lun for lun in luns if exceeds_disk_timeout(design, kind_of(design, lun).io_pause_us(design, lun)))

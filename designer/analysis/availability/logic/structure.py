@@ -1,4 +1,4 @@
-"""The structure function as BDDs: each VM's outcome for every combination of failed variables.
+"""The structure function: each VM's outcome for every combination of failed variables.
 
 Reachability, partitions and arbitration are evaluated symbolically; storage options come from
 :mod:`designer.resilience.failover.options` case by case, and the effects of placement limits from :mod:`.limits`. Tests
@@ -10,14 +10,16 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from itertools import chain, combinations
 
-from designer.analysis.availability.logic.bdd import FALSE, Bdd
-from designer.analysis.availability.logic.cells import State
+from designer.analysis.availability.logic.bdd import FALSE
 from designer.analysis.availability.logic.components import Wiring
+from designer.analysis.availability.logic.frequencies import base_unavailabilities
 from designer.analysis.availability.logic.limits import MOVED, Limits
 from designer.analysis.availability.logic.losses import array_pairs
+from designer.analysis.availability.logic.state_space import State, StateSpace
 from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator, placeless_skeleton_of
 from designer.analysis.availability.logic.symmetry import Block, blocks_of
-from designer.analysis.availability.logic.vm_outcomes import ReplicationCase, SharedBdds
+from designer.analysis.availability.logic.vm_outcomes import ReplicationCase, SharedFunctions
+from designer.analysis.availability.logic.weighted_bdd import WeightedBdd
 from designer.base.grouping import multimap
 from designer.base.lazy import cached_property
 from designer.base.record import record
@@ -47,7 +49,7 @@ class EquivalentVms:
 
 @dataclass(frozen=True)
 class Structure:
-    """The structure function of a design, as nodes of the BDD ``diagram``.
+    """The structure function of a design, in the state space ``diagram``.
 
     It is built by case analysis over which replication links failed first; ``derivation`` holds what the cases share.
     ``judge`` gives the same answers from the failure evaluator, one state at a time.
@@ -55,15 +57,15 @@ class Structure:
 
     judge: StateEvaluator
     wiring: Wiring
-    diagram: Bdd
-    derivation: SharedBdds
+    diagram: StateSpace
+    derivation: SharedFunctions
     _rows: dict[frozenset[str], tuple[EquivalentVms, ...]] = field(
         default_factory=dict, init=False, compare=False, repr=False
     )
 
     @cached_property
     def stopped(self) -> int:
-        """The BDD for "some VM needs a repair or manual intervention"."""
+        """The condition "some VM needs a repair or manual intervention"."""
         stopped = self._stopped_without_limits
         for cell in self.limits.deciding:
             if cell.is_stopped == STOPPED.isdisjoint(cell.unlimited.values()):
@@ -95,8 +97,8 @@ class Structure:
         """Return each VM's level in one state, without placement limits."""
         levels: dict[str, Level] = {}
         for function, exchanged, vms in self._by_home:
-            down = {exchanged.get(at, at) for at in state}
-            levels.update(dict.fromkeys(vms, Level(self.diagram.value(function, down.__contains__))))
+            down = frozenset(exchanged.get(at, at) for at in state)
+            levels.update(dict.fromkeys(vms, Level(self.diagram.value_in(function, down))))
         return levels
 
     @cached_property
@@ -159,7 +161,7 @@ class Structure:
         ]
 
     def _symmetric_home_fails(self) -> int:
-        """Return the BDD for "a symmetric node with VMs has lost its heartbeats or a path to a store"."""
+        """Return the condition "a symmetric node with VMs has lost its heartbeats or a path to a store"."""
         design, net = self.judge.design, self.derivation.net
         homes = (design.node(node_id) for block in self.blocks for node_id in block.nodes if design.vms_on(node_id))
         whole = (
@@ -199,10 +201,12 @@ class Structure:
         return tuple(cases)
 
 
-def derive_structure(
-    design: Design, wiring: Wiring, *, abridged: bool = False, like: StateEvaluator | None = None
-) -> Structure:
-    """Derive the structure function, with votes as configured. For ``abridged`` see :class:`.Connectivity`."""
-    judge = StateEvaluator(design, like)
-    shared = SharedBdds(judge, wiring, abridged=abridged)
-    return Structure(judge, wiring, shared.diagram, shared)
+def derive_structure(design: Design, wiring: Wiring, *, abridged: bool = False) -> Structure:
+    """Derive the structure function as BDDs, with votes as configured."""
+    diagram = WeightedBdd(base_unavailabilities(wiring))
+    return structure_in(diagram, StateEvaluator(design), wiring, abridged=abridged)
+
+
+def structure_in(diagram: StateSpace, judge: StateEvaluator, wiring: Wiring, *, abridged: bool = False) -> Structure:
+    """Derive the structure function of the judge's design. For ``abridged`` see :class:`.Connectivity`."""
+    return Structure(judge, wiring, diagram, SharedFunctions(judge, wiring, diagram, abridged=abridged))

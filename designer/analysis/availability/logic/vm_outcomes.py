@@ -1,4 +1,4 @@
-"""Each VM's outcome as a BDD, given which replication links failed first.
+"""Each VM's outcome as a function of the state, given which replication links failed first.
 
 Memory and other limits of the placement are left to :mod:`.limits`.
 """
@@ -7,10 +7,11 @@ from collections.abc import Iterator, Sequence
 from functools import cache
 
 from designer.analysis.availability.logic.arbitration import QuorumArbitration
-from designer.analysis.availability.logic.bdd import FALSE, TRUE, Bdd
+from designer.analysis.availability.logic.bdd import FALSE, TRUE
 from designer.analysis.availability.logic.components import Gate, Wiring
 from designer.analysis.availability.logic.connectivity import Connectivity
 from designer.analysis.availability.logic.losses import ArrayPair, ElementStates
+from designer.analysis.availability.logic.state_space import StateSpace
 from designer.analysis.availability.logic.states import STOPPED, Level, StateEvaluator
 from designer.analysis.availability.logic.storage_options import StorageOptions
 from designer.base.lazy import cached_property
@@ -26,7 +27,6 @@ from designer.resilience.cluster.host_fit import misfit
 from designer.resilience.cluster.shared_volumes import carries, on_shared_volumes
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.cluster.votes import Votes
-from designer.resilience.evaluation.verdict import evaluate
 from designer.resilience.failover.options import failovers_of, owners_of
 from designer.resilience.failover.pending_timeout import never_online
 from designer.resilience.failover.protected_network import is_protected
@@ -34,15 +34,15 @@ from designer.storage.volumes import leaves_volumes_behind, needs_cluster
 from designer.topology.segments import segments_of
 
 
-class SharedBdds:
-    """Cached BDDs of one design that all cases share."""
+class SharedFunctions:
+    """The functions of one design that all cases share."""
 
-    def __init__(self, judge: StateEvaluator, wiring: Wiring, *, abridged: bool = False) -> None:
+    def __init__(self, judge: StateEvaluator, wiring: Wiring, diagram: StateSpace, *, abridged: bool = False) -> None:
         self.judge = judge
         self.outcomes = cache(judge.outcomes)
         self.design = judge.design
         self.wiring = wiring
-        self.diagram = Bdd()
+        self.diagram = diagram
         number = {variable.id: at for at, variable in enumerate(wiring.variables)}
         gates = [(self._gate(effect.gate, number), effect.losses) for effect in wiring.effects]
         self.lost = ElementStates(self.design, self.diagram, gates)
@@ -65,14 +65,14 @@ class SharedBdds:
 
 
 _Efforts = dict[FailoverKind, dict[str, int]]
-"""By kind of failover and node, the BDD for when a VM can start there."""
+"""By kind of failover and node, the condition under which a VM can start there."""
 
 
 class _StartConditions:
-    """BDDs for when a VM can start. ``efforts`` holds the conditions without CSV redirected I/O.
+    """The conditions under which a VM can start. ``efforts`` holds the conditions without CSV redirected I/O.
 
-    ``cases`` are the conditions with it, each with the BDD for when they apply. ``carried`` is true when an owner has
-    redirected I/O through a non-owner, with or without quorum.
+    ``cases`` are the conditions with it, each with when they apply. ``carried`` is true when an owner has redirected
+    I/O through a non-owner, with or without quorum.
     """
 
     def __init__(
@@ -131,7 +131,7 @@ class _StartConditions:
 class ReplicationCase:
     """The VMs' level functions for the case that replication between the array pairs ``cut`` failed first."""
 
-    def __init__(self, shared: SharedBdds, cut: frozenset[ArrayPair], here: int) -> None:
+    def __init__(self, shared: SharedFunctions, cut: frozenset[ArrayPair], here: int) -> None:
         self.shared = shared
         self.design = shared.design
         self.diagram = shared.diagram
@@ -152,7 +152,7 @@ class ReplicationCase:
         if not self.cut:
             return at_start(design), {}
         lines = tuple(Loss(LossKind.LINK, link.id) for link in design.replication_links if {link.a, link.b} in self.cut)
-        verdict = evaluate(design, (lines,))
+        verdict = self.shared.judge.after_links(lines)
         return verdict.after, self.shared.judge.levels(verdict)
 
     def level_without_limits(self, vm: VirtualMachine) -> int:
@@ -174,7 +174,7 @@ class ReplicationCase:
         return group is None, self._owners(group), self.storage.key(vm, group), self.earlier.get(vm.id)
 
     def stopped(self) -> int:
-        """Return the BDD for "some VM needs a repair or manual intervention", ignoring memory; valid under ``here``."""
+        """Return the condition "some VM needs a repair or manual intervention" under ``here``, ignoring memory."""
         diagram = self.diagram
         if not STOPPED.isdisjoint(self.earlier.values()):
             return TRUE
@@ -185,7 +185,7 @@ class ReplicationCase:
         return diagram.some(diagram.negation(available) for available in fine)
 
     def _available(self, vm: VirtualMachine) -> int:
-        """Return the BDD for "the VM runs or restarts automatically". Usually the restart condition implies both."""
+        """Return the condition "the VM runs or restarts automatically". Usually the restart condition implies both."""
         group, home = self.design.group_of(vm.id), self.before.node_of(vm.id)
         starts = self._start_conditions(vm).automatically
         carried = on_shared_volumes(self.design, vm)
@@ -213,7 +213,7 @@ class ReplicationCase:
         return diagram.choose(self._unreachable(vm), Level.OUT, diagram.choose(self._unaffected(vm), stays, moved))
 
     def _unreachable(self, vm: VirtualMachine) -> int:
-        """Return the BDD for "the VM runs, but ends on a node without an uplink".
+        """Return the condition "the VM runs, but ends on a node without an uplink".
 
         Where members with and without one can meet, the result depends on the placement and is left to the evaluator.
         """
@@ -262,7 +262,7 @@ class ReplicationCase:
     def _redirection_cases(
         self, vm: VirtualMachine, group: ResourceGroup | None, efforts: _Efforts
     ) -> Iterator[tuple[int, _Efforts]]:
-        """Split by whether a member can redirect I/O, which is one large BDD for all owners of a site.
+        """Split by whether a member can redirect I/O, which is one large function for all owners of a site.
 
         If one can, an owner without a storage failover of its own starts locally. Replication is not reversed while a
         member reaches the source.
@@ -283,14 +283,14 @@ class ReplicationCase:
             yield from ((diagram.negation(carried), own), (carried, helped))
 
     def _carried(self, vm: VirtualMachine, group: ResourceGroup | None, node_id: str) -> int:
-        """Return the BDD for "some cluster member reaches the VM's CSVs and can redirect I/O for the node"."""
+        """Return the condition "some cluster member reaches the VM's CSVs and can redirect I/O for the node"."""
         key = (self.design.node(node_id).site, self.storage.key(vm, group))
         if key not in self._redirect_cache:
             self._redirect_cache[key] = self.arbitration.some_living(self._carriers(vm, group, node_id))
         return self._redirect_cache[key]
 
     def _carriers(self, vm: VirtualMachine, group: ResourceGroup | None, node_id: str) -> dict[str, int]:
-        """Return, per node that can redirect I/O for this one, the BDD for its direct access to the VM's CSVs."""
+        """Return, per node that can redirect I/O for this one, the condition for its direct access to the VM's CSVs."""
         return {
             node.id: self.storage.keeps(vm, group, node)
             for node in self.design.nodes
@@ -298,7 +298,7 @@ class ReplicationCase:
         }
 
     def _unaffected(self, vm: VirtualMachine) -> int:
-        """Return the BDD for "the VM is unaffected"."""
+        """Return the condition "the VM is unaffected"."""
         group, home = self.design.group_of(vm.id), self.before.node_of(vm.id)
         if home is None:
             return FALSE
