@@ -1,7 +1,7 @@
 """The Boolean algebra in which reachability and arbitration are written.
 
-With :data:`BOOLEANS` a rule answers for one set of failed components. With binary decision diagrams the same rule
-answers for all sets at once, which is how availability is computed.
+With :data:`BOOLEANS` a rule answers for one set of failed components. With truth tables or binary decision
+diagrams the same rule answers for many sets at once, which is how availability is computed.
 """
 
 from collections.abc import Hashable, Iterable, Mapping, Sequence

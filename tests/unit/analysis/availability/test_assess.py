@@ -384,7 +384,7 @@ def test_figures_that_are_tried_give_what_the_same_ones_give_when_typed():
         ),
         assumptions=(TypedAssumption(kind=AssumptionKind.COVERAGE, value=(0.6, 0.6, 0.6)),),
     )
-    assert tried.total == pytest.approx(assess(design, reliability(typed)).solution.minutes.total, rel=1e-12)
+    assert tried.total == pytest.approx(Study(design, reliability(typed), abridged=False).minutes().total, rel=1e-12)
     assert tried.total > found.solution.minutes.total
 
 

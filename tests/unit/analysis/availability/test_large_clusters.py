@@ -19,7 +19,7 @@ def study(per_site, vms, **options):
 def test_an_abridged_vote_count_gives_the_same_figures_with_smaller_bdds():
     short, whole = study(8, 8), study(8, 8, abridged=False)
 
-    found, expected = short.solve(), whole.solve()
+    found, expected = short.solve(short.figures()), whole.solve()
 
     assert short.structure.fewest_ignored == 8  # 9 of 16 node votes are a majority
     assert found.exact == pytest.approx(expected.exact, rel=1e-9)
@@ -80,8 +80,11 @@ def test_borrowed_times_of_rare_transitions_hardly_change_the_downtime(monkeypat
     assert str(stated["recovery-times"].text) in str(minutes_reason(found))
 
 
-def test_a_small_roomy_design_states_no_approximation():
-    assert approximations(assess_downtime(build(Blueprint(2, 2)), reliability())) == ()
+def test_a_small_roomy_design_states_only_the_unlisted_states():
+    (stated,) = approximations(assess_downtime(build(Blueprint(2, 2)), reliability()))
+
+    assert (stated.id, stated.remark) == ("many-failures", None)
+    assert stated.bound_minutes < 0.001
 
 
 @pytest.mark.parametrize(("minutes", "shown"), [(1e-9, "0.001"), (0.0201, "0.03"), (0.3, "0.3"), (91, "100")])

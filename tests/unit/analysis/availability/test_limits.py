@@ -68,14 +68,14 @@ def test_every_single_failure_counts_without_any_budget(monkeypatch, nodes):
 def test_the_error_covers_the_sum_over_all_single_and_double_failures(monkeypatch, budget):
     monkeypatch.setattr(limits, "MOST_JUDGED", budget)
     found = assess_downtime(tight(2, 1), reliability())
-    lived, down = found.study.lived, list(found.study.probabilities().values())
+    lived, down = found.study.likely, list(found.study.probabilities().values())
     expected = 0.0
     for state in (*combinations(range(len(down)), 1), *combinations(range(len(down)), 2)):
         levels = lived.judge.levels_of(lived.derivation.outcomes(lived.losses(state.__contains__))).values()
         chance = prod(q if at in state else 1 - q for at, q in enumerate(down))
         expected += YEAR * chance * sum(level in UNTIL_REPAIR for level in levels) / len(levels)
 
-    (stated,) = approximations(found)
+    stated, _ = approximations(found)
 
     triple_failures = YEAR * sum(down) ** 3 / 6
     assert -triple_failures <= expected - found.solution.minutes.repair <= stated.bound_minutes < 1
