@@ -13,6 +13,8 @@ MOST_STATES = 60_000
 """Enough for the single and double failures of 64 nodes."""
 MOST_UNLISTED_MINUTES = 0.05
 """How long the unlisted states may last in a year."""
+_MOST_EXPECTED_DOWN = 0.1
+"""The mean number of variables that are down, above which no short list is worth looking for."""
 
 _Failed = tuple[int, ...]
 """A state as its variables in ascending order, which takes a quarter of the memory of a set."""
@@ -69,8 +71,8 @@ def likely_states(down: list[float]) -> LikelyStates | None:
 
     Returns None if the components are so many or so unreliable that the list is too long, or leaves out too much.
     """
-    if max(down, default=0.0) >= 0.5:
-        return None  # a failure would make a state likelier
+    if sum(down) > _MOST_EXPECTED_DOWN:
+        return None
     states = list(islice(_with_probabilities(down), MOST_STATES + 1))
     unlisted_minutes = MINUTES_PER_YEAR * (1.0 - fsum(chance for chance, _ in states))
     if len(states) > MOST_STATES or unlisted_minutes > MOST_UNLISTED_MINUTES:

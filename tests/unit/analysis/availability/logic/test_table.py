@@ -44,7 +44,7 @@ def test_no_list_is_made_that_is_too_long_or_leaves_out_too_much(down):
 
 
 def test_both_spaces_build_and_weigh_the_same_function():
-    down = [0.1, 0.2, 0.3, 0.05]
+    down = [0.01, 0.02, 0.03, 0.005]
     states = [frozenset(state) for size in range(5) for state in combinations(range(4), size)]
     for space in (StateTable(likely_states(down)), WeightedBdd(down)):
         a, b, c, d = map(space.down, range(4))
@@ -52,14 +52,14 @@ def test_both_spaces_build_and_weigh_the_same_function():
         level = space.with_terminals(space.choose(majority, 4, space.choose(d, 2, 0)), (1, 0, 5, 0, 3, 0))
 
         assert majority == space.both(a, space.either(b, c))
-        assert space.probability(majority) == pytest.approx(0.1 * (1 - 0.8 * 0.7))
+        assert space.probability(majority) == pytest.approx(0.01 * (1 - 0.98 * 0.97))
         assert space.likeliest_state(majority) == {0, 2}
         assert space.with_one_more(level, frozenset({0})) == (1, {1: 3, 2: 3, 3: 5})
         for state in states:
             expected = 3 if 0 in state and state & {1, 2} else 5 if 3 in state else 1
             assert space.value_in(level, state) == expected
         mean, slopes = space.weighted_sum({majority: 2.0}).mean_and_slopes(down)
-        assert [mean, *slopes] == pytest.approx([0.088, 0.88, 0.14, 0.16, 0.0])
+        assert [mean, *slopes] == pytest.approx([0.000988, 0.0988, 0.0194, 0.0196, 0.0])
 
 
 @pytest.mark.parametrize(
@@ -90,13 +90,13 @@ def test_the_downtime_builds_no_bdd_and_the_exact_figures_keep_it(monkeypatch):
 
 
 def test_unreliable_components_are_counted_in_every_state():
-    hours = (100.0, 100.0, 100.0)
-    typed = TypedReliability(parts=(TypedFigures(kind=PartKind.SERVER, mttf_h=hours, mttr_h=hours),))
+    server = TypedFigures(kind=PartKind.SERVER, mttf_h=(300.0,) * 3, mttr_h=(100.0,) * 3)
+    typed = TypedReliability(parts=(server,))
 
     minutes = Study(build(Blueprint(2, 0)), reliability(typed)).minutes()
 
     assert minutes.unlisted == 0
-    assert minutes.repair > YEAR / 4  # both servers are down
+    assert minutes.repair > YEAR / 16  # both servers are down
 
 
 def test_the_bdds_take_over_if_the_error_of_the_table_would_show(monkeypatch):
