@@ -10,6 +10,7 @@ from designer.analysis.figures.migration_estimate import Moves
 from designer.analysis.figures.survivors import after_losses, after_site_loss, settled
 from designer.analysis.run import RULES
 from designer.compat.placement import placed, prospects
+from designer.model.array import PairState
 from designer.model.workload import ResourceGroup, change_by_class
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.cluster.condition import at_start
@@ -17,8 +18,8 @@ from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.evaluation.verdict import apply_instant, evaluate
 from designer.resilience.failover.placement import surviving_nodes
-from tests.support.designs import changed_all
-from tests.support.mixed_workloads import mixed_workloads
+from tests.support.designs import changed, changed_all
+from tests.support.mixed_workloads import mixed_workloads, on_volumes
 
 designs = st.integers().map(lambda seed: mixed_workloads(Random(seed)))
 
@@ -53,6 +54,7 @@ def test_the_released_steps_place_the_vms_as_the_evaluator_does(design, event):
 @given(designs)
 @example(changed_all(build(Blueprint(1, 1)), "vms", luns=("lun-01",)))
 @example(build(Blueprint(1, 1, vms=300)))
+@example(changed(on_volumes(build(Blueprint(2, 2, vms=12)), 3), "luns", "lun-03", state=PairState.SUSPENDED))
 def test_a_rule_that_judges_by_make_is_broken_by_the_representatives_if_it_is_broken_at_all(design):
     few = design.reduced
 
