@@ -4,7 +4,7 @@ Failures are evaluated by ids, so a name reaches a result only as a parameter of
 """
 
 from collections.abc import Callable, Mapping
-from dataclasses import fields, is_dataclass
+from dataclasses import fields, is_dataclass, replace
 from functools import cache, wraps
 from typing import Any, TypeVar
 
@@ -28,6 +28,7 @@ _FREE_FIELDS = {
     name: _PRICES | {"name"} if name in _RENAMABLE else _PRICES for name in COLLECTIONS if name not in ANNOTATIONS
 }
 _NOT_SETTINGS = frozenset({"id", "label", "description", "layout", "waivers", "cluster", *COLLECTIONS})
+_WORDED_IN_VERDICT = ("reason", "arbitration", "pool", "branches")
 _NOT_NAMES = {"family", "fitting", "model", "product", "resource"}
 """Parameters that never name an element, although an element may be named after their value."""
 
@@ -82,9 +83,11 @@ def _renamed(value: Any, names: Mapping[str, str], *, is_name: bool = False) -> 
         return tuple([_renamed(item, names, is_name=is_name) for item in value])
     if type(value) is dict:
         return {key: _renamed(item, names) for key, item in value.items()}
-    if type(value) is Message:
+    if isinstance(value, Message):
         params = [(key, _renamed(param, names, is_name=key not in _NOT_NAMES)) for key, param in value.params]
         return evolve(value, params=tuple(params)) if params else value
+    if type(value) is Verdict:
+        return replace(value, **{key: _renamed(getattr(value, key), names) for key in _WORDED_IN_VERDICT})
     if worded := _worded_fields(value.__class__):
         return evolve(value, **{key: _renamed(getattr(value, key), names, is_name=holds) for key, holds in worded})
     return cache(lambda argument: _renamed(value(argument), names)) if callable(value) else value
@@ -94,5 +97,4 @@ def _renamed(value: Any, names: Mapping[str, str], *, is_name: bool = False) -> 
 def _worded_fields(kind: type) -> tuple[tuple[str, bool], ...]:
     """Return the fields of a record that can hold a text, each with whether it :data:`HOLDS_NAMES`."""
     own = fields(kind) if is_dataclass(kind) and hasattr(kind, "__slots__") else ()
-    only_ids = {"vms", "quorum", "after"} if kind is Verdict else ()
-    return tuple((field.name, field.metadata == HOLDS_NAMES) for field in own if field.name not in only_ids)
+    return tuple((field.name, field.metadata == HOLDS_NAMES) for field in own)

@@ -1,6 +1,7 @@
 """Turn the evaluator's verdicts into effects, and evaluate every single failure."""
 
 from collections.abc import Container, Iterable, Iterator, Mapping
+from dataclasses import replace
 from enum import StrEnum
 from math import inf
 
@@ -43,7 +44,7 @@ from designer.resilience.cluster.fault_syntax import (
     parse_target,
     subjects,
 )
-from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, affected
+from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
 from designer.resilience.evaluation.single_failures import (
     does_harm,
     failing_elements,
@@ -52,7 +53,7 @@ from designer.resilience.evaluation.single_failures import (
     route_losses,
     worse_ending,
 )
-from designer.resilience.evaluation.summary import changes_site, is_at_other_site, summed_up
+from designer.resilience.evaluation.summary import at_other_site, changes_site, summed_up
 from designer.resilience.evaluation.verdict import Verdict, evaluate
 from designer.storage.failover_table import DataLoss
 from designer.storage.pool_repair import lost_stores
@@ -151,12 +152,12 @@ def _only_of(verdict: Verdict, vm_ids: Container[str]) -> Verdict:
     """Sum up the verdicts of some of the VMs, in each ending of a race."""
     vms = tuple(vm for vm in verdict.vms if vm.vm in vm_ids)
     part = summed_up(vms, verdict.quorum, verdict.after, reason=verdict.reason, unprotected=verdict.unprotected)
-    return evolve(part, branches=tuple((side, _only_of(branch, vm_ids)) for side, branch in verdict.branches))
+    return replace(part, branches=tuple((side, _only_of(branch, vm_ids)) for side, branch in verdict.branches))
 
 
 def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> Effect:
     worse, endings = worse_ending(verdict), tuple(_endings(verdict))
-    stopped, down = [vm for vm in affected(worse.vms) if not vm.never_ran], left_down(worse)
+    stopped, down = [vm for vm in worse.affected if not vm.never_ran], left_down(worse)
     moves = changes_site(design, worse)
     recovered = [vm for vm in stopped if vm.started and vm.outcome in AUTOMATIC]
     outage_s = max(inf if ending.rto_us is None else seconds(ending.rto_us) for ending in endings)
@@ -196,7 +197,7 @@ def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> 
         is_path_pause=design.uses_iscsi and is_path_pause(worse),
         paused_count=sum(vm.paused for vm in recovered),
         migrated_count=sum(vm.disconnected and not vm.paused for vm in recovered),
-        moved_count=sum(is_at_other_site(design, vm) for vm in recovered if not (vm.paused or vm.disconnected)),
+        moved_count=sum(not (vm.paused or vm.disconnected) for vm in at_other_site(design, recovered)) if moves else 0,
     )
 
 

@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import groupby
 from math import inf
 
@@ -132,7 +133,7 @@ def _cause(design: Design, evaluation: Evaluation, group: TierGroup | None = Non
     counted = verdict
     if group is not None:
         vm_ids = {vm.id for vm in group.vms}
-        counted = evolve(verdict, vms=tuple(vm for vm in verdict.vms if vm.vm in vm_ids))
+        counted = replace(verdict, vms=tuple(vm for vm in verdict.vms if vm.vm in vm_ids))
     alike: dict[object, list[VmVerdict]] = {}
     for vm in left_down(counted) or losing_writes(counted):
         alike.setdefault((grounds_of(vm), design.group_of(vm.vm) is None), []).append(vm)

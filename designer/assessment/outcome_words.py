@@ -14,7 +14,7 @@ from designer.model.design import Design
 from designer.model.tiers import is_from_backup
 from designer.replica.clusters import clusters_of
 from designer.replica.sizing import replicated_vms, schedule_of
-from designer.resilience.cluster.outcome import RANK, Outcome, affected
+from designer.resilience.cluster.outcome import RANK, Outcome
 from designer.resilience.evaluation.summary import changes_site
 from designer.resilience.evaluation.verdict import Verdict
 from designer.resilience.failover.replica_failover import load_after
@@ -122,7 +122,7 @@ def impact_of(design: Design, verdict: Verdict) -> Impact:
     label = words.label
     if is_only_migration(verdict):
         label = msg_in("outcome", "Unreachable until migrated")
-    elif verdict.outcome in {Outcome.N, Outcome.O} and planned_off_count(design, verdict) and not affected(verdict.vms):
+    elif verdict.outcome in {Outcome.N, Outcome.O} and planned_off_count(design, verdict) and not verdict.affected:
         return Impact(OUTCOME_WORDS[Outcome.O].label, Judgement.DOUBTFUL, _notes(design, verdict))
     elif _io_pause_note(verdict) is not None:
         label = msg("No restart")
@@ -142,7 +142,7 @@ def impact_of(design: Design, verdict: Verdict) -> Impact:
 
 def _only_local(design: Design, verdict: Verdict) -> tuple[Message, ...]:
     """Qualify an outage that hits only VMs which their tier keeps at one site."""
-    off = [design.vm(vm.vm) for vm in affected(verdict.vms) if vm.outcome is Outcome.O]
+    off = [design.vm(vm.vm) for vm in verdict.affected if vm.outcome is Outcome.O]
     is_only_local = off and all(vm.kept_local for vm in off)
     return (msg("only of the VMs that are kept at one site"),) if is_only_local else ()
 
@@ -154,7 +154,7 @@ def fails_over_in_part(design: Design, verdict: Verdict) -> bool:
 
 def is_only_migration(verdict: Verdict) -> bool:
     """Whether the affected VMs have only lost their network, and are live migrated."""
-    return verdict.outcome is Outcome.L and all(vm.disconnected or vm.never_ran for vm in affected(verdict.vms))
+    return verdict.outcome is Outcome.L and all(vm.disconnected or vm.never_ran for vm in verdict.affected)
 
 
 def is_loss_assumed(design: Design, verdict: Verdict) -> bool:
@@ -206,7 +206,7 @@ def planned_off_count(design: Design, verdict: Verdict) -> int:
 def replica_lag_s(design: Design, verdict: Verdict) -> float:
     """Return what a failover to the replicas loses. With tiers, the intervals of the verdict's own VMs count."""
     load = load_after(design, verdict.after)
-    losing = (design.vm(vm.vm) for vm in affected(verdict.vms) if vm.data_loss is DataLoss.INTERVAL)
+    losing = (design.vm(vm.vm) for vm in verdict.affected if vm.data_loss is DataLoss.INTERVAL)
     if design.cluster.requirements.tiers:
         intervals = (schedule_of(clusters_of(design).settings, vm).interval_s for vm in losing)
         load = evolve(load, interval_s=max(intervals, default=load.interval_s))
@@ -247,7 +247,7 @@ def _notes(design: Design, verdict: Verdict) -> tuple[Message, ...]:
     notes = []
     if off := len(verdict.not_started):
         notes.append(stay_off_note(design, off))
-    stranded = affected(verdict.vms) if fails_over_in_part(design, verdict) else ()
+    stranded = verdict.affected if fails_over_in_part(design, verdict) else ()
     if off := len(verdict.left_out) + sum(vm.outcome is Outcome.O and not vm.never_ran for vm in stranded):
         notes.append(left_out_note(off, planned_off_count(design, verdict)))
     if verdict.data_loss is DataLoss.INTERVAL:

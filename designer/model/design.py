@@ -203,6 +203,11 @@ class Design(Frozen):
         return frozenset(node.id for node in self.nodes)
 
     @cached_property
+    def site_by_node(self) -> dict[str, str]:
+        """The id of each node's site, by node id."""
+        return {node.id: node.site for node in self.nodes}
+
+    @cached_property
     def pool_by_node(self) -> dict[str, StoragePool]:
         """The pool that each node can use and gives its drives to, by node id."""
         return {node.id: pool for pool in self.pools for node in self.nodes if pool.site in {None, node.site}}

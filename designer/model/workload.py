@@ -416,7 +416,7 @@ class ResourceGroup(Frozen):
         See docs/model/failover.md.
         """
         able = self.hosts
-        return tuple(node_ids) if able is None else tuple(node_id for node_id in node_ids if node_id in able)
+        return tuple(node_ids) if able is None else tuple(filter(able.__contains__, node_ids))
 
     @cached_property
     def hosts(self) -> frozenset[str] | None:

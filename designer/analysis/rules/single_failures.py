@@ -40,7 +40,7 @@ from designer.model.site import Site
 from designer.model.tiers import tier_groups, tier_targets
 from designer.planning.storage_choice import is_unstretched
 from designer.replica.clusters import each_cluster
-from designer.resilience.cluster.outcome import VmVerdict, affected
+from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
 from designer.resilience.evaluation.single_failures import does_harm, failing_elements, left_down, losing_writes
@@ -173,7 +173,7 @@ def _failures(design: Design) -> tuple[SingleFailure, ...]:
     failing = set(ids(failing_elements(own))).difference(ids(analysis_of(design).unsurvivable())) if own.vms else set()
     failures = single_failures(own, (element for element in own.elements() if element.id in failing))
     routes = route_failures(own) if own.vms else ()
-    return tuple(failure for failure in (*failures, *routes) if affected(failure.verdict.vms))
+    return tuple(failure for failure in (*failures, *routes) if failure.verdict.affected)
 
 
 def _harms(

@@ -4,7 +4,7 @@ All sizes are in MiB. See docs/model/memory.md.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from designer.base.ids import natural_key
 from designer.base.record import record
@@ -82,10 +82,10 @@ def can_start(node: Node, running: Sequence[VirtualMachine], vm: VirtualMachine)
 class _FreeCapacity:
     """The memory and VM slots left on a node with its running VMs reduced to their floor."""
 
-    def __init__(self, node: Node, running: Sequence[VirtualMachine]) -> None:
+    def __init__(self, node: Node, held_mib: int, vm_count: int) -> None:
         self.node = node
-        self.mib = node.available_mib - held_at_least_mib(running, node.os)
-        self.vms = facts(node.os).max_vms_per_host - len(running)
+        self.mib = node.available_mib - held_mib
+        self.vms = facts(node.os).max_vms_per_host - vm_count
 
     def give_to(self, vm: VirtualMachine) -> None:
         """Subtract one more VM's floor and overhead."""
@@ -102,11 +102,15 @@ class _FreeCapacity:
 class Loads:
     """The VMs on each node during placement. A node's free memory is computed on first use.
 
-    ``running`` gives the ids of the VMs that are already there, by node.
+    ``running`` gives the ids of the VMs that are already there, by node. ``held`` gives their
+    :func:`held_at_least_mib` for the nodes of which the caller knows it.
     """
 
-    def __init__(self, design: Design, running: Iterable[tuple[str, Iterable[str]]] = ()) -> None:
+    def __init__(
+        self, design: Design, running: Iterable[tuple[str, Iterable[str]]] = (), held: Mapping[str, int] | None = None
+    ) -> None:
         self._design = design
+        self._held_mib = held or {}
         self._rooms: dict[str, _FreeCapacity] = {}
         self.vms: defaultdict[str, list[str]] = defaultdict(list)
         """The ids of the VMs by node, in the order in which they were added."""
@@ -115,9 +119,9 @@ class Loads:
 
     def add(self, vm: VirtualMachine, node_id: str) -> None:
         """Place the VM on the node, whether it fits or not."""
+        room = self._rooms.get(node_id) or self._measure(node_id)
+        room.give_to(vm)
         self.vms[node_id].append(vm.id)
-        if node_id in self._rooms:
-            self._rooms[node_id].give_to(vm)
 
     def has_room(self, node_id: str, mib: int) -> bool:
         """Whether the node can take one more VM that needs ``mib``."""
@@ -126,7 +130,8 @@ class Loads:
 
     def admits(self, node_id: str, vm: VirtualMachine, mib: int) -> bool:
         """Whether the node has room for the VM's ``mib``, and is compatible with it."""
-        return self.has_room(node_id, mib) and not incompatibility(self._design, self._rooms[node_id].node, vm)
+        room = self._rooms.get(node_id) or self._measure(node_id)
+        return mib <= room.mib and room.vms > 0 and not incompatibility(self._design, room.node, vm)
 
     def vms_on(self, node_id: str) -> tuple[VirtualMachine, ...]:
         return self._design.vms_by_id(self.vms[node_id])
@@ -138,12 +143,16 @@ class Loads:
 
     def release(self, vm: VirtualMachine, node_id: str) -> None:
         """Take the VM off the node."""
+        room = self._rooms.get(node_id) or self._measure(node_id)
+        room.take_from(vm)
         self.vms[node_id].remove(vm.id)
-        if node_id in self._rooms:
-            self._rooms[node_id].take_from(vm)
 
     def _measure(self, node_id: str) -> _FreeCapacity:
-        room = self._rooms[node_id] = _FreeCapacity(self._design.node(node_id), self.vms_on(node_id))
+        node = self._design.node(node_id)
+        held = self._held_mib.get(node_id)
+        if held is None:
+            held = held_at_least_mib(self.vms_on(node_id), node.os)
+        room = self._rooms[node_id] = _FreeCapacity(node, held, len(self.vms[node_id]))
         return room
 
 

@@ -7,6 +7,7 @@ from typing import Any
 from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
 from designer.model.array import LunPair, PairState
+from designer.model.classes import Grouping
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
 from designer.replica.clusters import each_cluster
@@ -296,12 +297,19 @@ def idle_vms(design: Design, living: Collection[str], pairs: Iterable[PairStatus
     nodes with quorum, and ``pairs`` the initial pairs, one per LUN. A non-clustered VM needs no quorum.
     """
     case = Case(design, Condition(Down(), Votes((), 0, tuple(living)), tuple(pairs), ()), Down())
-    return tuple(
-        vm.id
-        for vm in design.vms
-        if (vm.node not in living and design.group_of(vm.id) is not None)
-        or not (case.reaches_disks(vm, vm.node) or case.carrier_of(vm, vm.node))
-    )
+    state_by_lun = {lun.id: case.state_of(lun) for lun in design.luns}
+
+    def situation(vm: VirtualMachine) -> Hashable:
+        return vm.node, design.group_of(vm.id) is None, *map(state_by_lun.__getitem__, vm.luns)
+
+    def can_run(vm: VirtualMachine) -> bool:
+        if vm.node not in living and design.group_of(vm.id) is not None:
+            return False
+        return case.reaches_disks(vm, vm.node) or case.carrier_of(vm, vm.node) is not None
+
+    classes = Grouping.by_key((vm.id, situation(vm)) for vm in design.vms)
+    idle = {vm.id for vm in design.vms_by_id(classes.counts) if not can_run(vm)}
+    return tuple(vm_id for vm_id, first in classes.of.items() if first in idle)
 
 
 def is_unprotected(case: Case, after: Condition) -> bool:

@@ -112,12 +112,12 @@ class Quorum:
 
 def uses_dynamic_votes(design: Design) -> bool:
     """Whether dynamic quorum is enabled and supported by every node (2012 and newer)."""
-    return design.cluster.quorum.dynamic and all(facts(node.os).dynamic_quorum for node in design.nodes)
+    return design.cluster.quorum.dynamic and all(facts(era).dynamic_quorum for era in design.eras)
 
 
 def has_dynamic_witness(design: Design) -> bool:
     """Whether the witness has a vote only while the cluster needs and reaches it (2012 R2 and newer)."""
-    return uses_dynamic_votes(design) and all(facts(node.os).dynamic_witness for node in design.nodes)
+    return uses_dynamic_votes(design) and all(facts(era).dynamic_witness for era in design.eras)
 
 
 def witness_vote_configured(design: Design) -> int:
@@ -196,7 +196,7 @@ def _apply_tie_break(design: Design, current: tuple[tuple[str, int], ...]) -> tu
 
 
 def _outside(design: Design, node_ids: Iterable[str], site_id: str | None) -> list[str]:
-    return [node_id for node_id in node_ids if design.node(node_id).site != site_id]
+    return [node_id for node_id in node_ids if design.site_by_node[node_id] != site_id]
 
 
 def lower_priority_node(design: Design) -> str | None:
@@ -225,12 +225,17 @@ def tie_break_candidates(design: Design, votes: Votes) -> tuple[str, ...]:
 
 def decisive_pick(design: Design, votes: Votes, groups: Iterable[Iterable[str]]) -> str | None:
     """The node assumed to have lost its vote, if another pick would change whether one of ``groups`` has quorum."""
+    # One vote can decide only for a group that has just enough, or lacks just one.
+    need = votes.need
+    close = [group for group in map(set, groups) if votes.of(group) in {need - 1, need}]
+    if not close:
+        return None
     candidates = set(tie_break_candidates(design, votes))
     picked = next((node_id for node_id, vote in votes.nodes if node_id in candidates and not vote), None)
     if picked is None:
         return None
-    for group in map(set, groups):
-        holds_half = votes.of(group) + (picked in group) == votes.need
+    for group in close:
+        holds_half = votes.of(group) + (picked in group) == need
         if holds_half and candidates & group and candidates - group:
             return picked
     return None
@@ -244,7 +249,7 @@ def favoured_site(design: Design) -> str | None:
 def has_preferred_site(design: Design) -> bool:
     """Whether a preferred site is set and supported (2016 and newer)."""
     preferred = preferred_site(design)
-    return preferred is not None and all(facts(node.os).preferred_site for node in design.nodes)
+    return preferred is not None and all(facts(era).preferred_site for era in design.eras)
 
 
 def core_group_site(design: Design) -> str | None:
@@ -270,9 +275,10 @@ def count_votes(design: Design, votes: Votes, down: Down) -> Quorum:
         )
         for group in partitions(design, down)
     )
-    alone = [side.nodes for side in standings if side.own >= votes.need]
-    rivals = [side.nodes for side in standings if side.reaches_witness and side.own + votes.witness >= votes.need]
+    need = votes.need
+    alone = [side.nodes for side in standings if side.own >= need]
+    rivals = [side.nodes for side in standings if side.reaches_witness and side.own + votes.witness >= need]
     favoured = min(down.first, default=favoured_site(design))
     rivals.sort(key=lambda nodes: min(map(natural_key, nodes)))
-    rivals.sort(key=lambda nodes: not any(design.node(node_id).site == favoured for node_id in nodes))
-    return Quorum(standings, tuple(alone or rivals), bool(rivals and not alone), votes.need, votes.total, votes)
+    rivals.sort(key=lambda nodes: not any(design.site_by_node[node_id] == favoured for node_id in nodes))
+    return Quorum(standings, tuple(alone or rivals), bool(rivals and not alone), need, votes.total, votes)

@@ -1,5 +1,7 @@
 """The effect of an arbitration between active-active arrays on the VMs that keep running."""
 
+from operator import attrgetter
+
 from designer.base.memoize import memoize
 from designer.base.record import evolve
 from designer.base.texts import Message, sentences
@@ -13,25 +15,34 @@ from designer.resilience.cluster.condition import Case, Condition
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.failover.durations import crashed_for_us
 from designer.resilience.failover.pausing import pause_us
-from designer.resilience.failover.representatives import host_classes
-from designer.storage.arbitration import Ruling
+from designer.resilience.failover.representatives import host_classes, pair_classes
+from designer.storage.arbitration import Ruling, arbitration_of
 from designer.storage.io_pause import crossing_text, exceeds_disk_timeout, io_pause_text, ruling_text
 from designer.storage.lookup import kind_of
 
 
 def _rulings(case: Case) -> dict[str, Ruling]:
     """Return the ruling for each LUN whose arrays lose contact in this case, unless both have failed."""
-    return {
-        lun.id: ruling_on(case.design, case.down, lun, pair.writable)
-        for lun in _active_luns(case.prior)
-        if (pair := case.before.pair(lun.id)).state is PairState.SYNCHRONIZED
-        and not (case.replicates(lun) or lun.domino or lun.arrays <= case.down.arrays)
-    }
+    if not _active_luns(case.prior):
+        return {}
+    design, classes = case.design, pair_classes(case)
+    by_class = {}
+    for lun in map(design.lun, classes.members):
+        pair = case.before.pair(lun.id)
+        is_active = kind_of(design, lun).has_mediator and pair.state is PairState.SYNCHRONIZED
+        if is_active and not (case.replicates(lun) or lun.domino or lun.arrays <= case.down.arrays):
+            by_class[lun.id] = ruling_on(design, case.down, lun, pair.writable)
+    return {lun_id: by_class[first] for lun_id, first in classes.of.items() if first in by_class} if by_class else {}
 
 
 @memoize()
 def _active_luns(case: Case) -> tuple[LunPair, ...]:
     return tuple(lun for lun in case.design.luns if kind_of(case.design, lun).has_mediator)
+
+
+@memoize()
+def _served_by_one_array(case: Case) -> frozenset[str]:
+    return frozenset(lun.id for lun in _active_luns(case) if not arbitration_of(case.design, lun).serves_both)
 
 
 def with_io_pauses(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, ...]:
@@ -80,10 +91,11 @@ def arbitration_text(case: Case, vms: tuple[VmVerdict, ...], after: Condition) -
         (case.before.pair(lun_id).writable, ruling, design.lun(lun_id).no_preference): lun_id
         for lun_id, ruling in _rulings(case).items()
     }
-    serving = {pair.lun: pair.writable for pair in after.pairs if pair.state is PairState.SYNCHRONIZED}
+    one_sided = map(after.pair, _served_by_one_array(case.prior))
+    serving = {pair.lun: pair.writable for pair in one_sided if pair.state is PairState.SYNCHRONIZED}
     texts = (
         *(ruling_text(design, design.lun(lun_id), side, ruling) for (side, ruling, _), lun_id in alike.items()),
-        io_pause_text(design, max((vm.io_pause_us for vm in vms), default=0)),
+        io_pause_text(design, max(map(attrgetter("io_pause_us"), vms), default=0)),
         crossing_text(design, ((vm_id, node) for vm_id, node in after.vms if node is not None), serving),
     )
     return sentences(*texts) if any(texts) else None

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
-from itertools import filterfalse
 
 from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
@@ -52,6 +51,9 @@ class RecoveryState:
     verdicts: dict[str, VmVerdict]
     loads: Loads
     claims: Claims
+    stopped: tuple[VirtualMachine, ...]
+    """The VMs that the steps have to decide, in design order. All others have their verdicts from the start."""
+
     failovers: dict[str, FailoverOption] = field(default_factory=dict)
     paused: list[str] = field(default_factory=list)
     """The VMs that wait on their nodes while their volumes fail over."""
@@ -70,7 +72,7 @@ class RecoveryState:
 
     def undecided(self) -> list[VirtualMachine]:
         """Return the VMs without a verdict, in design order."""
-        return list(self.case.design.vms_by_id(filterfalse(self.verdicts.__contains__, self.case.before.vm_ids)))
+        return [vm for vm in self.stopped if vm.id not in self.verdicts]
 
     def place(self, vm: VirtualMachine, node_id: str, option: FailoverOption) -> None:
         """Record that the VM runs on the node after the storage failover of ``option``."""

@@ -1,6 +1,6 @@
 """The cluster's condition once it has settled: placement, pair states and votes."""
 
-from collections.abc import Collection, Hashable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import replace
 from functools import cache, partial
 
@@ -10,64 +10,54 @@ from designer.resilience.cluster.condition import Case, Condition, settle_pair
 from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.resilience.cluster.outcome import AUTOMATIC, VmVerdict
 from designer.resilience.cluster.votes import Quorum, settled_votes
-from designer.resilience.failover.options import failed_over_in_vain, keeps_enabler, preferred_owners
+from designer.resilience.evaluation.recovery import RecoveryState
+from designer.resilience.failover.options import keeps_enabler
 from designer.resilience.failover.pending_timeout import is_left_halfway
-from designer.resilience.failover.representatives import pair_classes, vm_classes
+from designer.resilience.failover.representatives import pair_classes
 from designer.storage.arbitration import remembered
 from designer.storage.lookup import kind_of
 from designer.storage.pair import PairStatus, apply_consistency_groups
 from designer.storage.pool_repair import settled_pool
 
 
-def settle(
-    case: Case, quorum: Quorum, touched: tuple[VmVerdict, ...], failovers: dict[str, FailoverOption]
-) -> Condition:
-    """Return the cluster's settled condition, before any manual intervention."""
-    design, down = case.design, case.down
+def settle(recovery: RecoveryState, touched: tuple[VmVerdict, ...]) -> Condition:
+    """Return the cluster's settled condition, before any manual intervention. Only the ``touched`` VMs can move."""
+    case, quorum = recovery.case, recovery.quorum
+    design, before = case.design, case.before
     moved = {vm.vm: vm.node if vm.started and (vm.disconnected or vm.outcome in AUTOMATIC) else None for vm in touched}
-    places = case.before.places_after(moved)
-    running = dict(places)
     displaced = {vm.vm for vm in touched if vm.displaced} if quorum.living else set()
-    actors: dict[str, FailoverOption] = {}
-    for vm_id, option in failovers.items():
-        if running[vm_id] is not None or (vm_id in displaced and option.effort < FailoverKind.MANUAL_SWAP):
-            actors |= {lun_id: actors.get(lun_id, option) for lun_id in option.changes}
-    halfway = {
-        lun_id
-        for vm_id, option in failovers.items()
-        if option.changes and is_left_halfway(design, design.vm(vm_id), option.effort)
-        for lun_id in option.changes
-    }
-    settled = _settled_pairs(case, running, actors, halfway=halfway, displaced=displaced)
+
+    def node_after(vm_id: str) -> str | None:
+        return moved[vm_id] if vm_id in moved else before.node_of(vm_id)
+
+    pairs = _settled_pairs(case, recovery.failovers, node_after, displaced)
     if design.pools and not quorum.living:  # the pools go offline, and their replication stops with them
-        offline = Case(design, case.before, replace(down, pools=frozenset(pool.id for pool in design.pools)))
-        settled = tuple(settle_pair(offline, design.lun(pair.lun), pair, written=False) for pair in settled)
-    votes = case.before.votes
-    if quorum.living:
-        votes = settled_votes(design, quorum.living, down)
-    down = settled_pool(design, remembered(design, replace(down, vms=frozenset())), quorum.living)
-    idle = frozenset(vm_id for vm_id in case.before.idle if running[vm_id] is None)
-    again = tuple(vm_id for vm_id in sorted(case.down.vms) if running[vm_id] == case.before.node_of(vm_id))
-    restarted = {vm.vm: moved[vm.vm] for vm in touched if not vm.disconnected or vm.vm in failovers}
-    failed_over = (*case.before.failovers, *_failovers(case, quorum, restarted))
-    crashes = (*case.before.crashes, *again)
-    return Condition(down, votes, settled, places, idle, crashes, failed_over, unfit=case.before.unfit)
+        offline = Case(design, before, replace(case.down, pools=frozenset(pool.id for pool in design.pools)))
+        pairs = tuple(settle_pair(offline, design.lun(pair.lun), pair, written=False) for pair in pairs)
+    restarted_in_place = (vm_id for vm_id in sorted(case.down.vms) if node_after(vm_id) == before.node_of(vm_id))
+    restarted = {vm.vm: moved[vm.vm] for vm in touched if not vm.disconnected or vm.vm in recovery.failovers}
+    return Condition(
+        down=settled_pool(design, remembered(design, replace(case.down, vms=frozenset())), quorum.living),
+        votes=settled_votes(design, quorum.living, case.down) if quorum.living else before.votes,
+        pairs=pairs,
+        vms=before.places_after(moved),
+        idle=frozenset(vm_id for vm_id in before.idle if node_after(vm_id) is None),
+        crashes=(*before.crashes, *restarted_in_place),
+        failovers=(*before.failovers, *_new_owners(recovery, restarted)),
+        unfit=before.unfit,
+    )
 
 
-def _failovers(case: Case, quorum: Quorum, moved: Mapping[str, str | None]) -> Iterator[tuple[str, str]]:
+def _new_owners(recovery: RecoveryState, moved: Mapping[str, str | None]) -> Iterator[tuple[str, str]]:
     """Yield each affected VM with each new owner of its group, also one on which it did not come online."""
-    design, before, living = case.design, case.before, frozenset(quorum.living)
-    neighbours: dict[Hashable, str | None] = {}
-    for vm_id, node_id in moved.items():
-        owner = before.node_of(vm_id) or before.owner_of(design.vm(vm_id))
-        if owner in living:
-            vm = design.vm(vm_id)
-            if (alike := (vm_classes(case).of[vm_id], preferred_owners(design, vm))) not in neighbours:
-                neighbours[alike] = failed_over_in_vain(case, vm, living)
-            if (neighbour := neighbours[alike]) is not None:
-                yield vm_id, (owner := neighbour)
+    before, living = recovery.case.before, frozenset(recovery.quorum.living)
+    for vm in recovery.case.design.vms_by_id(moved):
+        owner, node_id = before.owner_of(vm), moved[vm.id]
+        if owner in living and (neighbour := recovery.ways.visited_in_vain(vm)) is not None:
+            yield vm.id, neighbour
+            owner = neighbour
         if node_id is not None and node_id != owner:
-            yield vm_id, node_id
+            yield vm.id, node_id
 
 
 def with_last_writes(case: Case, quorum: Quorum) -> Case:
@@ -92,21 +82,28 @@ def with_last_writes(case: Case, quorum: Quorum) -> Case:
 
 def _settled_pairs(
     case: Case,
-    running: Mapping[str, str | None],
-    actors: Mapping[str, FailoverOption],
-    *,
-    halfway: Collection[str],
+    failovers: Mapping[str, FailoverOption],
+    node_after: Callable[[str], str | None],
     displaced: Collection[str],
 ) -> tuple[PairStatus, ...]:
-    """Return the settled pairs. ``actors`` gives the failover of each LUN that changes roles.
-
-    The ``displaced`` VMs have written until they were saved.
-    """
+    """Return the settled pairs. The ``displaced`` VMs have written until they were saved."""
     design = case.design
+    actors: dict[str, FailoverOption] = {}  # the first failover that changes the roles of each LUN
+    halfway: set[str] = set()
+    for vm_id, option in failovers.items():
+        if not option.changes:
+            continue
+        if node_after(vm_id) is not None or (vm_id in displaced and option.effort < FailoverKind.MANUAL_SWAP):
+            for lun_id in option.changes:
+                actors.setdefault(lun_id, option)
+        if is_left_halfway(design, design.vm(vm_id), option.effort):
+            halfway.update(option.changes)
+
     in_use, unused = _pairs_without_failover(case.base)
     if not actors and not unused:
         return _pairs_in_use(case.base)
-    written = {lun_id for vm in design.vms if running[vm.id] is not None or vm.id in displaced for lun_id in vm.luns}
+    writers = (vm for vm in design.vms if node_after(vm.id) is not None or vm.id in displaced)
+    written = {lun_id for vm in writers for lun_id in vm.luns}
     class_of, pairs = pair_classes(case.base).of, []
     after_failover = cache(partial(_after_failover, case))
     for pair in in_use:

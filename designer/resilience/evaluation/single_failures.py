@@ -3,7 +3,7 @@
 from designer.model.design import Design, Element
 from designer.model.products import mediator_of
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
-from designer.resilience.cluster.outcome import AUTOMATIC, RANK, VmVerdict, affected
+from designer.resilience.cluster.outcome import AUTOMATIC, RANK, VmVerdict
 from designer.resilience.evaluation.verdict import Verdict
 from designer.storage.failover_table import LOSS_RANK, DataLoss
 from designer.topology.carriers import cable_routes
@@ -30,7 +30,7 @@ def worse_ending(verdict: Verdict) -> Verdict:
 
 def left_down(verdict: Verdict) -> tuple[VmVerdict, ...]:
     """Return the VMs that ran before and now wait for an administrator, a repair or free memory."""
-    return tuple(vm for vm in affected(verdict.vms) if not (vm.never_ran or (vm.started and vm.outcome in AUTOMATIC)))
+    return tuple(vm for vm in verdict.affected if not (vm.never_ran or (vm.started and vm.outcome in AUTOMATIC)))
 
 
 def losing_writes(verdict: Verdict) -> tuple[VmVerdict, ...]:

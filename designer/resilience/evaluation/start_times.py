@@ -1,6 +1,6 @@
 """When the started VMs run: their own time, the copy back to R1, and the wait for other VMs."""
 
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Sequence
 from functools import cache, partial
 
@@ -33,23 +33,31 @@ def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
         max(start.released_us, copy_ready_us(case, start.option)) + copy_us
         for start, copy_us in zip(starts, copies, strict=True)
     ]
-    on_node, last_on_node = Counter[tuple[int, str]](), {}
     queue_us = cache(partial(start_queue_us, case.design))
-    queued, last, switched = defaultdict[int, int](int), {}, _switched_us(recovery)
+    switched = _switched_us(recovery)
+
+    # Queue the starts. A place in a queue is the number of starts up to and including this one.
+    booting: defaultdict[tuple[int, str], int] = defaultdict(int)
+    queued: defaultdict[int, int] = defaultdict(int)
+    last_booting, last_queued = {}, {}
     for start, at_us in zip(starts, begins, strict=True):
-        on_node[at_us, start.option.node] += 1
-        last_on_node[at_us, start.option.node, start.vm.tier] = on_node[at_us, start.option.node]
-        last[at_us, start.option.effort, start.vm.tier] = queued[at_us] = queued[at_us] + 1
-        for lun_id in start.option.changes:
+        option, tier = start.option, start.vm.tier
+        booting[at_us, option.node] += 1
+        queued[at_us] += 1
+        last_booting[at_us, option.node, tier] = booting[at_us, option.node]
+        last_queued[at_us, option.effort, tier] = queued[at_us]
+        for lun_id in option.changes:
             done_us = at_us + queue_us(on_node=1, groups=queued[at_us]) + start.storage_us
             switched[lun_id] = min(done_us, switched.get(lun_id, done_us))
+
+    # Give each VM the wait of the last of its tier.
     for start, at_us, copy_us in zip(starts, begins, copies, strict=True):
-        option, own_us = start.option, start.verdict.rto_us or 0
+        vm, option, own_us = start.vm, start.option, start.verdict.rto_us or 0
         if start.storage_us:
             own_us -= _spared_us(recovery, start, at_us, max(map(switched.__getitem__, option.changes), default=0))
-        boots, groups = last_on_node[at_us, option.node, start.vm.tier], last[at_us, option.effort, start.vm.tier]
+        boots, groups = last_booting[at_us, option.node, vm.tier], last_queued[at_us, option.effort, vm.tier]
         rto_us = own_us + copy_us + queue_us(on_node=boots, groups=groups)
-        recovery.verdicts[start.vm.id] = evolve(start.verdict, vm=start.vm.id, node=option.node, rto_us=rto_us)
+        recovery.verdicts[vm.id] = evolve(start.verdict, vm=vm.id, node=option.node, rto_us=rto_us)
     for vm_id in recovery.paused:
         online_us = max(map(switched.__getitem__, recovery.failovers[vm_id].changes)) + _mount_us(case.design)
         recovery.verdicts[vm_id] = evolve(recovery.verdicts[vm_id], rto_us=online_us)

@@ -1,15 +1,17 @@
 """The VMs that need no restart: those that keep their node and their storage, and those that are only paused."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import filterfalse
 
 from designer.base.ids import natural_key
 from designer.base.memoize import memoize
 from designer.base.record import evolve, record
 from designer.base.units import US_PER_MS
+from designer.model.design import Design
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.cluster.access import redirected_through
-from designer.resilience.cluster.admission import Loads
+from designer.resilience.cluster.admission import Loads, held_at_least_mib
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.outcome import Outcome, VmVerdict
 from designer.resilience.cluster.votes import Quorum
@@ -33,7 +35,8 @@ class NodeVms:
     """The VMs of one node and their verdicts if it survives. ``ids`` are those that run.
 
     Without a node, these are VMs that are down in any case. ``clustered`` VMs also need quorum. ``carried`` names
-    one VM for each set of volumes in redirected access, which depends on another node.
+    one VM of each class in redirected access, which depends on another node. ``held_mib`` is the least memory that
+    the running VMs hold.
     """
 
     node: str | None
@@ -41,19 +44,24 @@ class NodeVms:
     ids: tuple[str, ...]
     verdicts: Mapping[str, VmVerdict]
     carried: tuple[str, ...] = ()
+    held_mib: int = 0
 
 
 def keep_running(case: Case, quorum: Quorum) -> RecoveryState:
     """Begin a recovery with the VMs that either keep running or cannot come online anywhere."""
     verdicts: dict[str, VmVerdict] = {}
     running = []
+    held_mib: defaultdict[str, int] = defaultdict(int)
     for there in _staying(case):
         if there.node is not None:
             if there.node in case.down.nodes or (there.clustered and not quorum.lives(there.node)):
                 continue
             running.append((there.node, there.ids))
+            held_mib[there.node] += there.held_mib
         verdicts |= there.verdicts
-    return RecoveryState(case, quorum, verdicts, Loads(case.design, running), claims_of(case, verdicts.values()))
+    loads = Loads(case.design, running, held_mib)
+    stopped = case.design.vms_by_id(filterfalse(verdicts.__contains__, case.before.vm_ids))
+    return RecoveryState(case, quorum, verdicts, loads, claims_of(case, verdicts.values()), stopped)
 
 
 def continue_paused(recovery: RecoveryState) -> None:
@@ -62,12 +70,11 @@ def continue_paused(recovery: RecoveryState) -> None:
     queues: defaultdict[int, dict[tuple[str, ...], int]] = defaultdict(dict)
     at_home = [vm for vm in recovery.undecided() if quorum.lives(case.before.node_of(vm.id))]
     failovers = recovery.ways.of(at_home) if at_home else {}
-    pauses = {failover: _pause(case, quorum, failover) for failover in set(failovers.values())}
-    for vm in sorted(at_home, key=lambda vm: natural_key(vm.id)):
+    pauses = {failover: pause for failover in set(failovers.values()) if (pause := _pause(case, quorum, failover))}
+    may_pause = [vm for vm in at_home if failovers[vm.id] in pauses]
+    for vm in sorted(may_pause, key=lambda vm: natural_key(vm.id)):
         failover, home = failovers[vm.id], case.before.node_of(vm.id) or ""
-        if (pause := pauses[failover]) is None:
-            continue
-        noticed, ends_us = pause
+        noticed, ends_us = pauses[failover]
         option = first_automatic(recovery.claims.unclaimed(vm.id, failover.options(vm)))
         if option is None:
             continue
@@ -111,11 +118,16 @@ def _pause(case: Case, quorum: Quorum, failover: Failover) -> tuple[int, int] | 
 def _staying(case: Case) -> Iterator[NodeVms]:
     """Yield the VMs by node. After node failures, only those that lose a redirecting node are examined again."""
     for there in _all_by_node(case.base):
-        carried = case.design.vms_by_id(there.carried)
-        if all(case.carrier_of(vm, there.node or "") == there.verdicts[vm.id].through for vm in carried):
-            yield there
-        else:
+        if there.carried and not _keeps_carriers(case, there):
             yield from _vms_by_node(case, dict.fromkeys(map(host_classes(case.base).of.__getitem__, there.verdicts)))
+        else:
+            yield there
+
+
+def _keeps_carriers(case: Case, there: NodeVms) -> bool:
+    """Whether the same nodes still carry the I/O of the VMs in redirected access."""
+    carried = case.design.vms_by_id(there.carried)
+    return all(case.carrier_of(vm, there.node or "") == there.verdicts[vm.id].through for vm in carried)
 
 
 @memoize()
@@ -124,24 +136,56 @@ def _all_by_node(case: Case) -> tuple[NodeVms, ...]:
 
 
 def _vms_by_node(case: Case, firsts: Iterable[str]) -> Iterator[NodeVms]:
-    """Yield, per node, the VMs of these classes that stay if it keeps quorum, and those that are down in any case."""
+    """Return, per node, the VMs of these classes that stay if it keeps quorum, and those that are down in any case."""
     design, members = case.design, host_classes(case.base).members
-    staying: defaultdict[tuple[str | None, bool], dict[str, VmVerdict]] = defaultdict(dict)
+    staying: defaultdict[tuple[str | None, bool], list[NodeVms]] = defaultdict(list)
     for vm in design.vms_by_id(firsts):
-        home = case.before.node_of(vm.id)
-        broken = keeps_down(case, vm) if case.down.resources and vm.id not in case.before.idle else None
-        if broken is not None:
-            staying[None, True][vm.id] = kept_down(vm, broken)
-        elif home is not None and home not in case.down.nodes and _stays(case, vm, home):
-            there = staying[home, design.group_of(vm.id) is not None or needs_cluster(design, vm.luns)]
-            if vm.id in case.down.vms and (group := design.group_of(vm.id)) is not None:
-                there[vm.id] = _after_crash(case, vm, group, home)
-            else:
-                there |= _unaffected(case.prior, members[vm.id], home, redirected_through(case, vm, home))
-    for (node, clustered), verdicts in staying.items():
-        running = tuple([vm_id for vm_id, verdict in verdicts.items() if verdict.node])
-        carried = {design.vm(vm_id).luns: vm_id for vm_id, verdict in verdicts.items() if verdict.through}
-        yield NodeVms(node, clustered, running, verdicts, tuple(carried.values()))
+        if (alike := _staying_class(case, vm, members[vm.id])) is not None:
+            staying[alike.node, alike.clustered].append(alike)
+    return map(_joined, staying.values())
+
+
+def _staying_class(case: Case, vm: VirtualMachine, members: tuple[str, ...]) -> NodeVms | None:
+    """Return what becomes of the class that ``vm`` represents; None if its VMs must be recovered.
+
+    A VM with a faulty resource or a crashed guest is alone in its class.
+    """
+    broken = keeps_down(case, vm) if case.down.resources and vm.id not in case.before.idle else None
+    if broken is not None:
+        return NodeVms(None, clustered=True, ids=(), verdicts={vm.id: kept_down(vm, broken)})
+    home = case.before.node_of(vm.id)
+    if home is None or home in case.down.nodes or not _stays(case, vm, home):
+        return None
+    if vm.id in case.down.vms and (group := case.design.group_of(vm.id)) is not None:
+        return _on_node(case.design, home, [_after_crash(case, vm, group, home)])
+    return _unaffected(case.prior, members, home, redirected_through(case, vm, home))
+
+
+def _on_node(design: Design, node_id: str, alike: Sequence[VmVerdict]) -> NodeVms:
+    """Sum up the verdicts of one class of VMs that stay on the node."""
+    first = design.vm(alike[0].vm)
+    running = tuple(verdict.vm for verdict in alike if verdict.node)
+    return NodeVms(
+        node_id,
+        clustered=design.group_of(first.id) is not None or needs_cluster(design, first.luns),
+        ids=running,
+        verdicts={verdict.vm: verdict for verdict in alike},
+        carried=(first.id,) if alike[0].through else (),
+        held_mib=held_at_least_mib(design.vms_by_id(running), design.node(node_id).os),
+    )
+
+
+def _joined(classes: Sequence[NodeVms]) -> NodeVms:
+    """Join classes that are on the same node, and all clustered or all not."""
+    ids: list[str] = []
+    carried: list[str] = []
+    verdicts: dict[str, VmVerdict] = {}
+    for alike in classes:
+        ids += alike.ids
+        carried += alike.carried
+        verdicts |= alike.verdicts
+    held_mib = sum(alike.held_mib for alike in classes)
+    return NodeVms(classes[0].node, classes[0].clustered, tuple(ids), verdicts, tuple(carried), held_mib)
 
 
 def _stays(case: Case, vm: VirtualMachine, node_id: str) -> bool:
@@ -151,8 +195,10 @@ def _stays(case: Case, vm: VirtualMachine, node_id: str) -> bool:
 
 
 @memoize()
-def _unaffected(_case: Case, vm_ids: tuple[str, ...], node_id: str, through: str) -> dict[str, VmVerdict]:
-    return {vm: VmVerdict(vm, Outcome.N, node_id, DataLoss.NONE, 0, started=True, through=through) for vm in vm_ids}
+def _unaffected(case: Case, vm_ids: tuple[str, ...], node_id: str, through: str) -> NodeVms:
+    """Return a class of VMs that simply keep running. All failures share these verdicts."""
+    alike = [VmVerdict(vm, Outcome.N, node_id, DataLoss.NONE, 0, started=True, through=through) for vm in vm_ids]
+    return _on_node(case.design, node_id, alike)
 
 
 def _after_crash(case: Case, vm: VirtualMachine, group: ResourceGroup, node_id: str) -> VmVerdict:

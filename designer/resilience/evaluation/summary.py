@@ -1,6 +1,10 @@
 """The verdict for all VMs together, and how it sums up those of the single VMs."""
 
-from designer.base.record import evolve, record
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+
+from designer.base.lazy import cached_property
+from designer.base.record import evolve
 from designer.base.texts import Message
 from designer.model.design import Design
 from designer.resilience.cluster.condition import Condition
@@ -10,7 +14,7 @@ from designer.resilience.cluster.votes import Quorum
 from designer.storage.failover_table import LOSS_RANK, DataLoss
 
 
-@record
+@dataclass(frozen=True)
 class Verdict:
     """The verdict for all VMs together: the worst outcome and its details.
 
@@ -21,6 +25,9 @@ class Verdict:
     maps ``primary`` and ``secondary`` to the verdict if that side wins. ``arbitration`` is the part of the reason that
     explains what active-active arrays do, and ``pool`` the part about the storage pool. ``resync_due`` names the
     VMs that Hyper-V Replica must resynchronize.
+
+    ``vms`` lists every VM in the design's order. Only the entries of the :attr:`affected` VMs are this verdict's own;
+    the others are shared by all failures. ``reason`` is worded when it is first read.
     """
 
     outcome: Outcome
@@ -38,10 +45,16 @@ class Verdict:
     pool: Message | None = None
     resync_due: tuple[str, ...] = ()
 
-    @property
+    @cached_property
+    def affected(self) -> tuple[VmVerdict, ...]:
+        """The verdicts of the VMs that do not simply keep running, and that recovery covers."""
+        return affected(self.vms)
+
+    @cached_property
     def io_pause_us(self) -> int:
         """How long the I/O of VMs that keep running stops while arrays arbitrate or an iSCSI path fails over."""
-        return max((max(vm.io_pause_us, vm.path_pause_us) for vm in self.vms), default=0)
+        paused = [vm for vm in self.vms if vm.io_pause_us or vm.path_pause_us]
+        return max((max(vm.io_pause_us, vm.path_pause_us) for vm in paused), default=0)
 
     @property
     def held_us(self) -> int:
@@ -54,10 +67,10 @@ class Verdict:
         reasons = {vm.vm: vm.misfit for vm in self.vms} if self.not_started else {}
         return tuple(reasons[vm_id] or Misfit.MEMORY for vm_id in self.not_started)
 
-    @property
+    @cached_property
     def left_out(self) -> tuple[str, ...]:
         """The VMs that stay off as planned or without a replica, although the outcome does not count them."""
-        uncovered = (vm for vm in self.vms if vm.uncovered and not vm.never_ran)
+        uncovered = [vm for vm in self.vms if vm.uncovered and not vm.never_ran]
         return tuple(vm.vm for vm in uncovered if vm.outcome is Outcome.O or not vm.started)
 
     @property
@@ -74,7 +87,9 @@ class Verdict:
 def summed_up(
     vms: tuple[VmVerdict, ...], quorum: Quorum, after: Condition, *, reason: Message, unprotected: bool
 ) -> Verdict:
-    outcome, touched = worst_outcome(vms), affected(vms)
+    touched = affected(vms)
+    harmed = [vm for vm in touched if not vm.never_ran]
+    outcome = worst_outcome(harmed or vms)
     times = [vm.rto_us for vm in touched if vm.started and vm.rto_us is not None]
     return Verdict(
         outcome=outcome,
@@ -97,17 +112,21 @@ def as_outage_if_all_off(design: Design, verdict: Verdict) -> Verdict:
     """A failure that leaves no VM running is an outage, even if the tiers allow it."""
     is_excused = design.cluster.requirements.tiers and verdict.outcome is Outcome.N and verdict.left_out
     if is_excused and all(vm.stays_down or vm.never_ran for vm in verdict.vms):
-        return evolve(verdict, outcome=Outcome.O, rto_us=None)
+        return replace(verdict, outcome=Outcome.O, rto_us=None)
     return verdict
 
 
 def changes_site(design: Design, verdict: Verdict) -> bool:
     """Whether any affected VM restarts at another site than the one it is designed to run at."""
-    return any(is_at_other_site(design, vm) for vm in affected(verdict.vms))
+    return any(at_other_site(design, verdict.affected))
 
 
-def is_at_other_site(design: Design, vm: VmVerdict) -> bool:
-    return vm.started and vm.node is not None and design.node(vm.node).site != design.node(design.vm(vm.vm).node).site
+def at_other_site(design: Design, vms: Iterable[VmVerdict]) -> Iterator[VmVerdict]:
+    """Yield the verdicts of the VMs that run at another site than the one they are designed to run at."""
+    site_of = design.site_by_node
+    for vm in vms:
+        if vm.started and vm.node is not None and site_of[vm.node] != site_of[design.vm(vm.vm).node]:
+            yield vm
 
 
 def worst_of(earlier: VmVerdict, now: VmVerdict) -> VmVerdict:

@@ -6,6 +6,7 @@ Each cluster is evaluated alone. What stays down at the primary is then failed o
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 
+from designer.base.deferred_text import deferred
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS
 from designer.model.design import Design
@@ -78,18 +79,21 @@ def join_verdicts(
         stale=before.stale | crashed | behind,
     )
     resync_due = tuple(vm.id for vm in clusters.replicated if vm.id in crashed)
-    why = sentences(
-        _cluster_text(clusters.primary, primary, moved, is_struck=bool(in_cluster(clusters.primary, instant))),
-        _cluster_text(clusters.standby, standby, {}, is_struck=bool(in_cluster(clusters.standby, instant))),
-        _own_vms_text(design, standby),
-        *_failover_texts(clusters, moved, local),
-        planned_off_text(len(planned)) if planned else None,
-        WAITING_LOSES_NOTHING if moved and primary.pool and _is_intact_but_down(primary) else None,
-        _protection_text(len(behind), len(resync_due), has_logs=bool(logged)),
-        msg("Replication continues.") if running and not (after.stale or moved) else None,
-    )
+
+    def explain() -> Message:
+        return sentences(
+            _cluster_text(clusters.primary, primary, moved, is_struck=bool(in_cluster(clusters.primary, instant))),
+            _cluster_text(clusters.standby, standby, {}, is_struck=bool(in_cluster(clusters.standby, instant))),
+            _own_vms_text(design, standby),
+            *_failover_texts(clusters, moved, local),
+            planned_off_text(len(planned)) if planned else None,
+            WAITING_LOSES_NOTHING if moved and primary.pool and _is_intact_but_down(primary) else None,
+            _protection_text(len(behind), len(resync_due), has_logs=bool(logged)),
+            msg("Replication continues.") if running and not (after.stale or moved) else None,
+        )
+
     quorum = primary.quorum if primary.quorum.standings else standby.quorum
-    verdict = summed_up(vms, quorum, after, reason=why, unprotected=bool(after.stale or moved))
+    verdict = summed_up(vms, quorum, after, reason=deferred(explain), unprotected=bool(after.stale or moved))
     return replace(as_outage_if_all_off(design, verdict), resync_due=resync_due)
 
 
@@ -168,7 +172,7 @@ def _cluster_text(
 
 
 def _own_vms_text(design: Design, standby: Verdict) -> Message | None:
-    own = [vm.vm for vm in affected(standby.vms) if not vm.never_ran]
+    own = [vm.vm for vm in standby.affected if not vm.never_ran]
     if not own:
         return None
     return msg("This concerns {vms} at the standby site, which the targets do not cover.", vms=named(design, own))

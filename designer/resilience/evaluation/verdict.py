@@ -5,9 +5,9 @@ The steps are numbered as in docs/model/failures.md. A test checks that the simu
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from functools import cache
+from functools import cache, partial
 
-from designer.base.record import evolve
+from designer.base.deferred_text import deferred
 from designer.base.texts import Message, sentences
 from designer.model.array import PairState
 from designer.model.design import Design
@@ -121,13 +121,11 @@ def _evaluate_from(
         won = replace(quorum, winners=(winner,))
         branches.append((_side(design, winner), _evaluate_case(case, won, instants[1:], earlier)))
     default, first = branches[0]
+    explain = partial(reason, design, quorum, first.vms, unprotected=first.unprotected, pool=_pool_text(case, quorum))
     return replace(
         first,
         outcome=Outcome.R,
-        reason=sentences(
-            reason(design, quorum, first.vms, unprotected=first.unprotected, pool=_pool_text(case, quorum)),
-            first.arbitration,
-        ),
+        reason=_explanation(explain, first.arbitration),
         quorum=quorum,
         branches=tuple(sorted(branches, key=lambda branch: branch[0])),
         default=default,
@@ -152,7 +150,7 @@ def _evaluate_case(case: Case, quorum: Quorum, rest: tuple[Instant, ...], earlie
     if recovery.preempts_manually:  # the cluster settles before an administrator's start displaces any VM
         recovery, settling = _recover(case, quorum, is_unattended=True)
     case, vms = recovery.case, with_path_pauses(case, vms)
-    after = settle(case, quorum, affected(settling), recovery.failovers)  # 7. Settling
+    after = settle(recovery, affected(settling))  # 7. Settling
     if earlier:
         vms = tuple(map(worst_of, earlier, vms))
     return _evaluate_from(case.design, after, rest, vms) if rest else _verdict(case, quorum, vms, after)
@@ -167,9 +165,14 @@ def _verdict(case: Case, quorum: Quorum, vms: tuple[VmVerdict, ...], after: Cond
     vms = _excused(case, vms)
     unprotected = is_unprotected(case, after)  # 8. Protection
     arbitration, pool = arbitration_text(case, vms, after), _pool_text(case, quorum)
-    why = sentences(reason(case.design, quorum, vms, unprotected=unprotected, pool=pool), arbitration)
-    verdict = summed_up(vms, quorum, after, reason=why, unprotected=unprotected)
-    return evolve(as_outage_if_all_off(case.design, verdict), arbitration=arbitration, pool=pool)
+    explain = partial(reason, case.design, quorum, vms, unprotected=unprotected, pool=pool)
+    verdict = summed_up(vms, quorum, after, reason=_explanation(explain, arbitration), unprotected=unprotected)
+    return replace(as_outage_if_all_off(case.design, verdict), arbitration=arbitration, pool=pool)
+
+
+def _explanation(explain: Callable[[], Message], arbitration: Message | None) -> Message:
+    """Word the reason when it is read. It does not refer to the case, whose answers can then be freed."""
+    return deferred(lambda: sentences(explain(), arbitration))
 
 
 def _apply_manual_changes(design: Design, before: Condition, instant: Instant) -> Condition:

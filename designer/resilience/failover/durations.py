@@ -124,7 +124,7 @@ def _regroups(case: Case) -> bool:
 @memoize(lambda _, quorum: quorum.living)
 def _missed_us(case: Case, quorum: Quorum) -> int:
     """Return the microseconds of missed heartbeats."""
-    lost = [member for member in case.before.votes.members if not quorum.lives(member)]
+    lost = sorted(set(case.before.votes.members).difference(quorum.living))
     return detection_us(case.design, lost, quorum.living)
 
 
@@ -196,8 +196,8 @@ def detection_us(design: Design, lost: Sequence[str], survivors: Sequence[str]) 
     same = heartbeat.same_subnet_delay_ms * heartbeat.same_subnet_threshold * US_PER_MS
     delay_ms, threshold = heartbeat_between_sites(design)
     away = delay_ms * threshold * US_PER_MS
-    watched = {design.node(node_id).site for node_id in survivors}
-    sites = {design.node(node_id).site for node_id in lost}
+    watched = {design.site_by_node[node_id] for node_id in survivors}
+    sites = {design.site_by_node[node_id] for node_id in lost}
     return min((same if site in watched else away for site in sites), default=0)
 
 

@@ -237,12 +237,13 @@ def failed_over_in_vain(case: Case, vm: VirtualMachine, living: Iterable[str]) -
 def neighbour_of(case: Case, vm: VirtualMachine, node_id: str, members: Collection[str]) -> str | None:
     """Return the member at the same site on which the VM's group is tried first, or None."""
     design, group = case.design, case.design.group_of(vm.id)
-    owners = () if group is None else _owners(design, group)
-    site = design.node(node_id).site
-    return next(
-        (owner for owner in owners if owner in members and owner != node_id and design.node(owner).site == site),
-        None,
-    )
+    if group is None:
+        return None
+    site_of = design.site_by_node
+    for owner in _owners(design, group):
+        if owner != node_id and owner in members and site_of[owner] == site_of[node_id]:
+            return owner
+    return None
 
 
 def is_tried_in_vain(case: Case, vm: VirtualMachine, neighbour: str | None) -> bool:
@@ -314,7 +315,9 @@ def owners_of(design: Design, group: ResourceGroup) -> tuple[str, ...]:
 def _owners(design: Design, group: ResourceGroup) -> Iterator[str]:
     """Yield the preferred owners that are possible, then all possible owners."""
     able = group.hosts
-    yield from (owner for owner in group.preferred_owners if able is None or owner in able)
+    for owner in group.preferred_owners:
+        if able is None or owner in able:
+            yield owner
     yield from _possible_owners(design, group)
 
 

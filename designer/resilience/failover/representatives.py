@@ -39,11 +39,18 @@ def as_own(option: FailoverOption, representative: VirtualMachine, vm: VirtualMa
     """Turn an option of the VM's representative into one that names the VM's own LUNs."""
     if representative.luns == vm.luns or not option.changes:
         return option
-    own = dict(zip(representative.luns, vm.luns, strict=True))  # the rest of a consistency group is common to both
-    changes, beside = (tuple([own.get(lun, lun) for lun in luns]) for luns in (option.changes, option.beside))
+    changes = _own_luns(option.changes, representative, vm)
+    beside = _own_luns(option.beside, representative, vm) if option.beside else ()
     return FailoverOption(
         option.node, option.effort, option.data_loss, option.decision, changes, beside, option.over_limit
     )
+
+
+def _own_luns(lun_ids: tuple[str, ...], representative: VirtualMachine, vm: VirtualMachine) -> tuple[str, ...]:
+    if lun_ids == representative.luns:
+        return vm.luns
+    own = dict(zip(representative.luns, vm.luns, strict=True))  # the rest of a consistency group is common to both
+    return tuple(own.get(lun_id, lun_id) for lun_id in lun_ids)
 
 
 def _for_grouping(case: Case) -> Case:

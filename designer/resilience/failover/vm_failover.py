@@ -14,11 +14,12 @@ from designer.resilience.failover.options import (
     as_manual,
     choices,
     confined_to,
+    failed_over_in_vain,
     is_tried_in_vain,
     neighbour_of,
     preferred_owners,
 )
-from designer.resilience.failover.representatives import vm_classes, with_luns_of_class
+from designer.resilience.failover.representatives import storage_classes, vm_classes, with_luns_of_class
 
 
 class Failover:
@@ -30,6 +31,8 @@ class Failover:
         self.choices = offered.without(home) if is_passed_on(case, vm) else offered
         self.stays_failed = quorum.lives(home) and not fails_over(case, vm)
         """Whether the restart action of its resources leaves the group on its running node."""
+        self.moves_in_vain = failed_over_in_vain(case, vm, quorum.living) is not None
+        """Whether the group first fails over to a neighbour, where its disk fails too."""
         self._only = confined_to(case, vm, quorum.living) if quorum.winners else None
         self._design = case.design
         at_owner = self.choices.by_node.get(case.before.owner_of(vm))
@@ -62,23 +65,40 @@ class Failovers:
 
     def __init__(self, case: Case, quorum: Quorum, nodes: tuple[str, ...], claims: Claims) -> None:
         self._case, self._quorum, self._nodes, self._claims = case, quorum, nodes, claims
-        self._known: dict[Hashable, Failover] = {}
+        self._class_of = vm_classes(case).of
+        self._storage_of = storage_classes(case).of
+        self._by_class: dict[Hashable, Failover] = {}
+        self._by_vm: dict[str, Failover] = {}
+        self._neighbours: dict[str, str | None] = {}
+        """The node on which the group of each VM on a running node is tried first."""
+        self._in_vain: dict[tuple[str, str | None], bool] = {}
+        """Whether that try fails, by storage class and neighbour."""
 
     def of(self, vms: Iterable[VirtualMachine]) -> dict[str, Failover]:
         """Return the failovers by VM id."""
-        case, quorum, failovers = self._case, self._quorum, {}
-        class_of = vm_classes(case).of
-        for vm in vms:
-            key: Hashable = class_of[vm.id]
-            if (home := case.before.node_of(vm.id)) is not None and quorum.lives(home):
-                key = key, self._first_try(vm, home)
-            if key not in self._known:
-                like = vm if self._claims.binds(vm.id) else with_luns_of_class(case, vm)
-                self._known[key] = Failover(case, quorum, like, self._nodes)
-            failovers[vm.id] = self._known[key]
-        return failovers
+        return {vm.id: self._by_vm.get(vm.id) or self._find(vm) for vm in vms}
+
+    def visited_in_vain(self, vm: VirtualMachine) -> str | None:
+        """Return the neighbour to which the VM's group fails over before its disk fails there too, or None."""
+        failover = self._by_vm.get(vm.id) or self._find(vm)
+        return self._neighbours[vm.id] if failover.moves_in_vain else None
+
+    def _find(self, vm: VirtualMachine) -> Failover:
+        case, quorum = self._case, self._quorum
+        key: Hashable = self._class_of[vm.id]
+        if (home := case.before.node_of(vm.id)) is not None and quorum.lives(home):
+            key = key, self._first_try(vm, home)
+        if key not in self._by_class:
+            like = vm if self._claims.binds(vm.id) else with_luns_of_class(case, vm)
+            self._by_class[key] = Failover(case, quorum, like, self._nodes)
+        failover = self._by_vm[vm.id] = self._by_class[key]
+        return failover
 
     def _first_try(self, vm: VirtualMachine, home: str) -> Hashable:
         """Return what the preferred owners decide on a running node, whose group first tries a neighbour."""
         case, living = self._case, self._quorum.living
-        return is_tried_in_vain(case, vm, neighbour_of(case, vm, home, living)), confined_to(case, vm, living)
+        neighbour = self._neighbours[vm.id] = neighbour_of(case, vm, home, living)
+        attempt = self._storage_of[vm.id], neighbour
+        if attempt not in self._in_vain:
+            self._in_vain[attempt] = is_tried_in_vain(case, vm, neighbour)
+        return self._in_vain[attempt], confined_to(case, vm, living)
