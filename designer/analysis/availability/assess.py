@@ -253,7 +253,8 @@ class Study:
         """Compute the exact unavailability, the annual downtime and every component's importance measures.
 
         ``assumed`` overrides coverage and patching; common causes are changed through ``changed``. Without
-        ``with_exact`` the exact unavailability and the measures are left at 0.
+        ``with_exact`` the exact unavailability and the measures are left at 0. The downtime comes from the table only
+        if neither ``changed`` nor ``assumed`` is given.
         """
         figures = self.figures(changed)
         rates = self._rates(changed)

@@ -16,7 +16,7 @@ from designer.analysis.availability.logic.limits import most_evaluations
 from designer.analysis.availability.logic.states import UNTIL_REPAIR, Level, instants_of, level_of
 from designer.analysis.availability.logic.structure import Structure
 from designer.analysis.availability.standby import NO_RESCUE, Rescue
-from designer.analysis.figures.migration_estimate import Moves
+from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.single_verdicts import verdicts_of
 from designer.base.grouping import multimap
 from designer.base.lazy import cached_property
@@ -71,7 +71,7 @@ class Patching:
         self._design = design
         self._structure = structure
         self._vms = frozenset(vm.id for vm in structure.judge.vms)
-        self._ways = Moves(design)
+        self._ways = moves_of(design)
         self._names = [variable.id for variable in structure.wiring.variables]
         self._start = at_start(design)
         self._first_verdict = verdicts_of(design) if self._draining is design else first_verdicts(self._draining)

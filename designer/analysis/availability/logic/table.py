@@ -44,10 +44,10 @@ class StateTable:
     # --- Building functions -------------------------------------------------------------------------------------------
 
     def down(self, variable: int) -> int:
-        digits = ["0"] * len(self.listed)
+        bits = bytearray(len(self.listed) // 8 + 1)
         for row in self.listed.rows_with(variable):
-            digits[row] = "1"
-        return self._true_in(int("".join(reversed(digits)), 2))
+            bits[row // 8] |= 1 << (row % 8)
+        return self._true_in(int.from_bytes(bits, "little"))
 
     def negation(self, function: int) -> int:
         return self._true_in(self._all_states ^ self._where(function))

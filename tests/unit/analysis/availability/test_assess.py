@@ -411,7 +411,7 @@ def test_a_common_cause_that_is_tried_gives_what_it_gives_when_typed(kind):
 def test_figures_tried_live_are_counted_as_otherwise():
     found = study(build(Blueprint(2, 2, witness=WitnessPlace.THIRD)))
     tried = {"p1-os": (1000.0, 1.0), "site-s": (2e4, 8.0)}
-    usual = [found.solve(), found.solve(tried)]
+    usual = [found.solve(found.figures()), found.solve(tried)]
     live = Study(build(Blueprint(2, 2, witness=WitnessPlace.THIRD)), reliability(), tries=True)
 
     assert [live.minutes().total, live.minutes(tried).total] == pytest.approx(

@@ -104,3 +104,12 @@ def test_the_bdds_take_over_if_the_error_of_the_table_would_show(monkeypatch):
     study = Study(DESIGNS["storage-replica"](), reliability())
 
     assert study.minutes() == study.solve(study.figures(), with_exact=False).minutes
+
+
+def test_six_nodes_need_few_states_and_fewer_evaluations_than_variables():
+    """Nearly every row is a single or double failure, and those that leave the same survivors share a verdict."""
+    study = assess_downtime(estate("activecluster", (3, 3), 12, node_memory_mib=65_536), reliability()).study
+
+    variables = len(study.wiring.variables)
+    assert len(study.likely.diagram.listed) < 1.05 * (1 + variables + comb(variables, 2))
+    assert len(study.judge.known) < variables
