@@ -77,14 +77,14 @@ def first_rows(designs: Sequence[Design], prices: PriceList) -> tuple[KeyRow, ..
 
 def rows_before_downtime(variants: Sequence[Assessment]) -> tuple[KeyRow, ...]:
     """Return the rows that need no availability model; the others have no answers."""
-    needs_downtime = has_availability_target([variant.design for variant in variants])
+    needs_downtime = has_availability_target(variants)
     return _rows(
         variants, {OverviewTopic.DOWNTIME, OverviewTopic.TARGETS} if needs_downtime else {OverviewTopic.DOWNTIME}
     )
 
 
-def has_availability_target(designs: Sequence[Design]) -> bool:
-    return any(design.cluster.targets.availability_percent is not None for design in designs)
+def has_availability_target(variants: Sequence[Assessment]) -> bool:
+    return any(variant.design.cluster.targets.availability_percent is not None for variant in variants)
 
 
 def ranked_rows(ranking: Ranking) -> tuple[KeyRow, ...]:

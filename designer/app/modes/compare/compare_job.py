@@ -16,7 +16,13 @@ from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.order import are_tied, can_be_ranked
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.suggestion import suggestion_for, worth_mending
-from designer.comparison.summary.key_rows import key_caveats, key_rows, ranked_rows, rows_before_downtime
+from designer.comparison.summary.key_rows import (
+    has_availability_target,
+    key_caveats,
+    key_rows,
+    ranked_rows,
+    rows_before_downtime,
+)
 from designer.model.project import Project
 
 Stage = Callable[[Assessment], object]
@@ -41,12 +47,10 @@ def for_failure_rows(moot: Container[OverviewTopic], variant: Assessment) -> Non
     rows_before_downtime((variant,))
 
 
-def for_targets(variant: Assessment) -> None:
-    _ = variant.stated_targets
-
-
-def tied_variants(variants: Sequence[Assessment]) -> frozenset[str]:
-    """Return the ids of the variants between which an outcome, and so perhaps the downtime, has to decide."""
+def ranked_by_downtime(variants: Sequence[Assessment]) -> frozenset[str]:
+    """Return the ids of the variants whose place can depend on their downtime: through a target, or in a tie."""
+    if has_availability_target(variants):
+        return frozenset(variant.design.id for variant in variants)
     built = on_common_targets([variant for variant in variants if can_be_ranked(variant)])
     tied = set()
     for variant, rival in combinations(built, 2):
@@ -55,9 +59,9 @@ def tied_variants(variants: Sequence[Assessment]) -> frozenset[str]:
     return frozenset(tied)
 
 
-def for_tie(tied: Container[str], variant: Assessment) -> None:
-    if variant.design.id in tied:
-        _ = variant.downtime
+def for_ranking(needs_downtime: Container[str], variant: Assessment) -> None:
+    if variant.design.id in needs_downtime:
+        _ = variant.downtime, variant.stated_targets
 
 
 def suggestion_candidates(variants: Sequence[Assessment]) -> frozenset[str]:

@@ -16,7 +16,7 @@ from designer.base.texts import msg
 from designer.comparison.by_architecture import moot_topics
 from designer.comparison.compare import in_detail
 from designer.comparison.overview import overview_of
-from designer.comparison.summary.key_rows import has_availability_target, rows_before_downtime
+from designer.comparison.summary.key_rows import rows_before_downtime
 from designer.model.design import Design
 from designer.model.project import Project
 
@@ -69,7 +69,7 @@ class Comparer(QObject):
         workers = worker_count(self._tasks, designs)
         if due:
             yield from self._show_failures(designs, due, workers)
-            yield from self._prepare_ranking(designs, due, workers)
+            yield from self._prepare_ranking(designs, workers)
             (early,) = yield [partial(compare_job.early_ranking_of, project, self._assessed(designs))], False
             self.first_known.emit(early)
             first_id = early.recommendation and early.recommendation.design
@@ -89,13 +89,11 @@ class Comparer(QObject):
         (rows,) = yield [partial(rows_before_downtime, self._assessed(designs))], False
         self.rows_known.emit(rows)
 
-    def _prepare_ranking(self, designs: Sequence[Design], due: Sequence[Design], workers: int) -> _Steps:
+    def _prepare_ranking(self, designs: Sequence[Design], workers: int) -> _Steps:
         """Compute the annual downtime only where a target or a tie needs it, and look for a suggestion."""
-        if has_availability_target(designs):
-            yield from self._prepare(due, compare_job.for_targets, 0.2, workers)
-        (tied,) = yield [partial(compare_job.tied_variants, self._assessed(designs))], False
-        if tied:
-            yield from self._prepare(designs, partial(compare_job.for_tie, tied), 0.3, workers)
+        (needs_downtime,) = yield [partial(compare_job.ranked_by_downtime, self._assessed(designs))], False
+        if needs_downtime:
+            yield from self._prepare(designs, partial(compare_job.for_ranking, needs_downtime), 0.2, workers)
         (candidates,) = yield [partial(compare_job.suggestion_candidates, self._assessed(designs))], False
         if candidates:
             yield from self._prepare(designs, partial(compare_job.for_suggestion, candidates), 0.4, workers)
