@@ -18,10 +18,11 @@ from designer.inventory.parsing.text_lists import Listing, records
 from designer.inventory.processors import cpu_vendor_of, era_of
 from designer.inventory.readers.plain_lists import PlainList
 from designer.inventory.readers.vm_lists import GUEST_NAMES, SIZES, GroupSettings, collect_vms
+from designer.model.project_data.estate import HYPER_V
 from designer.model.workload import StartPriority
 from designer.planning.blueprint import WitnessPlace
 
-PRODUCT = "Hyper-V"
+PRODUCT = HYPER_V
 PRIORITIES = {0: StartPriority.NONE, 1000: StartPriority.LOW, 2000: StartPriority.MEDIUM, 3000: StartPriority.HIGH}
 COLLECTOR_FORMAT = "geocluster/inventory/"
 _IMPORTED = ("Cluster", "Nodes", "Quorum", "FaultDomains", "Groups", "Hosts", "VMs")

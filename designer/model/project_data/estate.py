@@ -7,6 +7,9 @@ from pydantic import Field
 from designer.base.frozen import Frozen
 from designer.model.project_data.last_import import LastImport
 
+HYPER_V = "Hyper-V"
+"""The ``source`` of an estate that runs on Hyper-V already."""
+
 
 class LeftOutReason(StrEnum):
     """Why VMs of the inventory are in no design. ``UNREAD`` covers templates, placeholders and unusable rows."""

@@ -3,7 +3,7 @@
 from designer.analysis.rules.guests import MOVE_RULES
 from designer.analysis.rules.vm_limits import too_large_for_hosts
 from designer.base.texts import msg
-from designer.inventory.readers import hyperv
+from designer.model.project_data.estate import HYPER_V
 from designer.report.content import Block, Column, Paragraph, Section, Table
 from designer.report.evidence import Evidence
 from designer.report.sections.hld.scope import current_state_section
@@ -14,7 +14,7 @@ def current_state_chapter(evidence: Evidence) -> Section | None:
     estate, design = evidence.project.estate, evidence.chosen.design
     inventory = current_state_section(estate)
     blocks: list[Block] = list(inventory.blocks) if inventory else []
-    if inventory and estate and estate.source != hyperv.PRODUCT:
+    if inventory and estate and estate.source != HYPER_V:
         text = msg("Converting VMs from VMware or another platform to Hyper-V is a separate job, outside this design.")
         blocks.append(Paragraph(text))
     rows = [(finding.message, finding.remedy) for rule in MOVE_RULES for finding in rule.findings(design)]
