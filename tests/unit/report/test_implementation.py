@@ -2,13 +2,16 @@
 
 import pytest
 
+from designer.assessment.assess import Assessment
 from designer.base.texts import ENGLISH
+from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.design import Design
 from designer.model.project_data.register import DocumentDetails
 from designer.model.workload import StartPriority, WorkloadKind
 from designer.planning.blueprint import Blueprint
 from designer.report.chapter import Chapter, chapters_of
 from designer.report.content import Cell, Table, texts_in
+from designer.report.evidence import analysed
 from designer.report.outline import arranged, printed_chapters
 from designer.report.profile import Profile
 from designer.report.sections.hld.implementation import implementation_section
@@ -22,15 +25,21 @@ from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site
 
 
+def studied(design):
+    return analysed(Assessment(design), ENGLISH, BundledRuler())
+
+
 def text_of(design: Design, *, has_inventory: bool = True) -> str:
-    section = implementation_section(design, has_inventory=has_inventory)
+    section = implementation_section(studied(design), has_inventory=has_inventory)
     return " ".join(map(ENGLISH.render, texts_in((section,)))).replace("\u00a0", " ")
 
 
 def wave_rows(design: Design) -> list[list[str]]:
-    table = [block for block in implementation_section(design, has_inventory=True).blocks if isinstance(block, Table)][
-        1
-    ]
+    table = [
+        block
+        for block in implementation_section(studied(design), has_inventory=True).blocks
+        if isinstance(block, Table)
+    ][1]
     cells = ([cell.text if isinstance(cell, Cell) else cell for cell in row] for row in table.rows)
     return [[ENGLISH.render(text).replace("\u00a0", " ") for text in row] for row in cells]
 
@@ -86,9 +95,9 @@ def test_a_size_that_nobody_entered_is_marked_as_assumed() -> None:
 def test_a_design_without_vms_has_no_move_and_one_without_nodes_no_chapter() -> None:
     design = built(Blueprint(1, 1, vms=0))
 
-    assert [str(phase.name) for phase in phases(design)] == ["Order", "Build", "Test", "Hand over"]
+    assert [str(phase.name) for phase in phases(design, None)] == ["Order", "Build", "Test", "Hand over"]
     assert "wave" not in text_of(design)
-    assert implementation_section(Design(id="empty", label="Empty"), has_inventory=False) is None
+    assert implementation_section(studied(Design(id="empty", label="Empty")), has_inventory=False) is None
 
 
 def test_the_phases_are_true_of_each_architecture_and_product() -> None:

@@ -8,18 +8,19 @@ from designer.base.units import duration_text, gib_text, microseconds, rate_text
 from designer.model.design import Design
 from designer.report.chapter import Chapter
 from designer.report.content import Align, Block, Cell, Column, FigureOrigin, Paragraph, Row, Section, Table, Text
-from designer.report.evidence import Evidence
+from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.story.implementation import ImplementationPhase, phases, reuses_equipment
 from designer.report.sections.story.waves import MoveWave, copy_mbit, least_time_s, replication_mbit, waves
 
 
 def implementation_chapter(evidence: Evidence) -> Section | None:
-    return implementation_section(evidence.chosen.design, has_inventory=evidence.project.estate is not None)
+    return implementation_section(evidence.chosen, has_inventory=evidence.project.estate is not None)
 
 
-def implementation_section(design: Design, *, has_inventory: bool) -> Section | None:
+def implementation_section(variant: AnalysedDesign, *, has_inventory: bool) -> Section | None:
     """Return None for a design without nodes. Only an inventory shows that the VMs exist today."""
-    plan, moves = phases(design), waves(design)
+    design = variant.design
+    plan, moves = phases(design, variant.migration), waves(design)
     if not plan:
         return None
     blocks: list[Block] = [Paragraph(_conclusion(len(plan), moves)), _phases_table(plan)]

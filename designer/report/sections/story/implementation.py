@@ -8,10 +8,10 @@ from collections.abc import Sequence
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
+from designer.engine.kernel.timeline import Timeline
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import LossKind, parse_target
 from designer.resilience.evaluation.matrix import events_of
-from designer.runbook.acceptance.migration import simulate_migration
 from designer.runbook.acceptance.plan import MIGRATION, plan_tests, tested_events
 from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.dialect import dialect_of
@@ -56,13 +56,16 @@ def phase_names(design: Design) -> tuple[Message, ...]:
     return _ORDER, _BUILD, _TEST, _HAND_OVER
 
 
-def phases(design: Design) -> tuple[ImplementationPhase, ...]:
-    """Return the phases with their content, which takes the time of writing the runbook's Build."""
+def phases(design: Design, migration: Timeline | None) -> tuple[ImplementationPhase, ...]:
+    """Return the phases with their content, which takes the time of writing the runbook's Build.
+
+    ``migration`` is the run of the document's typical live migration, if there is one.
+    """
     names = phase_names(design)
     if not names:
         return ()
     building = tuple(procedures_of(design, dialect_of(design)).building())
-    every = (_order(design), _build(design, building), _test(design), _move(design, building), _hand_over())
+    every = (_order(design), _build(design, building), _test(design, migration), _move(design, building), _hand_over())
     return tuple(phase for phase in every if phase.name in names)
 
 
@@ -91,9 +94,9 @@ def _build(design: Design, building: Sequence[RunbookProcedure]) -> Implementati
     return ImplementationPhase(_BUILD, _as_sentences(titles), exit_criteria)
 
 
-def _test(design: Design) -> ImplementationPhase:
+def _test(design: Design, migration: Timeline | None) -> ImplementationPhase:
     # Without rows of failures, the plan has only the planned moves, and no failure needs to be evaluated.
-    moves = plan_tests(design, (), simulate_migration(design)[0])
+    moves = plan_tests(design, (), migration)
     failures = tuple(tested_events(design, events_of(design)))
     work = [
         msg_n(
