@@ -16,7 +16,7 @@ from designer.analysis.availability.logic.state_space import StateSpace
 from designer.analysis.availability.logic.states import StateEvaluator, with_current_votes
 from designer.analysis.availability.logic.structure import Structure, structure_in
 from designer.analysis.availability.logic.symmetry import is_negligible, most_down
-from designer.analysis.availability.logic.table import StateTable
+from designer.analysis.availability.logic.table import TruthTable
 from designer.analysis.availability.logic.weighted_bdd import WeightedBdd
 from designer.analysis.availability.outages import ALL_YEAR, Minutes, Outages, Verdicts, asymmetric_nodes
 from designer.analysis.availability.patching import Patching
@@ -175,11 +175,11 @@ class Study:
         return structure_in(self._table, self._current_judge, self.cluster_wiring)
 
     @cached_property
-    def _table(self) -> StateTable | None:
+    def _table(self) -> TruthTable | None:
         if self.tries or not self._abridged:
             return None
         listed = likely_states(base_unavailabilities(self.cluster_wiring))
-        return None if listed is None else StateTable(listed)
+        return None if listed is None else TruthTable(listed)
 
     @property
     def counts_configured_votes(self) -> bool:

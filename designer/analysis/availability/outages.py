@@ -38,7 +38,7 @@ class Minutes:
 
     ``approximated`` is no further cause, but the part of the total that rests on borrowed recovery times.
     ``unjudged`` bounds the effect of placement limits in the states that were not evaluated.
-    ``unlisted`` is the time spent in the states that a state table leaves out.
+    ``unlisted`` is the time spent in the states that a truth table leaves out.
     ``excused`` is the part of the total in which VMs of a backup tier wait for a repair; no target counts it.
     """
 

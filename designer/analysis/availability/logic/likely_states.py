@@ -1,4 +1,4 @@
-"""The list of the likely states of a design, which are the rows of a :class:`~.table.StateTable`."""
+"""The list of the likely states of a design, which are the rows of a :class:`~.table.TruthTable`."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice

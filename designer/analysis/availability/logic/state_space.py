@@ -4,7 +4,7 @@ A state is a set of failed variables, and a function gives each state a terminal
 rules of the design are built as such functions, and then weighed with the probabilities of the states.
 
 There are two state spaces. A :class:`~.weighted_bdd.WeightedBdd` holds every state, and is exact for any MTTF and MTTR.
-A :class:`~.table.StateTable` lists only the likely states, and is much quicker to build.
+A :class:`~.table.TruthTable` lists only the likely states, and is much quicker to build.
 """
 
 from collections.abc import Mapping, Sequence

@@ -25,7 +25,7 @@ _Columns = tuple[int, ...]
 """A function: for each terminal, the set of states that have it."""
 
 
-class StateTable:
+class TruthTable:
     """The functions of the ``listed`` states. The protocol describes the methods."""
 
     true, false = TRUE, FALSE
@@ -166,7 +166,7 @@ class StateTable:
 class _Transitions:
     """Transitions between listed states, found by comparing the levels before and after each variable's failure."""
 
-    def __init__(self, table: StateTable, queries: Sequence[TransitionQuery]) -> None:
+    def __init__(self, table: TruthTable, queries: Sequence[TransitionQuery]) -> None:
         self.size = len(table.listed)
         self._table = table
         self._listed = table.listed
@@ -216,7 +216,7 @@ class _Transitions:
 class _WeightedSum:
     """A weighted sum of functions, as its value in each listed state."""
 
-    def __init__(self, table: StateTable, weights: Mapping[int, float]) -> None:
+    def __init__(self, table: TruthTable, weights: Mapping[int, float]) -> None:
         self.size = len(table.listed)
         self._listed = table.listed
         self._values = [0.0] * len(table.listed)

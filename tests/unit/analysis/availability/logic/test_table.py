@@ -9,7 +9,7 @@ from designer.analysis.availability import assess as assessing
 from designer.analysis.availability.approximations import approximations
 from designer.analysis.availability.assess import Study, assess_downtime, completed
 from designer.analysis.availability.logic.likely_states import likely_states
-from designer.analysis.availability.logic.table import StateTable
+from designer.analysis.availability.logic.table import TruthTable
 from designer.analysis.availability.logic.weighted_bdd import WeightedBdd
 from designer.assets.reliability import reliability
 from designer.model.project_data.reliability import PartKind, TypedFigures, TypedReliability
@@ -32,7 +32,7 @@ def test_three_failures_are_listed_only_if_they_are_likely():
 
     assert len(listed) == 1 + 4 + comb(4, 2) + 1
     assert [sorted(listed.state_at(row)) for row in range(5)] == [[], [0], [2], [3], [0, 2]]
-    assert StateTable(listed).unlisted_probability(listed.base_down) == pytest.approx(3 * 1e-3**2 * 1e-6, rel=0.01)
+    assert TruthTable(listed).unlisted_probability(listed.base_down) == pytest.approx(3 * 1e-3**2 * 1e-6, rel=0.01)
 
 
 @pytest.mark.parametrize(
@@ -46,7 +46,7 @@ def test_no_list_is_made_that_is_too_long_or_leaves_out_too_much(down):
 def test_both_spaces_build_and_weigh_the_same_function():
     down = [0.01, 0.02, 0.03, 0.005]
     states = [frozenset(state) for size in range(5) for state in combinations(range(4), size)]
-    for space in (StateTable(likely_states(down)), WeightedBdd(down)):
+    for space in (TruthTable(likely_states(down)), WeightedBdd(down)):
         a, b, c, d = map(space.down, range(4))
         majority = space.at_least(3, [(a, 2), (b, 1), (c, 1), (d, 0)])
         level = space.with_terminals(space.choose(majority, 4, space.choose(d, 2, 0)), (1, 0, 5, 0, 3, 0))
