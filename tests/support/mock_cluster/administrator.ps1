@@ -108,7 +108,7 @@ function Read-Host([string] $Prompt) {
     $isTrue = switch -Wildcard ($Prompt) {
         'Is this confirmed*' { Test-Result $Seen }
         'Are the copies at Primary*' { $false }
-        { $_ -like 'Are * still waiting*' -or $_ -like 'Are the copies at Secondary*' } { [bool] $mock.Roles.Where({ $_.State -ne 'Online' }) }
+        { $_ -like 'Are * still waiting*' -or $_ -like 'Are the copies at the secondary*' } { [bool] $mock.Roles.Where({ $_.State -ne 'Online' }) }
         'Did the site fail*' { [bool] $mock.Nodes.Where({ $_.State -eq 'Down' }) }
         'Is the latest recovery point*' { $false }
         'Do these VMs have to return*' { $true }
