@@ -107,7 +107,7 @@ function Read-Host([string] $Prompt) {
     }
     $isTrue = switch -Wildcard ($Prompt) {
         'Is this confirmed*' { Test-Result $Seen }
-        'Are the copies at Primary*' { $false }
+        'Are the copies at the primary*' { $false }
         { $_ -like 'Are * still waiting*' -or $_ -like 'Are the copies at the secondary*' } { [bool] $mock.Roles.Where({ $_.State -ne 'Online' }) }
         'Did the site fail*' { [bool] $mock.Nodes.Where({ $_.State -eq 'Down' }) }
         'Is the latest recovery point*' { $false }
