@@ -2,7 +2,6 @@
 
 from enum import StrEnum
 
-from designer.base.memoize import memoize
 from designer.model.array import LunPair
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.condition import Case
@@ -48,7 +47,6 @@ def redirected_through(case: Case, vm: VirtualMachine, node_id: str) -> str:
     return "" if case.reaches_disks(vm, node_id) else case.carrier_of(vm, node_id) or ""
 
 
-@memoize(lambda _, vm: vm.luns)
 def has_halted_lun(case: Case, vm: VirtualMachine) -> bool:
     """Whether domino mode blocks any LUN of the VM."""
     return any(is_halted(case, case.design.lun(lun_id)) for lun_id in vm.luns)

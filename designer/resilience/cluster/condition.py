@@ -154,7 +154,6 @@ class Case:
             return self.ground.arrays_at_paths(node_id)
         return arrays_at_paths(self.design, self.down, self.design.node(node_id))
 
-    @memoize()
     def outside(self, node_ids: tuple[str, ...]) -> frozenset[str]:
         """Return the running nodes that are not among these."""
         return self.design.node_ids.difference(node_ids, self.down.nodes)
@@ -198,11 +197,7 @@ class Case:
         """
         if not vm.luns or self.design.group_of(vm.id) is None:
             return None
-        return self._carrier_of_luns(vm.luns, node_id)
-
-    @memoize()
-    def _carrier_of_luns(self, lun_ids: tuple[str, ...], node_id: str) -> str | None:
-        return self.carrier_of_volumes(tuple(map(self.design.lun, lun_ids)), node_id)
+        return self.carrier_of_volumes(tuple(map(self.design.lun, vm.luns)), node_id)
 
     def carrier_of_volumes(self, luns: Collection[LunPair], node_id: str) -> str | None:
         """Return the node that gives this node redirected access to all these LUNs, or None."""

@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from functools import cache, partial
 
 from designer.base.record import evolve
 from designer.base.units import US_PER_MS
@@ -24,16 +23,15 @@ def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
     Starts at the same instant share one storage queue. VMs with the same failover kind all get the time of the last of
     them. A volume fails over once: a later start does not repeat that, and a paused VM continues when it is online.
     """
-    case = recovery.case
+    case, design = recovery.case, recovery.case.design
     if case.copied:  # a VM whose resync ends before the cluster acts keeps its place in the start order
         by_vm = {start.vm.id: start for start in starts}
-        starts = [by_vm[vm.id] for vm in in_start_order(case.design, (start.vm for start in starts))]
+        starts = [by_vm[vm.id] for vm in in_start_order(design, (start.vm for start in starts))]
     copies = _copy_back_us(recovery, starts)
     begins = [
         max(start.released_us, copy_ready_us(case, start.option)) + copy_us
         for start, copy_us in zip(starts, copies, strict=True)
     ]
-    queue_us = cache(partial(start_queue_us, case.design))
     switched = _switched_us(recovery)
 
     # Queue the starts. A place in a queue is the number of starts up to and including this one.
@@ -47,7 +45,7 @@ def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
         last_booting[at_us, option.node, tier] = booting[at_us, option.node]
         last_queued[at_us, option.effort, tier] = queued[at_us]
         for lun_id in option.changes:
-            done_us = at_us + queue_us(on_node=1, groups=queued[at_us]) + start.storage_us
+            done_us = at_us + start_queue_us(design, on_node=1, groups=queued[at_us]) + start.storage_us
             switched[lun_id] = min(done_us, switched.get(lun_id, done_us))
 
     # Give each VM the wait of the last of its tier.
@@ -56,10 +54,10 @@ def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
         if start.storage_us:
             own_us -= _spared_us(recovery, start, at_us, max(map(switched.__getitem__, option.changes), default=0))
         boots, groups = last_booting[at_us, option.node, vm.tier], last_queued[at_us, option.effort, vm.tier]
-        rto_us = own_us + copy_us + queue_us(on_node=boots, groups=groups)
+        rto_us = own_us + copy_us + start_queue_us(design, on_node=boots, groups=groups)
         recovery.verdicts[vm.id] = evolve(start.verdict, vm=vm.id, node=option.node, rto_us=rto_us)
     for vm_id in recovery.paused:
-        online_us = max(map(switched.__getitem__, recovery.failovers[vm_id].changes)) + _mount_us(case.design)
+        online_us = max(map(switched.__getitem__, recovery.failovers[vm_id].changes)) + _mount_us(design)
         recovery.verdicts[vm_id] = evolve(recovery.verdicts[vm_id], rto_us=online_us)
     if any(wave.preemptions.displaced for wave in recovery.waves):
         time_preemptions(recovery, list(zip(starts, begins, strict=True)))
