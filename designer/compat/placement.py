@@ -106,7 +106,8 @@ def prospects(case: Case, quorum: Quorum, nodes: tuple[str, ...]) -> dict[str, P
     recovery = keep_running(replace(case, copied=copied_us(case, quorum)) if has_csv else case, quorum)
     if has_csv:
         continue_paused(recovery)
-    by_vm = {vm_id: Prospect(verdict.node) for vm_id, verdict in recovery.verdicts.items()}
     stopped = recovery.undecided()
+    waiting = {vm.id for vm in stopped}
+    by_vm = {vm_id: Prospect(recovery.verdict_of(vm_id).node) for vm_id in case.before.vm_ids if vm_id not in waiting}
     failovers = Failovers(case, quorum, nodes, recovery.claims).of(stopped)
     return by_vm | {vm.id: prospect_of(case, quorum, vm, failovers[vm.id].tiers(vm)) for vm in stopped}

@@ -71,7 +71,7 @@ class Condition:
         """
         places = list(self.vms)
         for vm_id, node_id in moved.items():
-            place = self._place_by_vm[vm_id]
+            place = self.position_by_vm[vm_id]
             if places[place][1] != node_id:
                 places[place] = (vm_id, node_id)
         return tuple(places)
@@ -87,7 +87,8 @@ class Condition:
         return any(pair.state in COPYING for pair in self.pairs)
 
     @cached_property
-    def _place_by_vm(self) -> dict[str, int]:
+    def position_by_vm(self) -> dict[str, int]:
+        """The index of each VM in ``vms``, by id."""
         return {vm_id: place for place, vm_id in enumerate(self.vm_ids)}
 
     def as_case(self, design: Design) -> "Case":
@@ -313,7 +314,7 @@ def is_unprotected(case: Case, after: Condition) -> bool:
     is_same = after.pairs == case.before.pairs
     return any(
         kind_of(design, design.lun(pair.lun)).is_unprotected(
-            design, after.down, pair, replicating=case.replicates(design.lun(pair.lun))
+            design, after.down, pair, replicating=case.base.replicates(design.lun(pair.lun))
         )
         for pair in _distinct_pairs(case.prior if is_same else Case(design, after, after.down))
     )

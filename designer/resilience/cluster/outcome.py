@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import fields
 from enum import StrEnum
 from operator import attrgetter
+from typing import Self
 
 from designer.base.record import record
 from designer.resilience.cluster.host_fit import Misfit
@@ -102,10 +103,30 @@ grounds_of = attrgetter(*(field.name for field in fields(VmVerdict) if field.nam
 """Return a key that is equal for verdicts with the same outcome for the same reasons."""
 
 
+class VmVerdicts(tuple[VmVerdict, ...]):
+    """The verdicts of all VMs, in the design's order. All but the ``notable`` ones say only that the VM runs as before.
+
+    When one node of sixty fails, its VMs are the notable ones, and no summary needs to look at the others.
+    """
+
+    notable: tuple[VmVerdict, ...]
+
+    @classmethod
+    def of(cls, everyone: Iterable[VmVerdict], notable: Iterable[VmVerdict]) -> Self:
+        verdicts = cls(everyone)
+        verdicts.notable = tuple(notable)
+        return verdicts
+
+
+def notable(vms: Iterable[VmVerdict]) -> Iterable[VmVerdict]:
+    """Skip the verdicts that are known to say only that the VM runs as before."""
+    return vms.notable if isinstance(vms, VmVerdicts) else vms
+
+
 def affected(vms: Iterable[VmVerdict]) -> tuple[VmVerdict, ...]:
     """Return the verdicts of the VMs that do not simply keep running, and that recovery covers."""
     unaffected = Outcome.N
-    return tuple([vm for vm in vms if vm.outcome is not unaffected and not vm.uncovered])
+    return tuple([vm for vm in notable(vms) if vm.outcome is not unaffected and not vm.uncovered])
 
 
 def worst_outcome(vms: Sequence[VmVerdict]) -> Outcome:

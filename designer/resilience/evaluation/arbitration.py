@@ -1,7 +1,5 @@
 """The effect of an arbitration between active-active arrays on the VMs that keep running."""
 
-from operator import attrgetter
-
 from designer.base.memoize import memoize
 from designer.base.record import evolve
 from designer.base.texts import Message, sentences
@@ -12,7 +10,7 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.access import running_node
 from designer.resilience.cluster.array_race import ruling_on
 from designer.resilience.cluster.condition import Case, Condition
-from designer.resilience.cluster.outcome import Outcome, VmVerdict
+from designer.resilience.cluster.outcome import Outcome, VmVerdict, notable
 from designer.resilience.failover.durations import crashed_for_us
 from designer.resilience.failover.pausing import pause_us
 from designer.resilience.failover.representatives import host_classes, pair_classes
@@ -95,7 +93,7 @@ def arbitration_text(case: Case, vms: tuple[VmVerdict, ...], after: Condition) -
     serving = {pair.lun: pair.writable for pair in one_sided if pair.state is PairState.SYNCHRONIZED}
     texts = (
         *(ruling_text(design, design.lun(lun_id), side, ruling) for (side, ruling, _), lun_id in alike.items()),
-        io_pause_text(design, max(map(attrgetter("io_pause_us"), vms), default=0)),
+        io_pause_text(design, max((vm.io_pause_us for vm in notable(vms)), default=0)),
         crossing_text(design, ((vm_id, node) for vm_id, node in after.vms if node is not None), serving),
     )
     return sentences(*texts) if any(texts) else None

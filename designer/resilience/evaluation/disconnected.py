@@ -27,7 +27,7 @@ def migrate_disconnected(recovery: RecoveryState) -> None:
     if not recovery.quorum.winners and not case.down.nodes.issuperset(cut):
         waiting = [verdict for verdict in verdicts.values() if _waits_for_switch(case, verdict)]
         verdicts |= {verdict.vm: evolve(verdict, disconnected=True) for verdict in waiting}
-    running = (verdicts[vm.id] for vm in design.vms if vm.is_vm)
+    running = (recovery.verdict_of(vm.id) for vm in design.vms if vm.is_vm)
     struck = [verdict for verdict in running if verdict.node in cut and verdict.started and verdict.outcome in _RUNNING]
     held, idle_us = held_mib(design) if struck else {}, 0
     for verdict in sorted(struck, key=lambda verdict: (verdict.rto_us or 0, natural_key(verdict.vm))):

@@ -65,7 +65,7 @@ class _SaveTimes:
 
     def _save(self, vm_id: str, node_id: str, needed_us: int) -> None:
         """Stop a VM. One that is itself recovering is saved once it runs."""
-        earlier = self._recovery.verdicts[vm_id]
+        earlier = self._recovery.verdict_of(vm_id)
         begins_us = max(needed_us, earlier.rto_us or 0)
         self._needed_us[vm_id] = begins_us  # it may displace others in turn
         self._saved_us[vm_id] = begins_us + self._transfer_us(vm_id)

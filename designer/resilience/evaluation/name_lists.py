@@ -1,5 +1,6 @@
 """Lists of element names for use in sentences. Long lists are shortened to counts."""
 
+from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 
 from designer.base.texts import Message, msg, msg_n
@@ -44,13 +45,14 @@ def _text(design: Design, node_ids: Sequence[str], *, first: _AllNodesPhrase, ot
     if len(node_ids) <= _MAX_NAMED_NODES:
         return msg("{names}", names=tuple(map(design.name_of, node_ids)))
     counts: list[Message] = []
+    totals = Counter(design.site_by_node.values())
+    among = Counter(map(design.site_by_node.get, set(node_ids)))
     for site in design.sites:
-        own = {node.id for node in design.nodes_in(site.id)}
-        count = len(own.intersection(node_ids))
-        if count and count == len(own):
+        count, total = among[site.id], totals[site.id]
+        if count and count == total:
             counts.append((other if counts else first)(count, site.name))
         elif count:
-            counts.append(msg("{n} of {total} nodes of {site}", n=count, total=len(own), site=site.name))
+            counts.append(msg("{n} of {total} nodes of {site}", n=count, total=total, site=site.name))
     return msg("{counts}", counts=tuple(counts))
 
 

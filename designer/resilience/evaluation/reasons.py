@@ -11,7 +11,7 @@ from designer.model.policy import FailoverPolicy
 from designer.model.tiers import is_from_backup
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.misfit_texts import LACKS
-from designer.resilience.cluster.outcome import RANK, Outcome, VmVerdict, affected, grounds_of
+from designer.resilience.cluster.outcome import RANK, Outcome, VmVerdict, affected, grounds_of, notable
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation import outcome_sentences as say
 from designer.resilience.evaluation.by_architecture import failure_model_of
@@ -58,9 +58,10 @@ def reason(
     kinds = {kind_of_vm[vm.vm] for vm in touched or vms}
     roles = not all(vm.is_vm for vm in design.vms_by_id(kinds))
     off = multimap((vm.misfit or Misfit.MEMORY, vm.vm) for vm in touched if vm.has_no_room and not vm.displaced)
-    carried = _redirected_text(design, [vm for vm in vms if vm.through and vm.outcome is Outcome.N], roles=roles)
-    pause = path_pause_text(max((vm.path_pause_us for vm in vms), default=0)) if design.uses_iscsi else None
-    left_out = (vm.vm for vm in vms if vm.uncovered and vm.stays_down) if design.cluster.requirements.tiers else ()
+    noted = tuple(notable(vms))
+    carried = _redirected_text(design, [vm for vm in noted if vm.through and vm.outcome is Outcome.N], roles=roles)
+    pause = path_pause_text(max((vm.path_pause_us for vm in noted), default=0)) if design.uses_iscsi else None
+    left_out = (vm.vm for vm in noted if vm.uncovered and vm.stays_down) if design.cluster.requirements.tiers else ()
     planned = sum(is_from_backup(design, design.vm(vm_id)) for vm_id in left_out)
     return sentences(
         None if quorum is None else quorum_text(design, quorum),

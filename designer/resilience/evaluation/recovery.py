@@ -10,7 +10,7 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
-from designer.resilience.cluster.outcome import VmVerdict
+from designer.resilience.cluster.outcome import VmVerdict, VmVerdicts
 from designer.resilience.cluster.storage_affinity import Claims, StorageAffinity, storage_affinity_of
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.placement import surviving_nodes
@@ -44,11 +44,17 @@ class Wave:
 
 @dataclass
 class RecoveryState:
-    """What is decided so far: verdicts and failovers by VM id, the memory in use, and the claims on shared storage."""
+    """What is decided so far: verdicts and failovers by VM id, the memory in use, and the claims on shared storage.
+
+    ``verdicts`` leaves out the VMs that run as before. Their verdicts are ``shared`` with other failures.
+    """
 
     case: Case
     quorum: Quorum
     verdicts: dict[str, VmVerdict]
+    shared: dict[str, VmVerdict]
+    """Has a key for every VM, in design order; ``verdicts`` overrides it."""
+
     loads: Loads
     claims: Claims
     stopped: tuple[VirtualMachine, ...]
@@ -73,6 +79,15 @@ class RecoveryState:
     def undecided(self) -> list[VirtualMachine]:
         """Return the VMs without a verdict, in design order."""
         return [vm for vm in self.stopped if vm.id not in self.verdicts]
+
+    def verdict_of(self, vm_id: str) -> VmVerdict:
+        """Return the verdict of any VM that is decided."""
+        return self.verdicts.get(vm_id) or self.shared[vm_id]
+
+    def all_verdicts(self) -> VmVerdicts:
+        """Return the result, once every VM is decided."""
+        own = sorted(self.verdicts, key=self.case.before.position_by_vm.__getitem__)
+        return VmVerdicts.of((self.shared | self.verdicts).values(), notable=map(self.verdicts.__getitem__, own))
 
     def place(self, vm: VirtualMachine, node_id: str, option: FailoverOption) -> None:
         """Record that the VM runs on the node after the storage failover of ``option``."""
@@ -123,9 +138,9 @@ class RecoveryState:
         return [(option for option in tier if arrays.issubset(reached(option.node))) for tier in tiers]
 
 
-def claims_of(case: Case, verdicts: Iterable[VmVerdict]) -> Claims:
-    """Return the storage claims of the running VMs among these."""
-    return Claims(case.design, _affinity(case.prior), (verdict.vm for verdict in verdicts if verdict.node))
+def claims_of(case: Case, running: Iterable[str]) -> Claims:
+    """Return the storage claims of the running VMs with these ids."""
+    return Claims(case.design, _affinity(case.prior), running)
 
 
 @memoize()

@@ -121,7 +121,7 @@ def fail_over_faulty_groups(recovery: RecoveryState) -> None:
     broken = {resource.partition("/")[0] for resource in case.down.resources}
     for vm in case.design.vms if broken else ():
         group = case.design.group_of(vm.id)
-        untouched = group is not None and group.id in broken and verdicts[vm.id].outcome is Outcome.N
+        untouched = group is not None and group.id in broken and recovery.verdict_of(vm.id).outcome is Outcome.N
         way = repeated_failover(case, vm, _available_options(recovery, vm)) if untouched else None
         if way is not None:
             outcome = outcome_of(way.option, quorum)
@@ -132,9 +132,9 @@ def fail_over_faulty_groups(recovery: RecoveryState) -> None:
 def _available_options(recovery: RecoveryState, vm: VirtualMachine) -> tuple[FailoverOption, ...]:
     """Return a group's options while other VMs stay put: nodes on which it fits, with no storage conflict."""
     case = recovery.case
-    verdicts = ((other, recovery.verdicts[other.id]) for other in case.design.vms if other.id != vm.id)
+    verdicts = ((other, recovery.verdict_of(other.id)) for other in case.design.vms if other.id != vm.id)
     others = [(other, verdict) for other, verdict in verdicts if verdict.started]
-    claims, loads = claims_of(case, (verdict for _, verdict in others)), Loads(case.design)
+    claims, loads = claims_of(case, (verdict.vm for _, verdict in others if verdict.node)), Loads(case.design)
     for other, verdict in others:
         if verdict.node is not None:
             loads.add(other, verdict.node)

@@ -3,7 +3,7 @@
 from designer.model.design import Design, Element
 from designer.model.products import mediator_of
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
-from designer.resilience.cluster.outcome import AUTOMATIC, RANK, VmVerdict
+from designer.resilience.cluster.outcome import AUTOMATIC, RANK, VmVerdict, notable
 from designer.resilience.evaluation.verdict import Verdict
 from designer.storage.failover_table import LOSS_RANK, DataLoss
 from designer.topology.carriers import cable_routes
@@ -35,7 +35,7 @@ def left_down(verdict: Verdict) -> tuple[VmVerdict, ...]:
 
 def losing_writes(verdict: Verdict) -> tuple[VmVerdict, ...]:
     """Return the VMs that can lose acknowledged writes."""
-    return tuple(vm for vm in verdict.vms if vm.data_loss is not DataLoss.NONE and not vm.uncovered)
+    return tuple(vm for vm in notable(verdict.vms) if vm.data_loss is not DataLoss.NONE and not vm.uncovered)
 
 
 def does_harm(ending: Verdict) -> bool:

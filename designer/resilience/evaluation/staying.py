@@ -2,7 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from itertools import filterfalse
 
 from designer.base.ids import natural_key
 from designer.base.memoize import memoize
@@ -47,21 +46,51 @@ class NodeVms:
     held_mib: int = 0
 
 
+@record
+class _Staying:
+    """The VMs that stay unless their nodes fail or lose quorum. All failures of nodes alone share this.
+
+    ``verdicts`` has a key for every VM, in design order, also for the ``stopped`` ones, which do not stay in any case.
+    ``notable`` are those verdicts that say more than that the VM runs as before.
+    """
+
+    by_node: tuple[NodeVms, ...]
+    verdicts: dict[str, VmVerdict]
+    notable: Mapping[str, VmVerdict]
+    stopped: frozenset[str]
+
+
+_UNDECIDED = VmVerdict("", Outcome.O, None, DataLoss.NONE, None, started=False)
+"""Holds the place of a stopped VM among the verdicts, until its recovery is decided."""
+
+
 def keep_running(case: Case, quorum: Quorum) -> RecoveryState:
     """Begin a recovery with the VMs that either keep running or cannot come online anywhere."""
-    verdicts: dict[str, VmVerdict] = {}
-    running = []
-    held_mib: defaultdict[str, int] = defaultdict(int)
-    for there in _staying(case):
-        if there.node is not None:
-            if there.node in case.down.nodes or (there.clustered and not quorum.lives(there.node)):
-                continue
-            running.append((there.node, there.ids))
-            held_mib[there.node] += there.held_mib
-        verdicts |= there.verdicts
-    loads = Loads(case.design, running, held_mib)
-    stopped = case.design.vms_by_id(filterfalse(verdicts.__contains__, case.before.vm_ids))
-    return RecoveryState(case, quorum, verdicts, loads, claims_of(case, verdicts.values()), stopped)
+    staying = _staying(case.base)
+    stopped, verdicts = set(staying.stopped), dict(staying.notable)
+    running: list[NodeVms] = []
+    for there in staying.by_node:
+        if there.node is None:
+            continue
+        if there.node in case.down.nodes or (there.clustered and not quorum.lives(there.node)):
+            stopped.update(there.verdicts)
+        elif there.carried and not _keeps_carriers(case, there):
+            stopped.update(there.verdicts)
+            for remaining in _examined_again(case, there):
+                stopped.difference_update(remaining.verdicts)
+                verdicts |= remaining.verdicts
+                running.append(remaining)
+        else:
+            running.append(there)
+    return RecoveryState(
+        case,
+        quorum,
+        verdicts={vm_id: verdict for vm_id, verdict in verdicts.items() if vm_id not in stopped},
+        shared=staying.verdicts,
+        loads=_loads_of(case.design, running),
+        claims=claims_of(case, (vm_id for there in running for vm_id in there.ids)),
+        stopped=case.design.vms_by_id(sorted(stopped, key=case.before.position_by_vm.__getitem__)),
+    )
 
 
 def continue_paused(recovery: RecoveryState) -> None:
@@ -115,13 +144,14 @@ def _pause(case: Case, quorum: Quorum, failover: Failover) -> tuple[int, int] | 
     return notice_us(case, quorum, failover.vm), case.design.cluster.timings.disk_io_timeout_ms * US_PER_MS + limit_us
 
 
-def _staying(case: Case) -> Iterator[NodeVms]:
-    """Yield the VMs by node. After node failures, only those that lose a redirecting node are examined again."""
-    for there in _all_by_node(case.base):
-        if there.carried and not _keeps_carriers(case, there):
-            yield from _vms_by_node(case, dict.fromkeys(map(host_classes(case.base).of.__getitem__, there.verdicts)))
-        else:
-            yield there
+def _loads_of(design: Design, running: Iterable[NodeVms]) -> Loads:
+    vm_ids = []
+    held_mib: defaultdict[str, int] = defaultdict(int)
+    for there in running:
+        if there.node is not None:
+            vm_ids.append((there.node, there.ids))
+            held_mib[there.node] += there.held_mib
+    return Loads(design, vm_ids, held_mib)
 
 
 def _keeps_carriers(case: Case, there: NodeVms) -> bool:
@@ -130,9 +160,25 @@ def _keeps_carriers(case: Case, there: NodeVms) -> bool:
     return all(case.carrier_of(vm, there.node or "") == there.verdicts[vm.id].through for vm in carried)
 
 
+def _examined_again(case: Case, there: NodeVms) -> Iterator[NodeVms]:
+    """Return those of the node's VMs that stay although a node that carried I/O for some of them has failed."""
+    class_of = host_classes(case.base).of
+    return _vms_by_node(case, dict.fromkeys(class_of[vm_id] for vm_id in there.verdicts))
+
+
 @memoize()
-def _all_by_node(case: Case) -> tuple[NodeVms, ...]:
-    return tuple(_vms_by_node(case, host_classes(case).members))
+def _staying(case: Case) -> _Staying:
+    by_node = tuple(_vms_by_node(case, host_classes(case).members))
+    decided: dict[str, VmVerdict] = {}
+    for there in by_node:
+        decided |= there.verdicts
+    unaffected = Outcome.N
+    return _Staying(
+        by_node,
+        verdicts=dict.fromkeys(case.before.vm_ids, _UNDECIDED) | decided,
+        notable={vm.vm: vm for vm in decided.values() if vm.through or vm.outcome is not unaffected},
+        stopped=frozenset(case.before.vm_ids).difference(decided),
+    )
 
 
 def _vms_by_node(case: Case, firsts: Iterable[str]) -> Iterator[NodeVms]:

@@ -9,7 +9,16 @@ from designer.base.texts import Message
 from designer.model.design import Design
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.host_fit import Misfit
-from designer.resilience.cluster.outcome import AUTOMATIC, MANUAL, RANK, Outcome, VmVerdict, affected, worst_outcome
+from designer.resilience.cluster.outcome import (
+    AUTOMATIC,
+    MANUAL,
+    RANK,
+    Outcome,
+    VmVerdict,
+    affected,
+    notable,
+    worst_outcome,
+)
 from designer.resilience.cluster.votes import Quorum
 from designer.storage.failover_table import LOSS_RANK, DataLoss
 
@@ -26,8 +35,8 @@ class Verdict:
     explains what active-active arrays do, and ``pool`` the part about the storage pool. ``resync_due`` names the
     VMs that Hyper-V Replica must resynchronize.
 
-    ``vms`` lists every VM in the design's order. Only the entries of the :attr:`affected` VMs are this verdict's own;
-    the others are shared by all failures. ``reason`` is worded when it is first read.
+    ``vms`` lists every VM in the design's order, but the entries of those that run as before are shared with other
+    verdicts. ``reason`` is worded when it is first read.
     """
 
     outcome: Outcome
@@ -53,24 +62,24 @@ class Verdict:
     @cached_property
     def io_pause_us(self) -> int:
         """How long the I/O of VMs that keep running stops while arrays arbitrate or an iSCSI path fails over."""
-        paused = [vm for vm in self.vms if vm.io_pause_us or vm.path_pause_us]
+        paused = [vm for vm in notable(self.vms) if vm.io_pause_us or vm.path_pause_us]
         return max((max(vm.io_pause_us, vm.path_pause_us) for vm in paused), default=0)
 
     @property
     def held_us(self) -> int:
         """The part of ``rto_us`` spent waiting for failed nodes (ResiliencyDefaultPeriod)."""
-        return max(((vm.rto_us or 0, vm.held_us) for vm in self.vms if vm.started), default=(0, 0))[1]
+        return max(((vm.rto_us or 0, vm.held_us) for vm in notable(self.vms) if vm.started), default=(0, 0))[1]
 
     @property
     def misfits(self) -> tuple[Misfit, ...]:
         """The reason for each of ``not_started``."""
-        reasons = {vm.vm: vm.misfit for vm in self.vms} if self.not_started else {}
+        reasons = {vm.vm: vm.misfit for vm in notable(self.vms)} if self.not_started else {}
         return tuple(reasons[vm_id] or Misfit.MEMORY for vm_id in self.not_started)
 
     @cached_property
     def left_out(self) -> tuple[str, ...]:
         """The VMs that stay off as planned or without a replica, although the outcome does not count them."""
-        uncovered = [vm for vm in self.vms if vm.uncovered and not vm.never_ran]
+        uncovered = [vm for vm in notable(self.vms) if vm.uncovered and not vm.never_ran]
         return tuple(vm.vm for vm in uncovered if vm.outcome is Outcome.O or not vm.started)
 
     @property

@@ -14,7 +14,7 @@ from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.resilience.cluster.condition import Case, Condition, at_start, case_of_loss, is_unprotected
 from designer.resilience.cluster.fault_syntax import Instant, LossKind, newly_down
-from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected
+from designer.resilience.cluster.outcome import Outcome, VmVerdict, affected, notable
 from designer.resilience.cluster.votes import Quorum, count_votes
 from designer.resilience.evaluation.arbitration import arbitration_text, with_io_pauses
 from designer.resilience.evaluation.disconnected import migrate_disconnected
@@ -141,7 +141,7 @@ def _recover(case: Case, quorum: Quorum, *, is_unattended: bool = False) -> tupl
     time_starts(recovery, starts)  # 6. Times
     fail_over_faulty_groups(recovery)
     migrate_disconnected(recovery)
-    return recovery, with_io_pauses(case, tuple(map(recovery.verdicts.__getitem__, case.before.vm_ids)))
+    return recovery, with_io_pauses(case, recovery.all_verdicts())
 
 
 def _evaluate_case(case: Case, quorum: Quorum, rest: tuple[Instant, ...], earlier: tuple[VmVerdict, ...]) -> Verdict:
@@ -157,7 +157,7 @@ def _evaluate_case(case: Case, quorum: Quorum, rest: tuple[Instant, ...], earlie
 
 
 def _excused(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict, ...]:
-    return with_uncovered(vms, off_as_planned(case.design, case.down, (vm.vm for vm in vms if vm.stays_down)))
+    return with_uncovered(vms, off_as_planned(case.design, case.down, (vm.vm for vm in notable(vms) if vm.stays_down)))
 
 
 def _verdict(case: Case, quorum: Quorum, vms: tuple[VmVerdict, ...], after: Condition) -> Verdict:
