@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
+from functools import cache, partial
 
 from designer.base.record import evolve
 from designer.base.units import US_PER_MS
@@ -32,6 +33,7 @@ def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
         max(start.released_us, copy_ready_us(case, start.option)) + copy_us
         for start, copy_us in zip(starts, copies, strict=True)
     ]
+    queue_us = cache(partial(start_queue_us, design))
     switched = _switched_us(recovery)
 
     # Queue the starts. A place in a queue is the number of starts up to and including this one.
@@ -45,7 +47,7 @@ def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
         last_booting[at_us, option.node, tier] = booting[at_us, option.node]
         last_queued[at_us, option.effort, tier] = queued[at_us]
         for lun_id in option.changes:
-            done_us = at_us + start_queue_us(design, on_node=1, groups=queued[at_us]) + start.storage_us
+            done_us = at_us + queue_us(on_node=1, groups=queued[at_us]) + start.storage_us
             switched[lun_id] = min(done_us, switched.get(lun_id, done_us))
 
     # Give each VM the wait of the last of its tier.
@@ -54,7 +56,7 @@ def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
         if start.storage_us:
             own_us -= _spared_us(recovery, start, at_us, max(map(switched.__getitem__, option.changes), default=0))
         boots, groups = last_booting[at_us, option.node, vm.tier], last_queued[at_us, option.effort, vm.tier]
-        rto_us = own_us + copy_us + start_queue_us(design, on_node=boots, groups=groups)
+        rto_us = own_us + copy_us + queue_us(on_node=boots, groups=groups)
         recovery.verdicts[vm.id] = evolve(start.verdict, vm=vm.id, node=option.node, rto_us=rto_us)
     for vm_id in recovery.paused:
         online_us = max(map(switched.__getitem__, recovery.failovers[vm_id].changes)) + _mount_us(design)
