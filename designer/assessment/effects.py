@@ -114,8 +114,11 @@ class SingleEffects:
 @memoize_across_names
 def single_evaluations(design: Design) -> tuple[tuple[FailureKind, Evaluation], ...]:
     verdict_of = verdicts_of(design)
-    losses = _single_losses(design).items()
-    return tuple((kind, evaluation_of(design, ((loss,),), verdict_of((loss,)))) for loss, kind in losses)
+    losses = _single_losses(design)
+    # The window checks the rules at the same time, and they ask for these verdicts from the first to the last.
+    # From opposite ends the two share the work; in the same order both would evaluate each failure.
+    verdicts = {loss: verdict_of((loss,)) for loss in reversed(list(losses))}
+    return tuple((kind, evaluation_of(design, ((loss,),), verdicts[loss])) for loss, kind in losses.items())
 
 
 def single_effects(design: Design) -> SingleEffects:
