@@ -191,7 +191,7 @@ class _Transitions:
         return critical
 
     def likeliest_states(self, query: TransitionQuery) -> dict[Transition, State]:
-        states = {}
+        states: dict[Transition, State] = {}
         for (variable, change), rows in self._critical_rows[query].items():
             if change is not DowntimeKind.OUT:
                 states[variable, change] = self._listed.state_at(min(rows))
