@@ -89,7 +89,7 @@ def _equipment(chosen: Assessment) -> Iterator[Message]:
     yield msg("The design has {items}.", items=(*servers, *arrays))
     alike = group_by(circuit_orders(design), lambda order: (order.kind, order.rate_mbit))
     if circuits := tuple(circuits_text(orders) for orders in alike.values()):
-        yield msg("Its circuits are {circuits}.", circuits=circuits)
+        yield msg("From the carrier it needs {circuits}.", circuits=circuits)
     if any(part.owned for part in listed_parts(design)):
         yield msg("Equipment that you already own is not in the price.")
 
