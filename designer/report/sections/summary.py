@@ -127,6 +127,8 @@ class _Page:
         lacks_figures = set(case).isdisjoint(drawbacks(advice.chosen))
         has_room = self.risk_count > 1  # the table has the figures too
         site_loss = writer_of(advice.chosen.design).site_loss(advice.chosen, with_figures=lacks_figures and has_room)
+        if not has_room and not lacks_figures:  # the drawbacks say it
+            site_loss = None
         steps = (
             Paragraph(step.brief if self._is_brief else step.text, label=msg("{title}.", title=step.title))
             for step in advice.steps

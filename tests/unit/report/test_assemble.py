@@ -274,7 +274,7 @@ def test_registers_show_only_the_columns_somebody_filled() -> None:
     heads = [
         [shown(column.title) for column in block.columns] for block in blocks(document) if isinstance(block, Table)
     ]
-    assert [head for head in heads if head[0] == "ID"] == [["ID", "Risk", "Owner"]]
+    assert [head for head in heads if "Owner" in head] == [["Risk", "Owner"]]
 
 
 def test_the_profiles_say_different_things(evidence: Evidence, high_level: Document) -> None:

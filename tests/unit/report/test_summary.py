@@ -5,7 +5,6 @@ import pytest
 
 from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
-from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.era import Era
 from designer.model.policy import Costs, EnablerProduct
@@ -24,6 +23,7 @@ from designer.report.sections.registers import registers_section
 from designer.report.sections.summary import summary_blocks, summary_section
 from tests.support.designs import changed_all, with_settings
 from tests.support.shipped import gathered, sample_project
+from tests.support.summary_words import diagram_words
 
 SMALL = build(Blueprint(2, 1, vms=2))
 
@@ -38,12 +38,6 @@ def plain(text):
 
 def text_of(block):
     return "\n".join(map(plain, texts_in((block,))))
-
-
-def diagram_words(evidence):
-    """The labels of the diagram are extracted with the page's text, but nobody reads them as prose."""
-    (figure,) = (block for block in summary_section(evidence).blocks if isinstance(block, Figure))
-    return sum(len(label.text.split()) for label, _ in texts_of(figure.scene.marks))
 
 
 def tables(section):

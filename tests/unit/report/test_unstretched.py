@@ -25,6 +25,7 @@ from designer.report.office.worksheets import worksheets
 from designer.report.profile import Profile
 from designer.report.sections.control import title_of
 from tests.support.shipped import sample_project
+from tests.support.summary_words import diagram_words
 from tests.support.unstretched import replicated, single_site
 
 SECOND_SITE = re.compile(
@@ -199,7 +200,8 @@ def test_a_mixed_project_keeps_the_limits_whichever_is_the_subject(subject, lang
 
     assert len(pages) <= 18
     assert ("Decision requested" if language == "en" else "Požadované rozhodnutí") in pages[2]
-    assert len(pages[2].split()) <= 300
+    labels = diagram_words(gather(mixed(subject), translator(language), BundledRuler()))
+    assert len(pages[2].split()) - labels <= 300
 
 
 @pytest.mark.slow
@@ -207,7 +209,8 @@ def test_the_summary_of_the_sample_fits_without_being_cut():
     evidence = gather(sample_project("stretch-or-replicate"), ENGLISH, BundledRuler())
     text = rendered(texts_of(assemble(evidence, Profile.HLD, "")))
 
-    assert "Failover to the standby is manual: it takes about" in text
+    assert "Failover to the standby is manual." in text
+    assert "manual, 49 min, 7.4 min of data lost" in text.replace("\u00a0", " ")
     assert "Background" not in text
 
 

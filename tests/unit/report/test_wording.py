@@ -85,5 +85,5 @@ def test_default_names_read_as_words_inside_a_sentence():
 
 
 @pytest.mark.slow
-def test_the_summary_leaves_the_diagram_to_the_architecture_chapter():
-    assert not any(isinstance(block, Figure) for block in summary_section(gathered("active-active"), ()).blocks)
+def test_the_summary_has_the_diagram():
+    assert any(isinstance(block, Figure) for block in summary_section(gathered("active-active"), ()).blocks)

@@ -134,7 +134,7 @@ def risks_headline(assessment: Assessment) -> Message:
     """Say whether a single failure loses data, which is what a client asks first."""
     label, singles = assessment.design.label, assessment.singles.of()
     if any(effect.rpo_s for effect in singles):
-        return msg("One failure can lose data, and other risks remain in {label}", label=label)
+        return msg("One failure can lose data; other risks remain in {label}", label=label)
     if count := max((effect.planned_off_count for effect in singles), default=0):
         return msg_n(
             "{n} VM relies on backup, and risks remain in {label}",
