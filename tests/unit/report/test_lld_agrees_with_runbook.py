@@ -34,10 +34,10 @@ def one_site():
 
 
 def test_the_capacity_targets_name_their_failure(stretched, one_site):
-    averaged = "averaged over the nodes that survive the worst failure"
+    averaged = "averaged over the nodes that are left after the loss of"
 
-    assert f"{averaged} (the primary site)" in said(requirements_table(stretched).note)
-    assert f"{averaged} (P1)" in said(requirements_table(one_site).note)
+    assert f"{averaged} the primary site." in said(requirements_table(stretched).note)
+    assert f"{averaged} P1." in said(requirements_table(one_site).note)
 
 
 def test_an_outage_at_one_site_names_the_procedure_that_ends_it(one_site):

@@ -19,7 +19,7 @@ from designer.assets.samples import SAMPLES, sample
 from designer.base.errors import UnknownElement
 from designer.comparison.compare import compare
 from designer.costs.bill import costs
-from designer.costs.parts import parts_of
+from designer.costs.parts import OTHER, parts_of
 from designer.model.prices import PriceList
 from designer.model.project import Project
 from designer.model.requirements import FactOrigin
@@ -218,7 +218,10 @@ def test_every_part_of_the_large_sample_has_an_example_price():
     project = opened("active-active")
 
     for design in project.designs:
-        assert [item.part for item in costs(design, project.prices).parts] == list(parts_of(design))
+        *priced, services = (item.part for item in costs(design, project.prices).parts)
+
+        assert priced == [part for part in parts_of(design) if part.kind != OTHER]
+        assert str(services.title) == "Installation services"
         assert "example prices" in str(costs(design, project.prices).text)
 
 

@@ -91,7 +91,9 @@ def test_the_key_rows_of_the_article():
         OverviewTopic.SITE_SWITCH,
         OverviewTopic.LINK_NEED,
     }
-    assert ["MirrorView/CE" in str(caveat) for caveat in key_caveats(compared("article"))] == [True]
+    product, equipment = map(str, key_caveats(compared("article")))
+    assert "MirrorView/CE" in product
+    assert equipment.startswith("The client's own equipment is not in the cost")
 
 
 def test_the_best_cell_of_a_row_is_marked_unless_all_are_equal():
