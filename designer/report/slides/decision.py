@@ -87,7 +87,8 @@ def _equipment(chosen: Assessment) -> Iterator[Message]:
     servers = [_servers_text(lot) for lot in chosen.hardware.lots]
     arrays = [msg_n("{n} array", "{n} arrays", len(design.arrays))] if design.arrays else []
     yield msg("The design has {items}.", items=(*servers, *arrays))
-    alike = group_by(circuit_orders(design), lambda order: (order.kind, order.rate_mbit))
+    to_order = [order for order in circuit_orders(design) if not order.owned]
+    alike = group_by(to_order, lambda order: (order.kind, order.rate_mbit))
     if circuits := tuple(circuits_text(orders) for orders in alike.values()):
         yield msg("From the carrier it needs {circuits}.", circuits=circuits)
     if any(part.owned for part in listed_parts(design)):

@@ -1,12 +1,12 @@
 """The few figures by which a director compares the variants: a table in the summary, and one on a slide."""
 
 from collections.abc import Sequence
-from math import inf
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import targets_label
 from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
+from designer.assessment.failure_rating import rate_worst
 from designer.assessment.outcome_words import lost_data_note
 from designer.assessment.target_texts import target_names
 from designer.assessment.targets import rto_text
@@ -19,6 +19,7 @@ from designer.report.content import Cell, Tone
 from designer.report.left_out import left_out_of_bill
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.advice import ClientAdvice
+from designer.report.terms import JUDGEMENT
 from designer.requirements.equipment_texts import uncounted_cost_text
 from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, worded_for
@@ -83,11 +84,11 @@ class VariantFigures:
 
 
 def server_failure_cell(variant: Assessment) -> Cell:
-    return _outcome(variant.singles.worst_case(FailureKind.NODE), with_count=True)
+    return _outcome(variant, FailureKind.NODE, with_count=True)
 
 
 def site_loss_cell(variant: Assessment) -> Cell:
-    return _outcome(variant.singles.worst_case(FailureKind.SITE), with_count=False)
+    return _outcome(variant, FailureKind.SITE, with_count=False)
 
 
 def targets_cell(variant: Assessment, *, names_missed: bool) -> Cell:
@@ -100,12 +101,19 @@ def targets_cell(variant: Assessment, *, names_missed: bool) -> Cell:
     return Cell(text, Tone.CAUTION if variant.errors else Tone.PLAIN)
 
 
-def _outcome(worst: WorstCase | None, *, with_count: bool) -> Cell:
+def _outcome(variant: Assessment, kind: FailureKind, *, with_count: bool) -> Cell:
+    """The colour is Compare's, where only what is doubtful or bad has one."""
+    worst = variant.singles.worst_case(kind)
     if worst is None or not worst.rto_s:
         return Cell("–")
+    tone = JUDGEMENT[rate_worst(variant.design, worst.effects).tone]
+    return Cell(_outcome_text(worst, with_count=with_count), Tone.PLAIN if tone is Tone.GOOD else tone)
+
+
+def _outcome_text(worst: WorstCase, *, with_count: bool) -> Message:
     if worst.off_count:
         off = max(len(effect.left_off) + effect.planned_off_count for effect in worst.effects)
-        return Cell(msg_n("{n} VM stays off", "{n} VMs stay off", off), Tone.BAD)
+        return msg_n("{n} VM stays off", "{n} VMs stay off", off)
     effect = worst.gravest
     if not effect.is_automatic:
         how = msg_in("recovery", "manual")
@@ -115,8 +123,7 @@ def _outcome(worst: WorstCase | None, *, with_count: bool) -> Cell:
         how = msg_in("recovery", "automatic")
     text = msg("{first}, {second}", first=how, second=rto_text(worst.slowest))
     if worst.lossiest.data_loss is DataLoss.INTERVAL:
-        text = msg("{first}, {second}", first=text, second=lost_data_note(worst.rpo_s))
-        return Cell(text, Tone.BAD if worst.rpo_s == inf else Tone.CAUTION)
+        return msg("{first}, {second}", first=text, second=lost_data_note(worst.rpo_s))
     if worst.rpo_s:
-        text = msg("{first}, {second}", first=text, second=msg("data may be lost"))
-    return Cell(text, Tone.BAD if worst.rto_s == inf or effect.is_harmful else Tone.PLAIN)
+        return msg("{first}, {second}", first=text, second=msg("data may be lost"))
+    return text

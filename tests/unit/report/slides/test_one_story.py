@@ -4,6 +4,7 @@ from functools import cache
 
 import pytest
 
+from designer.assessment.outcome_words import Judgement
 from designer.base.texts import ENGLISH
 from designer.comparison.summary.key_rows import OverviewTopic, key_rows
 from designer.drawing.graphics.ruler import BundledRuler
@@ -11,10 +12,11 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
-from designer.report.content import Cell, Paragraph, Section, Table, texts_in
+from designer.report.content import Cell, Paragraph, Section, Table, Tone, texts_in
 from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.sections.story.headlines import failure_headline
+from designer.report.sections.story.variant_figures import site_loss_cell
 from designer.report.sections.summary import summary_section
 from designer.report.slides.compose import build_deck
 from designer.report.slides.deck import SlideTable, SlideTextBox, SlideTopic
@@ -180,3 +182,11 @@ def test_a_manual_failover_is_called_manual():
     headline = plain(failure_headline(gathered("article").chosen.assessment))
 
     assert headline == "If the primary site is lost, an administrator restarts all VMs in 62 min"
+
+
+def test_a_manual_failover_that_the_client_accepts_has_the_same_colour_as_in_compare():
+    place = [variant.design.label for variant in compared("article").assessments].index("2+1")
+    in_compare = next(row for row in key_rows(compared("article")) if row.topic is OverviewTopic.SITE).answers[place]
+
+    assert in_compare.tone is Judgement.DOUBTFUL
+    assert site_loss_cell(gathered("article").chosen.assessment).tone is Tone.CAUTION
