@@ -152,10 +152,14 @@ def _off_and_waiting(design: Design, worst: WorstCase) -> Message:
     effect = _most_off(worst)
     from_backup = effect.left_off_from_backup
     protected = len(effect.left_off) - from_backup
-    unprotected = msg_n("{n} VM that relies on backup stays off.", "{n} VMs that rely on backup stay off.", from_backup)
-    return sentences(
-        _stay_off(design, protected) if protected else None, unprotected if from_backup else None, *_also_down(effect)
-    )
+    counts = []
+    if protected:
+        counts.append(_stay_off(design, protected))
+    if from_backup:
+        counts.append(
+            msg_n("{n} VM that relies on backup stays off.", "{n} VMs that rely on backup stay off.", from_backup)
+        )
+    return sentences(*counts, *_also_down(effect))
 
 
 def _also_down(effect: Effect) -> Iterator[Message]:

@@ -1,4 +1,4 @@
-"""Paints a slide in its own points: the part that stands still, and the frames of its film."""
+"""Paints a slide in its own points: its static part, and the frames of its film."""
 
 from PySide6.QtCore import QRectF, Qt
 from PySide6.QtGui import QImage, QPainter, QTransform

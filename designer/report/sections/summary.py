@@ -102,8 +102,13 @@ def _pages(evidence: Evidence, reasons: Sequence[Text]) -> tuple[Section, Sectio
 
 def _word_count(blocks: tuple[Block, ...], translator: Translator) -> int:
     """A figure's alternative text is not printed."""
-    printed = tuple(replace(block, alt="") if isinstance(block, Figure) else block for block in blocks)
-    return sum(len(translator.render(text).split()) for text in texts_in(printed))
+    printed: list[Text] = []
+    for block in blocks:
+        if isinstance(block, Figure):
+            printed.append(block.caption)
+        else:
+            printed += texts_in((block,))
+    return sum(len(translator.render(text).split()) for text in printed)
 
 
 class _Page:

@@ -32,7 +32,11 @@ class Cells:
     def _as_in(self, state: State, conditions: tuple[int, ...]) -> int:
         """Return the condition "each condition has the value that it has in this state"."""
         diagram = self._diagram
-        return diagram.every(when if diagram.value_in(when, state) else diagram.negation(when) for when in conditions)
+        as_in_state = []
+        for condition in conditions:
+            holds = diagram.value_in(condition, state)
+            as_in_state.append(condition if holds else diagram.negation(condition))
+        return diagram.every(as_in_state)
 
     def _node_conditions(self, node: Node) -> Iterator[int]:
         shared, up = self._shared, self._shared.lost.up("nodes", node.id)

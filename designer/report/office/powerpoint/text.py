@@ -37,7 +37,7 @@ class SlideTextWriter:
         return text_frame(area.anchor, padding) + (paragraphs or "<a:p/>")
 
     def paragraph(self, text: SlideText, lines: Sequence[str] = (), *, is_centred: bool = False) -> str:
-        """Without ``lines``, the text wraps by itself. Its own line breaks become spaces, as in the window."""
+        """Without ``lines``, the text wraps automatically. Its own line breaks become spaces, as in the window."""
         hanging = -emu(BULLET_INDENT) if text.has_bullet else 0
         level = 1 if text.is_indented else 0
         layout = (

@@ -79,7 +79,10 @@ def _waves_table(design: Design, moves: Sequence[MoveWave], *, has_inventory: bo
             figures.append(_time(wave.replicated_gib, replication_rate))
         origin = FigureOrigin.ASSUMED if wave.is_size_assumed else FigureOrigin.COMPUTED
         name = msg("{number}. {name}", number=number, name=wave.name) if len(moves) > 1 else wave.name
-        cells = (Cell(figure, origin=FigureOrigin.COMPUTED if figure == "–" else origin) for figure in figures)
+        cells = []
+        for figure in figures:
+            is_blank = figure == "–"  # a dash is not marked as assumed
+            cells.append(Cell(figure) if is_blank else Cell(figure, origin=origin))
         rows.append((Cell(name, strong=True), msg("{value}", value=wave.vm_count), *cells))
     columns = (Column(msg("Wave"), share=2), *(Column(title, Align.RIGHT) for title in titles))
     note = sentences(
