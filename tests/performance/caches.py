@@ -1,7 +1,6 @@
 """What each cache saves: its hits times the mean processor time of a miss, over the commands and the window.
 
-``python -m tests.performance.caches`` prints the table that ``caches.tsv`` holds. The method is described in
-docs/performance.md.
+``python -m tests.performance.caches`` prints the table that ``caches.tsv`` holds.
 """
 
 import contextlib

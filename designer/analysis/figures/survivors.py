@@ -253,7 +253,6 @@ def _targets(reduced: Design) -> dict[str, tuple[FailoverOption, ...]]:
     return {vm.id: options(case, vm, node_ids) for vm in reduced.vms}
 
 
-@memoize(same=same_except(*PLACEMENT_NEUTRAL_FIELDS))
 def _after_drains(design: Design) -> tuple[_PlacementIds, ...]:
     held, reduced = held_mib(design), design.reduced
     brought = {vm.id: max(vm.memory.startup_mib, held[vm.id]) + vm.memory.overhead_mib for vm in design.vms}

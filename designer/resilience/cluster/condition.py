@@ -207,7 +207,6 @@ class Case:
             return None
         return self._first_carrier(tuple(map(self.sides, luns)), node_id)
 
-    @memoize()
     def _members_reaching(self, open_sides: tuple[tuple[str, ...], ...]) -> list[str]:
         return [member for member in self.before.votes.members if self._reaches(member, open_sides)]
 

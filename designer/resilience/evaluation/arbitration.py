@@ -38,7 +38,6 @@ def _active_luns(case: Case) -> tuple[LunPair, ...]:
     return tuple(lun for lun in case.design.luns if kind_of(case.design, lun).has_mediator)
 
 
-@memoize()
 def _served_by_one_array(case: Case) -> frozenset[str]:
     return frozenset(lun.id for lun in _active_luns(case) if not arbitration_of(case.design, lun).serves_both)
 
