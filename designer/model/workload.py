@@ -10,6 +10,7 @@ from typing import Annotated
 
 from pydantic import Field
 
+from designer.base.dependency_graph import DependencyGraph
 from designer.base.errors import IntegrityBroken
 from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.grouping import multimap
@@ -238,6 +239,11 @@ class ResourceSettings(Frozen):
     looks_alive_ms: int = Field(default=5000, ge=10, le=0xFFFF_FFFE)
     is_alive_ms: int = Field(default=60_000, ge=10, le=0xFFFF_FFFE)
 
+    @property
+    def providers(self) -> frozenset[str]:
+        """Every resource that ``depends_on`` names."""
+        return frozenset().union(*self.depends_on)
+
     @cached_property
     def make(self) -> str:
         """Equivalence key, faster to compare than the settings."""
@@ -365,30 +371,30 @@ class ResourceGroup(Frozen):
         """
         if not any(settings.depends_on for settings in self._resources):
             return True
-        needs = {
-            name: {member for clause in rules.depends_on for member in clause} for name, rules in self.settings.items()
-        }
-        needs.setdefault(ROLE_ADDRESS, set())
-        needs.setdefault(ROLE_AGENT, {"vm"})
-        for name, providers in needs.items():
-            for provider in sorted(providers - needs.keys()):
+        known = {*self.settings, ROLE_ADDRESS, ROLE_AGENT}
+        for name, settings in self.settings.items():
+            if unknown := sorted(settings.providers - known):
                 message = msg(
                     "{owner}: “{name}” depends on “{target}”, which is not a resource of the group.",
                     owner=self.id,
                     name=name,
-                    target=provider,
+                    target=unknown[0],
                 )
-                raise IntegrityBroken("dependency-outside-group", message, subjects=(self.id, provider))
-        for dependent, provider in pairwise(BUILT_IN_RESOURCES):
-            needs[dependent].add(provider)
-        while needs:
-            free = {name for name, providers in needs.items() if not providers & needs.keys()}
-            if not free:
-                names = tuple(sorted(needs.keys() & self.settings.keys()))
-                message = msg("{owner}: circular dependency among {names}.", owner=self.id, names=names)
-                raise IntegrityBroken("dependency-circle", message, subjects=(self.id,))
-            needs = {name: providers for name, providers in needs.items() if name not in free}
+                raise IntegrityBroken("dependency-outside-group", message, subjects=(self.id, unknown[0]))
+        if cycle := self.dependency_graph().cycle():
+            names = tuple(sorted(name for name in cycle if name in self.settings))
+            message = msg("{owner}: circular dependency among {names}.", owner=self.id, names=names)
+            raise IntegrityBroken("dependency-circle", message, subjects=(self.id,))
         return True
+
+    def dependency_graph(self) -> DependencyGraph:
+        """Return the entered dependencies together with the built-in ones, by resource id."""
+        providers = {name: set(settings.providers) for name, settings in self.settings.items()}
+        for dependent, provider in pairwise(BUILT_IN_RESOURCES):
+            providers[dependent].add(provider)
+        providers.setdefault(ROLE_ADDRESS, set())
+        providers.setdefault(ROLE_AGENT, {"vm"})
+        return DependencyGraph(providers)
 
     @cached_property
     def named_owners(self) -> frozenset[str]:

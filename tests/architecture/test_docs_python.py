@@ -11,8 +11,9 @@ from designer.assets.loader import sample_bytes
 PAGE = (Path(__file__).resolve().parents[2] / "docs" / "python.md").read_text(encoding="utf-8")
 
 
-def code_block(language: str) -> str:
-    return PAGE.partition(f"```{language}\n")[2].partition("```")[0]
+def code_block(language: str, heading: str = "Example") -> str:
+    section = PAGE.partition(f"## {heading}\n")[2]
+    return section.partition(f"```{language}\n")[2].partition("```")[0]
 
 
 def test_the_example_prints_what_the_page_shows(
@@ -25,6 +26,15 @@ def test_the_example_prints_what_the_page_shows(
 
     assert capsys.readouterr().out == code_block("text")
     assert (tmp_path / "article.pdf").read_bytes().startswith(b"%PDF-")
+
+
+def test_the_example_of_the_graph_prints_what_the_page_shows(tmp_path, monkeypatch, capsys):
+    (tmp_path / "three-variants.geocluster").write_bytes(sample_bytes("three-variants"))
+    monkeypatch.chdir(tmp_path)
+
+    exec(code_block("python", "The topology as a graph"), {})
+
+    assert capsys.readouterr().out == code_block("text", "The topology as a graph")
 
 
 def test_every_listed_name_can_be_imported() -> None:

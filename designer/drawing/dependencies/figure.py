@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Literal
 
+from designer.base.dependency_graph import DependencyGraph
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.drawing.dependencies.layers import Layers, Vertex, lay_out
@@ -100,27 +101,33 @@ def tree_figure(
 
 
 def _levels(tree: DependencyTree) -> dict[str, int]:
-    """Put each resource on the first level below all its dependents that has room; unconnected ones come last.
-
-    A resource without dependents then moves down towards its providers, which shortens its lines.
-    """
-    needed = {provider for resource in tree.resources for provider in resource.providers}
+    """Return the row of each resource: below all its dependents, with at most ``_MOST_ACROSS`` in a row."""
+    graph = DependencyGraph({resource.id: resource.providers for resource in tree.resources})
+    layers = graph.layers()
+    layer_of = {resource_id: number for number, layer in enumerate(layers) for resource_id in layer}
+    without_dependents = layers[0]
     levels: dict[str, int] = {}
-    taken: Counter[int] = Counter()
-    for resource in sorted(tree.resources, key=lambda it: (not it.dependencies and it.id not in needed, -it.number)):
-        level = max((levels[other.id] + 1 for other in tree.resources if resource.id in other.providers), default=0)
-        while taken[level] >= _MOST_ACROSS:
+    boxes_in: Counter[int] = Counter()
+
+    def turn_of(resource: ResourceBox) -> tuple[bool, int, int]:
+        is_unconnected = resource.id in without_dependents and not resource.providers
+        return is_unconnected, layer_of[resource.id], -resource.number
+
+    # Layer by layer, each resource takes the first row below its dependents that has room.
+    for resource in sorted(tree.resources, key=turn_of):
+        level = max((levels[dependent] + 1 for dependent in graph.dependents_of(resource.id)), default=0)
+        while boxes_in[level] >= _MOST_ACROSS:
             level += 1
         levels[resource.id] = level
-        taken[level] += 1
+        boxes_in[level] += 1
+
+    # A resource without dependents moves down towards its providers, which shortens its lines.
     for resource in tree.resources:
-        if resource.dependencies and resource.id not in needed:
-            taken[levels[resource.id]] -= 1
-            free = (
-                level for level in range(min(levels[it] for it in resource.providers)) if taken[level] < _MOST_ACROSS
-            )
-            levels[resource.id] = max(free)
-            taken[levels[resource.id]] += 1
+        if resource.id in without_dependents and resource.providers:
+            boxes_in[levels[resource.id]] -= 1
+            top_provider = min(levels[provider] for provider in resource.providers)
+            levels[resource.id] = max(level for level in range(top_provider) if boxes_in[level] < _MOST_ACROSS)
+            boxes_in[levels[resource.id]] += 1
     return levels
 
 

@@ -3,9 +3,9 @@
 Resources are named by their words in dependency expressions: ``vm``, ``disk``, the id of an additional resource.
 """
 
-from collections import deque
 from collections.abc import Iterable, Sequence
 
+from designer.base.dependency_graph import DependencyGraph
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.properties import SetProperty
@@ -121,7 +121,7 @@ class _Tree:
 
     def refuse_cycle(self, resource: str, provider: str) -> None:
         names = {"name": self.words[resource].name, "provider": self.words[provider].name}
-        path = self._path(provider, resource)
+        path = self._graph().path(provider, resource)
         if path:
             message = msg(
                 "{name} cannot depend on {provider}: in the cycle {path}, no resource could come online first.",
@@ -140,15 +140,8 @@ class _Tree:
     def with_disk_on_enabler(self, project: Project, *, is_on: bool) -> Project:
         return SetProperty(self._design_id, self.group.id, "disk_depends_on_enabler", is_on).apply(project)
 
-    def _path(self, start: str, goal: str) -> tuple[str, ...]:
-        """The shortest chain of dependencies from ``start`` to ``goal``, both included; empty if there is none."""
-        paths: deque[tuple[str, ...]] = deque([(start,)])
-        seen = {start}
-        while paths:
-            path = paths.popleft()
-            if path[-1] == goal:
-                return path
-            providers = set[str]().union(*self.clauses(self.words[path[-1]].needs)) - seen
-            seen |= providers
-            paths += ((*path, provider) for provider in sorted(providers))
-        return ()
+    def _graph(self) -> DependencyGraph:
+        providers: dict[str, set[str]] = {}
+        for word, resource in self.words.items():
+            providers[word] = set().union(*self.clauses(resource.needs))
+        return DependencyGraph(providers)

@@ -1,6 +1,5 @@
 """Commands for a group's additional cluster resources and for resource dependencies."""
 
-import itertools
 from abc import abstractmethod
 
 from designer.base.ids import next_id, replace_by_id
@@ -128,16 +127,7 @@ class SetDependencies(_GroupCommand):
 
 def allowed_dependencies(group: ResourceGroup, resource: str) -> tuple[str, ...]:
     """Return the resources that ``resource`` can depend on without creating a cycle, in group order."""
-    needs = {
-        name: {member for clause in rules.depends_on for member in clause} for name, rules in group.settings.items()
-    }
-    for dependent, provider in itertools.pairwise(BUILT_IN_RESOURCES):
-        needs[dependent].add(provider)
-    barred, grown = {resource}, True
-    while grown:
-        more = {name for name, providers in needs.items() if providers & barred} - barred
-        barred |= more
-        grown = bool(more)
+    barred = {resource, *group.dependency_graph().dependents_of(resource)}
     return tuple(name for name in group.settings if name not in barred)
 
 

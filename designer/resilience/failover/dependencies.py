@@ -7,6 +7,7 @@ additional resources are attached as in the design.
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 
+from designer.base.dependency_graph import DependencyGraph
 from designer.base.lazy import cached_property
 from designer.model.defaults.role_resources import (
     IP_ADDRESS,
@@ -77,20 +78,16 @@ class Chain:
 
     @cached_property
     def upwards(self) -> tuple[str, ...]:
-        """The online order (a topological sort): providers first, and the VM's providers before other resources."""
-        rank = {key: place for place, key in enumerate((*reversed(self._built_in), *self.further))}
-        providers = self.providers_of(VM)
+        """The online order: providers first, and the VM with its providers before the other resources."""
+        built_in = tuple(reversed(self._built_in))
+        if not self.further:
+            return built_in
+        early = {VM, *self.providers_of(VM)}
         if ENABLER in self.keys:
-            providers |= {ENABLER, *self.providers_of(ENABLER)}  # it starts first even if the disk does not wait for it
-        left = sorted(self.keys, key=lambda key: (key not in providers and key != VM, rank[key]))
-        chain: list[str] = []
-        while left:
-            following = next(
-                key for key in left if not {provider for clause in self.needs[key] for provider in clause} & {*left}
-            )
-            left.remove(following)
-            chain.append(following)
-        return tuple(chain)
+            # The enabler starts first even if the disk does not wait for it.
+            early |= {ENABLER, *self.providers_of(ENABLER)}
+        preferred_order = sorted((*built_in, *self.further), key=lambda key: key not in early)
+        return self._graph.providers_first(preferred_order)
 
     @cached_property
     def downwards(self) -> tuple[str, ...]:
@@ -114,13 +111,11 @@ class Chain:
 
     def providers_of(self, key: str) -> frozenset[str]:
         """Return all direct and transitive providers of ``key``."""
-        providers: set[str] = set()
-        stack = [key]
-        while stack:
-            for clause in self.needs[stack.pop()]:
-                stack += [provider for provider in clause if provider not in providers]
-                providers |= set(clause)
-        return frozenset(providers)
+        return self._graph.providers_of(key)
+
+    @cached_property
+    def _graph(self) -> DependencyGraph:
+        return DependencyGraph({key: set().union(*clauses) for key, clauses in self.needs.items()})
 
 
 def chain_of(group: ResourceGroup, kinds: tuple[str, ...]) -> Chain:
