@@ -1,4 +1,4 @@
-"""Generate the example high-level designs from the samples. The same program version gives the same bytes.
+"""Generate the example high-level designs and slides from the samples. The same program version gives the same bytes.
 
 python packaging/examples.py [FOLDER]   write them to FOLDER, by default docs/examples
 """
@@ -14,14 +14,18 @@ from designer.persistence.files import load  # noqa: E402 - needs the path above
 from designer.report.document import report  # noqa: E402 - needs the path above
 
 SAMPLES = ("article", "active-active")
+SAMPLE_WITH_SLIDES = "active-active"
 
 
 def write_examples(folder: Path) -> None:
-    """Write ``<sample>-hld.pdf`` for each sample."""
+    """Write ``<sample>-hld.pdf`` for each sample, and the slides of one."""
     folder.mkdir(parents=True, exist_ok=True)
     for name in SAMPLES:
         project = load(ROOT / "samples" / f"{name}.geocluster")
         (folder / f"{name}-hld.pdf").write_bytes(report(project, translator=ENGLISH, reproducible=True))
+        if name == SAMPLE_WITH_SLIDES:
+            slides = report(project, translator=ENGLISH, reproducible=True, kind="pptx")
+            (folder / f"{name}-slides.pptx").write_bytes(slides)
 
 
 if __name__ == "__main__":
