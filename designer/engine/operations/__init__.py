@@ -1,1 +1,13 @@
-"""Reactions to faults, repairs and administrator requests."""
+"""The reactions to faults, repairs and administrator requests, and the interpreter of procedures.
+
+``designer.engine.step.react`` calls into this package for most events. ``faults.py`` applies a fault or a repair, and
+``replication.py`` then lets the pairs react. ``movement.py`` and ``volume_move.py`` start the moves that are requested,
+and ``interruptions.py`` decides what a fault does to a migration or restart in progress.
+
+Whatever takes time is started as a procedure. ``procedures.py`` is the interpreter that runs the stages of these
+procedures. Its table ``_ACTS`` names the handler of each act; those for VMs, groups and pairs are in
+:mod:`designer.engine.cluster.acts`.
+
+"Drain" has two meanings. To drain a node (``MovementKind.DRAIN``) is to move its VMs away. ``Act.DRAIN``, ``drain_us``
+and ``drain_kib`` concern a replication flush, in which a pair sends its unreplicated writes before its roles change.
+"""

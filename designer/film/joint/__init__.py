@@ -1,1 +1,6 @@
-"""One event in all variants, as one film: what happens, its course in each variant, the cards and the curves."""
+"""One event, such as a site failure, played in all variants as one film.
+
+``events.py`` says what can be played, and finds its counterpart in each variant. ``courses.py``, the module to read
+first, gives the course of the event in each: how many VMs run when, and how it ends. ``film.py`` lays out the frames
+from a card for each variant (``cards.py``) and a chart of the running VMs (``chart.py``).
+"""
