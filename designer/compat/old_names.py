@@ -634,7 +634,10 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "engine.operations.administration": {"BY_HAND": "MANUAL_OPERATIONS", "go_on": "resume_pair", "stop": "stop_pair"},
     "engine.operations.degradation": {"judge_lines": "evaluate_links"},
     "engine.operations.failback": {"judge_failback": "evaluate_failback"},
-    "engine.operations.movement": {"disturb": "reevaluate_procedures", "send_home": "fail_back"},
+    "engine.operations.movement": {
+        "disturb": "engine.operations.interruptions:reevaluate_procedures",
+        "send_home": "fail_back",
+    },
     "engine.operations.replication": {"judge_storage": "evaluate_storage", "tries": "disk_restart_stages"},
     "engine.run": {"remembered": "outcome_history"},
     "engine.step": {"Effect": "EventResult"},

@@ -195,27 +195,51 @@ def _steps(plan: Plan, start: ClusterState, scenario: Scenario) -> Iterator[Step
         yield from effect.steps
 
 
-def _shorten_interrupted(steps: list[Step], before: ClusterState, step: Step) -> None:
-    """Shorten the durations of the stages that ``step`` aborted or rescheduled before their end."""
+def _shorten_interrupted(steps: list[Step], before: ClusterState, latest: Step) -> None:
+    """Correct the durations of the earlier ``steps`` whose stages the ``latest`` step has cut short.
+
+    A step is recorded when its stage begins, with the planned duration. If a memory round of 60 s is aborted after
+    10 s, its step must last 10 s.
+    """
+    for procedure in _interrupted_procedures(before, latest):
+        index = _index_of_stage_step(steps, procedure)
+        if index is not None:
+            steps[index] = replace(steps[index], duration_us=latest.time_us - procedure.since_us)
+
+
+def _interrupted_procedures(before: ClusterState, step: Step) -> list[Procedure]:
+    """Return the procedures, as they were ``before``, whose stage the step aborted or rescheduled before its end."""
     if step.state.procedures is before.procedures:
-        return
-    gone, come = exchanged(before.procedures, step.state.procedures)
-    alive = {procedure.serial: procedure for procedure in come}
-    for procedure in gone:
-        stage = procedure.stage
-        if stage is None or procedure.since_us + stage.duration_us <= step.time_us:
+        return []
+    old_versions, new_versions = exchanged(before.procedures, step.state.procedures)
+    new_by_serial = {procedure.serial: procedure for procedure in new_versions}
+    interrupted = []
+    for old in old_versions:
+        if not old.has_time_left(step.time_us):
             continue
-        now = alive.get(procedure.serial)
-        if now is not None and (now.index, now.since_us, now.stage) == (procedure.index, procedure.since_us, stage):
-            continue
-        for index in range(len(steps) - 1, -1, -1):
-            begun = steps[index]
-            if begun.time_us < procedure.since_us:
-                break
-            subject = procedure.source if procedure.kind is ProcedureKind.VOLUME else procedure.subject
-            if begun.time_us == procedure.since_us and begun.subject == subject and begun.duration_us:
-                steps[index] = replace(begun, duration_us=step.time_us - begun.time_us)
-                break
+        new = new_by_serial.get(old.serial)
+        if new is None or not _is_in_same_stage(old, new):
+            interrupted.append(old)
+    return interrupted
+
+
+def _is_in_same_stage(old: Procedure, new: Procedure) -> bool:
+    return new.index == old.index and new.since_us == old.since_us and new.stage == old.stage
+
+
+def _index_of_stage_step(steps: list[Step], procedure: Procedure) -> int | None:
+    """Return the index of the step that began the procedure's current stage; None if the stage recorded no step.
+
+    A step does not name its procedure, so it is recognized by its time, its subject and having a duration.
+    """
+    subject = procedure.moved_lun if procedure.kind is ProcedureKind.VOLUME else procedure.subject
+    for index in reversed(range(len(steps))):
+        step = steps[index]
+        if step.time_us < procedure.since_us:
+            break
+        if step.subject == subject and _begins_stage(procedure, step):
+            return index
+    return None
 
 
 def _memory_sent(plan: Plan, steps: list[Step]) -> tuple[tuple[SentRound, ...], int]:

@@ -93,6 +93,17 @@ def plan_rest(plan: Plan, vm_id: str, assigned_mib: int, rate_mbit: float, *, pr
     return _to_integers(result)
 
 
+def plan_after_round(
+    plan: Plan, vm_id: str, assigned_mib: int, rate_mbit: float, *, number: int, took_us: int
+) -> CopyPlan:
+    """Re-plan at ``rate_mbit`` what follows the round ``number``, from 1, which has just ended after ``took_us``."""
+    # The model resumes inside a round: the pages dirtied during it decide whether another follows, and how large it is.
+    at_end_of_round = CopyProgress(left_kib=0, elapsed_us=took_us, made=number - 1)
+    copy = plan_rest(plan, vm_id, assigned_mib, rate_mbit, progress=at_end_of_round)
+    _ended_round, *later_rounds = copy.rounds
+    return CopyPlan(tuple(later_rounds), copy.rest)
+
+
 def rest_us(plan: Plan, volume_kib: int, rate_mbit: float) -> int:
     """Return the microseconds needed to send a volume with no further rounds, as during the blackout."""
     rate_mib_s = mib_per_second(rate_mbit, plan.design.cluster.migration.efficiency_percent / 100)

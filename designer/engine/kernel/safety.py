@@ -177,8 +177,8 @@ def _copied_us(procedure: Procedure, account: PairWrites, apart_kib: int) -> tup
         first = procedure.stages[0].duration_us if procedure.index > 0 else account.as_of_us - procedure.since_us
         return procedure.left_kib, first
     done = procedure.stages[: procedure.index + 1]
-    drain = next((stage for stage in done if stage.act is Act.DRAIN and stage.pair == account.pair), None)
-    return (0, -1) if drain is None else (drain.volume_kib or apart_kib, drain.duration_us)
+    flush = next((stage for stage in done if stage.act is Act.DRAIN and stage.pair == account.pair), None)
+    return (0, -1) if flush is None else (flush.volume_kib or apart_kib, flush.duration_us)
 
 
 def one_partition_has_quorum(change: StateChange) -> Iterator[tuple[str, str]]:

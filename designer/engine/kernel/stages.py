@@ -1,5 +1,13 @@
 """Build the stages of each procedure (migration, restart, resync) with the design's assumed durations.
 
+The functions here only plan: they return stages and change no state. A stage acts when it begins, and its duration is
+the time until the next one. A disk that takes 2 s to come online is therefore two stages: ``BRING_ONLINE``, which lasts
+2 s, and ``REPORT_ONLINE``, which takes no time.
+
+A group's resources come online in the order of ``Chain.upwards``, and go offline in the reverse order. With Cluster
+Enabler and no additional resources, that order is Cluster Enabler, Physical Disk, Virtual Machine Configuration,
+Virtual Machine.
+
 See docs/model/migration.md, docs/model/timings.md.
 """
 
@@ -38,7 +46,7 @@ def live(plan: Plan, group: GroupState, copy: CopyPlan, roles: Roles, *, target:
     return (
         Stage(Phase.SETUP, Act.CONNECT, plan.timings.setup_ms * US_PER_MS),
         *copy_stages(plan, copy, 1),
-        *_handover(plan, group, roles, target),
+        *_handover(plan, group, roles, target, is_paused=True),
         Stage(Phase.RESUME, Act.RESUME, plan.timings.resume_ms * US_PER_MS),
         *_completion(plan, group, target),
     )
@@ -54,11 +62,12 @@ def copy_stages(plan: Plan, copy: CopyPlan, first: int) -> Iterator[Stage]:
 
 def quick(plan: Plan, group: GroupState, memory_mib: int, roles: Roles, *, target: str) -> tuple[Stage, ...]:
     """Quick migration after its checks: save, move, restore."""
-    transfer = _restore_us(plan, memory_mib)
     return (
         *_offline_before_vm(plan, group),
         Stage(Phase.OFFLINE, Act.SAVE, saving_us(plan.design, plan.vms[group.vm], memory_mib)),
-        *_handover(plan, group, roles, target, begin=Act.SAVED, end=Act.RESTORE, last_us=transfer),
+        Stage(Phase.OFFLINE, Act.SAVED),
+        *_handover(plan, group, roles, target, is_paused=False),
+        Stage(Phase.ONLINE, Act.RESTORE, _restore_us(plan, memory_mib)),
         Stage(Phase.RESUME, Act.RESUME, plan.timings.resume_ms * US_PER_MS),
         *_completion(plan, group, target),
     )
@@ -66,11 +75,12 @@ def quick(plan: Plan, group: GroupState, memory_mib: int, roles: Roles, *, targe
 
 def planned_move(plan: Plan, group: GroupState, roles: Roles, target: str) -> tuple[Stage, ...]:
     """Planned move after its checks: shut down, move, boot."""
-    boot = plan.start_us(group.vm)
     return (
         *_offline_before_vm(plan, group),
         Stage(Phase.OFFLINE, Act.SHUT_DOWN, stop_us(plan.design, plan.vms[group.vm])),
-        *_handover(plan, group, roles, target, begin=Act.SWITCHED_OFF, end=Act.BOOT, last_us=boot),
+        Stage(Phase.OFFLINE, Act.SWITCHED_OFF),
+        *_handover(plan, group, roles, target, is_paused=False),
+        Stage(Phase.ONLINE, Act.BOOT, plan.start_us(group.vm)),
         *_completion(plan, group, target),
     )
 
@@ -314,49 +324,41 @@ def resync(pair: str, triggers: Sequence[PairTrigger], copy_us: int) -> tuple[St
     return (replace(first, duration_us=copy_us), *rest)
 
 
-def _handover(  # noqa: PLR0913 - the parts of one chain
-    plan: Plan,
-    group: GroupState,
-    roles: Roles,
-    target: str,
-    *,
-    begin: Act | None = None,
-    end: Act | None = None,
-    last_us: int = 0,
-) -> tuple[Stage, ...]:
-    """Build the handover: offline on the source, R1/R2 swap, then online on the target in reverse order.
+def _handover(plan: Plan, group: GroupState, roles: Roles, target: str, *, is_paused: bool) -> list[Stage]:
+    """Build the handover of a group: offline on the source, a new owner, the R1/R2 swap, and online on the target.
 
-    ``begin`` and ``end`` replace the VM resource's stages when the VM is saved or shut down rather than paused.
+    The resource of a paused VM goes offline and online with the others. That of a VM which is saved or shut down is
+    left out, because the caller stops the VM before the handover and starts it afterwards.
     """
-    off_us, on_us = _disk_times(plan, group, lateral=not roles)
-    phase = Phase.ROLE_CHANGE if roles else Phase.ONLINE
-    enabler = ResourceKind.ENABLER in plan.chain(group.vm).keys
-    stages: list[Stage] = [Stage(Phase.OFFLINE, begin)] if begin is not None else []
-    stages += _offline(plan, group, off_us, is_paused=begin is None)
-    stages.append(Stage(phase, Act.OWNER, node=target))
-    until = _until_vm(plan, group)
-    under = until[: until.index(ResourceKind.ENABLER)] if enabler else ()
-    stages += _online(plan, group, under, 0, phase=phase, node=target)
-    if enabler:
-        stages.append(_resource(phase, ResourceKind.ENABLER, ResourceTrigger.BRING_ONLINE, target))
-    stages += _drains(plan, roles)
-    devices = max(len(roles) - 1, 0) * plan.timings.role_change_per_device_ms
-    stages += _role_stages(roles, (plan.timings.role_change_ms + devices) * US_PER_MS)
-    if enabler:
-        stages.append(_resource(Phase.ONLINE, ResourceKind.ENABLER, ResourceTrigger.REPORT_ONLINE, target))
-    above = tuple(
-        key
-        for key in until
-        if key not in under and key != ResourceKind.ENABLER and (begin is None or key != ResourceKind.VM)
-    )
-    stages += _online(plan, group, above, on_us, phase=Phase.ONLINE, node=target)
-    if end is not None:
-        stages.append(Stage(Phase.ONLINE, end, last_us))
-    return tuple(stages)
+    offline_us, online_us = _disk_times(plan, group, lateral=not roles)
+    swap_us = plan.timings.role_change_of_ms(len(roles)) * US_PER_MS
+    swap = [*_replication_flushes(plan, roles), *_role_stages(roles, swap_us)]
+    swap_phase = Phase.ROLE_CHANGE if roles else Phase.ONLINE
+    online_order = _until_vm(plan, group)
+    if not is_paused:
+        online_order = tuple(key for key in online_order if key != ResourceKind.VM)
+
+    stages = _offline(plan, group, offline_us, is_paused=is_paused)
+    stages.append(Stage(swap_phase, Act.OWNER, node=target))
+    if ResourceKind.ENABLER not in plan.chain(group.vm).keys:
+        stages += swap
+        stages += _online(plan, group, online_order, online_us, phase=Phase.ONLINE, node=target)
+        return stages
+
+    # Cluster Enabler makes the swap while its own resource is coming online.
+    enabler_index = online_order.index(ResourceKind.ENABLER)
+    before_enabler = online_order[:enabler_index]
+    after_enabler = online_order[enabler_index + 1 :]
+    stages += _online(plan, group, before_enabler, 0, phase=swap_phase, node=target)
+    stages.append(_resource(swap_phase, ResourceKind.ENABLER, ResourceTrigger.BRING_ONLINE, target))
+    stages += swap
+    stages.append(_resource(Phase.ONLINE, ResourceKind.ENABLER, ResourceTrigger.REPORT_ONLINE, target))
+    stages += _online(plan, group, after_enabler, online_us, phase=Phase.ONLINE, node=target)
+    return stages
 
 
-def _drains(plan: Plan, roles: Roles) -> list[Stage]:
-    """Build the stages that copy outstanding writes before the roles change. Each is timed when it begins.
+def _replication_flushes(plan: Plan, roles: Roles) -> list[Stage]:
+    """Build the stages that flush unreplicated writes before the roles change. Each is timed when it begins.
 
     These are the backlog of an asynchronous pair (row D12), and writes made to R2 before failback to R1 (D10).
     """
@@ -368,8 +370,9 @@ def _drains(plan: Plan, roles: Roles) -> list[Stage]:
 
 
 def _copies_back(plan: Plan, roles: Roles) -> list[Stage]:
-    """After a failure, only R1 is updated first; an asynchronous copy is used as it is."""
-    return _drains(plan, tuple(role for role in roles if role[1] == RETURN_ROLES))
+    """Build the flushes of a restart: R1 is updated before a failback, but an asynchronous copy is used as it is."""
+    returning = tuple((lun, triggers) for lun, triggers in roles if triggers == RETURN_ROLES)
+    return _replication_flushes(plan, returning)
 
 
 def _disk_times(plan: Plan, group: GroupState, *, lateral: bool) -> tuple[int, int]:
@@ -413,8 +416,8 @@ def _offline(plan: Plan, group: GroupState, total_us: int, *, is_paused: bool) -
     keys = [key for key in chain.downwards if key in online]
     if not is_paused:
         keys = [key for key in keys if key in until and key != ResourceKind.VM]
-    own = [key for key in keys if key not in chain.further]
-    shares = dict(zip(own, _shares(total_us, len(own)), strict=True))
+    built_in = [key for key in keys if key not in chain.further]
+    shares = dict(zip(built_in, _shares(total_us, len(built_in)), strict=True))
     return [
         stage
         for key in keys
@@ -454,23 +457,40 @@ def _online(
 
 def _shares(total_us: int, count: int) -> list[int]:
     """Split a duration evenly; the last share takes the remainder."""
-    share = total_us // count if count else 0
-    return [share] * (count - 1) + [total_us - share * (count - 1)] if count else []
+    if not count:
+        return []
+    share_us, remainder_us = divmod(total_us, count)
+    shares_us = [share_us] * count
+    shares_us[-1] += remainder_us
+    return shares_us
 
 
 def _role_stages(roles: Roles, total_us: int) -> list[Stage]:
-    """Apply the transitions of all pairs in lockstep, with the last one at the end of ``total_us``."""
-    depth = max((len(triggers) for _, triggers in roles), default=0)
-    alone = depth == 1
-    stages: list[Stage] = [Stage(Phase.ROLE_CHANGE, Act.WAIT, total_us)] if alone else []
-    steps = depth - 1
-    for level in range(depth):
-        moving = [(pair, triggers[level]) for pair, triggers in roles if level < len(triggers)]
-        share = 0 if level == steps else total_us * (level + 1) // steps - total_us * level // steps
-        for number, (pair, trigger) in enumerate(moving, start=1):
-            time = share if number == len(moving) else 0
-            stages.append(Stage(Phase.ROLE_CHANGE, Act.PAIR, time, pair=pair, trigger=trigger.value))
+    """Build the transitions of all pairs in waves: the first transition of every pair, then the second, and so on.
+
+    The waves are evenly spaced, and the last comes after ``total_us``. In a swap of 5 s, all pairs fail over at 0 s,
+    are swapped at 2.5 s and are synchronized at 5 s.
+    """
+    wave_count = max((len(triggers) for _, triggers in roles), default=0)
+    if wave_count == 0:
+        return []
+    if wave_count == 1:
+        return [Stage(Phase.ROLE_CHANGE, Act.WAIT, total_us), *_wave(roles, 0)]
+    stages = _wave(roles, 0)
+    for number, gap_us in enumerate(_shares(total_us, wave_count - 1), start=1):
+        # The stages of a wave begin together, so only its last one lasts until the next wave.
+        stages[-1] = replace(stages[-1], duration_us=gap_us)
+        stages += _wave(roles, number)
     return stages
+
+
+def _wave(roles: Roles, number: int) -> list[Stage]:
+    """Build the transition with this number, from 0, of each pair that has so many."""
+    return [
+        Stage(Phase.ROLE_CHANGE, Act.PAIR, pair=pair, trigger=triggers[number].value)
+        for pair, triggers in roles
+        if number < len(triggers)
+    ]
 
 
 def _resource(phase: Phase, key: str, trigger: ResourceTrigger, node: str | None, *, duration_us: int = 0) -> Stage:

@@ -397,6 +397,7 @@ class ProcedureKind(StrEnum):
 
 
 MOVEMENTS = (ProcedureKind.LIVE, ProcedureKind.QUICK, ProcedureKind.MOVE)
+"""The procedures that take a running VM or role to another node. The engine calls all three migrations."""
 
 
 class Act(StrEnum):
@@ -431,6 +432,7 @@ class Act(StrEnum):
     RETRY = "retry"
     MEND = "mend"
     DRAIN = "drain"
+    """Flush a pair's unreplicated writes before its roles change. It is unrelated to draining a node."""
     DETECT = "detect"
     REGROUP = "regroup"
     ARBITRATE = "arbitrate"
@@ -475,8 +477,8 @@ class Procedure:
     """A running procedure. Stage ``index`` began at ``since_us``; the index is -1 before the first stage.
 
     ``subject`` is a VM, a pair, a node, ``cluster`` or, for a retry or the wait before a failback, a group. ``source``
-    and ``target`` are nodes or arrays. ``reserved_mib`` is memory reserved on the target, and ``cause`` the step that
-    started the procedure.
+    and ``target`` are nodes, or the arrays of a resync; but see :attr:`is_rollback` and :attr:`moved_lun`.
+    ``reserved_mib`` is memory reserved on the target, and ``cause`` the step that started the procedure.
 
     For transfers: ``network`` is the network chosen by a live migration, ``rate_bps`` the current bandwidth share of
     the migration or resync, and ``round_since_us`` the start of the current memory round. ``since_us`` is then the time
@@ -511,6 +513,21 @@ class Procedure:
     def is_preemption(self) -> bool:
         """Whether it begins by saving its VM to free the memory on ``source``."""
         return bool(self.stages) and self.stages[0].act is Act.PREEMPT
+
+    @property
+    def is_rollback(self) -> bool:
+        """Whether it is a failed migration that brings its group back online; its target is then its source."""
+        return self.kind in MOVEMENTS and self.source == self.target
+
+    @property
+    def moved_lun(self) -> str:
+        """The LUN that a volume move gives to the node ``target``. It is stored as ``source``."""
+        assert self.kind is ProcedureKind.VOLUME
+        return self.source
+
+    def has_time_left(self, now_us: int) -> bool:
+        """Whether a stage is in progress and is planned to end after ``now_us``."""
+        return self.index >= 0 and self.since_us + self.stages[self.index].duration_us > now_us
 
     def with_stage(self, stage: Stage) -> "Procedure":
         """Return the procedure with this stage instead of the one in progress."""

@@ -156,7 +156,7 @@ def explain_rejection(what: Message, reason: Message) -> Narration:
 
 
 def explain_pending_writes(pair: str, target: str) -> Narration:
-    """Explain that an asynchronous pair drains its pending writes before a role swap."""
+    """Explain that an asynchronous pair flushes its pending writes before a role swap."""
     return Narration(
         msg("{pair}: pending writes are sent to {target}", pair=pair, target=target),
         msg("The pair is asynchronous, so its copy is up to two cycles behind. Nothing is written to it meanwhile."),

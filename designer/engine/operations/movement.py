@@ -1,30 +1,29 @@
-"""Migration, drain and failback requests, their cancellation, and the effect of faults on them."""
+"""Requests to migrate a VM, to drain a node or to fail back, and their cancellation.
+
+A request to migrate one VM starts a procedure at once. Draining a node and failing back put the VMs into a queue, from
+which :func:`move_next` starts as many migrations as may run at the same time. What a fault does to a migration in
+progress is in :mod:`designer.engine.operations.interruptions`.
+"""
 
 from dataclasses import replace
 
 from designer.base.texts import Message, msg
-from designer.engine.cluster.movement_endings import abort_movement, cancel, fail_movement, start_roll_back
-from designer.engine.cluster.waits import continue_if_connected, waits_for_update
+from designer.engine.cluster.movement_endings import cancel
+from designer.engine.cluster.waits import waits_for_update
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.events import MoveNext
 from designer.engine.kernel.link_quality import qualities
-from designer.engine.kernel.machines.vm import VmTrigger
-from designer.engine.kernel.machines.volume import UNILATERAL_TRIGGERS, PairTrigger
+from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.memory_copy import BPS_PER_MBIT, boot_node, migration_way, plan_copy, way_bps
 from designer.engine.kernel.queries import (
-    has_storage,
     is_up,
-    lacks_enabler,
-    movement_obstacle,
     planned_obstacle,
-    replicates,
     role_changes,
     vms_on,
 )
 from designer.engine.kernel.stages import (
     RETURN_ROLES,
-    SAVING_STAGES,
     SWAP_ROLES,
     Roles,
     checks,
@@ -36,19 +35,14 @@ from designer.engine.kernel.state import (
     MOVEMENTS,
     Act,
     ClusterState,
-    GroupState,
     Phase,
     Procedure,
     ProcedureKind,
-    ResourceKind,
-    ResourceStatus,
     Stage,
     VmCondition,
 )
-from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.by_architecture import narrator_for
-from designer.engine.narration.group import explain_stop
 from designer.engine.narration.movement import (
     explain_all_home,
     explain_cancellation,
@@ -61,7 +55,7 @@ from designer.engine.narration.movement import (
     explain_refusal,
 )
 from designer.engine.narration.pool import explain_drain_refused
-from designer.engine.narration.storage import wording_for_move
+from designer.engine.operations.interruptions import broken_resource_text
 from designer.engine.operations.pool_repair import HEALTHY, pool_health
 from designer.engine.operations.volume_move import abort_volume_move, fail_volumes_back, move_volume, volume_moves
 from designer.engine.transfer.resync import drain_us, saved_kib
@@ -70,8 +64,7 @@ from designer.resilience.cluster.admission import can_receive
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
 from designer.resilience.cluster.host_fit import incompatibility
 from designer.resilience.network.migration_options import parallel_migrations
-from designer.resilience.network.migration_path import path_over, quality_of
-from designer.storage.access import reachable_arrays
+from designer.resilience.network.migration_path import quality_of
 from designer.storage.pair import R2_WRITABLE
 
 _KINDS = {
@@ -81,16 +74,13 @@ _KINDS = {
     MovementKind.DRAIN: ProcedureKind.LIVE,
     MovementKind.FAILBACK: ProcedureKind.LIVE,
 }
-_COPYING = frozenset({Phase.PRE_CHECK, Phase.SETUP, Phase.MEMORY, Phase.STOP_AND_COPY})
-_USES_NETWORK = frozenset({Phase.SETUP, Phase.MEMORY, Phase.STOP_AND_COPY})
-_AT_TARGET = frozenset({Phase.ROLE_CHANGE, Phase.ONLINE, Phase.RESUME})
 
 
 def request(context: EventContext, movement: Movement) -> None:
-    """Start a migration, drain, failback or volume move, or refuse an invalid request."""
+    """Start a migration, node drain, failback or volume move, or refuse an invalid request."""
     match movement.kind:
         case MovementKind.DRAIN:
-            _drain(context, movement.node or "")
+            _drain_node(context, movement.node or "")
         case MovementKind.FAILBACK:
             _failback(context)
         case MovementKind.MOVE_VOLUME:
@@ -143,7 +133,7 @@ def cancel_on_request(context: EventContext, vm_id: str | None) -> None:
 
 def _cancel_one(context: EventContext, procedure: Procedure) -> None:
     phase, vm_id = procedure.phase or Phase.PRE_CHECK, procedure.subject
-    live = procedure.kind is ProcedureKind.LIVE and procedure.source != procedure.target
+    live = procedure.kind is ProcedureKind.LIVE and not procedure.is_rollback
     if (live and phase in {Phase.SETUP, Phase.MEMORY}) or waits_for_update(procedure):
         group = context.group(vm_id)
         if group is not None and group.is_away:
@@ -169,163 +159,7 @@ def _cancel_waiting(context: EventContext, vm_id: str) -> None:
     context.record(narration, phase=Phase.PRE_CHECK, subject=vm_id)
 
 
-def reevaluate_procedures(context: EventContext) -> None:
-    """Apply the latest fault or repair to all migrations and restarts in progress (docs/model/migration.md)."""
-    for procedure in context.state.procedures:
-        if procedure.kind in MOVEMENTS and procedure.index >= 0:
-            continue_if_connected(context, procedure)
-            _reevaluate_migration(context, procedure)
-        elif procedure.is_preemption and procedure.index < 1:
-            _reevaluate_preemption(context, procedure)
-        elif procedure.kind is ProcedureKind.RESTART and _is_stuck(context, procedure):
-            _abort_restart(context, procedure)
-
-
-def _reevaluate_preemption(context: EventContext, procedure: Procedure) -> None:
-    """A VM that is being saved goes down with its node or its disk. If only its next node fails, it stays saved."""
-    only_saving = replace(procedure, target=procedure.source, stages=procedure.stages[:SAVING_STAGES])
-    if context.vm(procedure.subject).condition is VmCondition.FAILED or _is_stuck(context, only_saving):
-        _abort_restart(context, only_saving)
-    elif _is_stuck(context, procedure):
-        context.put_procedure(only_saving)
-
-
-def _is_stuck(context: EventContext, procedure: Procedure) -> bool:
-    """Whether a restart can no longer succeed: its node has failed, or the storage cannot be made ready there."""
-    plan, state, vm_id = context.plan, context.state, procedure.subject
-    if any(stage.act is Act.FAIL_RESOURCE for stage in procedure.stages):
-        return not is_up(state, context.vm(vm_id).node)
-    if not is_up(state, procedure.target) or lacks_enabler(state, vm_id, procedure.target):
-        return True
-    ahead = reversed(procedure.stages[procedure.index + 1 :])
-    to_come = {stage.pair: stage.trigger for stage in ahead if stage.pair and stage.trigger}
-    changes = role_changes(plan, state, vm_id, procedure.target)
-    if not changes or not to_come:
-        return not has_storage(plan, state, vm_id, procedure.target)
-    down = plan.down(state)
-    reached = reachable_arrays(plan.design, down, plan.nodes[procedure.target])
-    for lun in changes:
-        trigger = to_come.get(lun)
-        alone = trigger in UNILATERAL_TRIGGERS
-        if trigger is None or not {copy.array for copy in plan.luns[lun].copies} & set(reached):
-            return True
-        if not alone and not replicates(plan, down, lun):
-            return True
-    return False
-
-
-def _abort_restart(context: EventContext, procedure: Procedure) -> None:
-    """Abort a restart; the VM is placed again afterwards."""
-    vm_id = procedure.subject
-    context.drop(procedure)
-    before = context.vm(vm_id).condition.value
-    context.crash(vm_id)
-    node = context.plan.name(procedure.target)
-    narration = explain_stop(
-        context.plan.name(vm_id),
-        msg("The restart of {vm} on {node} is aborted", vm=context.plan.name(vm_id), node=node),
-        msg("The node or its path to a usable copy has failed."),
-        StepKind.RESTART_ABORTED,
-    )
-    context.record(
-        narration, phase=Phase.RESTART, subject=vm_id, before=before, after=context.vm(vm_id).condition.value
-    )
-
-
-def _reevaluate_migration(context: EventContext, procedure: Procedure) -> None:
-    vm, plan, state = context.vm(procedure.subject), context.plan, context.state
-    phase = procedure.phase or Phase.PRE_CHECK
-    if vm.condition is VmCondition.PAUSED_CRITICAL:
-        abort_movement(context, procedure)
-        return
-    if vm.condition is VmCondition.FAILED or not is_up(state, vm.node):
-        if phase is Phase.CLEAN_UP and vm.condition is VmCondition.RUNNING:
-            return
-        lives = is_up(state, vm.node)
-        crashed = msg("{vm} is not in the Running state", vm=plan.name(vm.id))
-        fail_movement(context, procedure, crashed if lives else msg("{node} is unavailable", node=plan.name(vm.node)))
-        return
-    if vm.node == procedure.target:
-        if phase in _AT_TARGET:
-            _reevaluate_at_target(context, procedure)
-        return
-    if vm.condition is VmCondition.SAVING and not has_storage(plan, state, vm.id, procedure.source):
-        # The saved state file is on that disk, so there is nothing to restore.
-        context.crash(vm.id)
-        fail_movement(context, procedure, msg("the group lost its disk"))
-        return
-    if phase not in _COPYING:
-        return
-    reason = _reason_to_stop(context, procedure, phase)
-    if reason is not None:
-        if vm.condition is VmCondition.PAUSED:
-            context.vm_does(vm.id, VmTrigger.RESUME)
-        cancel(context, procedure, reason, phase=phase)
-
-
-def _reason_to_stop(context: EventContext, procedure: Procedure, phase: Phase) -> Message | None:
-    """Return why the transfer cannot continue while the VM is still on the source, or None."""
-    plan, state = context.plan, context.state
-    group = context.group(procedure.subject)
-    if group is not None and group.faults:
-        return _broken_resource(context, group)
-    if not is_up(state, procedure.target):
-        return msg("{node} is unavailable", node=plan.name(procedure.target))
-    copies = procedure.kind is ProcedureKind.LIVE and phase in _USES_NETWORK
-    if copies and not _is_connected(plan, state, procedure):
-        return msg(
-            "its connection over {network} between {source} and {target} has failed",
-            network=plan.name(procedure.network),
-            source=plan.name(procedure.source),
-            target=plan.name(procedure.target),
-        )
-    if not has_storage(plan, state, procedure.subject, procedure.source):
-        return msg("the group lost its disk")
-    if phase is Phase.PRE_CHECK and not _has_checked_storage(procedure):
-        return None  # the check will find it
-    return movement_obstacle(plan, state, procedure.subject, source=procedure.source, target=procedure.target)
-
-
-def _has_checked_storage(procedure: Procedure) -> bool:
-    return any(stage.act is Act.CHECK_STORAGE for stage in procedure.stages[: procedure.index + 1])
-
-
-def _is_connected(plan: Plan, state: ClusterState, procedure: Procedure) -> bool:
-    """Whether the connection's network still connects the nodes; a session cannot switch to another network."""
-    ends = plan.nodes[procedure.source], plan.nodes[procedure.target]
-    return path_over(plan.design, plan.down(state), plan.design.network(procedure.network), ends) is not None
-
-
-def _broken_resource(context: EventContext, group: GroupState) -> Message:
-    return msg("{resource} has failed", resource=context.plan.resource_name(group.vm, group.faults[0]))
-
-
-def _reevaluate_at_target(context: EventContext, procedure: Procedure) -> None:
-    """Handle a fault after the group has moved: continue, roll back while the source has the storage, or fail."""
-    plan, state, vm_id = context.plan, context.state, procedure.subject
-    missing = role_changes(plan, state, vm_id, procedure.target)
-    served = _enabler_is_online(state, vm_id) or not lacks_enabler(state, vm_id, procedure.target)
-    if not missing and served and has_storage(plan, state, vm_id, procedure.target):
-        return
-    if missing and planned_obstacle(plan, state, vm_id, procedure.target) is None:
-        return
-    starting = context.vm(vm_id).condition is VmCondition.STARTING
-    whole = is_up(state, procedure.source) and not lacks_enabler(state, vm_id, procedure.source)
-    if not starting and whole and has_storage(plan, state, vm_id, procedure.source):
-        start_roll_back(context, procedure, wording_for_move(plan.design, plan.vms[vm_id]).irreversible)
-        return
-    context.crash(vm_id)
-    fail_movement(context, procedure, msg("the disk cannot come online on {node}", node=plan.name(procedure.target)))
-
-
-def _enabler_is_online(state: ClusterState, vm_id: str) -> bool:
-    """Whether the Cluster Enabler resource is online; a stopped service is detected only by the next poll."""
-    group = state.group_of(vm_id)
-    enabler = None if group is None else group.resource(ResourceKind.ENABLER)
-    return enabler is not None and enabler.status is ResourceStatus.ONLINE
-
-
-def _drain(context: EventContext, node_id: str) -> None:
+def _drain_node(context: EventContext, node_id: str) -> None:
     context.plan.design.node(node_id)
     if not is_up(context.state, node_id):
         _refuse_with(context, node_id, explain_not_drained(context.plan.name(node_id)))
@@ -394,12 +228,12 @@ def _begin(context: EventContext, vm_id: str, target: str, kind: ProcedureKind, 
     source = context.vm(vm_id).node
     rate = _unshared_bps(context, vm_id, source, target) if kind is ProcedureKind.LIVE else 0
     stages = (*first, *checks(plan), *_stages(context, vm_id, target, kind, rate_bps=rate))
-    stages = tuple(_with_drain_time(context, vm_id, stages, index) for index in range(len(stages)))
+    stages = tuple(_with_flush_time(context, vm_id, stages, index) for index in range(len(stages)))
     context.start(Procedure(0, kind, vm_id, source, target, stages, rate_bps=rate))
 
 
-def _with_drain_time(context: EventContext, vm_id: str, stages: tuple[Stage, ...], index: int) -> Stage:
-    """Return the stage at ``index``; a drain of unreplicated data is timed as if it began now."""
+def _with_flush_time(context: EventContext, vm_id: str, stages: tuple[Stage, ...], index: int) -> Stage:
+    """Return the stage at ``index``; a flush of unreplicated writes is timed as if it began now."""
     stage, plan, state = stages[index], context.plan, context.state
     if stage.act is not Act.DRAIN or stage.pair is None or context.pair(stage.pair).state in R2_WRITABLE:
         return stage
@@ -429,7 +263,7 @@ def _refusal_reason(context: EventContext, vm_id: str, target: str) -> Message |
         return msg("another operation on it is in progress")
     group = context.group(vm_id)
     if group is not None and group.faults:
-        return _broken_resource(context, group)
+        return broken_resource_text(context, group)
     return None
 
 
@@ -471,7 +305,7 @@ def planned_roles(plan: Plan, state: ClusterState, vm_id: str, target: str) -> R
 
 
 def _target(context: EventContext, vm_id: str) -> str:
-    """Choose a queued VM's target: its home node or, in a drain, the first suitable owner, same site first.
+    """Choose a queued VM's target: its home node or, in a node drain, the first suitable owner, same site first.
 
     A VM that follows its volume goes to the volume's new owner, or else to another node of that site.
     """

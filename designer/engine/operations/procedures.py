@@ -1,4 +1,12 @@
-"""Advance procedures stage by stage and dispatch each act to its handler."""
+"""The stage interpreter: advance procedures stage by stage, and call the handler of each stage's act.
+
+A procedure is driven by a chain of ``Advance`` events. Each begins one stage, calls its handler from ``_ACTS``, and
+schedules the next event for the end of that stage. Two rules keep the chain simple:
+
+- Events are never removed from the queue. If a fault aborts a procedure, or a new bandwidth moves the end of its stage,
+  the old event still arrives, and is ignored as stale. Whoever moves the end of a stage schedules a new event.
+- A handler may end its procedure with ``context.drop``, as a failed precheck does. The chain then stops.
+"""
 
 from collections.abc import Callable
 
@@ -44,33 +52,52 @@ _BY_BOTH_NODES = frozenset({Act.OWNER, Act.FINISH})
 
 
 def advance(context: EventContext, serial: int, index: int | None = None) -> None:
-    """Begin a procedure's next stage, unless it was aborted or its current stage was extended."""
+    """Handle an ``Advance`` event: the stage ``index`` of the procedure ``serial`` ends, and its next stage begins."""
     procedure = context.plan.procedures.numbered(context.state, serial)
-    if procedure is None or not _is_over(procedure, index, context.now_us):
+    if procedure is None or _is_stale_event(procedure, index, context.now_us):
         return
-    moved = begin_transfer(context, evolve(procedure, index=procedure.index + 1, since_us=context.now_us))
-    stage = moved.stages[moved.index]
-    if stage.act in _BY_BOTH_NODES and moved.kind in MOVEMENTS and hold_for_regroup(context, moved):
+    advanced = evolve(procedure, index=procedure.index + 1, since_us=context.now_us)
+    advanced = begin_transfer(context, advanced)
+    stage = advanced.stages[advanced.index]
+    if _hold_if_needed(context, advanced, stage):
         return
-    if stage.act is Act.CHECK_STORAGE and hold_for_update(context, moved):
-        return
-    if moved.index == len(moved.stages) - 1:
-        context.drop(moved)
-        _ACTS[stage.act](context, moved, stage)
-        # Failures during the cleanup were deferred because the VM was migrating; apply them now.
-        missed = moved.kind in MOVEMENTS and context.down != Down()
-        context.reevaluate(parts=missed)
-        return
-    context.put_procedure(moved)
-    _ACTS[stage.act](context, moved, stage)
-    if context.plan.procedures.numbered(context.state, serial) is not None:
-        context.call(Advance(serial, moved.index), PRIORITY_OF[moved.kind], stage.duration_us)
+    if advanced.index == len(advanced.stages) - 1:
+        _run_last_stage(context, advanced, stage)
+    else:
+        _run_stage(context, advanced, stage)
 
 
-def _is_over(procedure: Procedure, index: int | None, now_us: int) -> bool:
-    stage = procedure.stage
-    is_due = stage is None or procedure.since_us + stage.duration_us <= now_us
-    return is_due and index in {None, procedure.index}
+def _is_stale_event(procedure: Procedure, ending_index: int | None, now_us: int) -> bool:
+    """Whether the stage that an event was to end has ended earlier, or has been extended."""
+    has_ended_earlier = ending_index is not None and ending_index != procedure.index
+    return has_ended_earlier or procedure.has_time_left(now_us)
+
+
+def _hold_if_needed(context: EventContext, procedure: Procedure, stage: Stage) -> bool:
+    """Insert a wait before a migration's stage that cannot begin yet, and return whether one was inserted."""
+    if stage.act in _BY_BOTH_NODES and procedure.kind in MOVEMENTS:
+        return hold_for_regroup(context, procedure)
+    if stage.act is Act.CHECK_STORAGE:
+        return hold_for_update(context, procedure)
+    return False
+
+
+def _run_stage(context: EventContext, procedure: Procedure, stage: Stage) -> None:
+    """Perform the stage's act, and schedule the end of the stage."""
+    context.put_procedure(procedure)
+    _ACTS[stage.act](context, procedure, stage)
+    was_dropped = context.plan.procedures.numbered(context.state, procedure.serial) is None
+    if not was_dropped:
+        context.call(Advance(procedure.serial, procedure.index), PRIORITY_OF[procedure.kind], stage.duration_us)
+
+
+def _run_last_stage(context: EventContext, procedure: Procedure, stage: Stage) -> None:
+    """Remove the procedure and perform its last act, whose steps thus show it as finished."""
+    context.drop(procedure)
+    _ACTS[stage.act](context, procedure, stage)
+    # Failures during the cleanup were deferred because the VM was migrating; apply them now.
+    may_have_deferred_failures = procedure.kind in MOVEMENTS and context.down != Down()
+    context.reevaluate(parts=may_have_deferred_failures)
 
 
 def _wait(context: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -102,7 +129,7 @@ def _finish(context: EventContext, procedure: Procedure, stage: Stage) -> None:
         return
     vm_id, plan = procedure.subject, context.plan
     vm, source, target = map(plan.name, (vm_id, procedure.source, procedure.target))
-    if procedure.source == procedure.target:
+    if procedure.is_rollback:
         context.conclude(vm_id, RunOutcome.FAILED)
         narration = explain_rollback_end(vm, source, is_vm=plan.is_vm(vm_id))
         context.record(narration, phase=stage.phase, subject=vm_id, before="running")

@@ -49,7 +49,7 @@ from designer.engine.narration.pair import (
     explain_resync_interrupted,
 )
 from designer.engine.narration.storage import wording_of
-from designer.engine.operations.movement import reevaluate_procedures
+from designer.engine.operations.interruptions import reevaluate_procedures
 from designer.engine.operations.volume_move import reevaluate_volume_moves
 from designer.engine.transfer.resync import is_changing, start_copying
 from designer.model.array import PairState

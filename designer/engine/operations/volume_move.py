@@ -78,7 +78,7 @@ def volume_moves(state: ClusterState) -> tuple[Procedure, ...]:
 def reevaluate_volume_moves(context: EventContext) -> None:
     """Abort the volume moves that a fault has made impossible."""
     for procedure in context.plan.procedures.of_kind(context.state, ProcedureKind.VOLUME):
-        reason = _obstacle(context.plan, context.state, procedure.source, procedure.target)
+        reason = _obstacle(context.plan, context.state, procedure.moved_lun, procedure.target)
         if reason is not None:
             abort_volume_move(context, procedure, reason)
 
@@ -88,7 +88,8 @@ def abort_volume_move(context: EventContext, procedure: Procedure, reason: Messa
     context.drop(procedure)
     luns = _luns_of(procedure)
     is_paused = procedure.stage is not None and procedure.stage.act is Act.HOLD_VOLUME
-    _give_up(context, procedure.source, luns, reason, outcome=RunOutcome.FAILED if is_paused else RunOutcome.CANCELLED)
+    outcome = RunOutcome.FAILED if is_paused else RunOutcome.CANCELLED
+    _give_up(context, procedure.moved_lun, luns, reason, outcome=outcome)
     if is_paused:
         _resume_io(context, procedure)
     context.reevaluate()
@@ -102,24 +103,24 @@ def hold_volume(context: EventContext, procedure: Procedure, stage: Stage) -> No
         if context.vm(vm_id).condition is VmCondition.RUNNING and context.procedure_of(vm_id) is None:
             context.vm_does(vm_id, VmTrigger.STALL)
     narration = explain_io_pause(tuple(map(context.plan.name, luns)), stage.duration_us)
-    context.record_stage(narration, stage, subject=procedure.source)
+    context.record_stage(narration, stage, subject=procedure.moved_lun)
 
 
 def hand_volume_over(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Complete the move: reverse replication if needed, resume I/O, and let the VMs follow."""
     plan = context.plan
-    reason = _obstacle(plan, context.state, procedure.source, procedure.target)
+    reason = _obstacle(plan, context.state, procedure.moved_lun, procedure.target)
     if reason is not None:
         _resume_io(context, procedure)
         abort_volume_move(context, procedure, reason)
         return
-    luns = _reversed(plan, context.state, procedure.source, procedure.target)
+    luns = _reversed(plan, context.state, procedure.moved_lun, procedure.target)
     for lun_id in luns:
         is_async = plan.luns[lun_id].mode is ReplicationMode.ASYNC
         in_sync = PairTrigger.CAUGHT_UP if is_async else PairTrigger.SYNCHRONIZED
         for trigger in (PairTrigger.FAIL_OVER, PairTrigger.SWAP, in_sync):
             change_pair(context, lun_id, trigger, Phase.ROLE_CHANGE)
-    for lun_id in luns or (procedure.source,):
+    for lun_id in luns or (procedure.moved_lun,):
         context.record(
             explain_new_owner(plan.name(lun_id), plan.name(procedure.target)), phase=stage.phase, subject=lun_id
         )
@@ -130,7 +131,7 @@ def hand_volume_over(context: EventContext, procedure: Procedure, stage: Stage) 
 
 
 def _begin(context: EventContext, lun_id: str, node_id: str) -> bool:
-    """Start the move, or refuse it; return whether it has started. The procedure's ``source`` is the LUN."""
+    """Start the move, or refuse it; return whether it has started."""
     plan, timings = context.plan, context.plan.timings
     luns = _reversed(plan, context.state, lun_id, node_id)
     reason = _obstacle(plan, context.state, lun_id, node_id)
@@ -241,7 +242,7 @@ def _resume_io(context: EventContext, procedure: Procedure) -> None:
         context.vm_does(vm_id, VmTrigger.UNSTALL)
     if held:
         context.record(
-            explain_io_resumption(tuple(map(context.plan.name, luns))), phase=Phase.RESUME, subject=procedure.source
+            explain_io_resumption(tuple(map(context.plan.name, luns))), phase=Phase.RESUME, subject=procedure.moved_lun
         )
 
 

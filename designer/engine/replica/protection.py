@@ -104,7 +104,11 @@ class Protection:
         return evolve(step, source="assumed") if step.source.startswith(narration.REPLICA_SOURCES) else step
 
     def write_off(self, lost_us: dict[str, int | None]) -> int | None:
-        """Record what the VMs of an unplanned failover lose, and return the most that any has lost so far."""
+        """Record an unplanned failover: note the VMs' data loss, stop following them, and set ``FAILED_OVER``.
+
+        ``lost_us`` gives for each VM the time span whose changes it loses. Return the longest such span of this and all
+        earlier failovers. In both, None means that the loss has no bound, because the link never kept up.
+        """
         run = self._run
         run.replica = evolve(run.replica, lost=(*run.replica.lost, *lost_us.items()))
         self.hand_over(lost_us, ReplicaStatus.FAILED_OVER)

@@ -1,4 +1,6 @@
-"""Max-min fair sharing of link bandwidth among live migrations and resyncs.
+"""Max-min fair sharing of link bandwidth among live migrations, resyncs and replication flushes.
+
+A flush (``Act.DRAIN``) sends a pair's unreplicated writes before its roles change.
 
 Assumption: each adapter and link is divided evenly among its transfers; what a transfer cannot use, because another hop
 or its TCP stream is slower, goes to the others. A link's bandwidth covers both directions together. Ongoing replication
@@ -21,8 +23,8 @@ from designer.engine.kernel.events import Advance
 from designer.engine.kernel.link_quality import qualities, quality_of_link
 from designer.engine.kernel.memory_copy import (
     BPS_PER_MBIT,
-    CopyPlan,
     CopyProgress,
+    plan_after_round,
     plan_copy,
     plan_rest,
     rest_us,
@@ -88,7 +90,7 @@ def begin_transfer(context: EventContext, procedure: Procedure) -> Procedure:
     if procedure.kind is ProcedureKind.RESYNC:
         return _begin_copy(context, procedure, stage)
     if stage.act is Act.DRAIN:
-        return _begin_drain(context, procedure, stage)
+        return _begin_flush(context, procedure, stage)
     if procedure.kind is not ProcedureKind.LIVE or stage.act not in _SENDS or not procedure.network:
         return procedure
     context.put_procedure(procedure)
@@ -100,24 +102,30 @@ def begin_transfer(context: EventContext, procedure: Procedure) -> Procedure:
     return procedure
 
 
-def current_shares(plan: Plan, state: ClusterState, now_us: int) -> dict[int, int]:
-    """Return the bandwidth share in bit/s of every active transfer, by procedure serial."""
+def current_shares(plan: Plan, state: ClusterState, now_us: int, *, starting: int | None = None) -> dict[int, int]:
+    """Return the bandwidth share in bit/s of every active transfer, by procedure serial.
+
+    ``starting`` is the serial of a procedure that counts as active although its transfer has no duration yet.
+    """
     down = plan.down(state)
     degraded = qualities(state)
     capacity: dict[str, int] = {}
     flows: list[Flow] = []
     routes: dict[frozenset[str], Flow | None] = {}  # copies between the same arrays take the same path
     for procedure in state.procedures:
-        if not (_is_sending(procedure, now_us) or _is_about_to_send(procedure, now_us)):
+        is_active = _is_sending(procedure, now_us) or _is_about_to_send(procedure, now_us)
+        if not is_active and procedure.serial != starting:
             continue
         pair_id = _copied_pair(procedure)
         if pair_id is None:
             flow = _migration_flow(plan, down, degraded, procedure, capacity=capacity)
         else:
             pair = state.pairs[plan.pair_index[pair_id]]
-            if (ends := ends_of(pair)) not in routes:
+            ends = ends_of(pair)
+            if ends not in routes:
                 routes[ends] = _copy_flow(plan, state, down, procedure.serial, pair, capacity)
-            flow = (route := routes[ends]) and Flow(procedure.serial, route.parts, route.limit_bps)
+            route = routes[ends]
+            flow = None if route is None else Flow(procedure.serial, route.parts, route.limit_bps)
         if flow is not None:
             flows.append(flow)
     if not flows:
@@ -140,12 +148,12 @@ def _is_sending(procedure: Procedure, now_us: int) -> bool:
     if stage is None:
         return False
     if procedure.kind is ProcedureKind.RESYNC:
-        return bool(procedure.left_kib) and procedure.index == 0 and _is_unfinished(procedure, stage, now_us)
+        return bool(procedure.left_kib) and procedure.index == 0 and procedure.has_time_left(now_us)
     if stage.act is Act.DRAIN:
-        return bool(stage.volume_kib) and _is_unfinished(procedure, stage, now_us)
+        return bool(stage.volume_kib) and procedure.has_time_left(now_us)
     if procedure.kind is not ProcedureKind.LIVE or not procedure.network or stage.act not in _SENDS:
         return False
-    return stage.act is Act.SEND or _is_unfinished(procedure, stage, now_us)
+    return stage.act is Act.SEND or procedure.has_time_left(now_us)
 
 
 def _is_about_to_send(procedure: Procedure, now_us: int) -> bool:
@@ -155,11 +163,7 @@ def _is_about_to_send(procedure: Procedure, now_us: int) -> bool:
         return bool(procedure.left_kib) and stage is None and procedure.since_us == now_us
     if procedure.kind is not ProcedureKind.LIVE or not procedure.network or stage is None:
         return False
-    return stage.act is Act.CONNECT and not _is_unfinished(procedure, stage, now_us)
-
-
-def _is_unfinished(procedure: Procedure, stage: Stage, now_us: int) -> bool:
-    return procedure.since_us + stage.duration_us > now_us
+    return stage.act is Act.CONNECT and not procedure.has_time_left(now_us)
 
 
 def _migration_flow(
@@ -242,19 +246,20 @@ def _reserve_replication_bandwidth(plan: Plan, state: ClusterState, down: Down, 
 
 
 def _replanned(context: EventContext, procedure: Procedure, rate_bps: int) -> Procedure:
-    """Replan the procedure at a new bandwidth, from the start of a round or of the blackout."""
-    plan, index = context.plan, procedure.index
-    held, mbit = context.vm(procedure.subject).assigned_mib, rate_bps / BPS_PER_MBIT
-    previous = procedure.stages[index - 1]
-    if previous.act is Act.SEND:
-        progress = CopyProgress(0, context.now_us - procedure.round_since_us, previous.round - 1)
-        copy = plan_rest(plan, procedure.subject, held, mbit, progress=progress)
-        copy = CopyPlan(copy.rounds[1:], copy.rest)
-        number = previous.round + 1
+    """Replan the memory copy of a live migration that enters a round, or the blackout, at a new bandwidth."""
+    plan = context.plan
+    vm = context.vm(procedure.subject)
+    rate_mbit = rate_bps / BPS_PER_MBIT
+    finished = procedure.stages[: procedure.index]
+    if finished[-1].act is Act.SEND:
+        last_round = finished[-1].round
+        took_us = context.now_us - procedure.round_since_us
+        copy = plan_after_round(plan, vm.id, vm.assigned_mib, rate_mbit, number=last_round, took_us=took_us)
+        copying = copy_stages(plan, copy, first=last_round + 1)
     else:
-        copy, number = plan_copy(plan, procedure.subject, held, mbit), 1
-    stages = (*procedure.stages[:index], *copy_stages(plan, copy, number), *_after_copy(procedure))
-    return replace(procedure, stages=stages, rate_bps=rate_bps)
+        copy = plan_copy(plan, vm.id, vm.assigned_mib, rate_mbit)
+        copying = copy_stages(plan, copy, first=1)
+    return replace(procedure, stages=(*finished, *copying, *_after_copy(procedure)), rate_bps=rate_bps)
 
 
 def _after_copy(procedure: Procedure) -> tuple[Stage, ...]:
@@ -268,7 +273,7 @@ def _reschedule(context: EventContext, procedure: Procedure, rate_bps: int, *, s
     if procedure.kind is ProcedureKind.RESYNC:
         changed = _reschedule_resync(context, procedure, stage, rate_bps)
     elif stage.act is Act.DRAIN:
-        changed = _reschedule_drain(context, procedure, stage, rate_bps)
+        changed = _reschedule_flush(context, procedure, stage, rate_bps)
     elif stage.act is Act.PAUSE:
         changed = _reschedule_blackout(context, procedure, stage, rate_bps)
     else:
@@ -334,25 +339,32 @@ def _begin_copy(context: EventContext, procedure: Procedure, stage: Stage) -> Pr
     return replace(procedure, stages=(timed, *procedure.stages[1:]), rate_bps=rate)
 
 
-def _begin_drain(context: EventContext, procedure: Procedure, stage: Stage) -> Procedure:
-    """Size the drain stage by the pair's unreplicated data and time it at its bandwidth share."""
+def _begin_flush(context: EventContext, procedure: Procedure, stage: Stage) -> Procedure:
+    """Size a replication flush by the pair's unreplicated writes, and time it at its bandwidth share."""
     assert stage.pair is not None
-    if procedure.kind not in MOVEMENTS and context.pair(stage.pair).state not in R2_WRITABLE:
+    plan = context.plan
+    is_restart = procedure.kind not in MOVEMENTS
+    if is_restart and context.pair(stage.pair).state not in R2_WRITABLE:
         return procedure.with_stage(replace(stage, duration_us=0))  # another group has failed this volume back
-    volume = drain_kib(context.plan, context.state, stage.pair, context.now_us)
-    volume += saved_kib(context.plan, context.state, procedure.subject, procedure.stages[: procedure.index + 1])
-    begun = replace(stage, volume_kib=volume, duration_us=1)  # any duration makes it an active transfer
-    procedure = procedure.with_stage(begun)
-    context.put_procedure(procedure)
-    rate = current_shares(context.plan, context.state, context.now_us).get(procedure.serial, 0)
-    time_us = copy_us(volume, rate // BITS_PER_KIB)
+
+    volume_kib = drain_kib(plan, context.state, stage.pair, context.now_us)
+    volume_kib += saved_kib(plan, context.state, procedure.subject, procedure.stages[: procedure.index + 1])
+
+    rate_bps = 0
+    if volume_kib:
+        context.put_procedure(procedure)  # shares are read from the state, which must show the new stage
+        rates_bps = current_shares(plan, context.state, context.now_us, starting=procedure.serial)
+        rate_bps = rates_bps.get(procedure.serial, 0)
+
+    duration_us = copy_us(volume_kib, rate_bps // BITS_PER_KIB)
     if _will_time_out(procedure):
-        time_us = min(time_us, stage.duration_us)
-    return replace(procedure.with_stage(replace(begun, duration_us=time_us)), rate_bps=rate)
+        duration_us = min(duration_us, stage.duration_us)  # the planned stage ends at the pending timeout
+    flush = replace(stage, volume_kib=volume_kib, duration_us=duration_us)
+    return replace(procedure.with_stage(flush), rate_bps=rate_bps)
 
 
-def _reschedule_drain(context: EventContext, procedure: Procedure, stage: Stage, rate_bps: int) -> Procedure | None:
-    """Reschedule the remainder of a drain; None if the resource's pending timeout ends it first."""
+def _reschedule_flush(context: EventContext, procedure: Procedure, stage: Stage, rate_bps: int) -> Procedure | None:
+    """Reschedule the remainder of a replication flush; None if the resource's pending timeout ends it first."""
     if _will_time_out(procedure):
         return None
     left_kib = stage.volume_kib - stage.volume_kib * (context.now_us - procedure.since_us) // stage.duration_us

@@ -48,7 +48,7 @@ def bring_up_to_date(context: EventContext, pair_ids: Iterable[str]) -> None:
 
 
 def drain_us(plan: Plan, state: ClusterState, pair_id: str, now_us: int, *, saved_kib: int = 0) -> int:
-    """Return the µs a pair needs to send its unreplicated data over the spare bandwidth (rows D10 and D12).
+    """Return the µs a pair needs to flush its unreplicated writes over the spare bandwidth (rows D10 and D12).
 
     A VM that is still writing is treated as stopping now. ``saved_kib`` of saved VM memory is added.
     """
@@ -60,7 +60,7 @@ def drain_us(plan: Plan, state: ClusterState, pair_id: str, now_us: int, *, save
 
 
 def drain_kib(plan: Plan, state: ClusterState, pair_id: str, now_us: int) -> int:
-    """Return the KiB not yet replicated, treating a VM that is still writing as stopping now."""
+    """Return the unreplicated KiB that a pair has to flush, treating a VM that is still writing as stopping now."""
     lun, pair = plan.luns[pair_id], state.pairs[plan.pair_index[pair_id]]
     account = updated_writes(plan, state, pair_id, now_us)
     if pair.state in R2_WRITABLE:

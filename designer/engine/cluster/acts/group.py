@@ -108,9 +108,9 @@ def end_in_failure(
     """
     vm_id, plan, state = procedure.subject, context.plan, context.state
     if procedure.kind in MOVEMENTS:
-        back = is_up(state, procedure.source) and has_storage(plan, state, vm_id, procedure.source)
+        source_can_host = is_up(state, procedure.source) and has_storage(plan, state, vm_id, procedure.source)
         starting = context.vm(vm_id).condition is VmCondition.STARTING
-        if procedure.source != procedure.target and back and not starting:
+        if source_can_host and not starting and not procedure.is_rollback:
             _fail_attempt(context, vm_id, key, saying, phase=procedure.phase or Phase.ONLINE)
             name = plan.resource_name(vm_id, key)
             reason = msg("{resource} did not come online on {node}", resource=name, node=plan.name(procedure.target))
