@@ -119,7 +119,7 @@ def _volume_ending(design: Design, timeline: Timeline) -> Message | None:
     refused = [moved.vm for moved in timeline.end.moved if isinstance(design.find(moved.vm), LunPair)]
     if refused:
         return msg("{volumes}: not moved", volumes=_names(design, refused))
-    moves = {(move.source, move.target) for step in timeline.steps for move in volume_moves(step.state)}
+    moves = {(move.moved_lun, move.target) for step in timeline.steps for move in volume_moves(step.state)}
     if len(moves) != 1 or timeline.outcome is not RunOutcome.COMPLETED:
         return None
     lun, node = moves.pop()
@@ -343,7 +343,7 @@ def _moves(design: Design, passage: Passage) -> Caption:
     )
 
 
-def _drain(design: Design, passage: Passage) -> Caption:
+def _node_drain(design: Design, passage: Passage) -> Caption:
     node = design.name_of(passage.steps[0].subject)
     return msg("{node} is drained", node=node), (
         msg("Its roles move to other nodes, and it accepts no new ones.")
@@ -551,7 +551,7 @@ _TELLERS: dict[Topic, Callable[[Design, Passage], Caption]] = {
     **REPLICA_TELLERS,
     Topic.MOVE_ENDS: _move_ends,
     Topic.MOVES: _moves,
-    Topic.DRAIN: _drain,
+    Topic.NODE_DRAIN: _node_drain,
     Topic.FAULT: _fault,
     Topic.REPAIR: _fault,
     Topic.UNREPLICATED: _replication,

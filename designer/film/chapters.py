@@ -1,4 +1,11 @@
-"""The phases in which a failure is told. The engine's phases interleave; each of these occurs once per failure."""
+"""The chapters in which a failure is told, such as detection, quorum and the start of the VMs.
+
+The engine's phases interleave: a VM may still be detecting the loss of its disk while the nodes regroup. A viewer needs
+each part of the story once, and in order. The run is therefore split into episodes, one for each event of the scenario,
+and within an episode the chapter only moves forward. A site failure and its later repair are two episodes.
+
+A migration has no chapters, because the engine's phases already tell it in order.
+"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -48,6 +55,7 @@ _CHAPTERS = {
     Topic.BOOT: FilmChapter.START,
     Topic.RUNNING: FilmChapter.START,
 }
+"""The topics that are reactions to a failure, and the chapter that each begins."""
 _OF_REPLICA: dict[Topic | StepKind, FilmChapter | Phase] = {
     Topic.SHUTDOWNS: FilmChapter.SHUTDOWN,
     Topic.LAST_CHANGES: Phase.REPLICATION,
@@ -63,34 +71,39 @@ _OF_REPLICA: dict[Topic | StepKind, FilmChapter | Phase] = {
 }
 """What Hyper-V Replica does is told outside the order of a cluster's recovery."""
 _ENDED_BY_REPLICA = frozenset({FilmChapter.FAILURE, FilmChapter.REPAIR, FilmChapter.QUORUM})
-"""These chapters do not begin again after such a step."""
+"""Once a step of Hyper-V Replica has interrupted one of these chapters, the film does not return to it."""
 _EVENTS = frozenset({Topic.FAILOVER, Topic.FAULT, Topic.REPAIR, Topic.FORCED_QUORUM, Topic.PROMOTION, Topic.RESUMPTION})
 """What the scenario does to the cluster, as opposed to how the cluster reacts."""
 _OF_A_RECOVERY = frozenset({Phase.DETECT, Phase.REGROUP, Phase.ARBITRATE, Phase.RESTART, Phase.RETRY, Phase.MANUAL})
 _ONE_BEAT = frozenset(
     {FilmChapter.DETECTION, FilmChapter.QUORUM, FilmChapter.WAITING, FilmChapter.ADMINISTRATOR, FilmChapter.START}
 )
-_OF_A_REQUEST = frozenset({Topic.MOVE_ENDS, Topic.DRAIN, Topic.FAILBACK, Topic.VOLUME_PAUSE, Topic.VOLUME_SWITCH})
+_OF_A_REQUEST = frozenset({Topic.MOVE_ENDS, Topic.NODE_DRAIN, Topic.FAILBACK, Topic.VOLUME_PAUSE, Topic.VOLUME_SWITCH})
 
 
 def told_phases(timeline: Timeline) -> tuple[FilmChapter | Phase, ...]:
     """Return for each step its chapter or, in a migration or resynchronization, the engine's phase."""
     told: list[FilmChapter | Phase] = []
     for episode in _episodes(passages_of(timeline)):
-        left: set[FilmChapter] = set()
+        ended: set[FilmChapter] = set()
         for passage, chapter in zip(episode, _chapters(episode), strict=True):
             for step in passage.steps:
-                own = _OF_REPLICA.get(passage.topic) or _OF_REPLICA.get(step.kind)
-                left |= _ENDED_BY_REPLICA & {chapter} if own else set()
-                goes_on = chapter in left or step.kind is StepKind.REPLICA_CAUGHT_UP
-                told.append(own or (told[-1] if goes_on else chapter or step.phase))
+                replica_phase = _OF_REPLICA.get(passage.topic) or _OF_REPLICA.get(step.kind)
+                if replica_phase is not None:
+                    told.append(replica_phase)
+                    if chapter in _ENDED_BY_REPLICA:
+                        ended.add(chapter)
+                elif chapter in ended or step.kind is StepKind.REPLICA_CAUGHT_UP:
+                    told.append(told[-1])  # what is being told goes on
+                else:
+                    told.append(chapter or step.phase)
     return tuple(told)
 
 
 def one_per_chapter(passages: Sequence[Passage]) -> Iterator[Passage]:
     """Join the passages of each chapter. What follows the cluster's last reaction keeps its own passages."""
     for episode in _episodes(passages):
-        end = max((at + 1 for at, passage in enumerate(episode) if passage.topic in _CHAPTERS), default=0)
+        end = _last_reaction(episode) + 1
         for chapter, run in groupby(zip(episode[:end], _chapters(episode), strict=False), key=lambda pair: pair[1]):
             parts = tuple(passage for passage, _ in run)
             yield from _beats(parts) if chapter in _ONE_BEAT else parts
@@ -126,22 +139,45 @@ def _episodes(passages: Sequence[Passage]) -> list[list[Passage]]:
 
 def _chapters(episode: Sequence[Passage]) -> Iterator[FilmChapter | None]:
     """Yield each passage's chapter, which never goes back; None for one that keeps the engine's phases."""
-    reached = _first_chapter(episode)
-    end = max((at for at, passage in enumerate(episode) if passage.topic in _CHAPTERS), default=0)
-    boots = any(passage.topic is Topic.BOOT for passage in episode)
-    moves = any(passage.topic in _OF_A_REQUEST or moving_vms(passage.steps) for passage in episode)
-    for at, passage in enumerate(episode):
-        own, phase = _own_chapter(passage, boots=boots), passage.steps[0].phase
-        if own is not None and not (reached is FilmChapter.REPAIR and own is FilmChapter.QUORUM):
-            reached = max(own, reached or own, key=_ORDER.index)
-        is_aside = at < end if phase is Phase.RESYNC else phase in _OF_A_RECOVERY or not moves
-        yield reached if own is not None or is_aside or passage.topic in _EVENTS else None
+    has_boots = any(passage.topic is Topic.BOOT for passage in episode)
+    has_moves = any(passage.topic in _OF_A_REQUEST or moving_vms(passage.steps) for passage in episode)
+    last_reaction = _last_reaction(episode)
+    current = _first_chapter(episode)
+    for index, passage in enumerate(episode):
+        begun = _chapter_begun_by(passage, has_boots=has_boots)
+        phase = passage.steps[0].phase
+        if begun is not None:
+            current = _next_chapter(current, begun)
+            yield current
+        elif passage.topic in _EVENTS:
+            yield current
+        elif phase is Phase.RESYNC:
+            # A resync is an aside while the cluster still reacts, and a phase of its own afterwards.
+            yield current if index < last_reaction else None
+        elif has_moves and phase not in _OF_A_RECOVERY:
+            yield None  # part of a migration or a volume move
+        else:
+            yield current
 
 
-def _own_chapter(passage: Passage, *, boots: bool) -> FilmChapter | None:
-    """Return the chapter that a passage begins. Frozen VMs that continue do not begin the start of others."""
+def _last_reaction(episode: Sequence[Passage]) -> int:
+    """Return the index of the last passage that is a reaction to a failure, or -1."""
+    return max((index for index, passage in enumerate(episode) if passage.topic in _CHAPTERS), default=-1)
+
+
+def _next_chapter(current: FilmChapter | None, begun: FilmChapter) -> FilmChapter:
+    """Return the later of the two chapters. The regroup that follows a repair stays part of the repair."""
+    if current is None:
+        return begun
+    if current is FilmChapter.REPAIR and begun is FilmChapter.QUORUM:
+        return current
+    return max(current, begun, key=_ORDER.index)
+
+
+def _chapter_begun_by(passage: Passage, *, has_boots: bool) -> FilmChapter | None:
+    """Return the chapter that a passage begins, if any. Where VMs boot, a frozen VM that continues begins none."""
     chapter = _CHAPTERS.get(passage.topic)
-    if chapter is FilmChapter.START and not boots:
+    if chapter is FilmChapter.START and not has_boots:
         return FilmChapter.RECOVERY
     if passage.topic is Topic.RUNNING and all(step.kind is not StepKind.VM_RUNNING for step in passage.steps):
         return None

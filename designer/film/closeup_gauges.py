@@ -18,7 +18,7 @@ from designer.engine.kernel.state import Act, ClusterState, Moved, Phase, Proced
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.transfer.bandwidth import rate_text_of
 from designer.film.clocks import BLACKOUT, ELAPSED, ClockReading, blackout_so_far_us
-from designer.film.closeup_layout import MAP_HEIGHT, MAP_TOP, CloseupLayout, Migration, is_rolling_back, item
+from designer.film.closeup_layout import MAP_HEIGHT, MAP_TOP, CloseupLayout, Migration, item
 from designer.film.closeup_luns import ACTIVE_PATH, IDLE_PATH
 from designer.film.closeup_memory import PAGE_SIZE, SENDING, PageState, page_mark, volume_text
 from designer.model.design import Design
@@ -134,7 +134,7 @@ def _activity(migration: Migration, procedure: Procedure, volumes: Mapping[int, 
     stage = procedure.stage
     if stage is None:
         return None
-    if is_rolling_back(procedure):
+    if procedure.is_rollback:
         return msg("rolling back")
     if stage.act is Act.SEND:
         return msg("round {round} · {size}", round=stage.round, size=volume_text(volumes[stage.round]))

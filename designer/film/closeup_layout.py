@@ -7,7 +7,7 @@ from designer.drawing.diagram.placement import places_of
 from designer.drawing.graphics.geometry import Rect, rectangle
 from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import SYMBOL_Z, SceneItem
-from designer.engine.kernel.state import MOVEMENTS, Act, ClusterState, Phase, Procedure, ProcedureKind
+from designer.engine.kernel.state import MOVEMENTS, ClusterState, Phase, Procedure, ProcedureKind
 from designer.engine.kernel.timeline import Timeline
 from designer.model.design import Design
 from designer.planning.auto_layout import witness_site
@@ -55,22 +55,15 @@ class Migration:
         )
 
 
-def is_rolling_back(procedure: Procedure) -> bool:
-    """Whether the migration is bringing the group back online on its source."""
-    return not any(stage.act in {Act.OWNER, Act.CHECK_STATE} for stage in procedure.stages)
-
-
 def single_migration(timeline: Timeline) -> Migration | None:
     """Return the run's migration if there is exactly one and it passes its checks."""
     begun = [
         procedure
         for step in timeline.steps
         for procedure in step.state.procedures
-        if procedure.kind in MOVEMENTS
-        and procedure.phase not in {None, Phase.PRE_CHECK}
-        and not is_rolling_back(procedure)
+        if procedure.kind in MOVEMENTS and procedure.phase not in {None, Phase.PRE_CHECK} and not procedure.is_rollback
     ]
-    if len({procedure.serial for procedure in begun}) != 1 or begun[0].source == begun[0].target:
+    if len({procedure.serial for procedure in begun}) != 1:
         return None
     first = begun[0]
     return Migration(first.subject, first.source, first.target, first.kind, first.network)

@@ -16,7 +16,7 @@ from designer.drawing.graphics.marks import Mark, Path, area
 from designer.drawing.graphics.scene import SceneItem
 from designer.engine.kernel.state import Act, ClusterState, NodeCondition, Procedure, ProcedureKind, VmCondition
 from designer.engine.kernel.timeline import Timeline
-from designer.film.closeup_layout import MAP_HEIGHT, MAP_TOP, PADDING, Migration, is_rolling_back, item
+from designer.film.closeup_layout import MAP_HEIGHT, MAP_TOP, PADDING, Migration, item
 
 COLUMNS, ROWS = 24, 4
 PAGES = COLUMNS * ROWS
@@ -68,7 +68,7 @@ def memory_maps(
     maps = dict.fromkeys((migration.source, migration.target), _uniform(PageState.FREE))
     maps[vm.node] = _hosted(migration.vm, state, time_us)
     procedure = migration.procedure(state)
-    if procedure and procedure.kind is ProcedureKind.LIVE and not is_rolling_back(procedure):
+    if procedure and procedure.kind is ProcedureKind.LIVE and not procedure.is_rollback:
         if vm.node == migration.target:
             maps[migration.source] = _left_behind(procedure, time_us)
         elif any(stage.act is Act.CONNECT for stage in procedure.stages[: procedure.index + 1]):

@@ -11,7 +11,7 @@ from designer.drawing.graphics.marks import Group, Mark, Path, area, card
 from designer.drawing.graphics.scene import BADGE_Z, SceneItem
 from designer.engine.kernel.state import MOVEMENTS, GroupState, Phase, ProcedureKind, ResourceKind, ResourceStatus
 from designer.engine.kernel.timeline import Timeline
-from designer.film.closeup_layout import CloseupLayout, Migration, eased, is_rolling_back, item
+from designer.film.closeup_layout import CloseupLayout, Migration, eased, item
 from designer.model.design import Design
 from designer.model.workload import ResourceGroup
 from designer.resilience.failover.dependencies import VM, group_chain
@@ -52,7 +52,7 @@ def online_directions(timeline: Timeline, migration: Migration) -> Iterator[bool
     for step in timeline.steps:
         procedure = step.state.procedure_of(migration.vm)
         if procedure is not None and procedure.kind in MOVEMENTS:
-            upwards = step.state.vm(migration.vm).node == migration.target or is_rolling_back(procedure)
+            upwards = step.state.vm(migration.vm).node == migration.target or procedure.is_rollback
         elif procedure is not None and procedure.kind is ProcedureKind.RESTART:
             upwards = procedure.phase is not Phase.OFFLINE
         yield upwards

@@ -1,8 +1,13 @@
-"""Gives each step of a run its topic, by its kind, and groups like steps into passages."""
+"""Gives each step of a run its topic, and groups consecutive steps on one topic into passages.
+
+A run has too many steps to caption each. The four prechecks of a migration, for example, all have the topic ``CHECKS``
+and become one passage. A step's topic follows from its kind and from whether it belongs to a migration. When many VMs
+move or restart at once, their steps interleave and the topic would change at almost every step, so these steps get a
+common topic first.
+"""
 
 from collections.abc import Sequence
 from enum import Enum, auto
-from itertools import chain, groupby
 
 from designer.base.record import record
 from designer.base.texts import Message
@@ -36,7 +41,7 @@ class Topic(Enum):
     ROLL_BACK = auto()
     MOVE_ENDS = auto()
     MOVES = auto()
-    DRAIN = auto()
+    NODE_DRAIN = auto()
     FAULT = auto()
     REPAIR = auto()
     VMS_DOWN = auto()
@@ -130,7 +135,7 @@ _TOPICS = {
     StepKind.MOVE_ABORTED: Topic.MOVE_ENDS,
     StepKind.MOVE_ROLLED_BACK: Topic.MOVE_ENDS,
     StepKind.VOLUME_MOVE_REFUSED: Topic.MOVE_ENDS,
-    StepKind.NODE_DRAINED: Topic.DRAIN,
+    StepKind.NODE_DRAINED: Topic.NODE_DRAIN,
     StepKind.FAILBACK_REQUESTED: Topic.FAILBACK,
     StepKind.REPLICATION_STOPPED: Topic.REPLICATION_STOPS,
     StepKind.ARRAYS_SEPARATED: Topic.REPLICATION_STOPS,
@@ -222,7 +227,7 @@ _COPY_KINDS = frozenset(
 """In the phase of a resynchronization, the steps of the copying."""
 
 _RECOVERY = (Topic.TAKEOVER, Topic.BOOT, Topic.RUNNING)
-_BULK = frozenset({*_RECOVERY, Topic.MOVES})
+"""The topics of a VM's restart, in their order."""
 _ASIDES = frozenset(
     {
         Topic.OTHER,
@@ -234,40 +239,32 @@ _ASIDES = frozenset(
         Topic.IN_SYNC,
     }
 )
+"""A step on one of these topics about a VM or a LUN does not interrupt the recovery or the migration of many VMs."""
+_INSTANT_TOPICS = frozenset({Topic.FAULT, Topic.REPAIR, Topic.QUORUM})
+"""Steps on these topics share a passage only if they happen at the same instant."""
 
 
 def passages_of(timeline: Timeline) -> tuple[Passage, ...]:
     """Split the run into passages that cover all steps in order."""
     steps = timeline.steps
-    states = (timeline.start, *(step.state for step in steps))
-    vms, pairs = {vm.id for vm in timeline.start.vms}, {pair.id for pair in timeline.start.pairs}
-    moving = len(moving_vms(steps))
-    switch_times = {step.end_us for step in steps if step.kind is StepKind.VOLUME_PAUSED}
-    topics = []
-    for step, before in zip(steps, states, strict=False):
-        movement = movement_of(step, before) if moving else None
-        topic = None if movement is None else _topic_in_move(step, movement, several=moving > 1)
-        is_switch = step.time_us in switch_times and step.subject in pairs and _is_swap(step)
-        topics.append(Topic.VOLUME_SWITCH if is_switch else topic or _topic(step, before, vms))
-    if not moving and any(
-        step.kind in {StepKind.FAILOVER_STARTED, StepKind.PLANNED_FAILOVER_STARTED} for step in steps
-    ):
-        _join_failover(topics, steps)
-    _join_bulk(topics, steps, vms, pairs)
+    vms = {vm.id for vm in timeline.start.vms}
+    pairs = {pair.id for pair in timeline.start.pairs}
+    vms_and_pairs = vms | pairs
+    topics = _step_topics(timeline, vms, pairs)
 
-    def likeness(index: int) -> tuple[object, ...]:
-        step = steps[index]
-        if topics[index] is Topic.OTHER:
-            is_one_of_many = step.subject in vms or step.subject in pairs
-            return step.time_us, step.kind, step.before, step.after, is_one_of_many or step.subject
-        if topics[index] is Topic.POOL:
-            return Topic.POOL, step.n
-        return (topics[index], step.time_us if topics[index] in {Topic.FAULT, Topic.REPAIR, Topic.QUORUM} else None)
-
-    runs = (list(indices) for _, indices in groupby(range(len(steps)), likeness))
-    return tuple(
-        Passage(topics[run[0]], range(run[0], run[-1] + 1), steps[run[0] : run[-1] + 1], states[run[0]]) for run in runs
-    )
+    passages = []
+    start = 0
+    before = timeline.start
+    for end in range(1, len(steps) + 1):
+        topic = topics[start]
+        has_same_topic = end < len(steps) and topics[end] is topic
+        if has_same_topic and _share_passage(topic, steps[start], steps[end], vms_and_pairs):
+            continue
+        passage = Passage(topic, range(start, end), steps[start:end], before)
+        passages.append(passage)
+        start = end
+        before = passage.after
+    return tuple(passages)
 
 
 def moving_vms(steps: tuple[Step, ...]) -> dict[str, Procedure]:
@@ -293,18 +290,59 @@ def movement_of(step: Step, before: ClusterState) -> Procedure | None:
     return None
 
 
+def _share_passage(topic: Topic, first: Step, later: Step, vms_and_pairs: set[str]) -> bool:
+    """Whether two steps on one topic can be told under one caption."""
+    is_same_instant = first.time_us == later.time_us
+    if topic in _INSTANT_TOPICS:
+        return is_same_instant
+    if topic is Topic.OTHER:
+        # The caption is the text of the first step, so the others must say the same, at most of another VM or LUN.
+        is_same_change = first.kind is later.kind and first.before == later.before and first.after == later.after
+        has_like_subject = first.subject == later.subject or {first.subject, later.subject} <= vms_and_pairs
+        return is_same_instant and is_same_change and has_like_subject
+    return topic is not Topic.POOL  # each step of a pool has its own caption
+
+
+def _step_topics(timeline: Timeline, vms: set[str], pairs: set[str]) -> list[Topic]:
+    """Return the topic of each step."""
+    steps = timeline.steps
+    moving_count = len(moving_vms(steps))
+    volume_switch_times = {step.end_us for step in steps if step.kind is StepKind.VOLUME_PAUSED}
+
+    # First, each step by itself.
+    topics = []
+    before = timeline.start
+    for step in steps:
+        topic = None
+        if step.time_us in volume_switch_times and step.subject in pairs and _is_swap(step):
+            topic = Topic.VOLUME_SWITCH
+        elif moving_count:
+            topic = _topic_in_move(step, before, several=moving_count > 1)
+        topics.append(topic or _topic(step, before, vms))
+        before = step.state
+
+    # Then common topics for the interleaved steps of many VMs.
+    failover_starts = {StepKind.FAILOVER_STARTED, StepKind.PLANNED_FAILOVER_STARTED}
+    if not moving_count and any(step.kind in failover_starts for step in steps):
+        topics = _join_failover(topics, steps)
+    return _join_bulk(topics, steps, vms, pairs)
+
+
 def _is_swap(step: Step) -> bool:
     return step.phase is Phase.ROLE_CHANGE and step.kind in _SWAP_KINDS
 
 
-def _topic_in_move(step: Step, movement: Procedure, *, several: bool) -> Topic | None:
+def _topic_in_move(step: Step, before: ClusterState, *, several: bool) -> Topic | None:
     """Return the topic of a step that advances a migration or move; None for any other step."""
+    movement = movement_of(step, before)
+    if movement is None:
+        return None
     topic = Topic.SWAP if _is_swap(step) else _TOPICS_IN_A_MOVE.get(step.kind)
     if topic is None:
         return None
     if several:
         return Topic.MOVES
-    return Topic.ROLL_BACK if movement.source == movement.target else topic
+    return Topic.ROLL_BACK if movement.is_rollback else topic
 
 
 def _topic(step: Step, before: ClusterState, vms: set[str]) -> Topic:
@@ -322,36 +360,79 @@ def _topic(step: Step, before: ClusterState, vms: set[str]) -> Topic:
     return topic
 
 
-def _join_failover(topics: list[Topic], steps: tuple[Step, ...]) -> None:
-    """Give the overlapping failovers of many VMs the stage of the first. The wait for clients follows the last boot."""
-    stages = {
-        at: stage for at, step in enumerate(steps) if (stage := _TOPICS_IN_A_FAILOVER.get((step.kind, step.phase)))
-    }
-    order = list(_TOPICS_IN_A_FAILOVER.values())
-    last_boot = max((at for at, stage in stages.items() if stage is Topic.REPLICAS_BOOT), default=0)
-    reached = Topic.SHUTDOWNS
-    for at, stage in stages.items():
-        reached = max(reached, Topic.REPLICAS_BOOT if stage is Topic.NEW_ADDRESSES else stage, key=order.index)
-        topics[at] = Topic.NEW_ADDRESSES if at >= last_boot and Topic.NEW_ADDRESSES in stages.values() else reached
+def _join_failover(topics: list[Topic], steps: tuple[Step, ...]) -> list[Topic]:
+    """Give the steps of overlapping Hyper-V Replica failovers the topic of the VM that is furthest ahead.
 
-
-def _join_bulk(topics: list[Topic], steps: tuple[Step, ...], vms: set[str], pairs: set[str]) -> None:
-    """Give the interleaved steps of many VMs one topic, that of the VM which is furthest ahead.
-
-    Remarks on VMs and LUNs in between belong to it. Those in the recovery of a single VM keep their own beats.
+    The wait for clients to learn the new addresses is the exception: it is told only from the last boot on.
     """
-    last: int | None = None
-    for index, (topic, step) in enumerate(zip(tuple(topics), steps, strict=True)):
-        if topic not in _BULK:
-            if topic not in _ASIDES or not (step.subject in vms or step.subject in pairs):
-                last = None
+    failover_topics: dict[int, Topic] = {}
+    last_boot = 0
+    for index, step in enumerate(steps):
+        topic = _TOPICS_IN_A_FAILOVER.get((step.kind, step.phase))
+        if topic is not None:
+            failover_topics[index] = topic
+        if topic is Topic.REPLICAS_BOOT:
+            last_boot = index
+    has_new_addresses = Topic.NEW_ADDRESSES in failover_topics.values()
+
+    order = list(_TOPICS_IN_A_FAILOVER.values())
+    joined = list(topics)
+    furthest = Topic.SHUTDOWNS
+    for index, topic in failover_topics.items():
+        if has_new_addresses and index >= last_boot:
+            furthest = Topic.NEW_ADDRESSES
+        elif topic is Topic.NEW_ADDRESSES:
+            furthest = Topic.REPLICAS_BOOT  # other replicas are still booting
+        else:
+            furthest = max(furthest, topic, key=order.index)
+        joined[index] = furthest
+    return joined
+
+
+def _join_bulk(topics: list[Topic], steps: tuple[Step, ...], vms: set[str], pairs: set[str]) -> list[Topic]:
+    """Give the interleaved steps of many restarting or migrating VMs the topic of the VM that is furthest ahead.
+
+    Asides between these steps take the topic too: for several VMs, TAKEOVER, RESYNC, BOOT, TAKEOVER becomes TAKEOVER,
+    TAKEOVER, BOOT, BOOT. In the recovery of a single VM, every step keeps its topic.
+    """
+    joined: list[Topic] = []
+    asides: list[Topic] = []  # held back until the next step shows whether the bulk goes on
+    previous: Step | None = None  # the last step that was no aside
+    for topic, step in zip(topics, steps, strict=True):
+        if topic in _ASIDES and (step.subject in vms or step.subject in pairs):
+            asides.append(topic)
             continue
-        if last is not None and (topic is Topic.MOVES) == (topics[last] is Topic.MOVES):
-            running = (procedure.subject for procedure in step.state.procedures)
-            busy = (subject for subject in chain((step.subject, steps[last].subject), running) if subject in vms)
-            first = next(busy, None)
-            if topic is Topic.MOVES or any(subject != first for subject in busy):
-                topics[last:index] = [topics[last]] * (index - last)
-                if topic in _RECOVERY:
-                    topics[index] = max(topic, topics[last], key=_RECOVERY.index)
-        last = index
+        bulk_topic = None
+        if previous is not None:
+            bulk_topic = _continued_bulk_topic(joined[-1], topic, previous, step, vms=vms)
+        if bulk_topic is None:
+            joined += asides
+            joined.append(topic)
+        else:
+            joined += [joined[-1]] * len(asides)
+            joined.append(bulk_topic)
+        asides.clear()
+        previous = step
+    return joined + asides
+
+
+def _continued_bulk_topic(
+    previous_topic: Topic, topic: Topic, previous: Step, step: Step, *, vms: set[str]
+) -> Topic | None:
+    """Return the topic of a step that continues the migration or the recovery of many VMs; otherwise None."""
+    if previous_topic is Topic.MOVES and topic is Topic.MOVES:
+        return Topic.MOVES
+    if previous_topic in _RECOVERY and topic in _RECOVERY and _are_several_vms_busy(previous, step, vms):
+        return max(previous_topic, topic, key=_RECOVERY.index)
+    return None
+
+
+def _are_several_vms_busy(previous: Step, step: Step, vms: set[str]) -> bool:
+    """Whether the two steps and the procedures in progress concern more than one VM."""
+    busy = {previous.subject, step.subject} & vms
+    for procedure in step.state.procedures:
+        if procedure.subject in vms:
+            busy.add(procedure.subject)
+        if len(busy) > 1:
+            break
+    return len(busy) > 1
