@@ -151,7 +151,7 @@ def consent_step(mirrors: tuple[storage.Mirrors, ...], dialect: Dialect) -> Runb
         msg("Decide whether to use the stale copies"),
         runs_on=storage.consoles_of(mirrors),
         looks=states.commands,
-        seen=msg("The data owner has accepted the data loss in writing."),
+        seen=msg("No write is missing, or the data owner has accepted the data loss in writing."),
         points=(*states.points, msg("No host is still writing to the copies at the other site.")),
         notes=(IF_STOPPED, msg("A stale copy is never brought online automatically."), *states.notes),
         owner=StaffRole.LEAD,

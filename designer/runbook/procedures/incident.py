@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from designer.assessment.effects import effect_of
 from designer.assessment.outcome_words import left_out_note
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS, duration_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase
@@ -29,7 +29,7 @@ from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, RunbookCommand, 
 from designer.runbook.tiers import in_tier_order, order_note, restore_step
 from designer.runbook.timing.rehearsal import RehearsedFailure, Return, SitePair, copies_at
 from designer.runbook.timing.waits import groups_wait, nodes_wait
-from designer.storage.failover_table import DataLoss
+from designer.storage.failover_table import LOSS_RANK, DataLoss
 from designer.topology.carriers import is_on_routes
 
 _IF_STOPPED_EVERYWHERE = msg("If no node is Up at either site, continue with “{procedure}”.", procedure=FORCE_QUORUM)
@@ -181,6 +181,7 @@ def _confirm_partition(design: Design, ends: SitePair, loss: RehearsedFailure) -
                 home=ends.home.name,
             )
         )
+        notes += _loss_if_other_site_wins(loss)
     if loss.forced_on is None:
         notes.append(_IF_STOPPED_EVERYWHERE)
     return RunbookStep(
@@ -198,6 +199,15 @@ def _confirm_partition(design: Design, ends: SitePair, loss: RehearsedFailure) -
         owner=StaffRole.LEAD,
         is_condition=True,
     )
+
+
+def _loss_if_other_site_wins(loss: RehearsedFailure) -> Iterator[Message]:
+    """The procedure describes the assumed winner of the race. Warn if the other ending loses more data."""
+    worst = max(
+        (ending.data_loss for _, ending in loss.verdict.branches), key=LOSS_RANK.__getitem__, default=DataLoss.NONE
+    )
+    if worst in _LOST and LOSS_RANK[worst] > LOSS_RANK[loss.verdict.data_loss]:
+        yield sentences(msg("If VMs have restarted at the other site, have their owners check the data."), _LOST[worst])
 
 
 def _routes_down(design: Design) -> Iterator[Message]:

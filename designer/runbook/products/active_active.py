@@ -146,7 +146,10 @@ def _mapping_step(design: Design) -> RunbookStep:
     title = msg("Map the volumes to the nodes")
     if local := tuple(lun.name for lun in design.luns if lun.r2 is None):
         mapping = sentences(mapping, msg("Without a mirror, and so on one array only: {names}.", names=local))
-    return RunbookStep(title, seen=seen, points=(mapping,), owner=StaffRole.STORAGE, runs_on=EVERY_ARRAY)
+    points = [mapping]
+    if not design.uses_iscsi:
+        points.insert(0, msg("Create a host for each node, with the WWPNs that Get-InitiatorPort shows on it."))
+    return RunbookStep(title, seen=seen, points=tuple(points), owner=StaffRole.STORAGE, runs_on=EVERY_ARRAY)
 
 
 def _batches(design: Design, luns: Iterable[LunPair]) -> list[tuple[LunPair, ...]]:

@@ -100,7 +100,7 @@ def replica_conditions(design: Design | None = None) -> Iterator[Message]:
     if design is None or design.arrays:
         yield msg("Each array is presented to the nodes of its own site only.")
     yield msg(
-        "Data and log volumes are GPT disks of the same size at both sites, and the log volumes hold nothing else."
+        "Data and log volumes will be GPT disks of equal size at both sites, with nothing else on the log volumes."
     )
 
 

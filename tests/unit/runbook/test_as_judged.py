@@ -6,6 +6,7 @@ from designer.assessment.site_link import site_switch
 from designer.base.texts import ENGLISH
 from designer.engine.run import run
 from designer.model.link import SanProtocol
+from designer.model.products import product_named
 from designer.model.replica import ReplicaSettings
 from designer.model.switch import NetworkLayout
 from designer.replica.clusters import clusters_of
@@ -17,6 +18,7 @@ from designer.runbook.recovery import recovery_procedures
 from designer.runbook.two_clusters.setup import copies_at_once, replication_procedure
 from tests.support import replica
 from tests.support.designs import changed, changed_all
+from tests.support.product_designs import design_on
 from tests.support.unstretched import PLANNED, replicated, script, single_site
 
 KEPT = ReplicaSettings(changes_addresses=False, move_subnet_ms=600_000)
@@ -128,3 +130,12 @@ def test_mpio_is_installed_once_before_an_arrays_luns_are_formatted(design, coun
     text = "".join(command.text for step in build(design(), Dialect.W2016).steps for command in step.commands)
 
     assert text.count("Multipath-IO") == text.partition("Format-Volume")[0].count("Multipath-IO") == count
+
+
+@pytest.mark.parametrize(("product", "loses_writes"), [("storage-replica", True), ("activecluster", False)])
+def test_the_link_procedure_warns_of_writes_that_the_other_winner_of_the_race_loses(product, loses_writes):
+    """All VMs run at the primary site, so its win affects none. Arrays that arbitrate lose no write either way."""
+    procedures = assemble(design_on(product_named(product))).procedures
+    first_step = next(procedure for procedure in procedures if procedure.word == "Cut").steps[0]
+
+    assert any("seconds of writes may be lost" in str(note) for note in first_step.notes) is loses_writes
