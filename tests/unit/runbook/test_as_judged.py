@@ -132,9 +132,9 @@ def test_mpio_is_installed_once_before_an_arrays_luns_are_formatted(design, coun
     assert text.count("Multipath-IO") == text.partition("Format-Volume")[0].count("Multipath-IO") == count
 
 
-@pytest.mark.parametrize(("product", "loses_writes"), [("storage-replica", True), ("activecluster", False)])
+@pytest.mark.parametrize(("product", "loses_writes"), [("storage-replica", True), ("s2d-campus", False)])
 def test_the_link_procedure_warns_of_writes_that_the_other_winner_of_the_race_loses(product, loses_writes):
-    """All VMs run at the primary site, so its win affects none. Arrays that arbitrate lose no write either way."""
+    """All VMs run at the primary site, so its win affects none. One pool over both sites loses no write either way."""
     procedures = assemble(design_on(product_named(product))).procedures
     first_step = next(procedure for procedure in procedures if procedure.word == "Cut").steps[0]
 
