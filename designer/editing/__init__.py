@@ -1,1 +1,12 @@
-"""Edits as commands, with undo, clipboard and quick fixes."""
+"""Edits as commands, with undo, clipboard and quick fixes.
+
+A project is immutable, so an edit is a *command*: a small value whose ``apply`` returns a new project, or raises
+``EditRefused``. For example, ``SetProperty("two-plus-two", "p1", "memory_mib", 524_288).apply(project)`` returns a
+project in which the node P1 of that variant has 512 GiB. Undo keeps the previous project, so no command has an inverse.
+
+Start with ``undo.command`` for the protocol, and ``commands.properties`` for a typical command. ``support`` and
+``layout`` hold what the commands share. ``fixes`` finds the command that resolves a finding, and ``next_steps`` those
+that complete a half-drawn design.
+
+Nothing here carries a changed fact to the other variants; :mod:`designer.requirements.revision` does that afterwards.
+"""

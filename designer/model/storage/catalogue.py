@@ -1,4 +1,8 @@
-"""One record for each storage product (docs/storage). No other module names a product."""
+"""One record for each storage product (docs/storage).
+
+Most code reads a product's record instead of asking which product it is. The vendors' commands in the runbook are keyed
+by product, and some modules name an array family or a Cluster Enabler, such as ``blueprint`` for its default arrays.
+"""
 
 from dataclasses import replace
 
