@@ -7,8 +7,10 @@ vote. It never reads the present number of an automatic value, so the order of e
 The wizard, the import, New variant, Propose, a sweep, a change of product and Resize all prepare a design and call it.
 """
 
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 
+from designer.base.grouping import multimap
+from designer.base.record import record
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.set_values import (
@@ -37,17 +39,24 @@ from designer.planning.sizing.votes import with_kept_votes, with_votes
 from designer.planning.structure.by_architecture import structure_of
 from designer.planning.structure.local_vms import local_vms
 
-_Step = Callable[[Design], Design]
 
-_STEPS: tuple[tuple[_Step, frozenset[ValueKind]], ...] = (
-    (with_votes, frozenset({ValueKind.VOTE})),
-    (with_link_distances, frozenset({ValueKind.DISTANCE, ValueKind.LATENCY})),
-    (with_sized_volumes, frozenset({ValueKind.VOLUME_SIZE})),
-    (with_sized_drives, frozenset({ValueKind.DRIVES})),
-    (with_sized_nodes, frozenset({ValueKind.MEMORY, ValueKind.CPU})),
-    (with_sized_links, frozenset({ValueKind.BANDWIDTH})),
+@record
+class _Step:
+    """A function that generates all automatic values of these ``kinds``, in the whole design."""
+
+    run: Callable[[Design], Design]
+    kinds: tuple[ValueKind, ...]
+
+
+_STEPS = (
+    _Step(with_votes, (ValueKind.VOTE,)),
+    _Step(with_link_distances, (ValueKind.DISTANCE, ValueKind.LATENCY)),
+    _Step(with_sized_volumes, (ValueKind.VOLUME_SIZE,)),
+    _Step(with_sized_drives, (ValueKind.DRIVES,)),
+    _Step(with_sized_nodes, (ValueKind.MEMORY, ValueKind.CPU)),
+    _Step(with_sized_links, (ValueKind.BANDWIDTH,)),
 )
-"""Each step with the kinds of values that it gives. A step may read the results of those before it."""
+"""A step may read the results of those before it."""
 
 
 def generate(design: Design, *, rebalances: bool = True) -> Design:
@@ -67,12 +76,12 @@ def generate(design: Design, *, rebalances: bool = True) -> Design:
 
 def generate_values(design: Design, wanted: Iterable[ValueKey]) -> Design:
     """Generate only these values, where they are automatic, and move no VM. This serves an element that is drawn."""
-    design, wanted = with_known_set_values(design), set(wanted)
-    for step, kinds in _STEPS:
-        element_ids = {element_id for element_id, kind in wanted if kind in kinds}
-        if element_ids:
-            kept = [(element_id, kind) for element_id in element_ids for kind in kinds]
-            design = _with_step(design, step, element_ids, set(kept) - wanted)
+    design = with_known_set_values(design)
+    wanted = set(wanted)
+    for step in _STEPS:
+        kinds_by_element = multimap((element_id, kind) for element_id, kind in wanted if kind in step.kinds)
+        if kinds_by_element:
+            design = _with_wanted_values(design, step, kinds_by_element)
     return design
 
 
@@ -111,35 +120,47 @@ def _with_second_copies(design: Design) -> Design:
 
 
 def _with_placed_vms(design: Design) -> Design:
-    """Automatic nodes come out equal, so their present sizes do not count. Beside fixed nodes they may not."""
-    has_fixed_size = [is_fixed(node, ValueKind.MEMORY) or is_fixed(node, ValueKind.CPU) for node in design.nodes]
-    are_all_fixed = all(is_fixed(node, ValueKind.MEMORY) and is_fixed(node, ValueKind.CPU) for node in design.nodes)
+    """Balance the VMs over the nodes, although the sizes of automatic nodes depend on the placement in turn."""
+    are_sizes_fixed = [is_fixed(node, kind) for node in design.nodes for kind in (ValueKind.MEMORY, ValueKind.CPU)]
     movable = movable_volumes(design)
-    if not are_all_fixed:
+
+    # Automatic nodes will be sized alike, so the first pass takes all nodes to be equal.
+    if not all(are_sizes_fixed):
         design = with_balanced_vms(design, movable, on_equal_nodes=True)
-    if any(has_fixed_size):
+
+    # A set or owned node may be smaller or larger than the rest. Size the rest, and balance by the real sizes.
+    if any(are_sizes_fixed):
         design = with_sized_nodes(with_sized_drives(design))
         design = with_balanced_vms(design, movable, on_equal_nodes=False)
     return design
 
 
 def _with_values(design: Design) -> Design:
-    for step, _ in _STEPS:
-        design = step(design)
+    for step in _STEPS:
+        design = step.run(design)
     return design
 
 
-def _with_step(design: Design, step: _Step, element_ids: Collection[str], kept: Collection[ValueKey]) -> Design:
-    """Take the step's result for these elements alone. Their ``kept`` values are held as if they were set."""
+def _with_wanted_values(design: Design, step: _Step, kinds_by_element: Mapping[str, Collection[ValueKind]]) -> Design:
+    """Generate only the wanted values of one step: it runs on a scratch copy, from which their elements are taken.
 
-    def held(element: Generated) -> Generated:
-        return as_set(element, *(kind for element_id, kind in kept if element_id == element.id))
+    A step gives all its values at once, and one can depend on another. If only a link's latency is wanted, it must
+    follow the length that the link has now. In the scratch copy that length is set, so the step leaves it alone.
+    """
 
-    generated = {element.id: element for element in generated_elements(step(with_each(design, held)))}
-
-    def taken(element: Generated) -> Generated:
-        if element.id not in element_ids:
+    def with_unwanted_values_set(element: Generated) -> Generated:
+        if element.id not in kinds_by_element:
             return element
-        return generated[element.id].evolve(set_values=element.set_values)
+        unwanted = [kind for kind in step.kinds if kind not in kinds_by_element[element.id]]
+        return as_set(element, *unwanted)
 
-    return with_each(design, taken)
+    scratch = step.run(with_each(design, with_unwanted_values_set))
+    scratch_by_id = {element.id: element for element in generated_elements(scratch)}
+
+    def with_new_numbers(element: Generated) -> Generated:
+        if element.id not in kinds_by_element:
+            return element
+        # The element takes the copy's numbers, but keeps its own record of what the architect has set.
+        return scratch_by_id[element.id].evolve(set_values=element.set_values)
+
+    return with_each(design, with_new_numbers)

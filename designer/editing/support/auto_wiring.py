@@ -19,6 +19,7 @@ from designer.editing.undo.command import refusal
 from designer.model.array import Array
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
+from designer.model.design_platform import Platform
 from designer.model.layout import Place
 from designer.model.mediator import Mediator
 from designer.model.node import Nic, Node
@@ -121,30 +122,58 @@ def _with_disk_witness(design: Design, share: Witness, array: Array) -> Design:
 
 
 def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) -> Design:
+    """Give a new node its hardware, its part in the quorum settings, and its storage."""
     platform = platform_of(before)
-    usual = template(platform)
+
+    # A later node was created as a copy of its neighbour. The first had none to copy, so it follows the wizard.
     if not before.nodes:
-        networks = usual.networks
-        if platform.product.is_for_one_site:
-            networks = tuple(network.evolve(stretched=True) for network in networks)
-        design = design if before.networks else design.evolve(networks=networks)
-        nics = tuple(Nic(network=nic.network, rate_mbit=usual.nodes[0].nics[0].rate_mbit) for nic in node.nics)
-        node = usual.nodes[0].evolve(id=node.id, name=node.name, site=node.site, nics=nics)
-        slow = tuple(path.id for path in design.san_links_of(node.id))
-        design = cabled(with_element(without(design, slow), node), (node.id,))
-        if design.platform is not None and design.network_layout is None:
-            design = with_network(design, suitable_layout(design))
-        design = generate_values(design, [(node.id, ValueKind.MEMORY), (node.id, ValueKind.CPU)])
-    opens_primary = design.site(node.site).role is SiteRole.PRIMARY and not before.nodes_in(node.site)
-    if opens_primary and design.platform is not None and not is_unstretched(design):
-        preferred = usual.cluster.quorum.preferred_site and node.site
-        quorum = design.cluster.quorum.evolve(preferred_site=preferred, core_group_site=node.site)
-        design = design.evolve(cluster=design.cluster.evolve(quorum=quorum))
-    design = auto_storage.with_node_storage(before, design, node)
-    is_pool_due = not kind_for(platform.product).has_arrays and not auto_storage.has_storage_at_both_sites(design)
-    design = auto_storage.with_wired_storage(design, words) if is_pool_due else design
+        if not before.networks:
+            design = _with_usual_networks(design, platform)
+        design = _with_usual_server(design, node, platform)
+
+    is_first_at_primary = design.site(node.site).role is SiteRole.PRIMARY and not before.nodes_in(node.site)
+    if is_first_at_primary and design.platform is not None and not is_unstretched(design):
+        design = _with_quorum_site(design, node.site, platform)
+
+    design = auto_storage.with_node_storage(before, design, design.node(node.id))
+    # Without arrays, the nodes' drives are the storage, so this node may be the one that completes a pool.
+    if not kind_for(platform.product).has_arrays and not auto_storage.has_storage_at_both_sites(design):
+        design = auto_storage.with_wired_storage(design, words)
+
     # The links between racks carry the storage ports of every node, so they grow with the node count.
     return generate_values(design, [(link.id, ValueKind.BANDWIDTH) for link in rack_links(design)])
+
+
+def _with_usual_networks(design: Design, platform: Platform) -> Design:
+    """Replace the default networks, which came with the first node, by the wizard's."""
+    networks = template(platform).networks
+    if platform.product.is_for_one_site:
+        networks = tuple(network.evolve(stretched=True) for network in networks)
+    return design.evolve(networks=networks)
+
+
+def _with_usual_server(design: Design, placeholder: Node, platform: Platform) -> Design:
+    """Replace the first node by the wizard's server, cabled and sized. It keeps its id, name, site and networks."""
+    usual = template(platform).nodes[0]
+    nics = tuple(Nic(network=nic.network, rate_mbit=usual.nics[0].rate_mbit) for nic in placeholder.nics)
+    server = usual.evolve(id=placeholder.id, name=placeholder.name, site=placeholder.site, nics=nics)
+
+    # The placeholder's SAN paths were made for its own adapters, so the server is cabled anew.
+    old_path_ids = tuple(path.id for path in design.san_links_of(placeholder.id))
+    design = with_element(without(design, old_path_ids), server)
+    design = cabled(design, (server.id,))
+
+    if design.platform is not None and design.network_layout is None:
+        design = with_network(design, suitable_layout(design))
+    return generate_values(design, [(server.id, ValueKind.MEMORY), (server.id, ValueKind.CPU)])
+
+
+def _with_quorum_site(design: Design, site_id: str, platform: Platform) -> Design:
+    """Put the core group at this site, and make it the preferred site if the wizard's cluster has one."""
+    has_preferred_site = template(platform).cluster.quorum.preferred_site is not None
+    preferred_site = site_id if has_preferred_site else None
+    quorum = design.cluster.quorum.evolve(preferred_site=preferred_site, core_group_site=site_id)
+    return design.evolve(cluster=design.cluster.evolve(quorum=quorum))
 
 
 def _with_array(before: Design, design: Design, array: Array, words: DefaultNames) -> Design:

@@ -30,13 +30,21 @@ _MOST_NEIGHBOURS = 7
 
 
 def apportion(weights: Mapping[str, int], count: int) -> tuple[str, ...]:
-    """Return ``count`` keys, interleaved in proportion to their positive weights; each comes once first."""
-    given = {key: 0 for key, weight in weights.items() if weight > 0}
-    turns = []
-    for _ in range(count if given else 0):
-        key = min(given, key=lambda key: (given[key] > 0, given[key] and (2 * given[key] + 1) / weights[key]))
-        given[key] += 1
-        turns.append(key)
+    """Give ``count`` turns to the keys in proportion to their weights, and return the key of each turn.
+
+    Every key with a positive weight first gets one turn, in the order given. The rest follow the Sainte-Laguë method,
+    which interleaves the keys: the weights ``{"p": 2, "s": 1}`` give six turns as p, s, p, p, s, p.
+    """
+    keys = [key for key, weight in weights.items() if weight > 0]
+    if not keys:
+        return ()
+    turns = keys[:count]
+    turns_by_key = dict.fromkeys(keys, 1)
+    while len(turns) < count:
+        # The key with the highest quotient, weight / (2 × turns + 1), is next. That is the lowest reciprocal.
+        next_key = min(keys, key=lambda key: (2 * turns_by_key[key] + 1) / weights[key])
+        turns_by_key[next_key] += 1
+        turns.append(next_key)
     return tuple(turns)
 
 

@@ -1,4 +1,9 @@
-"""The memory and CPUs with which the nodes run their VMs after growth and the worst failure."""
+"""The memory and CPUs with which the nodes run their VMs after growth and the worst failure (docs/sizing.md).
+
+Sizing first works out a node's *need*: its share of the VMs on the nodes that survive, with the margins for growth and
+headroom. It then rounds the need up to a usual server. For example, a 3+2 cluster has two nodes left when it loses its
+primary site, so each of the five needs room for at least half of the VMs.
+"""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -86,14 +91,23 @@ def margins_of(design: Design) -> Margins:
 
 
 def node_needs(design: Design) -> dict[str, NodeNeed]:
-    """Return each node's need, equal within a cluster unless VMs are kept local. A standby need not survive a node."""
-    cluster, margins, local = each_cluster(design)[0], margins_of(design), confined_vms(design)
+    """Return each node's need, by node id."""
+    cluster = each_cluster(design)[0]
+    margins = margins_of(design)
+    confined_ids = confined_vms(design)
+
+    # The nodes of a cluster are sized alike. If some VMs are confined to one site, each site is sized separately.
     needs: dict[str, NodeNeed] = {}
-    for nodes in group_by(cluster.nodes, lambda node: node.site if local else "").values():
-        alike = frozenset(node.id for node in nodes)
-        needs |= dict.fromkeys(alike, reduce(NodeNeed.joined, _needs(cluster, margins, alike, local)))
-    if standby := design.node_ids - cluster.node_ids:
-        needs |= dict.fromkeys(standby, margins.need(clusters_of(design).failed_over.vms, len(standby)))
+    for nodes in group_by(cluster.nodes, lambda node: node.site if confined_ids else "").values():
+        node_ids = frozenset(node.id for node in nodes)
+        needs |= dict.fromkeys(node_ids, _common_need(cluster, margins, node_ids, confined_ids))
+
+    # A standby cluster runs the replicas, and need not survive the loss of a node as well.
+    standby_ids = design.node_ids - cluster.node_ids
+    if standby_ids:
+        replicas = clusters_of(design).failed_over.vms
+        needs |= dict.fromkeys(standby_ids, margins.need(replicas, len(standby_ids)))
+
     for site in design.sites:
         needs |= _around_fixed(design, design.nodes_in(site.id), needs)
     return needs
@@ -205,22 +219,55 @@ def _with_cpus(node: Node, size: NodeSize) -> Node:
     return node.evolve(sockets=size.sockets, cores_per_socket=size.cores_per_socket, cpu_family=family)
 
 
-def _needs(cluster: Design, margins: Margins, alike: frozenset[str], local: frozenset[str]) -> Iterator[NodeNeed]:
-    """Yield the need of all VMs, of those that are confined to some nodes, and of those that restart at their site."""
-    elsewhere = {key for key in local if cluster.vm(key).node not in alike}
-    vms = [vm for vm in cluster.vms if vm.id not in elsewhere]
-    yield margins.need(vms, len(alike) if local else _survivors(cluster, alike))
-    confined = multimap((group.hosts, cluster.vm(group.vm)) for group in cluster.groups if group.hosts)
-    for hosts in filter(alike.intersection, confined.keys() - {cluster.node_ids}):
-        vms = [vm for others, members in confined.items() if others <= hosts for vm in members]
-        yield margins.need(vms, _survivors(cluster, hosts))
-    # The other VMs of a failed node start first, and must leave room for those that cannot change sites.
-    for site in cluster.sites if cluster.cluster.targets.restart_on_site or local - elsewhere else ():
-        nodes = [node for node in cluster.nodes_in(site.id) if node.id in alike]
-        yield NodeNeed(margins.local_mib([vm for node in nodes for vm in cluster.vms_on(node.id)], len(nodes)), 0, 0)
+def _common_need(cluster: Design, margins: Margins, node_ids: frozenset[str], confined_ids: frozenset[str]) -> NodeNeed:
+    """Return the need of nodes that are sized alike: the most that any of three demands asks of them.
+
+    ``confined_ids`` are the VMs that are kept at one site. If there are any, the nodes are those of a single site.
+    """
+    confined_here = {vm_id for vm_id in confined_ids if cluster.vm(vm_id).node in node_ids}
+    confined_elsewhere = confined_ids - confined_here
+
+    # 1. After the worst failure, the survivors run every VM that can come to them. For the nodes of a single site,
+    # that failure is the loss of the other site, which they all survive.
+    vms = [vm for vm in cluster.vms if vm.id not in confined_elsewhere]
+    survivors = len(node_ids) if confined_ids else _survivors(cluster, node_ids)
+    needs = [margins.need(vms, survivors)]
+
+    # 2. VMs with only some possible owners must fit on what a failure leaves of those.
+    needs += _needs_of_restricted_vms(cluster, margins, node_ids)
+
+    # 3. The VMs of a failed node restart at their site, if that is a target. Confined VMs demand the same: the node's
+    # other VMs start first, and must leave room for those that cannot change sites.
+    if cluster.cluster.targets.restart_on_site or confined_here:
+        needs += _needs_of_local_restart(cluster, margins, node_ids)
+
+    return reduce(NodeNeed.joined, needs)
+
+
+def _needs_of_restricted_vms(cluster: Design, margins: Margins, node_ids: frozenset[str]) -> Iterator[NodeNeed]:
+    """Yield a need for each set of possible owners that includes one of these nodes, but not the whole cluster."""
+    vms_by_owners = multimap((group.hosts, cluster.vm(group.vm)) for group in cluster.groups if group.hosts)
+    for owner_ids in vms_by_owners:
+        if owner_ids == cluster.node_ids or owner_ids.isdisjoint(node_ids):
+            continue
+        # These owners also run the VMs that are restricted to a part of them.
+        vms = []
+        for other_owner_ids, restricted_vms in vms_by_owners.items():
+            if other_owner_ids <= owner_ids:
+                vms += restricted_vms
+        yield margins.need(vms, _survivors(cluster, owner_ids))
+
+
+def _needs_of_local_restart(cluster: Design, margins: Margins, node_ids: frozenset[str]) -> Iterator[NodeNeed]:
+    """Yield, for each site, the memory with which these nodes keep their VMs there when one of them fails."""
+    for site in cluster.sites:
+        nodes = [node for node in cluster.nodes_in(site.id) if node.id in node_ids]
+        vms = [vm for node in nodes for vm in cluster.vms_on(node.id)]
+        yield NodeNeed(margins.local_mib(vms, len(nodes)), shared_cores=0, widest=0)
 
 
 def _survivors(cluster: Design, node_ids: frozenset[str]) -> int:
-    """Count those left by the loss of their largest site or, if all are at one, of a node."""
-    sites = Counter(cluster.node(key).site for key in node_ids)
-    return max(len(node_ids) - (max(sites.values()) if len(sites) > 1 else 1), 1)
+    """Count the nodes that are left after the loss of their largest site or, if all are at one site, of one node."""
+    nodes_by_site = Counter(cluster.node(node_id).site for node_id in node_ids)
+    lost = max(nodes_by_site.values()) if len(nodes_by_site) > 1 else 1
+    return max(len(node_ids) - lost, 1)

@@ -1,8 +1,17 @@
-"""Balance the VMs over the nodes, and order their preferred owners so that a failure keeps the balance."""
+"""Balance the VMs over the nodes, and order their preferred owners so that a failure keeps the balance.
+
+Placement is greedy. It first settles the site of each VM that has no choice, then gives the VMs their nodes one by one,
+and last works out where each should fail over. For example, VMs of 64, 32, 16 and 16 GiB on two equal nodes end with
+the first on one node and the other three on the other.
+
+A VM's *load* is the memory that it needs. In a *mix*, where the VMs are all of one size or of the three standard sizes,
+every VM has the load 1, so that each node gets about as many of each size.
+"""
 
 import re
 from collections import Counter
 from collections.abc import Collection, Mapping
+from typing import NamedTuple
 
 from designer.model.design import Design
 from designer.model.node import Node
@@ -16,57 +25,107 @@ from designer.planning.structure.local_vms import confined_vms, local_vms, with_
 from designer.replica.clusters import each_cluster
 
 _CONTROLLER_NAME = re.compile(r"([a-z]+[-_])?(ad)?dc[-_]?\d+(\..*)?", re.IGNORECASE)
+_CONTROLLER_CLASS = ""
+"""The anti-affinity class that keeps domain controllers apart. It has no name, so that it is none of the design's."""
 
 
 def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_nodes: bool) -> Design:
     """Give each VM, largest first, the emptiest possible owner that holds no VM of its anti-affinity classes.
 
     A VM changes its site only if both can use its volumes, or these are ``movable``. With ``on_equal_nodes`` the
-    nodes' present sizes do not count. Domain controllers are kept apart like a class without a name.
+    nodes' present sizes do not count.
     """
-    loads, sites = weights(design.vms, memory_need_mib), _sites(design, movable)
-    if (local := confined_vms(design)) and primary_outlasts_components(design):
-        design = with_confined(design, local) if local == local_vms(design) else design  # the site may have new nodes
-        sites = PrimaryRoom(design, _fixed_sites(design, sites)).sites()
-    elif is_mix(design.vms) and not sites and not any(group.anti_affinity for group in design.groups):
-        sites = dict(zip(loads, apportion(Counter(node.site for node in design.nodes), len(loads)), strict=True))
-    present: dict[str, set[str]] = {node.id: set() for node in design.nodes}
-    held, used, hosts = Counter[str](), Counter[str](), {}
-    for vm in sorted(map(design.vm, loads), key=lambda vm: (len(_owners(design, vm)), vm.home_site is None)):
-        group, need = design.group_of(vm.id), memory_need_mib(vm)
-        classes, owners = set(group.anti_affinity if group else ()), _owners(design, vm)
-        classes |= {""} if _may_be_controller(vm) else set()
-        nodes = [node for node in design.nodes if node.id in owners and sites.get(vm.id, node.site) == node.site]
-        ranks = [
-            (
-                not on_equal_nodes and not _holds(node, vm, used[node.id] + need),
-                not classes.isdisjoint(present[node.id]),
-                (held[node.id] + loads[vm.id]) / (1 if on_equal_nodes else max(node.available_mib, 1)),
-                held[node.site],
-            )
-            for node in nodes
-        ]
-        best = nodes[ranks.index(min(ranks))] if nodes else design.node(vm.node)
-        hosts[vm.id] = best.id
-        held.update(dict.fromkeys((best.id, best.site), loads[vm.id]))
-        used[best.id] += need
-        present[best.id] |= classes
-    vms = {vm.id: vm if vm.node == hosts[vm.id] else vm.evolve(node=hosts[vm.id]) for vm in design.vms}
-    groups = _groups(design, vms, loads, {} if is_mix(design.vms) else held)
-    return design.evolve(vms=tuple(vms.values()), groups=groups)
+    loads = weights(design.vms, memory_need_mib)
+
+    # 1. Choose sites. A VM that gets none here may go to any of its possible owners.
+    site_by_vm = _required_sites(design, movable)
+    confined = confined_vms(design)
+    if confined and primary_outlasts_components(design):
+        if confined == local_vms(design):
+            design = with_confined(design, confined)  # the primary site may have new nodes
+        site_by_vm = PrimaryRoom(design, _with_owner_sites(design, site_by_vm)).sites()
+    elif not site_by_vm and _is_mix_without_anti_affinity(design):
+        nodes_by_site = Counter(node.site for node in design.nodes)
+        site_by_vm = dict(zip(loads, apportion(nodes_by_site, len(loads)), strict=True))
+
+    # 2. Choose nodes, first for the VMs with the least choice. The sort is stable, so it keeps the order of the loads.
+    vms = [design.vm(vm_id) for vm_id in loads]
+    vms.sort(key=lambda vm: (len(_possible_owners(design, vm)), vm.home_site is None))
+    balancer = _NodeBalancer(design, on_equal_nodes=on_equal_nodes)
+    placed = {}
+    for vm in vms:
+        node = balancer.place(vm, loads[vm.id], site_by_vm.get(vm.id))
+        placed[vm.id] = vm if vm.node == node.id else vm.evolve(node=node.id)
+
+    # 3. Choose where each VM fails over. A mix is dealt round the other site, whatever its nodes already run.
+    node_loads = {} if is_mix(design.vms) else balancer.node_loads
+    owners_by_vm = _preferred_owners(design, placed, loads, node_loads)
+    groups = tuple(_with_preferred_owners(group, owners_by_vm[group.vm]) for group in design.groups)
+    return design.evolve(vms=tuple(placed[vm.id] for vm in design.vms), groups=groups)
 
 
 def confinable_vms(design: Design) -> set[str]:
+    """Return the ids of the VMs that are restored from backup and can be kept at the primary site."""
     if not any(is_from_backup(design, vm) for vm in design.vms) or not primary_outlasts_components(design):
         return set()
-    sites = _fixed_sites(design, _sites(design, movable_volumes(design)))
-    return PrimaryRoom(design, sites).confinable()
+    site_by_vm = _required_sites(design, movable_volumes(design))
+    return PrimaryRoom(design, _with_owner_sites(design, site_by_vm)).confinable()
 
 
-def _fixed_sites(design: Design, sites: dict[str, str]) -> dict[str, str]:
-    """Add the VMs to which the user gave owners at one site."""
-    owned = {vm.id: {design.node(key).site for key in _owners(design, vm)} for vm in design.vms if not vm.kept_local}
-    return sites | {key: min(at) for key, at in owned.items() if len(at) == 1}
+class _NodeRank(NamedTuple):
+    """How badly a node suits a VM. The lowest rank wins, and each field counts only if those before it are equal."""
+
+    is_too_small: bool
+    breaks_anti_affinity: bool
+    relative_load: float
+    site_load: int
+
+
+class _NodeBalancer:
+    """Places one VM after another, and keeps count of what each node and site has got."""
+
+    def __init__(self, design: Design, *, on_equal_nodes: bool) -> None:
+        self._design = design
+        self._on_equal_nodes = on_equal_nodes
+        self._capacities = {node.id: 1 if on_equal_nodes else max(node.available_mib, 1) for node in design.nodes}
+        self.node_loads = {node.id: 0 for node in design.nodes}
+        self._site_loads = {site.id: 0 for site in design.sites}
+        self._used_mib = {node.id: 0 for node in design.nodes}
+        self._classes_by_node: dict[str, set[str]] = {node.id: set() for node in design.nodes}
+
+    def place(self, vm: VirtualMachine, load: int, site_id: str | None) -> Node:
+        """Put the VM on its best possible owner, at this site if one is given. Without any, it stays where it is."""
+        need_mib = memory_need_mib(vm)
+        classes = _anti_affinity_classes(self._design, vm)
+        owner_ids = _possible_owners(self._design, vm)
+        candidates = [node for node in self._design.nodes if node.id in owner_ids]
+        if site_id is not None:
+            candidates = [node for node in candidates if node.site == site_id]
+
+        def rank(node: Node) -> _NodeRank:
+            is_too_small = not self._on_equal_nodes and not _can_run(node, vm, self._used_mib[node.id] + need_mib)
+            breaks_anti_affinity = not classes.isdisjoint(self._classes_by_node[node.id])
+            relative_load = (self.node_loads[node.id] + load) / self._capacities[node.id]
+            return _NodeRank(is_too_small, breaks_anti_affinity, relative_load, self._site_loads[node.site])
+
+        best = min(candidates, key=rank) if candidates else self._design.node(vm.node)
+        self.node_loads[best.id] += load
+        self._site_loads[best.site] += load
+        self._used_mib[best.id] += need_mib
+        self._classes_by_node[best.id] |= classes
+        return best
+
+
+def _is_mix_without_anti_affinity(design: Design) -> bool:
+    return is_mix(design.vms) and not any(group.anti_affinity for group in design.groups)
+
+
+def _anti_affinity_classes(design: Design, vm: VirtualMachine) -> set[str]:
+    group = design.group_of(vm.id)
+    classes = set(group.anti_affinity) if group else set()
+    if _may_be_controller(vm):
+        classes.add(_CONTROLLER_CLASS)
+    return classes
 
 
 def _may_be_controller(vm: VirtualMachine) -> bool:
@@ -75,44 +134,72 @@ def _may_be_controller(vm: VirtualMachine) -> bool:
     return is_stated or bool(_CONTROLLER_NAME.fullmatch(vm.name))
 
 
-def _holds(node: Node, vm: VirtualMachine, memory_mib: int) -> bool:
+def _can_run(node: Node, vm: VirtualMachine, memory_mib: int) -> bool:
     return memory_mib <= node.available_mib and vm.vcpus <= node.logical_processors
 
 
-def _owners(design: Design, vm: VirtualMachine) -> frozenset[str]:
+def _possible_owners(design: Design, vm: VirtualMachine) -> frozenset[str]:
     group = design.group_of(vm.id)
     if group is None:
         return frozenset((vm.node,))
     return design.node_ids if group.hosts is None else group.hosts
 
 
-def _sites(design: Design, movable: Collection[str]) -> dict[str, str]:
-    """Return the site of each VM that has no choice."""
-    sites = {vm.id: design.node(vm.node).site for vm in design.vms}
-    anywhere = usable_at_both_sites(design).union(movable)
-    for vm in (vm for vm in design.vms if vm.luns and anywhere.issuperset(vm.luns)):
-        if home := vm.home_site and design.site_with_role(vm.home_site):
-            sites[vm.id] = home.id
-        elif design.cluster.spreads_vms:
-            del sites[vm.id]
-    return sites
+def _required_sites(design: Design, movable: Collection[str]) -> dict[str, str]:
+    """Return, by VM id, the site of each VM that has no choice."""
+    volumes_for_both_sites = usable_at_both_sites(design).union(movable)
+    site_by_vm = {}
+    for vm in design.vms:
+        can_change_site = bool(vm.luns) and volumes_for_both_sites.issuperset(vm.luns)
+        home = design.site_with_role(vm.home_site) if vm.home_site else None
+        if can_change_site and home:
+            site_by_vm[vm.id] = home.id
+        elif not can_change_site or not design.cluster.spreads_vms:
+            site_by_vm[vm.id] = design.node(vm.node).site
+    return site_by_vm
 
 
-def _groups(
-    design: Design, vms: Mapping[str, VirtualMachine], loads: Mapping[str, int], held: Mapping[str, int]
-) -> tuple[ResourceGroup, ...]:
-    """Prefer the VM's node, then its site, then the remote node that keeps the other site balanced."""
-    at = [[node.id for node in design.nodes_in(site.id)] for site in design.sites]
-    owners = local_owners((vms[key] for key in loads), at)
-    for local in at:
-        clusters = (cluster for cluster in each_cluster(design) if cluster.node_ids.intersection(local))
-        away = [node.id for cluster in clusters for node in cluster.nodes if node.id not in local]
-        moving = {key: load for key, load in loads.items() if away and vms[key].node in local}
-        for key, refuge in balance(moving, dict.fromkeys(away, 1), held).items():
-            owners[key] += starting_at(away, refuge)
-    return tuple(
-        group
-        if (order := group.hosts_among(owners[group.vm])) == group.preferred_owners
-        else group.evolve(preferred_owners=order)
-        for group in design.groups
-    )
+def _with_owner_sites(design: Design, site_by_vm: Mapping[str, str]) -> dict[str, str]:
+    """Add the site of each VM to which the architect gave possible owners at one site only."""
+    completed = dict(site_by_vm)
+    for vm in design.vms:
+        if vm.kept_local:
+            continue
+        owner_sites = {design.node(node_id).site for node_id in _possible_owners(design, vm)}
+        if len(owner_sites) == 1:
+            completed[vm.id] = owner_sites.pop()
+    return completed
+
+
+def _preferred_owners(
+    design: Design, placed: Mapping[str, VirtualMachine], loads: Mapping[str, int], node_loads: Mapping[str, int]
+) -> dict[str, tuple[str, ...]]:
+    """Return, by VM id, the order of its owners: its node, the rest of its site, and then the other site."""
+    node_ids_by_site = [[node.id for node in design.nodes_in(site.id)] for site in design.sites]
+    owners_by_vm = local_owners((placed[vm_id] for vm_id in loads), node_ids_by_site)
+
+    # Balance again for the loss of each site: spread its VMs over the remote nodes, on top of what those already run.
+    # The node that a VM gets in this pass becomes its first remote owner.
+    for local_ids in node_ids_by_site:
+        remote_ids = _remote_node_ids(design, local_ids)
+        if not remote_ids:
+            continue
+        displaced_loads = {vm_id: load for vm_id, load in loads.items() if placed[vm_id].node in local_ids}
+        equal_capacities = dict.fromkeys(remote_ids, 1)
+        for vm_id, first_remote_id in balance(displaced_loads, equal_capacities, node_loads).items():
+            owners_by_vm[vm_id] += starting_at(remote_ids, first_remote_id)
+    return owners_by_vm
+
+
+def _remote_node_ids(design: Design, local_ids: Collection[str]) -> list[str]:
+    """Return the other nodes of the cluster to which a site's nodes belong."""
+    remote_ids = []
+    for cluster in each_cluster(design):
+        if cluster.node_ids.intersection(local_ids):
+            remote_ids += [node.id for node in cluster.nodes if node.id not in local_ids]
+    return remote_ids
+
+
+def _with_preferred_owners(group: ResourceGroup, node_ids: tuple[str, ...]) -> ResourceGroup:
+    owners = group.hosts_among(node_ids)
+    return group if owners == group.preferred_owners else group.evolve(preferred_owners=owners)
