@@ -81,15 +81,21 @@ def _difference(
 
 
 def _of_fact(fact: ClientFact, designs: Sequence[Design]) -> Iterator[FactDifference]:
-    """Of the host names, the first that differs stands for its site."""
-    values, told = {design.id: fact.settled(design) for design in designs}, set()
-    for key in dict.fromkeys(key for own in values.values() for key in own):
-        having = [design for design in designs if key in values[design.id]]
-        own = [values[design.id][key] for design in having]
+    """Yield a difference for each value of the fact on which the designs disagree.
+
+    Host names yield at most one for each site: if P1, P2 and P3 all have other names, only P1 is listed.
+    """
+    values_by_design = {design.id: fact.settled(design) for design in designs}
+    keys = dict.fromkeys(key for values in values_by_design.values() for key in values)
+    listed_subjects = set()
+    for key in keys:
+        having = [design for design in designs if key in values_by_design[design.id]]
+        values = [values_by_design[design.id][key] for design in having]
         subject = having[0].node(key).site if fact is HOST_NAME else key
-        if len(set(own)) > 1 and subject not in told:
-            told.add(subject)
-            yield _difference(fact.id, fact.title_of(having[0], key), having, [*map(fact.text, own)], key=key)
+        if len(set(values)) > 1 and subject not in listed_subjects:
+            listed_subjects.add(subject)
+            texts = [fact.text(value) for value in values]
+            yield _difference(fact.id, fact.title_of(having[0], key), having, texts, key=key)
 
 
 def _of_primary_site(designs: Sequence[Design]) -> FactDifference:

@@ -2,6 +2,9 @@
 
 The variant is assessed as it is and, if it misses a target, as Resize would leave it. It is *too small* if Resize
 helps, or would but for a value that is set or owned. Otherwise its fault lies in its choices, such as the node count.
+
+For example, after the growth is raised, the surviving nodes lack memory. Resize would add it, so the variant is too
+small. A variant with one site misses a target for a lost site at any size, so it *misses*.
 """
 
 from enum import Enum, auto
@@ -53,44 +56,50 @@ class VariantFit:
     errors: tuple[Message, ...] = ()
 
 
+@record
+class _ResizeForecast:
+    """What Resize would do to a variant.
+
+    ``outcome`` assesses the resized variant, and ``helps`` says that it is better than the present one. ``kept`` names
+    the set or owned sizes that would still be too small.
+    """
+
+    new_sizes: tuple[Message, ...]
+    moves: tuple[Message, ...]
+    outcome: Assessment
+    helps: bool = False
+    kept: tuple[Message, ...] = ()
+
+
 def fits_of(project: Project) -> dict[str, VariantFit]:
     pairs = zip(project.designs, with_earlier_sizing(project).designs, strict=True)
     return {design.id: fit_of(design, project.reliability, basis) for design, basis in pairs}
 
 
 def fit_of(design: Design, reliability: TypedReliability, basis: Design | None = None) -> VariantFit:
-    """Resize starts from ``basis``, the design with what an older import was sized for."""
+    """Judge one variant. ``basis`` is the design with what an older import was sized for; Resize starts from it."""
     if not _is_finished(design):
         return VariantFit(FitState.UNFINISHED, (msg("The design is not finished."),))
+
     variant = Assessment(design, reliability)
     resized = generate(basis or design)
-    new_sizes, moved = size_changes(design, resized), moves(design, resized)
+    forecast = _forecast_resize(variant, resized)
+    state = _state_of(variant, resized, forecast)
 
-    after, does_resize_help, kept = variant, False, tuple[Message, ...]()
-    if not variant.meets_targets:
-        after = Assessment(resized, reliability) if new_sizes or moved else variant
-        does_resize_help = is_better(after, variant)
-        kept = fixed_shortages(after)
-
-    would_grow = any(enlargements(design, resized)) or bool(vms_without_copy(design))
-    if kept or (does_resize_help and would_grow):
-        state, lines = FitState.TOO_SMALL, [msg("Too small."), *new_sizes, *kept]
-        if not does_resize_help:
-            lines += [*shortage_sentences(variant), *_errors(variant)]
-        lines += _remaining_miss(after, is_explained=bool(kept))
+    if state is FitState.TOO_SMALL:
+        lines = _too_small_lines(variant, forecast)
     else:
-        state, lines = _verdict(variant, does_resize_help=does_resize_help)
-        if new_sizes:
-            lines += [msg("Its automatic sizes are out of date:"), *new_sizes]
-
+        lines = _large_enough_lines(variant, forecast)
     unused_nodes = unused_nodes_text(design)
-    lines += filter(None, (_unconfined_text(resized), unused_nodes, unused_equipment_text(design)))
+    remarks = (_unconfined_text(resized), unused_nodes, unused_equipment_text(design))
+    lines += [remark for remark in remarks if remark]
+
     return VariantFit(
         state,
         tuple(lines),
-        changes=(*new_sizes, *moved),
-        kept=kept,
-        is_out_of_date=bool(new_sizes or unused_nodes or does_resize_help),
+        changes=(*forecast.new_sizes, *forecast.moves),
+        kept=forecast.kept,
+        is_out_of_date=bool(forecast.new_sizes or unused_nodes or forecast.helps),
         meets_targets=variant.meets_targets,
         errors=variant.errors,
     )
@@ -108,49 +117,88 @@ def _is_finished(design: Design) -> bool:
     return bool(design.vms) and all(step.id == "witness" for step in missing_steps(design))
 
 
-def _remaining_miss(resized: Assessment, *, is_explained: bool) -> list[Message]:
-    """Say what a variant still misses once it is resized. A fixed size that is too small explains most misses."""
-    if miss := tier_miss(resized):
-        return [msg("Even after Resize, {miss}.", miss=miss)]
-    if resized.meets_targets or is_explained:
-        return []
-    return [msg("Even after Resize, it misses a target.")]
-
-
-def _verdict(variant: Assessment, *, does_resize_help: bool) -> tuple[FitState, list[Message]]:
-    """Return the state and the lines of a variant that larger parts would not improve."""
-    errors = _errors(variant)
+def _forecast_resize(variant: Assessment, resized: Design) -> _ResizeForecast:
+    new_sizes = size_changes(variant.design, resized)
+    vm_moves = moves(variant.design, resized)
+    # A second assessment is costly. It is needed only if a target is missed and Resize changes something.
     if variant.meets_targets:
-        return FitState.FITS_WITH_ERRORS if errors else FitState.FITS, [msg("Meets every target."), *errors]
-    if does_resize_help:
-        head = msg("Large enough, but misses a target until it is resized.")
-        return FitState.MISSES, [head, *drawbacks(variant), *errors]
+        return _ResizeForecast(new_sizes, vm_moves, outcome=variant)
+    outcome = Assessment(resized, variant.reliability) if new_sizes or vm_moves else variant
+    return _ResizeForecast(
+        new_sizes, vm_moves, outcome, helps=is_better(outcome, variant), kept=fixed_shortages(outcome)
+    )
+
+
+def _state_of(variant: Assessment, resized: Design, forecast: _ResizeForecast) -> FitState:
+    if variant.meets_targets:
+        return FitState.FITS_WITH_ERRORS if variant.errors else FitState.FITS
+    if forecast.kept or (forecast.helps and _would_grow(variant.design, resized)):
+        return FitState.TOO_SMALL
+    return FitState.MISSES
+
+
+def _would_grow(design: Design, resized: Design) -> bool:
+    """Whether Resize would enlarge a part or give a VM its second copy, rather than only move VMs or shrink parts."""
+    return any(enlargements(design, resized)) or bool(vms_without_copy(design))
+
+
+def _too_small_lines(variant: Assessment, forecast: _ResizeForecast) -> list[Message]:
+    lines = [msg("Too small."), *forecast.new_sizes, *forecast.kept]
+    if not forecast.helps:
+        lines += shortage_sentences(variant)
+        lines += _errors(variant)
+
+    # Say what Resize leaves unmet. A set or owned size that is too small has already explained that, except for a tier.
+    miss = tier_miss(forecast.outcome)
+    if miss:
+        lines.append(msg("Even after Resize, {miss}.", miss=miss))
+    elif not forecast.outcome.meets_targets and not forecast.kept:
+        lines.append(msg("Even after Resize, it misses a target."))
+    return lines
+
+
+def _large_enough_lines(variant: Assessment, forecast: _ResizeForecast) -> list[Message]:
+    lines = [msg("Meets every target.")] if variant.meets_targets else _miss_lines(variant, forecast)
+    lines += _errors(variant)
+    if forecast.new_sizes:
+        lines += [msg("Its automatic sizes are out of date:"), *forecast.new_sizes]
+    return lines
+
+
+def _miss_lines(variant: Assessment, forecast: _ResizeForecast) -> list[Message]:
+    """Say why a variant misses a target although larger parts would not improve it."""
+    if forecast.helps:
+        return [msg("Large enough, but misses a target until it is resized."), *drawbacks(variant)]
     if variant.short_parts or variant.idle_count:
-        return FitState.MISSES, [msg("Larger parts alone do not help."), *drawbacks(variant), *errors]
+        return [msg("Larger parts alone do not help."), *drawbacks(variant)]
     miss = tier_miss(variant)
     if miss is None:
-        return FitState.MISSES, [msg("Large enough, but misses a target."), *drawbacks(variant), *errors]
-    is_only_tier = len({check.tier for check in variant.missed_targets}) == 1
-    others = () if is_only_tier else drawbacks(variant)
-    return FitState.MISSES, [msg("Large enough, but {miss}.", miss=miss), *others, *errors]
+        return [msg("Large enough, but misses a target."), *drawbacks(variant)]
+
+    headline = msg("Large enough, but {miss}.", miss=miss)
+    missing_tiers = {check.tier for check in variant.missed_targets}
+    if len(missing_tiers) == 1:
+        return [headline]
+    return [headline, *drawbacks(variant)]
 
 
 def _unconfined_text(design: Design) -> Message | None:
     """Say why a sized cluster still has room at both sites for VMs that are restored from backup."""
-    mirrored = {lun.id for lun in protected_volumes(design)}
-    count = sum(is_from_backup(design, vm) and not (vm.kept_local or mirrored.isdisjoint(vm.luns)) for vm in design.vms)
-    why = (
-        msg("no room at the primary site with a node down, or a fixed placement")
-        if count and primary_outlasts_components(design)
-        else msg("the primary site depends on a single node, switch or route")
-    )
-    text = msg_n(
+    mirrored_ids = {lun.id for lun in protected_volumes(design)}
+    from_backup = [vm for vm in design.vms if is_from_backup(design, vm)]
+    unconfined = [vm for vm in from_backup if not vm.kept_local and mirrored_ids.intersection(vm.luns)]
+    if not unconfined:
+        return None
+    if primary_outlasts_components(design):
+        why = msg("no room at the primary site with a node down, or a fixed placement")
+    else:
+        why = msg("the primary site depends on a single node, switch or route")
+    return msg_n(
         "{n} VM that is restored from backup keeps both sites: {why}.",
         "{n} VMs that are restored from backup keep both sites: {why}.",
-        count,
+        len(unconfined),
         why=why,
     )
-    return text if count else None
 
 
 def _errors(variant: Assessment) -> list[Message]:

@@ -1,4 +1,11 @@
-"""What is new in a project starts with the facts of the other variants, so that the program makes no difference."""
+"""Give new variants and new elements the facts that the other variants already have.
+
+Commands create things with defaults. Left so, a new variant would differ from the others in facts that nobody changed.
+For example, the architect draws a secondary site in one variant, and the others call theirs Brno: so does the new one.
+
+Where the other variants disagree, a new value stays if any of them has it. Otherwise the first variant that has a value
+wins. Callers pass the ``others`` in that order; ``revise`` puts the variant on the screen first.
+"""
 
 from collections.abc import Sequence
 
@@ -29,69 +36,110 @@ from designer.requirements.table import (
 )
 from designer.requirements.vms import VmEdit, can_hold_vms, with_workload_of
 
+_ALWAYS_KEPT = (*SIZING, HOST_PEAK, HOST_NAME, ERA, OWNED)
+"""The stated facts that a variant with facts of its own keeps, even if another variant states them too."""
+
 
 def is_rebuilt(before: Design, after: Design) -> bool:
-    """Whether an edit changed the product or the cabling. What that does to a fact was not asked for."""
-    old, new = ((platform_of(design).storage, design.network_layout, design.san) for design in (before, after))
-    return old != new
+    """Whether an edit changed the storage product, the network layout or the SAN protocol.
 
-
-def as_new_variant(design: Design, others: Sequence[Design], *, keeps_stated: bool) -> Design:
-    """Give a new variant the facts of the first of the ``others``, except where it agrees with any of them.
-
-    With ``keeps_stated``, as for an imported one, it also keeps its VMs, its hosts, what it was sized for, and what it
-    alone states. Otherwise it is generated again if it inherits anything that sizes depend on.
+    Such an edit replaces elements, and can change a fact such as a VLAN as a side effect.
     """
-    made = design = with_inherited_surroundings(design, others)
-    if others and not design.vm_networks:
-        design = with_vlans_avoiding(design, others[0].vms)
+    return (
+        platform_of(before).storage != platform_of(after).storage
+        or before.network_layout != after.network_layout
+        or before.san != after.san
+    )
+
+
+def as_new_variant(design: Design, others: Sequence[Design]) -> Design:
+    """Give a new variant the facts and the VMs of the others, and generate it again if its sizes depend on them."""
+    variant = _with_surroundings_and_free_vlans(design, others)
     for fact in FACTS:
-        own = fact.settled(design)
-        kept = set(_stated(fact, design) if keeps_stated else ())
-        if fact is OWNED and keeps_stated and _has_given_hosts(design):
+        variant = _with_inherited_values(fact, variant, fact.settled(variant), _offered_values(fact, others))
+    variant = _with_workload(variant, others)
+
+    has_same_inputs = variant.vms == design.vms and _sizing_facts(variant) == _sizing_facts(design)
+    return variant if has_same_inputs else generate(variant)
+
+
+def as_variant_with_own_facts(design: Design, others: Sequence[Design]) -> Design:
+    """Fill in what an imported variant, or a copy on another Windows version, does not state itself.
+
+    The variant keeps its VMs, its hosts, what it was sized for, and whatever no other variant states. It is not
+    generated again.
+    """
+    variant = _with_surroundings_and_free_vlans(design, others)
+    for fact in FACTS:
+        if fact is OWNED and _has_given_hosts(variant):
             continue
-        if fact not in {*SIZING, HOST_PEAK, HOST_NAME, ERA, OWNED}:
-            kept.difference_update(*(_stated(fact, other) for other in others))
-        theirs = [fact.settled(other) if other.nodes else _stated(fact, other) for other in others]
-        design = _inherited(fact, design, {key: own[key] for key in own if key not in kept}, theirs)
-    if keeps_stated and design.vms:
-        return design
-    design = _with_workload(design, others)
-    if keeps_stated or (design.vms, *_sizing_facts(design)) == (made.vms, *_sizing_facts(made)):
-        return design
-    return generate(design)
+        kept_keys = _kept_keys(fact, variant, others)
+        replaceable = {key: value for key, value in fact.settled(variant).items() if key not in kept_keys}
+        variant = _with_inherited_values(fact, variant, replaceable, _offered_values(fact, others))
+    return variant if variant.vms else _with_workload(variant, others)
 
 
 def with_inherited_facts(before: Design, design: Design, others: Sequence[Design]) -> Design:
-    """Give an edited design's new sites, links, networks and nodes the facts of the variants that it agrees with."""
+    """Take back an edit's side effects on facts, and give its new elements the facts of the other variants."""
     was_rebuilt = is_rebuilt(before, design)
-    for fact in (fact for fact in FACTS if fact is not OWNED):
-        old, own = fact.settled(before) if was_rebuilt else fact.read(before), fact.settled(design)
-        # A new platform can bring another version, which was asked for. Deleting the last node was no such request.
-        is_side_effect = bool(before.nodes) and not design.nodes if fact is ERA else was_rebuilt
-        if is_side_effect and (touched := {key: old[key] for key in own if old.get(key, own[key]) != own[key]}):
-            design = fact.write(design, touched)
-        if fact not in TIER_TARGETS and (new := {key: own[key] for key in own if key not in old}):
-            theirs = [fact.settled(other) for other in others]
-            agreeing = [values for values in theirs if all(values.get(key, old[key]) == old[key] for key in old)]
-            design = _inherited(fact, design, new, agreeing if fact is HOST_NAME else agreeing + theirs)
+    has_lost_last_node = bool(before.nodes) and not design.nodes
+
+    for fact in FACTS:
+        if fact is OWNED:  # left to with_kept_equipment
+            continue
+        # A value that was open counts as new if a rebuild filled it in, but not if the architect typed it.
+        old = fact.settled(before) if was_rebuilt else fact.read(before)
+        present = fact.settled(design)
+
+        # The Windows version is chosen with a new platform, so it changes by accident only when the last node goes.
+        is_side_effect = has_lost_last_node if fact is ERA else was_rebuilt
+        if is_side_effect:
+            design = _with_restored_values(fact, design, old, present)
+
+        if fact in TIER_TARGETS:  # with_settled_tiers gives a new tier its targets
+            continue
+        added = {key: value for key, value in present.items() if key not in old}
+        if added:
+            design = _with_inherited_values(fact, design, added, _agreeing_values_first(fact, old, others))
+
+    # The VMs: a variant that had no node for them gets them now, and a rebuild keeps their guest systems.
     if not can_hold_vms(before):
         return _with_workload(design, others)
     if was_rebuilt and len(before.vms) == len(design.vms):
-        return VmEdit(design, before, ("guest_os",)).applied_to(design)
+        guest_os_reversal = VmEdit(design, before, ("guest_os",))
+        return guest_os_reversal.applied_to(design)
     return _with_known_disks(before, design, others)
 
 
 def with_kept_equipment(before: Design, design: Design) -> Design:
     """Adding, deleting or replacing elements does not change what the client owns. Only an edit of an element does."""
     owned = owned_equipment(before)
-    has_other_places = any(owned.values()) and (is_rebuilt(before, design) or _places(before) != _places(design))
-    return with_owned_equipment(design, owned) if has_other_places else with_edited_equipment(before, design)
+    if any(owned.values()) and (is_rebuilt(before, design) or _hardware_ids(before) != _hardware_ids(design)):
+        return with_owned_equipment(design, owned)
+    return with_edited_equipment(before, design)
 
 
-def _places(design: Design) -> set[str]:
+def _hardware_ids(design: Design) -> set[str]:
+    """Return the ids of the elements that can stand for owned equipment."""
     collections = ("sites", "nodes", "arrays", "switches", "network_links", "replication_links")
     return {element.id for name in collections for element in getattr(design, name)}
+
+
+def _with_surroundings_and_free_vlans(design: Design, others: Sequence[Design]) -> Design:
+    """Add the boxes and arrows, and move the design's networks off the VLANs of the VMs that it is about to get."""
+    design = with_inherited_surroundings(design, others)
+    if others and not design.vm_networks:
+        design = with_vlans_avoiding(design, others[0].vms)
+    return design
+
+
+def _kept_keys(fact: ClientFact, design: Design, others: Sequence[Design]) -> set[str]:
+    """Return the keys of the values that a variant with facts of its own does not inherit."""
+    keys = set(_stated_values(fact, design))
+    if fact not in _ALWAYS_KEPT:
+        for other in others:
+            keys.difference_update(_stated_values(fact, other))
+    return keys
 
 
 def _has_given_hosts(design: Design) -> bool:
@@ -100,27 +148,61 @@ def _has_given_hosts(design: Design) -> bool:
 
 
 def _with_known_disks(before: Design, design: Design, others: Sequence[Design]) -> Design:
-    """A new VM without a disk size would take its share of a CSV, which is another in each variant."""
-    vms = [vm for vm in design.vms if vm.disk_gib is None and vm.id not in before.by_id]
-    if not vms or not any(lun.csv for each in (design, *others) for lun in each.luns):
+    """Give each new VM a disk size. Without one it would take its share of a CSV, which differs between variants."""
+    unsized = [vm for vm in design.vms if vm.disk_gib is None and vm.id not in before.by_id]
+    if not unsized or not any(lun.csv for variant in (design, *others) for lun in variant.luns):
         return design
-    own = WriteLoad(vms, [lun for lun in design.luns if not lun.csv]).disks_gib
-    return with_element(design, *(vm.evolve(disk_gib=round(own[vm.id])) for vm in vms))
+    disks_gib = WriteLoad(unsized, [lun for lun in design.luns if not lun.csv]).disks_gib
+    return with_element(design, *(vm.evolve(disk_gib=round(disks_gib[vm.id])) for vm in unsized))
 
 
 def _sizing_facts(design: Design) -> list[Values]:
     return [fact.read(design) for fact in (*SIZING, *TARGETS, *TIER_TARGETS, DISTANCE, MAX_LINK, ERA, OWNED)]
 
 
-def _stated(fact: ClientFact, design: Design) -> Values:
+def _stated_values(fact: ClientFact, design: Design) -> Values:
     return {key: value for key, value in fact.settled(design).items() if fact.origin(design, key) is FactOrigin.STATED}
 
 
-def _inherited(fact: ClientFact, design: Design, new: Values, others: Sequence[Values]) -> Design:
-    known = {key: [values[key] for values in others if key in values] for key in new}
-    taken = {key: values[0] for key, values in known.items() if values and new[key] not in values}
-    design = fact.write(design, taken) if taken else design
-    return _with_continued_names(design, [key for key in new if not known[key]]) if fact is HOST_NAME else design
+def _offered_values(fact: ClientFact, others: Sequence[Design]) -> list[Values]:
+    """Return each variant's values for a new variant. One that has no nodes yet does not pass on its defaults."""
+    return [fact.settled(other) if other.nodes else _stated_values(fact, other) for other in others]
+
+
+def _agreeing_values_first(fact: ClientFact, old: Values, others: Sequence[Design]) -> list[Values]:
+    """Return each variant's values for a new element, starting with the variants that agree on the ``old`` ones."""
+    agreeing = []
+    differing = []
+    for other in others:
+        values = fact.settled(other)
+        if all(values[key] == old[key] for key in old if key in values):
+            agreeing.append(values)
+        else:
+            differing.append(values)
+    # A host name from a variant that names its hosts differently would break this variant's series.
+    return agreeing if fact is HOST_NAME else agreeing + differing
+
+
+def _with_restored_values(fact: ClientFact, design: Design, old: Values, present: Values) -> Design:
+    restored = {key: old[key] for key in present if key in old and old[key] != present[key]}
+    return fact.write(design, restored) if restored else design
+
+
+def _with_inherited_values(fact: ClientFact, design: Design, replaceable: Values, offers: Sequence[Values]) -> Design:
+    """Replace each of these values by the first that is offered for its key, unless it is among the offered ones."""
+    inherited = {}
+    unknown_keys = []
+    for key, value in replaceable.items():
+        offered = [values[key] for values in offers if key in values]
+        if not offered:
+            unknown_keys.append(key)
+        elif value not in offered:
+            inherited[key] = offered[0]
+    if inherited:
+        design = fact.write(design, inherited)
+    if fact is HOST_NAME:
+        design = _with_continued_names(design, unknown_keys)
+    return design
 
 
 def _with_continued_names(design: Design, node_ids: Sequence[str]) -> Design:
@@ -134,7 +216,10 @@ def _with_continued_names(design: Design, node_ids: Sequence[str]) -> Design:
 
 
 def _with_workload(design: Design, others: Sequence[Design]) -> Design:
-    loaded = [other for other in others if other.vms]
-    if not loaded or not can_hold_vms(design) or any(has_same_vms(design, other) for other in loaded):
+    """Give the design the VMs of the first variant that has any, unless it already has those of some variant."""
+    sources = [other for other in others if other.vms]
+    if not sources or not can_hold_vms(design):
         return design
-    return with_workload_of(design, loaded[0])
+    if any(has_same_vms(design, source) for source in sources):
+        return design
+    return with_workload_of(design, sources[0])

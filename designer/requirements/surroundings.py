@@ -19,8 +19,12 @@ def with_edited_surroundings(design: Design, before: Design, after: Design) -> D
 
 
 def with_inherited_surroundings(design: Design, others: Sequence[Design]) -> Design:
-    """Give a new variant those of the first of the ``others``, unless it brings its own or copies one that has none."""
-    if not others or _parts(design) or (design.nodes and not all(map(_parts, others))):
+    """Give a new variant that has no boxes or arrows those of the first of the ``others``."""
+    if not others or _parts(design):
+        return design
+    # A copy of a variant without boxes and arrows stays without them.
+    may_be_such_a_copy = bool(design.nodes) and any(not _parts(other) for other in others)
+    if may_be_such_a_copy:
         return design
     return with_edited_surroundings(design, design, others[0])
 

@@ -18,6 +18,6 @@ def shared_notice(revision: "RevisedProject", shown: str, keep_to_one: Callable[
         len(revision.reached),
         facts=revision.facts,
     )
-    edited = next(design for design in revision.alone.designs if design not in revision.before.designs)
+    edited = next(design for design in revision.before_sharing.designs if design not in revision.before.designs)
     offer = msg("Only in this variant") if edited.id == shown else msg("Only in {label}", label=edited.label)
     return Notice(message, action_text=offer, action=keep_to_one)

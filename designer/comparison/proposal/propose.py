@@ -137,7 +137,7 @@ def _placed(
         design = result.design
         is_new = design not in project.designs
         if is_new and not (design.is_proposal and any(_continues(design, each) for each in old)):
-            design = as_new_variant(design, designs, keeps_stated=False)
+            design = as_new_variant(design, designs)
             design = design.evolve(description="", layout=carried_layout(drawn, design), is_proposal=True)
             design = design.evolve(label=label_beside(design, (*staying, *found), words))
             keeps_shape = bool(old) and node_counts(old[0]) == node_counts(design)

@@ -70,7 +70,7 @@ def _converted(designs: Sequence[Design], product: StorageProduct, words: Defaul
     """Start from a design with two sites if there is one, since it knows the second site and the link."""
     source = max(designs, key=lambda design: len(node_counts(design))).evolve(is_proposal=False)
     shape = sound_shape(source, product, *contender_of(product).plain_counts)
-    return as_new_variant(variant_of(source, shape, words=words), designs, keeps_stated=False)
+    return as_new_variant(variant_of(source, shape, words=words), designs)
 
 
 def _with_sound_parts(design: Design) -> Design:

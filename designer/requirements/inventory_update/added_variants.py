@@ -35,8 +35,7 @@ class AddSizedVariants(BaseCommand):
             project = command.apply(project)
         known = sorted(project.designs, key=lambda design: design.id != self.design_id)
         first, *others = (
-            generate(as_new_variant(design, known, keeps_stated=False))
-            for design in (self.variants.design, *self.variants.others)
+            generate(as_new_variant(design, known)) for design in (self.variants.design, *self.variants.others)
         )
         return replace(self.variants, design=first, others=tuple(others), assumptions=(), estate=None).apply(project)
 

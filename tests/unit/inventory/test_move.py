@@ -105,9 +105,7 @@ def test_the_trunks_carry_the_vlans_of_the_vms_and_the_hosts_give_way():
 
 def test_a_new_variant_keeps_its_own_networks_off_the_vlans_of_the_vms():
     first = changed_all(with_two_vms("activecluster", "converged"), "vms", networks="Office=40")
-    second = as_new_variant(
-        with_two_vms("storage-replica", "converged"), [first.evolve(id="first")], keeps_stated=False
-    )
+    second = as_new_variant(with_two_vms("storage-replica", "converged"), [first.evolve(id="first")])
     assert (second.vms[0].networks, second.network("net-replication").vlan) == ("Office=40", 140)
 
 

@@ -57,7 +57,7 @@ def test_a_typed_tier_is_declared():
 
 def test_a_new_variant_inherits_the_tiers_in_their_order():
     project = after(SetTier("a", ERP), SetTier("a", TEST), OrderTiers("a", ("Test", "", "ERP")))
-    new = as_new_variant(PLAIN, project.designs[1:], keeps_stated=False)
+    new = as_new_variant(PLAIN, project.designs[1:])
     assert new.cluster.requirements.tiers == (TEST, ERP.evolve(after_others=True))
 
 
