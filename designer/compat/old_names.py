@@ -762,7 +762,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "Prospect": "compat.placement:Prospect",
         "placed": "compat.placement:placed",
         "prospect": "compat.placement:prospect",
-        "one_by_one": "place_in_start_order",
+        "one_by_one": "compat.placement:place_in_start_order",
         "taken": "choose_option",
     },
     "resilience.failover.resync": {

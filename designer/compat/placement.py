@@ -1,14 +1,14 @@
 """Released steps of placing VMs without a verdict. The program reads the places from the evaluator."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from itertools import chain
 
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
-from designer.resilience.cluster.admission import Loads
+from designer.resilience.cluster.admission import Loads, needed_mib
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
 from designer.resilience.cluster.storage_affinity import Claims, StorageAffinity
@@ -16,7 +16,8 @@ from designer.resilience.cluster.votes import Quorum
 from designer.resilience.evaluation.staying import continue_paused, keep_running
 from designer.resilience.failover.durations import is_passed_on
 from designer.resilience.failover.options import Choices, choices, preferred_owners
-from designer.resilience.failover.placement import comes_online, place_in_start_order
+from designer.resilience.failover.placement import StartQueue, choose_option, comes_online
+from designer.resilience.failover.preemption import Preemptions
 from designer.resilience.failover.resync_wait import copied_us
 from designer.resilience.failover.vm_failover import Failover, Failovers
 
@@ -30,15 +31,15 @@ def open_options(case: Case, vm: VirtualMachine, nodes: tuple[str, ...]) -> tupl
 def in_turns(
     case: Case, quorum: Quorum, vm: VirtualMachine, found: tuple[FailoverOption, ...]
 ) -> Iterator[Iterable[FailoverOption]]:
-    """Yield the options in tiers."""
+    """Yield the options in shortlists."""
     failover = Failover(case, quorum, vm, ())
     failover.choices = Choices({option.node: option for option in found})
-    yield from failover.in_tiers(found)
+    yield from failover.in_shortlists(found)
 
 
 @record
 class Prospect:
-    """A VM's situation after a failure, ignoring memory: the node on which it ``stays``, or its options in tiers.
+    """A VM's situation after a failure, ignoring memory: the node on which it ``stays``, or its shortlists.
 
     ``in_vain`` are the failover kinds after which it would not run. ``is_missed`` means that it was running and could
     run again.
@@ -50,11 +51,35 @@ class Prospect:
     is_missed: bool = False
 
 
-def prospect_of(case: Case, quorum: Quorum, vm: VirtualMachine, tiers: Iterable[Iterable[FailoverOption]]) -> Prospect:
-    turns = tuple(map(tuple, tiers))
+def prospect_of(
+    case: Case, quorum: Quorum, vm: VirtualMachine, shortlists: Iterable[Iterable[FailoverOption]]
+) -> Prospect:
+    turns = tuple(map(tuple, shortlists))
     efforts = {option.effort for turn in turns for option in turn}
     in_vain = frozenset(kind for kind in efforts if not comes_online(case, quorum, vm, kind))
     return Prospect(None, turns, in_vain, is_missed=any(turns) and vm.id not in case.before.idle)
+
+
+def place_in_start_order(
+    design: Design,
+    waiting: Iterable[VirtualMachine],
+    turns_of: Callable[[VirtualMachine], Iterable[Iterable[FailoverOption]]],
+    *,
+    loads: Loads,
+    claims: Claims,
+    has_quorum: bool,
+) -> Iterator[tuple[VirtualMachine, FailoverOption | None]]:
+    """Yield each VM with its option or None. The caller must update ``loads`` and ``claims`` before the next."""
+    queue = StartQueue(design, waiting, has_quorum=has_quorum)
+    for wave in queue.waves():
+        for vm in queue.take(wave, Preemptions(design, loads)):
+            shortlists = [claims.unclaimed(vm.id, shortlist) for shortlist in turns_of(vm)]
+            option = choose_option(design, vm, shortlists, loads, mib=needed_mib(vm))
+            due_wave = queue.wave_for(option, wave)
+            if due_wave > wave:
+                queue.postpone(vm, due_wave)
+            else:
+                yield vm, option
 
 
 def placed(
@@ -110,4 +135,4 @@ def prospects(case: Case, quorum: Quorum, nodes: tuple[str, ...]) -> dict[str, P
     waiting = {vm.id for vm in stopped}
     by_vm = {vm_id: Prospect(recovery.verdict_of(vm_id).node) for vm_id in case.before.vm_ids if vm_id not in waiting}
     failovers = Failovers(case, quorum, nodes, recovery.claims).of(stopped)
-    return by_vm | {vm.id: prospect_of(case, quorum, vm, failovers[vm.id].tiers(vm)) for vm in stopped}
+    return by_vm | {vm.id: prospect_of(case, quorum, vm, failovers[vm.id].shortlists(vm)) for vm in stopped}

@@ -1,1 +1,7 @@
-"""The failure evaluator: the outcome of a failure, without simulating time."""
+"""The failure evaluator: the outcome of a failure, without simulating time.
+
+Given a design and a failure such as ``site:site-p``, it says whether the cluster keeps quorum, where each VM runs
+afterwards, after how long, and with what loss of data. ``cluster`` describes the cluster's state and its faults,
+``failover`` holds the rules by which a VM restarts, and ``evaluation`` applies them to one failure. ``network`` has the
+paths and times of migrations. The simulation engine asks the same rules. Start with ``evaluation.verdict``.
+"""

@@ -122,8 +122,15 @@ class Condition:
 class Case:
     """A failure to evaluate: the design, the cluster's condition just before, and everything that is down now.
 
-    ``copied`` gives the time at which each running resync ends, in microseconds after the failure. A large cluster has
-    thousands of node failures, and most leave the storage as it was. For those, ``ground`` is the case without them.
+    ``copied`` gives the time at which each running resync ends, in microseconds after the failure.
+
+    A case caches its answers, and a large cluster has thousands of cases. They share answers by asking another case:
+
+    - ``prior`` is the case in which nothing more fails. Ask it what no failure changes, such as the classes of VMs.
+    - ``base`` is the case to ask about storage. If only nodes fail and the storage stays as it was, that is ``prior``,
+      which :func:`case_of_loss` then stores as ``ground``. Otherwise there is no ``ground``, and it is this case.
+
+    So ``node:p1`` and ``node:p2`` usually have the same ``base``, while ``array:array-p`` is its own.
     """
 
     design: Design

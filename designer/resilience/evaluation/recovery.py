@@ -129,13 +129,17 @@ class RecoveryState:
         return False
 
     def at_resumed_sides(
-        self, vm: VirtualMachine, tiers: Iterable[Iterable[FailoverOption]]
+        self, vm: VirtualMachine, shortlists: Iterable[Iterable[FailoverOption]]
     ) -> Iterable[Iterable[FailoverOption]]:
         """Keep the options at the arrays that were resumed for earlier VMs. Resuming both would be a split brain."""
         if not self.resumed:
-            return tiers
-        arrays, reached = {self.resumed[lun] for lun in vm.luns if lun in self.resumed}, self.case.arrays_at_paths
-        return [(option for option in tier if arrays.issubset(reached(option.node))) for tier in tiers]
+            return shortlists
+        resumed_arrays = {self.resumed[lun_id] for lun_id in vm.luns if lun_id in self.resumed}
+
+        def reaches_them(option: FailoverOption) -> bool:
+            return resumed_arrays.issubset(self.case.arrays_at_paths(option.node))
+
+        return [filter(reaches_them, shortlist) for shortlist in shortlists]
 
 
 def claims_of(case: Case, running: Iterable[str]) -> Claims:

@@ -1,8 +1,13 @@
-"""Where the stopped VMs start: the failover options in the order of policy, admitted to memory in start order."""
+"""Where the stopped VMs start.
 
-from collections.abc import Hashable, Iterable
-from functools import partial
+The VMs come off a :class:`StartQueue` one at a time. Each takes its first failover option whose node has room, or
+displaces VMs of lower priority. Its start is entered in the :class:`RecoveryState` before the next VM chooses, so
+that one sees the memory that is left, and the side to which shared storage has moved.
+"""
 
+from collections.abc import Hashable, Iterable, Iterator, Sequence
+
+from designer.base.record import record
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.admission import Loads, needed_mib
 from designer.resilience.cluster.condition import Case
@@ -16,73 +21,146 @@ from designer.resilience.failover.durations import decided_us, storage_failover_
 from designer.resilience.failover.failed_resources import repeated_failover
 from designer.resilience.failover.options import options
 from designer.resilience.failover.pending_timeout import never_online
-from designer.resilience.failover.placement import comes_online, place_in_start_order
-from designer.resilience.failover.preemption import displaceable_vms
+from designer.resilience.failover.placement import StartQueue, choose_option, comes_online
+from designer.resilience.failover.preemption import Preemptions
 from designer.resilience.failover.representatives import as_own
 from designer.resilience.failover.vm_failover import Failover
 from designer.storage.failover_table import DataLoss
 
 
-class _Starter:
-    """Starts VMs. Those with one failover share one verdict for each way to start, whatever the node."""
-
-    def __init__(self, case: Case, quorum: Quorum) -> None:
-        self._case, self._quorum = case, quorum
-        self._known: dict[Hashable, tuple[VmVerdict, int, int] | None] = {}
-
-    def start(self, vm: VirtualMachine, failover: Failover, option: FailoverOption) -> VmStart | None:
-        """Return the start of ``vm`` by one of its representative's options; None if it does not come online."""
-        key = failover, option.effort, option.data_loss, option.row, bool(option.beside), option.over_limit
-        if key not in self._known:
-            self._known[key] = self._timed(failover.vm, option)
-        timed = self._known[key]
-        return None if timed is None else VmStart(vm, as_own(option, failover.vm, vm), *timed)
-
-    def _timed(self, vm: VirtualMachine, option: FailoverOption) -> tuple[VmVerdict, int, int] | None:
-        case, quorum = self._case, self._quorum
-        if not comes_online(case, quorum, vm, option.effort):
-            return None
-        verdict = started(case, quorum, vm, option)
-        released_us = verdict.held_us + decided_us(case, quorum, vm, verdict.outcome, row=option.row)
-        return verdict, released_us, storage_failover_us(case.design, vm, verdict.outcome)
-
-
 def restart_stopped(recovery: RecoveryState) -> list[VmStart]:
     """Place the undecided VMs and return their starts, in order. Those that stay off get their verdicts.
 
-    What they displace is noted in ``recovery.waves``, and gets its verdict with the times.
+    The VMs that they displace are noted in ``recovery.waves``, and get their verdicts when the starts are timed.
     """
-    case, quorum, stopped = recovery.case, recovery.quorum, recovery.undecided()
-    failovers = recovery.ways.of(stopped) if stopped else {}
-    starter, starts = _Starter(case, quorum), []
-    has_preemption = bool(stopped and displaceable_vms(case.design))
+    stopped = recovery.undecided()
+    if not stopped:
+        return []
+    return _Restarts(recovery, stopped).place_all()
 
-    def turns_of(vm: VirtualMachine) -> Iterable[Iterable[FailoverOption]]:
-        if vm.id not in failovers:
-            failovers.update(recovery.ways.of((vm,)))
-        return recovery.at_resumed_sides(vm, failovers[vm.id].tiers(vm))
 
-    for vm, option in place_in_start_order(
-        case.design,
-        stopped,
-        turns_of,
-        loads=recovery.loads,
-        claims=recovery.claims,
-        has_quorum=bool(quorum.winners),
-        may_preempt=partial(_may_preempt, recovery),
-        begin_wave=lambda preemptions: recovery.waves.append(Wave(preemptions)),
-    ):
-        failover = failovers[vm.id]
-        start = None if option is None or vm.id in case.before.unfit else starter.start(vm, failover, option)
-        if has_preemption and recovery.is_displaced(vm.id):
-            if start is not None:
+def fail_over_faulty_groups(recovery: RecoveryState) -> None:
+    """Fail over the groups of running VMs that have a faulty additional resource."""
+    case, quorum, verdicts = recovery.case, recovery.quorum, recovery.verdicts
+    broken = {resource.partition("/")[0] for resource in case.down.resources}
+    for vm in case.design.vms if broken else ():
+        group = case.design.group_of(vm.id)
+        untouched = group is not None and group.id in broken and recovery.verdict_of(vm.id).outcome is Outcome.N
+        way = repeated_failover(case, vm, _available_options(recovery, vm)) if untouched else None
+        if way is not None:
+            outcome = outcome_of(way.option, quorum)
+            verdicts[vm.id] = VmVerdict(vm.id, outcome, way.option.node, DataLoss.NONE, way.runs_us, started=True)
+            recovery.failovers[vm.id] = way.option
+
+
+class _Restarts:
+    """Places the stopped VMs of one recovery."""
+
+    def __init__(self, recovery: RecoveryState, stopped: Sequence[VirtualMachine]) -> None:
+        self._recovery = recovery
+        self._design = recovery.case.design
+        self._failovers = recovery.ways.of(stopped)
+        self._queue = StartQueue(self._design, stopped, has_quorum=bool(recovery.quorum.winners))
+        self._starter = _Starter(recovery.case, recovery.quorum)
+        self._starts: list[VmStart] = []
+
+    def place_all(self) -> list[VmStart]:
+        for wave in self._queue.waves():
+            preemptions = Preemptions(self._design, self._recovery.loads)
+            self._recovery.waves.append(Wave(preemptions))
+            for vm in self._queue.take(wave, preemptions):
+                self._place(vm, wave, preemptions)
+        return self._starts
+
+    def _place(self, vm: VirtualMachine, wave: int, preemptions: Preemptions) -> None:
+        """Start the VM, leave it off, or postpone it to a later wave."""
+        if vm.id not in self._failovers:  # it was running until another VM displaced it
+            self._failovers |= self._recovery.ways.of((vm,))
+
+        # Look for a node that has room, and then for a better one on which room can be made.
+        option = choose_option(self._design, vm, self._shortlists(vm), self._recovery.loads, mib=needed_mib(vm))
+        preemption = None
+        if self._queue.has_preemption and preemptions.is_worth_trying(vm, option):
+            preemption = preemptions.choose(vm, self._preempting_options(vm), option)
+        if preemption is not None:
+            option = preemption.option
+
+        # A VM that starts later takes nothing now. It chooses again in its own wave.
+        due_wave = self._queue.wave_for(option, wave)
+        if due_wave > wave:
+            self._queue.postpone(vm, due_wave)
+            return
+
+        if preemption is not None:
+            preemptions.carry_out(vm, preemption)
+        self._enter(vm, option)
+
+    def _shortlists(self, vm: VirtualMachine) -> Iterable[Iterable[FailoverOption]]:
+        """Return the VM's options that agree with the sides on which earlier VMs use its storage."""
+        shortlists = self._recovery.at_resumed_sides(vm, self._failovers[vm.id].shortlists(vm))
+        claims = self._recovery.claims
+        if not claims.binds(vm.id):
+            return shortlists
+        return [claims.unclaimed(vm.id, shortlist) for shortlist in shortlists]
+
+    def _preempting_options(self, vm: VirtualMachine) -> Iterator[FailoverOption]:
+        for shortlist in self._shortlists(vm):
+            for option in shortlist:
+                if _may_preempt(self._recovery, vm, option):
+                    yield option
+
+    def _enter(self, vm: VirtualMachine, option: FailoverOption | None) -> None:
+        """Enter in the recovery that the VM starts by this option, or why it stays off."""
+        recovery = self._recovery
+        failover = self._failovers[vm.id]
+        start = None
+        if option is not None and vm.id not in recovery.case.before.unfit:
+            start = self._starter.start(vm, failover, option)
+
+        if self._queue.has_preemption and recovery.is_displaced(vm.id):
+            if start is not None:  # otherwise it stays saved
                 recovery.restore(start)
         elif start is None:
             recovery.verdicts[vm.id] = _left_off(recovery, vm, failover, option)
         else:
             recovery.start(start)
-            starts.append(start)
-    return starts
+            self._starts.append(start)
+
+
+@record
+class _StartTimes:
+    """The fields of a :class:`VmStart` that are the same for VMs that fail over alike."""
+
+    verdict: VmVerdict
+    released_us: int
+    storage_us: int
+
+
+class _Starter:
+    """Works out the starts. VMs with the same failover and the same kind of option share the times, on any node."""
+
+    def __init__(self, case: Case, quorum: Quorum) -> None:
+        self._case = case
+        self._quorum = quorum
+        self._known: dict[Hashable, _StartTimes | None] = {}
+
+    def start(self, vm: VirtualMachine, failover: Failover, option: FailoverOption) -> VmStart | None:
+        """Return the start of ``vm`` by one of its representative's options; None if it does not come online."""
+        key = failover, option.effort, option.data_loss, option.row, bool(option.beside), option.over_limit
+        if key not in self._known:
+            self._known[key] = self._times(failover.vm, option)
+        times = self._known[key]
+        if times is None:
+            return None
+        return VmStart(vm, as_own(option, failover.vm, vm), times.verdict, times.released_us, times.storage_us)
+
+    def _times(self, vm: VirtualMachine, option: FailoverOption) -> _StartTimes | None:
+        case = self._case
+        if not comes_online(case, self._quorum, vm, option.effort):
+            return None
+        verdict = started(case, self._quorum, vm, option)
+        released_us = verdict.held_us + decided_us(case, self._quorum, vm, verdict.outcome, row=option.row)
+        return _StartTimes(verdict, released_us, storage_failover_us(case.design, vm, verdict.outcome))
 
 
 def _may_preempt(recovery: RecoveryState, vm: VirtualMachine, option: FailoverOption) -> bool:
@@ -113,20 +191,6 @@ def _left_off(
     if best is None:
         return VmVerdict(vm.id, Outcome.O, None, DataLoss.NONE, None, started=False, bound=True)
     return without_room(recovery.quorum, vm, best, why_off(case.design, vm, failover.choices.by_node))
-
-
-def fail_over_faulty_groups(recovery: RecoveryState) -> None:
-    """Fail over the groups of running VMs that have a faulty additional resource."""
-    case, quorum, verdicts = recovery.case, recovery.quorum, recovery.verdicts
-    broken = {resource.partition("/")[0] for resource in case.down.resources}
-    for vm in case.design.vms if broken else ():
-        group = case.design.group_of(vm.id)
-        untouched = group is not None and group.id in broken and recovery.verdict_of(vm.id).outcome is Outcome.N
-        way = repeated_failover(case, vm, _available_options(recovery, vm)) if untouched else None
-        if way is not None:
-            outcome = outcome_of(way.option, quorum)
-            verdicts[vm.id] = VmVerdict(vm.id, outcome, way.option.node, DataLoss.NONE, way.runs_us, started=True)
-            recovery.failovers[vm.id] = way.option
 
 
 def _available_options(recovery: RecoveryState, vm: VirtualMachine) -> tuple[FailoverOption, ...]:

@@ -1,4 +1,13 @@
-"""The VMs that need no restart: those that keep their node and their storage, and those that are only paused."""
+"""The VMs that need no restart: those that keep their node and their storage, and those that are only paused.
+
+A large cluster has thousands of node failures, and looking at every VM in each would be slow. So two questions are
+asked apart. Which VMs keep their storage? That is asked of ``case.base``, which for a failure of nodes alone is the
+cluster before the failure, so all such failures share the answer. Which nodes survive with quorum? That is asked for
+each failure, and stops or keeps all the VMs of a node at once.
+
+One thing ties the two together. A VM in redirected access sends its I/O through another node, its carrier. If P1 does
+so through P2, and P2 fails, the VMs of P1 are examined again although P1 has survived.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -33,7 +42,7 @@ from designer.storage.volumes import needs_cluster
 class NodeVms:
     """The VMs of one node and their verdicts if it survives. ``ids`` are those that run.
 
-    Without a node, these are VMs that are down in any case. ``clustered`` VMs also need quorum. ``carried`` names
+    Without a node, these are VMs that are down in any case. ``clustered`` VMs also need quorum. ``redirected`` names
     one VM of each class in redirected access, which depends on another node. ``held_mib`` is the least memory that
     the running VMs hold.
     """
@@ -42,7 +51,7 @@ class NodeVms:
     clustered: bool
     ids: tuple[str, ...]
     verdicts: Mapping[str, VmVerdict]
-    carried: tuple[str, ...] = ()
+    redirected: tuple[str, ...] = ()
     held_mib: int = 0
 
 
@@ -67,29 +76,36 @@ _UNDECIDED = VmVerdict("", Outcome.O, None, DataLoss.NONE, None, started=False)
 def keep_running(case: Case, quorum: Quorum) -> RecoveryState:
     """Begin a recovery with the VMs that either keep running or cannot come online anywhere."""
     staying = _staying(case.base)
-    stopped, verdicts = set(staying.stopped), dict(staying.notable)
+    stopped_ids = set(staying.stopped)
+    verdicts = dict(staying.notable)
     running: list[NodeVms] = []
-    for there in staying.by_node:
-        if there.node is None:
+    for node_vms in staying.by_node:
+        if node_vms.node is None:  # a faulty resource keeps these VMs down, and they have their verdicts
             continue
-        if there.node in case.down.nodes or (there.clustered and not quorum.lives(there.node)):
-            stopped.update(there.verdicts)
-        elif there.carried and not _keeps_carriers(case, there):
-            stopped.update(there.verdicts)
-            for remaining in _examined_again(case, there):
-                stopped.difference_update(remaining.verdicts)
+        has_failed = node_vms.node in case.down.nodes
+        lacks_quorum = node_vms.clustered and not quorum.lives(node_vms.node)
+        if has_failed or lacks_quorum:
+            stopped_ids.update(node_vms.verdicts)
+        elif node_vms.redirected and not _keeps_carriers(case, node_vms):
+            # Only those VMs stay that have paths of their own or find another carrier.
+            stopped_ids.update(node_vms.verdicts)
+            for remaining in _examined_again(case, node_vms):
+                stopped_ids.difference_update(remaining.verdicts)
                 verdicts |= remaining.verdicts
                 running.append(remaining)
         else:
-            running.append(there)
+            running.append(node_vms)
+
+    running_ids = (vm_id for node_vms in running for vm_id in node_vms.ids)
+    stopped_in_design_order = sorted(stopped_ids, key=case.before.position_by_vm.__getitem__)
     return RecoveryState(
         case,
         quorum,
-        verdicts={vm_id: verdict for vm_id, verdict in verdicts.items() if vm_id not in stopped},
+        verdicts={vm_id: verdict for vm_id, verdict in verdicts.items() if vm_id not in stopped_ids},
         shared=staying.verdicts,
         loads=_loads_of(case.design, running),
-        claims=claims_of(case, (vm_id for there in running for vm_id in there.ids)),
-        stopped=case.design.vms_by_id(sorted(stopped, key=case.before.position_by_vm.__getitem__)),
+        claims=claims_of(case, running_ids),
+        stopped=case.design.vms_by_id(stopped_in_design_order),
     )
 
 
@@ -147,31 +163,35 @@ def _pause(case: Case, quorum: Quorum, failover: Failover) -> tuple[int, int] | 
 def _loads_of(design: Design, running: Iterable[NodeVms]) -> Loads:
     vm_ids = []
     held_mib: defaultdict[str, int] = defaultdict(int)
-    for there in running:
-        if there.node is not None:
-            vm_ids.append((there.node, there.ids))
-            held_mib[there.node] += there.held_mib
+    for node_vms in running:
+        if node_vms.node is not None:
+            vm_ids.append((node_vms.node, node_vms.ids))
+            held_mib[node_vms.node] += node_vms.held_mib
     return Loads(design, vm_ids, held_mib)
 
 
-def _keeps_carriers(case: Case, there: NodeVms) -> bool:
+def _keeps_carriers(case: Case, node_vms: NodeVms) -> bool:
     """Whether the same nodes still carry the I/O of the VMs in redirected access."""
-    carried = case.design.vms_by_id(there.carried)
-    return all(case.carrier_of(vm, there.node or "") == there.verdicts[vm.id].through for vm in carried)
+    for vm in case.design.vms_by_id(node_vms.redirected):
+        carrier_before = node_vms.verdicts[vm.id].through
+        if case.carrier_of(vm, node_vms.node or "") != carrier_before:
+            return False
+    return True
 
 
-def _examined_again(case: Case, there: NodeVms) -> Iterator[NodeVms]:
+def _examined_again(case: Case, node_vms: NodeVms) -> Iterator[NodeVms]:
     """Return those of the node's VMs that stay although a node that carried I/O for some of them has failed."""
     class_of = host_classes(case.base).of
-    return _vms_by_node(case, dict.fromkeys(class_of[vm_id] for vm_id in there.verdicts))
+    representative_ids = dict.fromkeys(class_of[vm_id] for vm_id in node_vms.verdicts)
+    return _vms_by_node(case, representative_ids)
 
 
 @memoize()
 def _staying(case: Case) -> _Staying:
     by_node = tuple(_vms_by_node(case, host_classes(case).members))
     decided: dict[str, VmVerdict] = {}
-    for there in by_node:
-        decided |= there.verdicts
+    for node_vms in by_node:
+        decided |= node_vms.verdicts
     unaffected = Outcome.N
     return _Staying(
         by_node,
@@ -181,12 +201,13 @@ def _staying(case: Case) -> _Staying:
     )
 
 
-def _vms_by_node(case: Case, firsts: Iterable[str]) -> Iterator[NodeVms]:
+def _vms_by_node(case: Case, representative_ids: Iterable[str]) -> Iterator[NodeVms]:
     """Return, per node, the VMs of these classes that stay if it keeps quorum, and those that are down in any case."""
-    design, members = case.design, host_classes(case.base).members
+    members = host_classes(case.base).members
     staying: defaultdict[tuple[str | None, bool], list[NodeVms]] = defaultdict(list)
-    for vm in design.vms_by_id(firsts):
-        if (alike := _staying_class(case, vm, members[vm.id])) is not None:
+    for vm in case.design.vms_by_id(representative_ids):
+        alike = _staying_class(case, vm, members[vm.id])
+        if alike is not None:
             staying[alike.node, alike.clustered].append(alike)
     return map(_joined, staying.values())
 
@@ -216,7 +237,7 @@ def _on_node(design: Design, node_id: str, alike: Sequence[VmVerdict]) -> NodeVm
         clustered=design.group_of(first.id) is not None or needs_cluster(design, first.luns),
         ids=running,
         verdicts={verdict.vm: verdict for verdict in alike},
-        carried=(first.id,) if alike[0].through else (),
+        redirected=(first.id,) if alike[0].through else (),
         held_mib=held_at_least_mib(design.vms_by_id(running), design.node(node_id).os),
     )
 
@@ -224,14 +245,14 @@ def _on_node(design: Design, node_id: str, alike: Sequence[VmVerdict]) -> NodeVm
 def _joined(classes: Sequence[NodeVms]) -> NodeVms:
     """Join classes that are on the same node, and all clustered or all not."""
     ids: list[str] = []
-    carried: list[str] = []
+    redirected: list[str] = []
     verdicts: dict[str, VmVerdict] = {}
     for alike in classes:
         ids += alike.ids
-        carried += alike.carried
+        redirected += alike.redirected
         verdicts |= alike.verdicts
     held_mib = sum(alike.held_mib for alike in classes)
-    return NodeVms(classes[0].node, classes[0].clustered, tuple(ids), verdicts, tuple(carried), held_mib)
+    return NodeVms(classes[0].node, classes[0].clustered, tuple(ids), verdicts, tuple(redirected), held_mib)
 
 
 def _stays(case: Case, vm: VirtualMachine, node_id: str) -> bool:

@@ -1,14 +1,24 @@
-"""VM placement after a failure: which nodes are tried, in what order, and which one is chosen."""
+"""VM placement after a failure: in which order the stopped VMs are placed, and which node each of them takes.
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+VMs are placed one at a time, and no memory is reserved for one that starts later. They therefore have to be placed in
+the order in which they really start. That is the start order within each of three waves:
+
+1. the VMs that start automatically and at once,
+2. those that wait for a resync,
+3. those that an administrator starts.
+
+Suppose that a High VM needs a manual storage failover, and a Low VM restarts automatically. The Low VM is placed in the
+first wave and the High VM in the third, so the Low VM may take the last free memory unless the cluster preempts it.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping
 
 from designer.base.ids import natural_key
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
-from designer.resilience.cluster.admission import Loads, in_start_order, needed_mib
+from designer.resilience.cluster.admission import Loads, in_start_order
 from designer.resilience.cluster.condition import Case
 from designer.resilience.cluster.failover_kind import FailoverKind, FailoverOption
-from designer.resilience.cluster.storage_affinity import Claims
 from designer.resilience.cluster.votes import Quorum
 from designer.resilience.failover.failed_resources import keeps_down
 from designer.resilience.failover.options import (
@@ -23,7 +33,8 @@ from designer.resilience.failover.representatives import vm_classes
 from designer.storage.failover_table import RoleAction
 from designer.topology.reach import reach_in
 
-_AT_ONCE, _AFTER_COPY, _MANUAL_START = range(3)
+_WAVES = range(3)
+_AT_ONCE, _AFTER_RESYNC, _MANUAL_START = _WAVES
 _MANUAL = (FailoverKind.MANUAL_SWAP, FailoverKind.MANUAL_TAKE_OVER)
 
 
@@ -51,76 +62,71 @@ def surviving_nodes(case: Case, quorum: Quorum, counts: Mapping[str, int]) -> tu
 def choose_option(
     design: Design, vm: VirtualMachine, turns: Iterable[Iterable[FailoverOption]], loads: Loads, *, mib: int
 ) -> FailoverOption | None:
-    """Return the best option of the first tier that has a compatible node with ``mib`` free, or None."""
+    """Return the best option of the first shortlist in ``turns`` that has a compatible node with ``mib`` free."""
     if vm.id in design.kept_apart:
-        fitting = ([option for option in turn if loads.admits(option.node, vm, mib)] for turn in turns)
-        return choose_with_anti_affinity(design, vm, next(filter(None, fitting), ()), loads.vms)
-    for turn in turns:
-        for option in turn:
+        for shortlist in turns:
+            fitting = [option for option in shortlist if loads.admits(option.node, vm, mib)]
+            if fitting:
+                return choose_with_anti_affinity(design, vm, fitting, loads.vms)
+        return None
+    for shortlist in turns:
+        for option in shortlist:
             if loads.admits(option.node, vm, mib):
                 return option
     return None
 
 
-def place_in_start_order(  # noqa: PLR0913 - everything that a placement depends on
-    design: Design,
-    waiting: Iterable[VirtualMachine],
-    turns_of: Callable[[VirtualMachine], Iterable[Iterable[FailoverOption]]],
-    *,
-    loads: Loads,
-    claims: Claims,
-    has_quorum: bool,
-    may_preempt: Callable[[VirtualMachine, FailoverOption], bool] = lambda _vm, _option: False,
-    begin_wave: Callable[[Preemptions], None] = lambda _preemptions: None,
-) -> Iterator[tuple[VirtualMachine, FailoverOption | None]]:
-    """Yield each VM with its option or None. The caller must update ``loads`` and ``claims`` before the next.
+class StartQueue:
+    """The VMs that wait for a node. The queue decides only their order, and places none of them.
 
-    No memory is reserved for a waiting VM. Immediate automatic starts come first, then those waiting for a resync, then
-    manual ones, each wave in start order. Without quorum all starts are manual, and form one wave unless there is
-    preemption: then the VMs that start as soon as quorum is forced may have to be saved for those that follow.
-
-    A VM displaces others where ``may_preempt`` allows its option. Those leave ``loads`` and are yielded in their turn.
-    ``begin_wave`` is given the object that will record the preemptions of each wave.
+    A VM's wave depends on the option that it gets, and that depends on the VMs placed before it. So every VM is first
+    tried in the earliest wave, and is postponed if its option belongs to a later one.
     """
 
-    def open_turns(vm: VirtualMachine) -> Iterable[Iterable[FailoverOption]]:
-        turns = turns_of(vm)
-        return [claims.unclaimed(vm.id, turn) for turn in turns] if claims.binds(vm.id) else turns
+    def __init__(self, design: Design, vms: Iterable[VirtualMachine], *, has_quorum: bool) -> None:
+        self._waiting = in_start_order(design, vms)
+        self._postponed_to: dict[str, int] = {}
+        self._has_quorum = has_quorum
+        self.has_preemption = bool(self._waiting and displaceable_vms(design))
 
-    left = in_start_order(design, waiting)
-    earliest: dict[str, int] = {}
-    has_preemption = bool(left and displaceable_vms(design))
-    for wave in (_AT_ONCE, _AFTER_COPY, _MANUAL_START) if has_quorum or has_preemption else (_MANUAL_START,):
-        if not left:
-            return
-        now, left = left, []
-        preemptions = Preemptions(design, loads)
-        begin_wave(preemptions)
-        for vm in preemptions.in_turn(now) if has_preemption else now:
-            if earliest.get(vm.id, _AT_ONCE) > wave:
-                left.append(vm)
-                continue
-            option = choose_option(design, vm, open_turns(vm), loads, mib=needed_mib(vm))
-            preemption = None
-            if has_preemption and preemptions.is_worth_trying(vm, option):
-                allowed = (way for turn in open_turns(vm) for way in turn if may_preempt(vm, way))
-                preemption = preemptions.choose(vm, allowed, option)
-                option = option if preemption is None else preemption.option
-            if option is not None and (due := _wave_of(option, has_quorum=has_quorum)) > wave:
-                earliest[vm.id] = due
-                left.append(vm)
-            elif option is None and has_preemption and wave != _MANUAL_START:
-                left.append(vm)  # a preemption in a later wave may free more memory than it needs
+    def waves(self) -> Iterator[int]:
+        """Yield the number of each wave, for as long as VMs wait."""
+        # Without quorum every start is manual. The waves then matter only to preemption: a VM that starts as soon as
+        # quorum is forced may have to be saved for one that follows.
+        has_several_waves = self._has_quorum or self.has_preemption
+        for wave in _WAVES if has_several_waves else (_MANUAL_START,):
+            if self._waiting:
+                yield wave
+
+    def take(self, wave: int, preemptions: Preemptions) -> Iterator[VirtualMachine]:
+        """Take the VMs of a wave off the queue, in start order. Those that the wave displaces come up among them."""
+        vms: Iterable[VirtualMachine] = self._waiting
+        self._waiting = []
+        if self.has_preemption:
+            vms = preemptions.in_turn(vms)
+        for vm in vms:
+            if self._postponed_to.get(vm.id, _AT_ONCE) > wave:
+                self._waiting.append(vm)
             else:
-                if preemption is not None:
-                    preemptions.carry_out(vm, preemption)
-                yield vm, option
+                yield vm
 
+    def wave_for(self, option: FailoverOption | None, current_wave: int) -> int:
+        """Return the earliest wave in which to decide a VM with this best option; None means that no node takes it."""
+        if option is None:
+            # A preemption in a later wave may free more memory than it needs.
+            may_find_room = self.has_preemption and current_wave != _MANUAL_START
+            return current_wave + 1 if may_find_room else current_wave
+        if option.effort in _MANUAL:
+            return _MANUAL_START
+        if not self._has_quorum and needs_check_when_forced(option):
+            return _MANUAL_START
+        waits_for_resync = option.decision is not None and option.decision.action is RoleAction.WAIT
+        return _AFTER_RESYNC if waits_for_resync else _AT_ONCE
 
-def _wave_of(option: FailoverOption, *, has_quorum: bool) -> int:
-    if option.effort in _MANUAL or (not has_quorum and needs_check_when_forced(option)):
-        return _MANUAL_START
-    return _AFTER_COPY if option.decision is not None and option.decision.action is RoleAction.WAIT else _AT_ONCE
+    def postpone(self, vm: VirtualMachine, wave: int) -> None:
+        """Put a VM back until a later wave."""
+        self._postponed_to[vm.id] = wave
+        self._waiting.append(vm)
 
 
 def comes_online(case: Case, quorum: Quorum, vm: VirtualMachine, effort: FailoverKind) -> bool:

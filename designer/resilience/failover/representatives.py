@@ -67,7 +67,11 @@ def _pair_classes(case: Case) -> Grouping:
 
 @memoize()
 def _storage_classes(case: Case) -> Grouping:
-    """LUNs in a consistency group are like no others. Nor are any during a resync, which ends at its own time."""
+    """Group the VMs by the classes of their LUNs.
+
+    A LUN is a class of its own if it is in a consistency group, because it takes the rest of that group along. While
+    any resync runs, every LUN is a class of its own, because each resync ends at a different time.
+    """
     design = case.design
     apart = {lun.id: (lun.id,) for lun in design.luns if lun.consistency_group or case.copied}
     class_of = {**_pair_classes(case).of, **apart}.__getitem__
@@ -88,7 +92,11 @@ def _host_classes(case: Case) -> Grouping:
 
 @memoize()
 def _vm_classes(case: Case) -> Grouping:
-    """A crashed guest, another kind of role, and any VM beside a resync or a faulty resource are like no other."""
+    """Group the VMs by their settings, their storage class and their place.
+
+    A VM whose guest has crashed is a class of its own, and so is a role that is no VM. While any resync runs or any
+    resource is faulty, every VM is.
+    """
     design, before = case.design, case.before
     class_of, storage_of = design.classes.vm_kinds.of, _storage_classes(case).of
 

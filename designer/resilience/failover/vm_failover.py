@@ -1,4 +1,9 @@
-"""What one failure leaves to a stopped VM: its options in tiers. Worked out once for all VMs that are alike."""
+"""The failover options that one failure leaves to a stopped VM, worked out once for all VMs that are alike.
+
+The options come in shortlists, and a later shortlist counts only if no node of an earlier one takes the VM. Most VMs
+have a single shortlist. A group that has reached its failover threshold has two: the one node on which the cluster may
+still start it, and then the other nodes, on which an administrator has to.
+"""
 
 from collections.abc import Hashable, Iterable, Iterator
 from dataclasses import replace
@@ -46,18 +51,20 @@ class Failover:
         ordered, in_place = self.choices.in_order(preferred_owners(self._design, vm)), self._in_place
         return ordered if in_place is None else chain((in_place,), (way for way in ordered if way is not in_place))
 
-    def tiers(self, vm: VirtualMachine) -> tuple[Iterable[FailoverOption], ...]:
-        """Return the VM's options :meth:`in_tiers`."""
-        return self.in_tiers(self.options(vm))
+    def shortlists(self, vm: VirtualMachine) -> tuple[Iterable[FailoverOption], ...]:
+        """Return the VM's options in shortlists, each of which can be read only once."""
+        return self.in_shortlists(self.options(vm))
 
-    def in_tiers(self, ways: Iterable[FailoverOption]) -> tuple[Iterable[FailoverOption], ...]:
+    def in_shortlists(self, options: Iterable[FailoverOption]) -> tuple[Iterable[FailoverOption], ...]:
         """Divide ordered options: automatic ones first, then manual ones in case none of those has enough memory."""
         if self.stays_failed:
-            return ((replace(as_manual(option), over_limit=False) for option in ways),)
-        if (only := self._only) is None:
-            return (ways,)
-        automatic = [self.choices.by_node[only]] if only in self.choices.by_node else []
-        return automatic, (as_manual(option) for option in ways if option.node != only)
+            return ((replace(as_manual(option), over_limit=False) for option in options),)
+        only_node = self._only
+        if only_node is None:
+            return (options,)
+        automatic = [self.choices.by_node[only_node]] if only_node in self.choices.by_node else []
+        manual = (as_manual(option) for option in options if option.node != only_node)
+        return automatic, manual
 
 
 class Failovers:
