@@ -1,16 +1,21 @@
 """Keep results through an edit of names, prices or the drawing, by putting the new names into their messages.
 
-Failures are evaluated by ids, so a name reaches a result only as a parameter of a message.
+Failures are evaluated by ids, so a name reaches a result only as a parameter of a message. Suppose that node P1 is
+renamed HV01. :func:`new_names` finds that nothing else has changed, and returns ``{"P1": "HV01"}``. :func:`with_names`
+then copies a result, and in the copy the message "Node {node} fails" has HV01 for its ``node``.
+
+Other strings stay as they are, because an id may equal a name. A record that keeps names outside a message marks that
+field with :data:`HOLDS_NAMES`.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import fields, is_dataclass, replace
 from functools import cache, wraps
 from typing import Any, TypeVar
 
 from designer.analysis.design_cache import is_equal_but_for, is_same_to_rules
 from designer.base.memoize import memoize
-from designer.base.record import evolve
+from designer.base.record import evolve, record
 from designer.base.texts import Message
 from designer.model.design import ANNOTATIONS, COLLECTIONS, Design
 from designer.replica.clusters import each_cluster
@@ -27,6 +32,7 @@ _RENAMABLE = {"sites", "nodes", "arrays", "pools", "luns", "vms", "groups", "net
 _FREE_FIELDS = {
     name: _PRICES | {"name"} if name in _RENAMABLE else _PRICES for name in COLLECTIONS if name not in ANNOTATIONS
 }
+"""The fields that may change in the elements of each collection."""
 _NOT_SETTINGS = frozenset({"id", "label", "description", "layout", "waivers", "cluster", *COLLECTIONS})
 _WORDED_IN_VERDICT = ("reason", "arbitration", "pool", "branches")
 _NOT_NAMES = {"family", "fitting", "model", "product", "resource"}
@@ -38,63 +44,130 @@ def new_names(before: Design, after: Design) -> dict[str, str] | None:
 
     They do not hold if a changed name is ambiguous, such as that of both a VM and a tier.
     """
-    if not (
-        is_equal_but_for((before,), (after,), _NOT_SETTINGS)
-        and is_equal_but_for((before.cluster,), (after.cluster,), _PRICES)
-        and all(is_equal_but_for(getattr(before, it), getattr(after, it), free) for it, free in _FREE_FIELDS.items())
-    ):
+    if not _has_same_failures(before, after):
         return None
     pairs = set(zip(_names_in(before), _names_in(after), strict=True))
-    names = dict(pairs)
-    return {old: new for old, new in pairs if old != new} if len(set(names.values())) == len(pairs) else None
+    new_by_old = dict(pairs)
+    is_one_to_one = len(set(new_by_old.values())) == len(pairs)
+    if not is_one_to_one:
+        return None
+    return {old: new for old, new in pairs if old != new}
 
 
 def with_names(result: _Result, names: Mapping[str, str]) -> _Result:
     """Put the new names into a result made of records, tuples and dictionaries, or into the results of a function."""
-    renamed: _Result = _renamed(result, names) if names else result
+    if not names:
+        return result
+    renamer = _Renamer(names)
+    renamed: _Result = renamer.in_answers(result) if callable(result) else renamer.in_value(result)
     return renamed
 
 
 def memoize_across_names(compute: Callable[[Design], _Result]) -> Callable[[Design], _Result]:
     """Cache a result for the last few designs, and for those to which :func:`new_names` leads from them."""
-    earliest = memoize(same=lambda a, b: new_names(a, b) is not None)(lambda design: (design, compute(design)))
+
+    @memoize(same=lambda known, design: new_names(known, design) is not None)
+    def first_computed(design: Design) -> tuple[Design, _Result]:
+        """Return the result with the design whose names it holds, which may be an earlier one."""
+        return design, compute(design)
 
     @memoize(same=is_same_to_rules)
     @wraps(compute)
     def memoized(design: Design) -> _Result:
-        known, result = earliest(design)
-        names = {} if known is design else new_names(known, design)
-        return compute(design) if names is None else with_names(result, names)
+        known, result = first_computed(design)
+        if known is design:
+            return result
+        names = new_names(known, design)
+        if names is None:  # each of several edits was harmless, but together they make a name ambiguous
+            return compute(design)
+        return with_names(result, names)
 
     return memoized
 
 
-def _names_in(design: Design) -> tuple[str, ...]:
-    designs = (design, *each_cluster(design))
-    elements = (element for it in designs for name in _FREE_FIELDS for element in getattr(it, name))
-    named = (*elements, design.witness, *(it.cluster for it in designs), *design.cluster.requirements.tiers)
-    return *(getattr(it, "name", "") for it in named), *cable_routes(design)
+def _has_same_failures(before: Design, after: Design) -> bool:
+    """Whether the designs differ only in what no failure reads: names, prices, annotations and the drawing."""
+    if not is_equal_but_for((before,), (after,), _NOT_SETTINGS):
+        return False
+    if not is_equal_but_for((before.cluster,), (after.cluster,), _PRICES):
+        return False
+    for collection, free_fields in _FREE_FIELDS.items():
+        if not is_equal_but_for(getattr(before, collection), getattr(after, collection), free_fields):
+            return False
+    return True
 
 
-def _renamed(value: Any, names: Mapping[str, str], *, is_name: bool = False) -> Any:  # noqa: ANN401 - any result
-    if type(value) is str:
-        return names.get(value, value) if is_name else value
-    if type(value) is tuple:
-        return tuple([_renamed(item, names, is_name=is_name) for item in value])
-    if type(value) is dict:
-        return {key: _renamed(item, names) for key, item in value.items()}
-    if isinstance(value, Message):
-        params = [(key, _renamed(param, names, is_name=key not in _NOT_NAMES)) for key, param in value.params]
-        return evolve(value, params=tuple(params)) if params else value
-    if type(value) is Verdict:
-        return replace(value, **{key: _renamed(getattr(value, key), names) for key in _WORDED_IN_VERDICT})
-    if worded := _worded_fields(value.__class__):
-        return evolve(value, **{key: _renamed(getattr(value, key), names, is_name=holds) for key, holds in worded})
-    return cache(lambda argument: _renamed(value(argument), names)) if callable(value) else value
+def _names_in(design: Design) -> list[str]:
+    """Return every name that a message could hold, in an order that a renaming does not change."""
+    named: list[object] = [design.witness, *design.cluster.requirements.tiers]
+    for part in (design, *each_cluster(design)):
+        named.append(part.cluster)
+        for collection in _FREE_FIELDS:
+            named += getattr(part, collection)
+    names = [getattr(element, "name", "") for element in named]
+    return [*names, *cable_routes(design)]
+
+
+class _Renamer:
+    """Copies results with new names. Whatever is no tuple, dictionary, message, verdict or record stays as it is."""
+
+    def __init__(self, new_by_old: Mapping[str, str]) -> None:
+        self._new_by_old = new_by_old
+
+    def in_value(self, value: Any) -> Any:  # noqa: ANN401 - any result
+        """Rename within the messages that the value holds, at any depth."""
+        kind = type(value)
+        if kind is str:
+            return value
+        if kind is tuple:
+            return tuple([self.in_value(member) for member in value])
+        if kind is dict:
+            return {key: self.in_value(member) for key, member in value.items()}
+        if isinstance(value, Message):
+            return self._in_message(value)
+        if kind is Verdict:  # only a few fields hold texts, and the others are large
+            return replace(value, **{name: self.in_value(getattr(value, name)) for name in _WORDED_IN_VERDICT})
+        record_fields = _record_fields(value.__class__)
+        return self._in_record(value, record_fields) if record_fields else value
+
+    def in_answers(self, function: Callable[[Any], object]) -> Any:  # noqa: ANN401 - a function of the same type
+        """Wrap a function of one argument, such as the one from a failure to its verdict."""
+        return cache(lambda argument: self.in_value(function(argument)))
+
+    def _in_names(self, value: object) -> object:
+        """Rename a value in a place where a string is an element's name."""
+        if type(value) is str:
+            return self._new_by_old.get(value, value)
+        if type(value) is tuple:
+            return tuple([self._in_names(member) for member in value])
+        return self.in_value(value)
+
+    def _in_message(self, message: Message) -> Message:
+        if not message.params:
+            return message
+        params = []
+        for key, param in message.params:
+            renamed = self.in_value(param) if key in _NOT_NAMES else self._in_names(param)
+            params.append((key, renamed))
+        return evolve(message, params=tuple(params))
+
+    def _in_record(self, value: object, record_fields: Iterable["_RecordField"]) -> object:
+        changes = {}
+        for field in record_fields:
+            member = getattr(value, field.name)
+            changes[field.name] = self._in_names(member) if field.holds_names else self.in_value(member)
+        return evolve(value, **changes)
+
+
+@record
+class _RecordField:
+    name: str
+    holds_names: bool
 
 
 @cache
-def _worded_fields(kind: type) -> tuple[tuple[str, bool], ...]:
-    """Return the fields of a record that can hold a text, each with whether it :data:`HOLDS_NAMES`."""
-    own = fields(kind) if is_dataclass(kind) and hasattr(kind, "__slots__") else ()
-    return tuple((field.name, field.metadata == HOLDS_NAMES) for field in own)
+def _record_fields(kind: type) -> tuple[_RecordField, ...]:
+    """Return the fields of a ``@record`` class, and nothing for any other class."""
+    if not (is_dataclass(kind) and hasattr(kind, "__slots__")):
+        return ()
+    return tuple(_RecordField(field.name, field.metadata == HOLDS_NAMES) for field in fields(kind))

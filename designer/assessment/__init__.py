@@ -1,1 +1,19 @@
-"""The one assessment of a design, which Compare, the terminal, the window and the documents all show."""
+"""The one assessment of a design, which Compare, the terminal, the window and the documents all show.
+
+The evaluator says what a failure does to each VM. This package draws the conclusions that a client asks for, so that
+no output draws its own. Start with ``assess``: an ``Assessment`` offers them, and computes each on first use.
+
+Suppose that the primary site is lost and its 40 VMs restart at the other site within 6 minutes. That is an *effect*,
+which holds only facts. Set beside an RTO of 5 minutes it gives a *target check*, which here is missed. A class of
+failure that leaves VMs down or loses data is a *risk*, and a change that helps against it is a *remedy*.
+
+- Effects: ``effect`` defines them, and ``effects`` makes them from verdicts. ``sequences`` and ``node_pairs`` add
+  double failures, and ``survivors`` and ``memory_left`` say what is left afterwards.
+- Targets: ``targets``, with ``shortages`` and ``available_bandwidth`` for those that follow from the workload and the
+  link, and ``tier_results`` for each tier.
+- Risks: ``failure_classes``, ``likelihood``, ``risks`` and ``remedies``.
+- Figures: ``downtime``, ``blackout``, ``demand``, ``site_link``, ``hardware``, ``settings`` and ``sizing_table``.
+- Wording: ``conclusion`` and ``drawbacks`` for a whole design; ``outcome_words``, ``failure_names``, ``failure_lines``
+  and ``failure_rating`` for a failure; ``recovery_texts``, ``risk_texts`` and ``target_texts``. ``by_architecture``
+  has the words that differ between the architectures.
+"""

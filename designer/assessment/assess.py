@@ -1,8 +1,12 @@
-"""All conclusions about one design, computed once (docs/model/assessment.md)."""
+"""All conclusions about one design, computed once (docs/model/assessment.md).
+
+An assessment outlasts the edits that cannot change its conclusions: new names, new prices and a new drawing. So no
+conclusion that it caches may depend on a price. Whatever does belongs in ``_Costs``, which is never carried over.
+"""
 
 from collections.abc import Callable
 from copy import copy
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from typing import Any, TypeVar
 
 from designer.analysis.availability.approximations import Approximation, approximations
@@ -30,6 +34,7 @@ from designer.assessment.site_link import LinkNeed, SiteSwitch, link_need, site_
 from designer.assessment.survivors import Survivors, survivors_after
 from designer.assessment.targets import TargetCheck, check_targets
 from designer.base.lazy import cached_property
+from designer.base.record import record
 from designer.base.texts import Message
 from designer.costs.bill import CostFigure, costs
 from designer.costs.total import TotalCost, total_of
@@ -46,6 +51,15 @@ from designer.topology.carriers import cable_routes
 _Result = TypeVar("_Result")
 
 
+@record
+class TargetCompliance:
+    """The conclusions of an :class:`Assessment` that give a variant its standing and depend on its targets."""
+
+    stated_targets: tuple[TargetCheck, ...]
+    errors: tuple[Message, ...]
+    cannot_mirror: bool
+
+
 @dataclass
 class Assessment:
     """The conclusions about a design. Each is computed on first use, which can take seconds for a large one."""
@@ -55,25 +69,60 @@ class Assessment:
     prices: PriceList = NO_PRICES
     _rows: tuple[Row, ...] | None = field(default=None, compare=False, repr=False)
     _derived: dict[object, Any] = field(default_factory=dict, init=False, compare=False, repr=False)
+    _costs: "_Costs" = field(init=False, compare=False, repr=False)
+
+    def __post_init__(self) -> None:
+        self._costs = _Costs(self.design, self.prices)
 
     def derived(self, compute: Callable[..., _Result], *arguments: object) -> _Result:
-        """Return ``compute(self, *arguments)``, computed once. It must be a module's, and must not read the prices."""
-        if (question := (compute, *arguments)) not in self._derived:
+        """Return ``compute(self, *arguments)``, computed once. Higher layers cache their own conclusions with this.
+
+        ``compute`` is part of the cache's key, so pass a function or class that is defined at module level: a lambda
+        would be a new key each time. It must not read a price, because the result is kept by :meth:`carried_over`.
+        """
+        question = (compute, *arguments)
+        if question not in self._derived:
             self._derived[question] = compute(self, *arguments)
         answer: _Result = self._derived[question]
         return answer
 
     def carried_over(self, design: Design, prices: PriceList) -> "Assessment":
         """Return the assessment of an edited design at these prices, with the conclusions so far if they hold."""
+        carried = Assessment(design, self.reliability, prices)
         names = new_names(self.design, design)
-        if names is None or design.waivers != self.design.waivers or (names and _errors_differ(self.design, design)):
-            return Assessment(design, self.reliability, prices)
-        carried = copy(self)
-        carried.design, carried.prices, carried._derived = design, prices, dict(self._derived)  # noqa: SLF001 - a copy
-        for priced in ("cost", "total"):
-            vars(carried).pop(priced, None)
-        vars(carried).update(with_names(vars(carried), names))
+        if names is None or design.waivers != self.design.waivers:
+            return carried
+        if names and _errors_differ(self.design, design):
+            return carried
+        for attribute, conclusion in with_names(self._conclusions(), names).items():
+            setattr(carried, attribute, conclusion)
         return carried
+
+    def _conclusions(self) -> dict[str, object]:
+        """Return all that has been computed so far except the costs, by attribute."""
+        # A cached property keeps its value among the attributes. Another thread may be adding one, hence the copy.
+        conclusions = vars(self).copy()
+        for declared in fields(self):
+            del conclusions[declared.name]
+        return conclusions | {"_rows": self._rows, "_derived": self._derived.copy()}
+
+    @property
+    def compliance(self) -> TargetCompliance:
+        return TargetCompliance(self.stated_targets, self.errors, self.cannot_mirror)
+
+    def with_compliance(self, compliance: TargetCompliance) -> "Assessment":
+        """Return a copy for ranking, which misses the targets and has the errors that ``compliance`` gives.
+
+        ``missed_targets`` and ``meets_targets`` follow. All else still describes the design with its own targets,
+        ``design`` and ``targets`` too. The copy shares the results of :meth:`derived` with this assessment, so do not
+        derive anything from its compliance.
+        """
+        judged = copy(self)
+        # A value that is assigned to a cached property is returned in place of the computed one.
+        judged.stated_targets = compliance.stated_targets
+        judged.errors = compliance.errors
+        judged.cannot_mirror = compliance.cannot_mirror
+        return judged
 
     @property
     def has_matrix(self) -> bool:
@@ -242,15 +291,15 @@ class Assessment:
     def hardware(self) -> Hardware:
         return hardware_of(self.design)
 
-    @cached_property
+    @property
     def cost(self) -> CostFigure | None:
         """The bill; None until a price is entered."""
-        return costs(self.design, self.prices)
+        return self._costs.bill
 
-    @cached_property
+    @property
     def total(self) -> TotalCost:
         """The cost by which variants are ranked: typed prices, and estimates for the rest."""
-        return total_of(self.design, self.prices)
+        return self._costs.total
 
 
 def assess(design: Design, project: Project) -> Assessment:
@@ -258,8 +307,28 @@ def assess(design: Design, project: Project) -> Assessment:
     return Assessment(design, project.reliability, project.prices)
 
 
+@dataclass
+class _Costs:
+    """The conclusions that depend on prices."""
+
+    design: Design
+    prices: PriceList
+
+    @cached_property
+    def bill(self) -> CostFigure | None:
+        return costs(self.design, self.prices)
+
+    @cached_property
+    def total(self) -> TotalCost:
+        return total_of(self.design, self.prices)
+
+
 def _errors_differ(before: Design, after: Design) -> bool:
     """Whether new names cause or mend an error."""
-    rules = [rule for rule in RULES if rule.judges_names and rule.severity is Severity.ERROR]
-    old, new = ([(it.rule, it.subjects) for rule in rules for it in rule.findings(side)] for side in (before, after))
-    return old != new
+    for rule in RULES:
+        if rule.judges_names and rule.severity is Severity.ERROR:
+            subjects_before = [finding.subjects for finding in rule.findings(before)]
+            subjects_after = [finding.subjects for finding in rule.findings(after)]
+            if subjects_before != subjects_after:
+                return True
+    return False

@@ -49,14 +49,23 @@ class Effect:
     last VM runs again, ``outage_s`` the same without the VMs that fit on no node, and ``rpo_s`` the age of the newest
     write that is sure to survive. Each is infinite where it has no bound, and holds for both endings of a race.
 
-    Of the ``stopped_count`` VMs, ``down_count`` do not recover automatically. Of those, ``left_off`` stay off whatever
-    an administrator does, and of those, ``not_started`` fit nowhere. ``harmed_count`` is ``down_count``, or else the
-    number that lose writes. ``is_idle`` means that no VM ran before, and ``can_end_well`` that a race has an ending
-    without harm. ``left_out`` stay off too, but the design does not mean to cover them.
+    The VMs that the failure hits are counted in a tree, whose indented lines are parts of their parent::
 
-    ``unreachable_count`` of the VMs that are down run without a network. Of those that recover automatically,
-    ``paused_count`` wait for their storage and ``migrated_count`` are live migrated; the others restart,
-    ``moved_count`` of them at the other site.
+        stopped_count                  ran before, and do not simply keep running
+            paused_count               wait on their nodes for their storage
+            migrated_count             are live migrated
+            on_site_count              restart automatically at their own site
+            moved_count                restart automatically at the other site
+            down_count                 do not recover automatically
+                waiting_count          wait for an administrator
+                unreachable_count      run without a network
+                left_off               stay off until the repair, whatever an administrator does
+        left_out                       stay off too, but the design does not mean to recover them
+            planned_off_count          are in a tier that is restored from backup
+
+    So a VM that finds no memory is *left off*, and a test VM without a replica is *left out*. ``not_started`` names
+    the VMs that fit on no node. ``harmed_count`` is ``down_count``, or if that is 0, the number of VMs that lose
+    writes. ``is_idle`` means that no VM ran before, and ``can_end_well`` that a race has an ending without harm.
     """
 
     event: str
@@ -94,7 +103,6 @@ class Effect:
     is_path_pause: bool = False
     needs_resync: bool = False
     planned_off_count: int = 0
-    """Those of ``left_out`` whose tier is restored from backup."""
     left_off_from_backup: int = 0
     """Those of ``left_off`` whose tier is restored from backup, such as test VMs that make room for the others."""
     loses_only_copy: bool = False

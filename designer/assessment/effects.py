@@ -1,6 +1,6 @@
 """Turn the evaluator's verdicts into effects, and evaluate every single failure."""
 
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from enum import StrEnum
 from math import inf
@@ -44,7 +44,7 @@ from designer.resilience.cluster.fault_syntax import (
     parse_target,
     subjects,
 )
-from designer.resilience.cluster.outcome import AUTOMATIC, Outcome
+from designer.resilience.cluster.outcome import AUTOMATIC, Outcome, VmVerdict
 from designer.resilience.evaluation.single_failures import (
     does_harm,
     failing_elements,
@@ -159,49 +159,93 @@ def _only_of(verdict: Verdict, vm_ids: Container[str]) -> Verdict:
 
 
 def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> Effect:
-    worse, endings = worse_ending(verdict), tuple(_endings(verdict))
-    stopped, down = [vm for vm in worse.affected if not vm.never_ran], left_down(worse)
+    """Describe the worse ending of the verdict. :class:`Effect` explains the words for the groups of VMs."""
+    worse = worse_ending(verdict)
+    endings = tuple(_endings(verdict))
+    is_race = bool(verdict.branches)
     moves = changes_site(design, worse)
-    recovered = [vm for vm in stopped if vm.started and vm.outcome in AUTOMATIC]
+    vms = _stopped_vms(design, worse)
     outage_s = max(inf if ending.rto_us is None else seconds(ending.rto_us) for ending in endings)
     return Effect(
+        # The failure and its outcome
         event=format_target(instants),
         title=describe(design, instants),
-        reason=sentences(worse.reason, worded_for(_RACE, design) if verdict.branches else None),
+        case=_case(design, instants),
+        reason=sentences(worse.reason, worded_for(_RACE, design) if is_race else None),
         impact=impact_of(design, worse),
         outcome=worse.outcome,
         recovery=_recovery(worse.outcome, moves=moves),
-        case=_case(design, instants),
-        rto_s=inf if any(set(ending.not_started) - ending.after.unfit for ending in endings) else outage_s,
+        changes_site=moves,
+        is_race=is_race,
+        can_end_well=is_race and not all(map(does_harm, endings)),
+        is_idle=bool(worse.vms) and all(vm.never_ran for vm in worse.vms),
+        # Times
+        rto_s=inf if any(map(_leaves_vm_without_node, endings)) else outage_s,
         outage_s=outage_s,
-        rpo_s=recovery_point_s(design, instants, verdict),
         io_pause_s=seconds(worse.io_pause_us),
+        is_path_pause=design.uses_iscsi and is_path_pause(worse),
+        # Data
+        rpo_s=recovery_point_s(design, instants, verdict),
         data_loss=worse.data_loss,
-        stopped_count=len(stopped),
-        down_count=len(down),
-        harmed_count=len(down or losing_writes(worse)),
-        left_off=tuple(vm.vm for vm in down if not vm.started),
-        left_off_from_backup=sum(is_from_backup(design, design.vm(vm.vm)) for vm in down if not vm.started),
+        is_loss_assumed=is_loss_assumed(design, worse),
+        splits_brain=any(vm.outcome is Outcome.T_SPLIT for vm in vms.stopped),
+        protection_note=protection_note(design, worse),
+        needs_resync=bool(worse.resync_due),
+        # The VMs that are hit, and those of them that recover automatically
+        stopped_count=len(vms.stopped),
+        harmed_count=len(vms.down or losing_writes(worse)),
+        is_only_pause=bool(vms.stopped) and all(vm.paused for vm in vms.stopped),
+        paused_count=len(vms.paused),
+        migrated_count=len(vms.migrated),
+        moved_count=len(list(at_other_site(design, vms.restarted))) if moves else 0,
+        # Those that do not
+        down_count=len(vms.down),
+        unreachable_count=len(vms.unreachable),
+        left_off=tuple(vm.id for vm in vms.left_off),
+        left_off_from_backup=len([vm for vm in vms.left_off if is_from_backup(design, vm)]),
         not_started=worse.not_started,
         misfits=worse.misfits,
+        # The VMs that the design does not mean to recover
         left_out=worse.left_out,
         planned_off_count=planned_off_count(design, worse),
         loses_only_copy=_loses_only_copy(design, instants, worse.left_out, worse.after),
-        protection_note=protection_note(design, worse),
-        needs_resync=bool(worse.resync_due),
-        is_race=bool(verdict.branches),
-        can_end_well=bool(verdict.branches) and not all(map(does_harm, endings)),
-        is_idle=bool(worse.vms) and all(vm.never_ran for vm in worse.vms),
-        is_loss_assumed=is_loss_assumed(design, worse),
-        is_only_pause=bool(stopped) and all(vm.paused for vm in stopped),
-        changes_site=moves,
-        splits_brain=any(vm.outcome is Outcome.T_SPLIT for vm in stopped),
-        unreachable_count=sum(vm.started and vm.outcome is Outcome.O for vm in down),
-        is_path_pause=design.uses_iscsi and is_path_pause(worse),
-        paused_count=sum(vm.paused for vm in recovered),
-        migrated_count=sum(vm.disconnected and not vm.paused for vm in recovered),
-        moved_count=sum(not (vm.paused or vm.disconnected) for vm in at_other_site(design, recovered)) if moves else 0,
     )
+
+
+@record
+class _StoppedVms:
+    """The ``stopped`` VMs by what becomes of them. Each is ``paused``, ``migrated``, ``restarted`` or ``down``.
+
+    ``unreachable`` and ``left_off`` are parts of ``down``.
+    """
+
+    stopped: Sequence[VmVerdict]
+    paused: Sequence[VmVerdict]
+    migrated: Sequence[VmVerdict]
+    restarted: Sequence[VmVerdict]
+    down: Sequence[VmVerdict]
+    unreachable: Sequence[VmVerdict]
+    left_off: Sequence[VirtualMachine]
+
+
+def _stopped_vms(design: Design, ending: Verdict) -> _StoppedVms:
+    stopped = [vm for vm in ending.affected if not vm.never_ran]
+    recovered = [vm for vm in stopped if vm.started and vm.outcome in AUTOMATIC]
+    down = left_down(ending)
+    return _StoppedVms(
+        stopped=stopped,
+        paused=[vm for vm in recovered if vm.paused],
+        migrated=[vm for vm in recovered if vm.disconnected and not vm.paused],
+        restarted=[vm for vm in recovered if not vm.disconnected and not vm.paused],
+        down=down,
+        unreachable=[vm for vm in down if vm.started and vm.outcome is Outcome.O],
+        left_off=design.vms_by_id(vm.vm for vm in down if not vm.started),
+    )
+
+
+def _leaves_vm_without_node(ending: Verdict) -> bool:
+    """Whether a VM fits on no node, apart from those that did not even fit on their own before the failure."""
+    return not ending.after.unfit.issuperset(ending.not_started)
 
 
 def single_kind(design: Design, effect: Effect) -> FailureKind | None:

@@ -73,7 +73,7 @@ class CountSearch:
             variant = self._take_cheapest(waiting, step) or self._variant(roomy)
             step()
             rivals = [rival for rival in own if not is_clearly_dearer(rival, variant)]
-            if faultless := [rival for rival in rivals if not any(standing(rival))]:
+            if faultless := [rival for rival in rivals if standing(rival).is_faultless]:
                 return ranked(faultless)[0]
             if _is_final(variant) or standing(variant) <= standing(self._variant(roomy)):
                 as_good = [rival for rival in rivals if standing(rival) <= standing(variant)]

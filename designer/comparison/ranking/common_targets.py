@@ -1,17 +1,19 @@
-"""Variants are ranked against one set of targets, so that none is ahead because less is asked of it."""
+"""Variants are ranked against one set of targets, so that none is ahead because less is asked of it.
+
+Suppose that variant A has an RTO of 5 minutes and B one of an hour, and that both recover in 10 minutes. A misses its
+target and B meets its own, although they are equally good. So both are ranked against 5 minutes, and both miss it. The
+overview and the documents still check each variant against its own targets.
+"""
 
 from collections.abc import Callable, Iterable, Sequence
-from copy import copy
 from dataclasses import asdict
 from itertools import islice
 from math import inf
 from operator import attrgetter
 from typing import TypeVar
 
-from designer.assessment.assess import Assessment
-from designer.assessment.targets import TargetCheck
+from designer.assessment.assess import Assessment, TargetCompliance
 from designer.base.grouping import multimap
-from designer.base.texts import Message
 from designer.model.design import Design
 from designer.model.policy import ClusterSettings, Costs, FailureCase, RecoveryTargets, Targets
 from designer.model.requirements import MOST_TIERS, Tier, TierTargets
@@ -19,7 +21,8 @@ from designer.model.tiers import tier_of, tier_targets
 from designer.planning.extent import inter_site_links
 from designer.requirements.vms import VmKey, by_name
 
-_Members = tuple[tuple[VmKey, str], ...]
+_VmTiers = tuple[tuple[VmKey, str], ...]
+"""Each VM with the name of its tier."""
 _Limit = TypeVar("_Limit", int, float)
 _demands = attrgetter(
     "targets", "quorum.automatic_failover_wanted", "requirements.workload_growth_percent", "requirements.vcpus_per_core"
@@ -34,52 +37,78 @@ def have_different_targets(designs: Iterable[Design]) -> bool:
 
 
 def on_common_targets(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
-    """Return the variants with the checks and errors that they have under the strictest value of each target."""
+    """Return the variants with the checks and errors that they have under the strictest value of each target.
+
+    The results are for ranking only. Each keeps its design, and with it its own ``targets``; see
+    :meth:`Assessment.with_compliance`.
+    """
     if not have_different_targets(variant.design for variant in variants):
         return tuple(variants)
     designs = [variant.design for variant in variants if variant.design.vms]
-    held = tuple(map(copy, variants))
-    tiers, members = _strictest_tiers(designs) if _have_different_tiers(designs) else (None, ())
-    for variant in held:
-        strictest = _with_strictest(variant.design.cluster, [design.cluster for design in designs])
+    clusters = [design.cluster for design in designs]
+    tiers = None
+    vm_tiers: _VmTiers = ()
+    if _have_different_tiers(designs):
+        tiers = _strictest_tiers(designs)
+        vm_tiers = _strictest_vm_tiers(designs, tiers)
+
+    judged = []
+    for variant in variants:
+        strictest = _with_strictest(variant.design.cluster, clusters)
         if tiers is not None:
             strictest = strictest.evolve(requirements=strictest.requirements.evolve(tiers=tiers))
-        if members or strictest != variant.design.cluster:
-            strictest = strictest.evolve(costs=Costs())  # so that the answer outlasts a new price
-            results = variant.derived(_with_cluster, strictest, members)
-            variant.stated_targets, variant.errors, variant.cannot_mirror = results
-    return held
+        if not vm_tiers and strictest == variant.design.cluster:
+            judged.append(variant)
+            continue
+        # The settings are the key of the cached answer. Without their costs, it outlasts a new price.
+        compliance = variant.derived(_compliance_under, strictest.evolve(costs=Costs()), vm_tiers)
+        judged.append(variant.with_compliance(compliance))
+    return tuple(judged)
 
 
-def _with_cluster(
-    variant: Assessment, cluster: ClusterSettings, members: _Members
-) -> tuple[tuple[TargetCheck, ...], tuple[Message, ...], bool]:
-    design, tiers = variant.design.evolve(cluster=cluster), dict(members)
-    if tiers:
-        design = design.evolve(vms=tuple(vm.evolve(tier=tiers[key]) for key, vm in by_name(design.vms).items()))
-    judged = Assessment(design, variant.reliability)
-    return judged.stated_targets, judged.errors, judged.cannot_mirror
+def _compliance_under(variant: Assessment, cluster: ClusterSettings, vm_tiers: _VmTiers) -> TargetCompliance:
+    """Assess the variant's design with other settings, and with its VMs in other tiers if any are given."""
+    design = variant.design.evolve(cluster=cluster)
+    if vm_tiers:
+        tier_by_vm = dict(vm_tiers)
+        vms = tuple(vm.evolve(tier=tier_by_vm[key]) for key, vm in by_name(design.vms).items())
+        design = design.evolve(vms=vms)
+    return Assessment(design, variant.reliability).compliance
 
 
 def _have_different_tiers(designs: Sequence[Design]) -> bool:
+    """Whether any VM has different tiers in two designs, or the same tier with different targets."""
     if not any(design.cluster.requirements.tiers for design in designs):
         return False
-    held = {(key, tier_of(design, vm)) for design in designs for key, vm in by_name(design.vms).items()}
-    return len(held) > len(dict(held))
+    first_tier_by_vm: dict[VmKey, Tier | None] = {}
+    for design in designs:
+        for key, vm in by_name(design.vms).items():
+            tier = tier_of(design, vm)
+            if first_tier_by_vm.setdefault(key, tier) != tier:
+                return True
+    return False
 
 
-def _strictest_tiers(designs: Sequence[Design]) -> tuple[tuple[Tier, ...], _Members]:
-    """Give each tier its strictest targets, and each VM that of its tiers which asks most after a lost site."""
+def _strictest_tiers(designs: Sequence[Design]) -> tuple[Tier, ...]:
+    """Return the tiers of all designs, each with the strictest targets that any design gives it."""
     stated = multimap((tier.name, (design, tier)) for design in designs for tier in design.cluster.requirements.tiers)
-    tiers = {name: _strictest_tier(versions) for name, versions in islice(stated.items(), MOST_TIERS)}
+    return tuple(_strictest_tier(versions) for versions in islice(stated.values(), MOST_TIERS))
+
+
+def _strictest_vm_tiers(designs: Sequence[Design], tiers: Sequence[Tier]) -> _VmTiers:
+    """Of the tiers that a VM has in the designs, give it the one that asks most after a lost site."""
+    tier_by_name = {tier.name: tier for tier in tiers}
 
     def leniency(name: str) -> tuple[float, ...]:
-        if (targets := tier_targets(designs[0], tiers.get(name), FailureCase.SITE)) is None:
+        targets = tier_targets(designs[0], tier_by_name.get(name), FailureCase.SITE)
+        if targets is None:
             return (inf,)
-        return not targets.is_automatic, *(inf if it is None else it for it in (targets.rpo_s, targets.rto_s))
+        rpo_s = inf if targets.rpo_s is None else targets.rpo_s
+        rto_s = inf if targets.rto_s is None else targets.rto_s
+        return not targets.is_automatic, rpo_s, rto_s
 
-    held = multimap((key, vm.tier) for design in designs for key, vm in by_name(design.vms).items())
-    return tuple(tiers.values()), tuple((key, min(names, key=leniency)) for key, names in held.items())
+    names_by_vm = multimap((key, vm.tier) for design in designs for key, vm in by_name(design.vms).items())
+    return tuple((key, min(names, key=leniency)) for key, names in names_by_vm.items())
 
 
 def _strictest_tier(versions: Sequence[tuple[Design, Tier]]) -> Tier:
@@ -88,10 +117,11 @@ def _strictest_tier(versions: Sequence[tuple[Design, Tier]]) -> Tier:
         return TierTargets(**asdict(_recovery(stated))) if stated else None
 
     component, site = map(strictest, FailureCase)
-    return versions[0][1].evolve(component=component, site=site, from_backup=all(it.from_backup for _, it in versions))
+    tiers = [tier for _, tier in versions]
+    return tiers[0].evolve(component=component, site=site, from_backup=all(tier.from_backup for tier in tiers))
 
 
-def _with_strictest(own: ClusterSettings, clusters: Sequence[ClusterSettings]) -> ClusterSettings:
+def _with_strictest(settings: ClusterSettings, clusters: Sequence[ClusterSettings]) -> ClusterSettings:
     stated = [cluster.targets for cluster in clusters]
     strictest = Targets(
         blackout_ms=_pick(min, (targets.blackout_ms for targets in stated)),
@@ -102,12 +132,12 @@ def _with_strictest(own: ClusterSettings, clusters: Sequence[ClusterSettings]) -
         covers_site_loss=any(targets.covers_site_loss for targets in stated),
     )
     component, site = (_recovery([cluster.recovery_targets(case) for cluster in clusters]) for case in FailureCase)
-    requirements = own.requirements.evolve(
+    requirements = settings.requirements.evolve(
         workload_growth_percent=_pick(max, (cluster.requirements.workload_growth_percent for cluster in clusters)),
         vcpus_per_core=_pick(min, (cluster.requirements.vcpus_per_core for cluster in clusters)),
         max_link_mbit=_pick(min, (cluster.requirements.max_link_mbit for cluster in clusters)),
     )
-    return own.evolve(targets=strictest, requirements=requirements).with_recovery_targets(component, site)
+    return settings.evolve(targets=strictest, requirements=requirements).with_recovery_targets(component, site)
 
 
 def _recovery(stated: Sequence[RecoveryTargets]) -> RecoveryTargets:

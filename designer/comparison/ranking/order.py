@@ -1,12 +1,13 @@
 """The rule: the least costly variant that meets the targets ranks first (docs/compare.md#the-ranking).
 
-1. The ``standing`` comes first: missed targets, and then open errors.
+1. The :class:`VariantStanding` comes first: whether the variant can work at all, its missed targets, and its errors.
 2. Among variants of equal standing, one that another clearly undercuts drops out. Those that remain are tied on cost.
 3. Among those, a noticeably better outcome wins, then fewer servers, then the lower total, then the project's order.
 """
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 from functools import cmp_to_key
 
 from designer.analysis.run import RULES
@@ -24,15 +25,43 @@ _GRAVEST_FIRST = (FailureCase.COMPONENT, FailureCase.SITE, "restart-on-site", No
 _DISTANCE_ERRORS = tuple(rule.title for rule in RULES if rule.id in {"ST14", "ST15"})
 
 
+@dataclass(frozen=True, order=True)
+class VariantStanding:
+    """What counts against a variant whatever it costs. Less is better, and the first field that differs decides.
+
+    The first four fields put a variant last if it cannot work as designed, because its other results then mean little:
+    VMs that never run are harmed by no failure.
+    """
+
+    has_no_vms: bool
+    misses_windows_version: bool
+    """Whether its storage product needs a later Windows Server than the design has."""
+    idle_count: int
+    """The number of VMs that cannot run even before a failure."""
+    is_ruled_out: bool
+    """Whether its replication cannot work over the distance or the available bandwidth."""
+    missed_counts: tuple[int, ...]
+    """The missed targets for a component failure, for a lost site, for restart on site, and for anything else."""
+    lacks_local_node: bool
+    """Whether it misses restart on site for want of a second node, and not only of memory."""
+    error_count: int
+
+    @property
+    def is_faultless(self) -> bool:
+        cannot_work = self.has_no_vms or self.misses_windows_version or self.idle_count or self.is_ruled_out
+        return not (cannot_work or any(self.missed_counts) or self.lacks_local_node or self.error_count)
+
+
 def ranked(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
     """Sort the variants against their common targets, best first; equal ones keep their order."""
-    held = on_common_targets(variants)
-    originals = dict(zip(map(id, held), variants, strict=True))
-    return tuple(originals[id(variant)] for variant in _in_order(held))
+    judged = on_common_targets(variants)
+    original_by_id = dict(zip(map(id, judged), variants, strict=True))
+    return tuple(original_by_id[id(variant)] for variant in _in_order(judged))
 
 
 def _in_order(variants: Sequence[Assessment]) -> list[Assessment]:
-    waiting, order = list(variants), []
+    waiting = list(variants)
+    order = []
     while waiting:
         best = _best_of(waiting)
         order.append(best)
@@ -76,10 +105,17 @@ def can_be_ranked(variant: Assessment) -> bool:
     return bool(variant.design.vms and events_of(variant.design))
 
 
-def standing(variant: Assessment) -> tuple[int, ...]:
-    """Sort key for the first step of the rule. A variant with VMs that cannot run comes last, since nothing fails."""
-    unusable = not variant.design.vms, _misses(variant, "windows-version"), variant.idle_count, is_ruled_out(variant)
-    return *unusable, *missed_counts(variant), lacks_local_node(variant), len(variant.errors)
+def standing(variant: Assessment) -> VariantStanding:
+    """Return the sort key for the first step of the rule."""
+    return VariantStanding(
+        has_no_vms=not variant.design.vms,
+        misses_windows_version=_misses(variant, "windows-version"),
+        idle_count=variant.idle_count,
+        is_ruled_out=is_ruled_out(variant),
+        missed_counts=missed_counts(variant),
+        lacks_local_node=lacks_local_node(variant),
+        error_count=len(variant.errors),
+    )
 
 
 def is_ruled_out(variant: Assessment) -> bool:
@@ -101,12 +137,13 @@ def lacks_local_node(variant: Assessment) -> bool:
 
 def missed_counts(variant: Assessment, but: TargetCheck | None = None) -> tuple[int, ...]:
     """Count the missed targets of each gravity, the gravest first."""
-    missed = Counter({check.key: _gravity(check) for check in variant.missed_targets if check is not but}.values())
-    return tuple(missed[place] for place in range(len(_GRAVEST_FIRST)))
+    gravity_by_target = {check.key: _gravity(check) for check in variant.missed_targets if check is not but}
+    counts = Counter(gravity_by_target.values())
+    return tuple(counts[gravity] for gravity in range(len(_GRAVEST_FIRST)))
 
 
 def missed_only_by(rival: Assessment, variant: Assessment) -> list[TargetCheck]:
-    """Return the gravest first."""
+    """Return the targets that the rival misses and the variant does not, the gravest first."""
     also_missed = {check.key for check in variant.missed_targets}
     return sorted((check for check in rival.missed_targets if check.key not in also_missed), key=_gravity)
 

@@ -168,8 +168,10 @@ def _cell(topic: OverviewTopic, answer: Callable[[Assessment], OverviewAnswer], 
 
 
 def _errors_decide(variants: Sequence[Assessment]) -> bool:
-    variants = on_common_targets(variants)
-    return len(set(map(standing, variants))) > len({standing(variant)[:-1] for variant in variants})
+    """Whether two variants differ in their standing only by the number of their errors."""
+    standings = {standing(variant) for variant in on_common_targets(variants)}
+    without_errors = {replace(variant_standing, error_count=0) for variant_standing in standings}
+    return len(without_errors) < len(standings)
 
 
 def _with_best(

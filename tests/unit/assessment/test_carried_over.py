@@ -1,0 +1,28 @@
+"""An assessment that is carried through an edit has the conclusions of a new one."""
+
+import inspect
+
+from designer.assessment.assess import Assessment
+from designer.base.lazy import cached_property
+from designer.model.prices import NO_PRICES
+from designer.planning.blueprint import Blueprint
+from tests.support.blueprints import built
+
+
+def conclusions_of(variant):
+    properties = inspect.getmembers(Assessment, lambda member: isinstance(member, property | cached_property))
+    return {name: getattr(variant, name) for name, _ in properties}
+
+
+def test_no_conclusion_goes_stale_when_the_prices_change():
+    design = built(Blueprint(1, 1, vms=1))
+    variant = Assessment(design)
+    before = conclusions_of(variant)
+    priced = design.evolve(nodes=tuple(node.evolve(cost=900.0) for node in design.nodes))
+    prices = NO_PRICES.evolve(currency="CZK", years=9)
+
+    carried = variant.carried_over(priced, prices)
+
+    assert carried.singles is variant.singles
+    assert carried.total != before["total"]
+    assert conclusions_of(carried) == conclusions_of(Assessment(priced, prices=prices))
