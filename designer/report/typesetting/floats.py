@@ -1,8 +1,13 @@
-"""Fill the page before a figure or a whole table that does not fit: reduce a figure, or let what follows go first."""
+"""Fill the rest of a page where a figure or an unsplit table does not fit.
+
+A figure is first reduced, as far as its text stays legible. If that is not enough, it *floats*: it is taken out of
+ReportLab's queue, the text after it fills the page, and it returns at the top of the next page. It returns earlier if
+something comes that must not overtake it, such as the next figure. Only one figure or table waits at a time.
+"""
 
 from reportlab.platypus import CondPageBreak, Flowable, NextPageTemplate, PageBreak
 
-from designer.report.typesetting.flowables import Anchored, Kept, Picture, stacked_height
+from designer.report.typesetting.flowables import Anchored, Kept, Picture, parts_in, stacked_height
 from designer.report.typesetting.frames import TextFrame
 
 _SMALL_GAP, _LARGE_GAP = 0.2, 0.45
@@ -18,55 +23,88 @@ class FloatingTable(Floating):
 
 
 class Floats:
-    """Reorders the story during one layout pass."""
+    """Reorders ReportLab's queue during one layout pass."""
 
     def __init__(self) -> None:
-        self._waiting: Flowable | None = None
-        self._page = 0
+        self._waiting: Floating | None = None
+        self._waiting_since_page = 0
 
-    def arrange(self, story: list[Flowable], area: TextFrame, page: int) -> None:
-        """Put first in ``story`` what comes next on this page."""
-        if self._waiting is not None and (page != self._page or _stops(self._waiting, story, area)):
-            story.insert(0, self._waiting)
-            self._waiting = None
-        first = story[0]
-        if not isinstance(first, Kept) or _fit(first, area) or not isinstance(first, Floating):
-            return
-        if self._waiting is not None or stacked_height(first.parts, area.sheet) <= area.room_left:
-            return
-        if area.room_left > _SMALL_GAP * area.sheet.room_height and not _stops(first, story[1:], area):
-            self._waiting, self._page = story.pop(0), page
-            self.arrange(story, area, page)
+    def arrange(self, queue: list[Flowable], area: TextFrame, page: int) -> None:
+        """Put first in the queue what comes next on this page, at the size at which it is to be placed.
+
+        ReportLab calls for this before it takes each flowable, and sees only changes to the list itself.
+        """
+        if self._waiting is not None:
+            is_new_page = page != self._waiting_since_page
+            if is_new_page or not _may_overtake(queue, self._waiting, area):
+                queue.insert(0, self._waiting)
+                self._waiting = None
+
+        _resize_picture(queue[0], area)
+
+        if self._waiting is None and _should_first_wait(queue, area):
+            self._waiting = queue.pop(0)
+            self._waiting_since_page = page
+            _resize_picture(queue[0], area)
 
 
-def _fit(kept: Kept, area: TextFrame) -> bool:
-    """Reduce the group's picture, if it has one, to the rest of the page; return whether that succeeds."""
-    picture = next((part for part in kept.parts if isinstance(part, Picture)), None)
+def _resize_picture(flowable: Flowable, area: TextFrame) -> None:
+    """Reduce a group's picture so that the group fits the rest of the page; if it cannot, give it its full size."""
+    if not isinstance(flowable, Kept):
+        return
+    picture = next((part for part in flowable.parts if isinstance(part, Picture)), None)
     if picture is None:
+        return
+    picture.reduce_by(0.0)  # an earlier pass may have reduced it
+    excess_height = stacked_height(flowable.parts, area.sheet) - area.room_left
+    picture.reduce_by(excess_height)
+
+
+def _should_first_wait(queue: list[Flowable], area: TextFrame) -> bool:
+    first = queue[0]
+    if not isinstance(first, Floating):
         return False
-    picture.reduce_by(0.0)
-    return picture.reduce_by(stacked_height(kept.parts, area.sheet) - area.room_left)
+    if stacked_height(first.parts, area.sheet) <= area.room_left:
+        return False
+    is_gap_worth_filling = area.room_left > _SMALL_GAP * area.sheet.room_height
+    return is_gap_worth_filling and _may_overtake(queue[1:], first, area)
 
 
-def _stops(waiting: Flowable, story: list[Flowable], area: TextFrame) -> bool:
-    return _stops_table(story) if isinstance(waiting, FloatingTable) else _stops_figure(story, area)
+def _may_overtake(queue: list[Flowable], waiting: Floating, area: TextFrame) -> bool:
+    """Whether the first flowable of the queue may be placed before the one that waits."""
+    # ReportLab stops at an empty queue, so the waiting one must be back before the last flowable is taken.
+    if len(queue) < 2:
+        return False
+    if isinstance(queue[0], PageBreak | NextPageTemplate):
+        return False
+    if isinstance(waiting, FloatingTable):
+        return _may_overtake_table(queue[0])
+    return _may_overtake_figure(queue, area)
 
 
-def _stops_table(story: list[Flowable]) -> bool:
+def _may_overtake_table(following: Flowable) -> bool:
     """A table stays in its section, and before the next table."""
-    if len(story) < 2 or isinstance(story[0], PageBreak | CondPageBreak | NextPageTemplate):
-        return True
-    parts = story[0].parts if isinstance(story[0], Kept) else (story[0],)
-    return any(isinstance(part, Anchored) and not part.key.startswith("figure") for part in parts)
+    if isinstance(following, CondPageBreak):  # it stands before a heading or a long table
+        return False
+    anchors = [part for part in parts_in(following) if isinstance(part, Anchored)]
+    return all(_is_figure_caption(anchor) for anchor in anchors)
 
 
-def _stops_figure(story: list[Flowable], area: TextFrame) -> bool:
-    """Whether a waiting figure must be placed before the rest of the story."""
-    if len(story) < 2 or isinstance(story[0], PageBreak | NextPageTemplate | Floating):
-        return True
-    first = story[isinstance(story[0], CondPageBreak)]
-    parts = first.parts if isinstance(first, Kept) else (first,)
-    if any(isinstance(part, Anchored) and part.key.startswith("figure") for part in parts):
-        return True  # the figures stay in the order of their numbers
-    begins_chapter = isinstance(parts[0], Anchored) and bool(parts[0].bookmark) and parts[0].level == 0
-    return begins_chapter and area.room_left < _LARGE_GAP * area.sheet.room_height
+def _may_overtake_figure(queue: list[Flowable], area: TextFrame) -> bool:
+    if isinstance(queue[0], Floating):
+        return False
+    following = queue[1] if isinstance(queue[0], CondPageBreak) else queue[0]
+    parts = parts_in(following)
+    if any(_is_figure_caption(part) for part in parts):
+        return False  # the figures stay in the order of their numbers
+    if _is_chapter_heading(parts[0]):
+        return area.room_left >= _LARGE_GAP * area.sheet.room_height
+    return True
+
+
+def _is_figure_caption(flowable: Flowable) -> bool:
+    return isinstance(flowable, Anchored) and flowable.key.startswith("figure")
+
+
+def _is_chapter_heading(flowable: Flowable) -> bool:
+    return isinstance(flowable, Anchored) and bool(flowable.bookmark) and flowable.level == 0

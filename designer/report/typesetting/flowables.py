@@ -54,16 +54,21 @@ class Kept(KeepTogether):  # type: ignore[misc]  # reportlab has no types
         self.parts = tuple(parts)
 
 
+def parts_in(flowable: Flowable) -> tuple[Flowable, ...]:
+    """Return the members of a ``Kept`` group, or else the flowable alone."""
+    return flowable.parts if isinstance(flowable, Kept) else (flowable,)
+
+
 def keep_with_next(heading: Flowable, first: Flowable) -> Kept:
     """Keep a heading on the same page as the flowable that follows it."""
-    return Kept([heading, *(first.parts if isinstance(first, Kept) else [first])])
+    return Kept([heading, *parts_in(first)])
 
 
 def stacked_height(flowables: Sequence[Flowable], sheet: Sheet) -> float:
     """Return the height of the flowables one below the other; of two adjacent spaces, the larger counts."""
     height = after = 0.0
     for flowable in flowables:
-        for part in flowable.parts if isinstance(flowable, Kept) else (flowable,):
+        for part in parts_in(flowable):
             if not isinstance(part, CondPageBreak):
                 _, own = part.wrapOn(None, sheet.room_width, sheet.room_height)  # measuring needs no canvas
                 height += max(after, part.getSpaceBefore()) + own

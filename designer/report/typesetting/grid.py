@@ -69,6 +69,10 @@ class GridRow:
     def height(self) -> float:
         return max(cell.text_height() for cell in self.cells) + fsum(self.padding)
 
+    @property
+    def is_tall(self) -> bool:
+        return self.height > _HIGH_ROW
+
     def split(self, height: float) -> "tuple[GridRow, GridRow] | None":
         """Return the part that fits into ``height`` and the rest, or None if a cell cannot be broken there."""
         halves = [parts for cell in self.cells if (parts := cell.split(height - fsum(self.padding)))]
@@ -95,7 +99,7 @@ def header_row(cells: Sequence[GridCell]) -> GridRow:
 
 
 class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
-    """Rows below the ``repeated`` ones, which begin every page. It breaks between rows; only tall rows are split."""
+    """Rows below the ``repeated`` ones, which begin every page. It breaks inside a row only if it has tall rows."""
 
     def __init__(
         self, rows: Sequence[GridRow], *, repeated: Sequence[GridRow] = (), space: Padding = (0.0, 0.0)
@@ -124,24 +128,23 @@ class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
         return self.width, self.height
 
     def split(self, _available_width: float, available_height: float) -> list[Flowable]:
-        """Return the part that fits and the rest; nothing if the table has to begin on the next page."""
-        rows = self._rows
+        """Return the part that fits and the rest. An empty list tells ReportLab to try again on the next page."""
         room = available_height - fsum(row.height for row in self._repeated)
-        fitting = 0
-        while fitting < len(rows) and rows[fitting].height <= room:
-            room -= rows[fitting].height
-            fitting += 1
-        if fitting == len(rows):
-            return [self] if room >= 0 else []
-        for end in range(fitting, 0, -1):
-            if not rows[end - 1].stays_with_next:
-                return self._parts(rows[:end], rows[end:])
-        if all(row.height <= _HIGH_ROW for row in rows):
-            return []
-        if halves := rows[fitting].split(room):
-            return self._parts([*rows[:fitting], halves[0]], [halves[1], *rows[fitting + 1 :]])
-        is_any_tall = any(row.height > _HIGH_ROW for row in rows[:fitting])  # then they may fit no page together
-        return self._parts(rows[:fitting], rows[fitting:]) if is_any_tall else []
+        fitting_count = 0
+        for row in self._rows:
+            if row.height > room:
+                break
+            room -= row.height
+            fitting_count += 1
+        if fitting_count == len(self._rows):
+            does_header_fit = room >= 0  # in doubt only if the table has no rows
+            return [self] if does_header_fit else []
+
+        parts = self._split_between_rows(fitting_count)
+        if parts is None and any(row.is_tall for row in self._rows):
+            # The next page may be too low for these rows as well, and ReportLab fails if nothing fits there.
+            parts = self._split_despite_tall_rows(fitting_count, room)
+        return [] if parts is None else parts
 
     def draw(self) -> None:
         rows = (*self._repeated, *self._rows)
@@ -152,6 +155,26 @@ class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
         for row, bottom in zip(rows, edges[1:], strict=True):
             if row.rule is not None:
                 self._draw_rule(row.rule, bottom)
+
+    def _split_between_rows(self, fitting_count: int) -> list[Flowable] | None:
+        """Break after the last fitting row that need not stay with the next; None if there is no such row."""
+        for upper_count in range(fitting_count, 0, -1):
+            if not self._rows[upper_count - 1].stays_with_next:
+                return self._parts(self._rows[:upper_count], self._rows[upper_count:])
+        return None
+
+    def _split_despite_tall_rows(self, fitting_count: int, room: float) -> list[Flowable] | None:
+        """Break inside the first row that does not fit, for which ``room`` is left, or else just above it."""
+        fitting_rows = self._rows[:fitting_count]
+        overflowing_row, *later_rows = self._rows[fitting_count:]
+        halves = overflowing_row.split(room)
+        if halves is not None:
+            upper_half, lower_half = halves
+            return self._parts([*fitting_rows, upper_half], [lower_half, *later_rows])
+        # Rows that should stay together are parted only if a tall one among them may let them fit no page.
+        if any(row.is_tall for row in fitting_rows):
+            return self._parts(fitting_rows, [overflowing_row, *later_rows])
+        return None
 
     def _parts(self, upper: Sequence[GridRow], lower: Sequence[GridRow]) -> list[Flowable]:
         return [

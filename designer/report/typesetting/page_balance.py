@@ -37,8 +37,6 @@ class PartHeights:
     def __init__(self) -> None:
         self._tried: list[dict[float, PartEnd]] = []
         self._more: list[float] = []
-        self.is_settled = True
-        """Whether the last pass changed nothing, so that no further pass is needed."""
 
     def more(self, part: int) -> float:
         """Return the extra page height of this part in points; may be negative."""
@@ -51,15 +49,16 @@ class PartHeights:
             self._tried.append({})
         tried = self._tried[part]
         tried[self._more[part]] = end
-        first = tried[0.0]
-        if end.pages <= first.pages and not end.is_leftover:
+        has_gained_pages = end.pages > tried[0.0].pages
+        if not has_gained_pages and not end.is_leftover:
             return
-        lower = (_LOWER_FOOT,) if sheet.bottom - _LOWER_FOOT >= _LEAST_MARGIN else ()
-        higher = () if end.is_measured else _HIGHER_FEET
-        left = [more for more in (*lower, *higher) if more not in tried]
-        chosen = left[0] if left else _best(tried)
-        self.is_settled = self.is_settled and chosen == self._more[part]
-        self._more[part] = chosen
+        candidates: list[float] = []
+        if sheet.bottom - _LOWER_FOOT >= _LEAST_MARGIN:
+            candidates.append(_LOWER_FOOT)
+        if not end.is_measured:
+            candidates += _HIGHER_FEET
+        untried = [more for more in candidates if more not in tried]
+        self._more[part] = untried[0] if untried else _best(tried)
 
 
 def _best(tried: dict[float, PartEnd]) -> float:

@@ -7,6 +7,7 @@ from reportlab.lib.styles import ParagraphStyle
 from reportlab.platypus import CondPageBreak, Flowable, TableStyle
 from reportlab.platypus import Table as PdfTable
 
+from designer.base.record import record
 from designer.drawing.graphics.ink import Face, Role
 from designer.report.content import Align, Cell, Column, Facts, FigureOrigin, GroupRow, KeyFigures, Table, Text
 from designer.report.origins import ASSUMED
@@ -122,37 +123,68 @@ def column_widths(
 ) -> list[float]:
     """Compute column widths that fill ``room``.
 
-    ``cells`` holds each column's (widest word, whole text) widths. Every column gets its widest word; the remainder
-    goes to columns whose texts would still wrap, and then by the columns' shares.
+    ``cells`` holds, for each column, the widths of every cell's widest word and of its text on one line. Every column
+    gets its widest word. The remainder goes to the columns whose texts would still wrap, and then by the shares.
     """
-    least = [
-        max([column.least, *(min(word, _WIDE_WORD) for word, _ in texts)])
-        for column, texts in zip(columns, cells, strict=True)
-    ]
-    whole = [max([have, *(text for _, text in texts)]) for have, texts in zip(least, cells, strict=True)]
-    if fsum(least) >= room:
-        return [room * width / fsum(least) for width in least]
-    if fsum(whole) <= room:
-        return _spread(whole, [column.share for column in columns], room)
-    most = room * _MOST_OF_ROOM
-    shortfalls = [
-        (min(want, most) - have) * column.share for want, have, column in zip(whole, least, columns, strict=True)
-    ]
-    shortfalls = [max(want, 0.0) for want in shortfalls]
-    spare = room - fsum(least)
-    widths = [have + spare * want / fsum(shortfalls) for have, want in zip(least, shortfalls, strict=True)]
-    capped = [min(width, want) for width, want in zip(widths, whole, strict=True)]
-    open_shares = [
-        column.share if width < want else 0.0 for width, want, column in zip(capped, whole, columns, strict=True)
-    ]
-    return _spread(capped, open_shares, room)
+    needs = [_column_need(column, extents) for column, extents in zip(columns, cells, strict=True)]
+
+    least_widths = [need.least_width for need in needs]
+    if fsum(least_widths) >= room:  # even words must break
+        return _scaled(least_widths, room)
+
+    unwrapped_widths = [need.unwrapped_width for need in needs]
+    if fsum(unwrapped_widths) <= room:  # no text wraps
+        return _widened(unwrapped_widths, [need.share for need in needs], room)
+
+    return _wrapping_widths(needs, room)
 
 
-def _spread(widths: list[float], shares: list[float], room: float) -> list[float]:
-    spare, weight = room - fsum(widths), fsum(shares)
-    if weight == 0:
-        return [width * room / fsum(widths) for width in widths]
-    return [width + spare * share / weight for width, share in zip(widths, shares, strict=True)]
+@record
+class _ColumnNeed:
+    """A column breaks no word at its ``least_width``, and no line at its ``unwrapped_width``."""
+
+    least_width: float
+    unwrapped_width: float
+    share: float
+
+    def claim(self, room: float) -> float:
+        """Weigh what the column lacks at its least width. One very long text must not claim the whole table."""
+        wanted_width = min(self.unwrapped_width, room * _MOST_OF_ROOM)
+        return max((wanted_width - self.least_width) * self.share, 0.0)
+
+
+def _column_need(column: Column, extents: Sequence[tuple[float, float]]) -> _ColumnNeed:
+    widest_word = max((word for word, _ in extents), default=0.0)
+    widest_line = max((line for _, line in extents), default=0.0)
+    least_width = max(column.least, min(widest_word, _WIDE_WORD))
+    return _ColumnNeed(least_width, max(least_width, widest_line), column.share)
+
+
+def _wrapping_widths(needs: list[_ColumnNeed], room: float) -> list[float]:
+    """Divide the room of a table in which all words fit, but not all lines."""
+    offers = _widened([need.least_width for need in needs], [need.claim(room) for need in needs], room)
+
+    # A column that is offered more than it can use leaves the surplus to those that still wrap.
+    widths = []
+    surplus_shares = []
+    for need, offer in zip(needs, offers, strict=True):
+        still_wraps = offer < need.unwrapped_width
+        widths.append(offer if still_wraps else need.unwrapped_width)
+        surplus_shares.append(need.share if still_wraps else 0.0)
+    return _widened(widths, surplus_shares, room)
+
+
+def _widened(widths: list[float], weights: list[float], room: float) -> list[float]:
+    """Add the unused room to the widths, in proportion to the weights."""
+    total_weight = fsum(weights)
+    if total_weight == 0:
+        return _scaled(widths, room)
+    unused_room = room - fsum(widths)
+    return [width + unused_room * weight / total_weight for width, weight in zip(widths, weights, strict=True)]
+
+
+def _scaled(widths: list[float], room: float) -> list[float]:
+    return [width * room / fsum(widths) for width in widths]
 
 
 def _table(table: Table, setter: Typesetter, width: float) -> Grid:

@@ -1,4 +1,4 @@
-"""Convert the content tree to ReportLab's flowables, and decide which of them stay on one page."""
+"""Convert the content tree to ReportLab's flowables, block by block."""
 
 from itertools import pairwise
 from typing import assert_never
@@ -38,7 +38,6 @@ from designer.report.content import (
     TableOfContents,
     Text,
 )
-from designer.report.paper import Sheet
 from designer.report.typesetting.brand import Brand
 from designer.report.typesetting.commands import checklist_flowable, commands_flowable
 from designer.report.typesetting.floats import Floating
@@ -56,10 +55,16 @@ from designer.report.typesetting.flowables import (
     story_frame,
     story_row,
 )
+from designer.report.typesetting.page_breaks import (
+    HEADING_HEIGHT,
+    TURNED,
+    UPRIGHT,
+    section_flowables,
+    without_double_breaks,
+)
 from designer.report.typesetting.prose import ProseSetter
-from designer.report.typesetting.styles import BULLET, FIGURE_CAPTION, HEADINGS, LOOKS, TABLE_CAPTION
+from designer.report.typesetting.styles import BULLET, FIGURE_CAPTION, LOOKS, TABLE_CAPTION
 from designer.report.typesetting.tables import (
-    ROOM_FOR_START,
     facts_flowable,
     key_figures_flowable,
     placed_whole_if_short,
@@ -67,24 +72,14 @@ from designer.report.typesetting.tables import (
 )
 from designer.report.typesetting.text import Typesetter
 
-UPRIGHT, TURNED = "upright", "turned"
-"""The names of the page templates."""
 _STORY_TEXT_WIDTH = 176.0
 _STORY_CAPTION, _FRAME_PADDING = 32.0, 15.0
-_ROOM_FROM_HEADING = {1: 150.0, 2: 110.0, 3: 80.0}
-"""By heading level: the space a heading needs below it, or it moves to the next page."""
-_WHOLE_SECTION = {1: 340.0, 2: 340.0, 3: 150.0}
 _LAST_POINTS_TOGETHER = 2
-_FEW_FLOWABLES = 6
-"""A section of so few parts may be shorter than the room that its heading asks for."""
-_SHORT_OPENING = 300.0
 _AFTER_LIST = 7.0
-_HEADING_ROOM = {
-    level: style.spaceBefore + style.leading + style.spaceAfter for level, style in enumerate(HEADINGS, start=1)
-}
+_DEEPEST_HEADING = 3
 
 
-class Story:
+class BlockSetter:
     """Converts blocks to flowables and numbers the figures and tables."""
 
     def __init__(self, document: Document, setter: Typesetter) -> None:
@@ -99,22 +94,22 @@ class Story:
 
     def flowables(self) -> list[Flowable]:
         """Return everything after the cover."""
-        story = _merge_breaks(self._convert_blocks(self._document.blocks, 1))
-        places = [at for at, flowable in enumerate(story) if isinstance(flowable, ContentsLine)]
+        flowables = without_double_breaks(self._convert_blocks(self._document.blocks, 1))
+        places = [at for at, flowable in enumerate(flowables) if isinstance(flowable, ContentsLine)]
         if places:
             start, end = places[0], places[-1] + 1
-            taken = stacked_height(story[:start], self._sheet) + _HEADING_ROOM[1]
-            story[start:end] = fitted_contents(story[start:end], self._sheet, taken=taken)
-        return story
+            taken = stacked_height(flowables[:start], self._sheet) + HEADING_HEIGHT[1]
+            flowables[start:end] = fitted_contents(flowables[start:end], self._sheet, taken=taken)
+        return flowables
 
     def _convert_blocks(self, blocks: tuple[Block, ...], level: int) -> list[Flowable]:
-        story: list[Flowable] = []
+        flowables: list[Flowable] = []
         for number, block in enumerate(blocks):
             made = self._convert_block(block, level)
             if number and isinstance(blocks[number - 1], Paragraph) and isinstance(block, Bullets):
-                made[0] = keep_with_next(story.pop(), made[0])
-            story += made
-        return story
+                made[0] = keep_with_next(flowables.pop(), made[0])
+            flowables += made
+        return flowables
 
     def _convert_block(self, block: Block, level: int) -> list[Flowable]:  # noqa: C901, PLR0911, PLR0912 - one case a kind
         setter, width = self._setter, self._sheet.room_width
@@ -157,36 +152,24 @@ class Story:
                 assert_never(block)
 
     def _section(self, section: Section, level: int) -> list[Flowable]:
+        heading_level = min(level, _DEEPEST_HEADING)
+        heading = self._heading(section, heading_level)
+        body = self._convert_blocks(section.blocks, level + 1)
+        return section_flowables(section, heading, body, level=heading_level, sheet=self._sheet)
+
+    def _heading(self, section: Section, level: int) -> Anchored:
         self._sections += 1
         title = self._setter.plain(section.title, Face.SEMIBOLD)
         shown = f"{section.number}\u2002{title}" if section.number else title
         heading = Anchored(
             self._setter.markup(shown, Face.SEMIBOLD),
-            self._brand.headings[min(level, 3) - 1],
+            self._brand.headings[level - 1],
             key=f"section-{self._sections}",
             bookmark=f"{section.number} {title}".strip(),
-            level=min(level, 3) - 1,
+            level=level - 1,
         )
         heading.chapter = section.chapter
-        inside = self._convert_blocks(section.blocks, level + 1)
-        if section.whole:
-            parts = (part for made in inside for part in (made.parts if isinstance(made, Kept) else [made]))
-            whole = [heading, *(part for part in parts if not isinstance(part, CondPageBreak))]
-            if stacked_height(whole, self._sheet) <= _WHOLE_SECTION[min(level, 3)]:
-                return [Kept(whole)]
-        if [type(block) for block in section.blocks[:2]] in ([Paragraph, Section], [Paragraph, Storyboard]):
-            inside = _keep_introduction(inside, self._sheet)
-        inside = _keep_opening_figure(section, inside, self._sheet)
-        room = _ROOM_FROM_HEADING[min(level, 3)]
-        if inside and isinstance(inside[0], CondPageBreak):
-            return [CondPageBreak(max(room, _HEADING_ROOM[min(level, 3)] + inside[0].height)), heading, *inside[1:]]
-        if section.blocks[:1] and isinstance(section.blocks[0], TableOfContents):
-            return [CondPageBreak(room), heading, *inside]
-        if inside and _is_tall_text(inside[0], self._sheet):
-            return [CondPageBreak(max(room, _HEADING_ROOM[min(level, 3)] + ROOM_FOR_START)), heading, *inside]
-        if len(inside) <= _FEW_FLOWABLES:
-            room = min(room, stacked_height([heading, *inside], self._sheet))
-        return [CondPageBreak(room), *_keep_heading(heading, inside)]
+        return heading
 
     def _bullets(self, block: Bullets) -> list[Flowable]:
         """Split the list into groups so that no item is left alone on a page.
@@ -220,19 +203,21 @@ class Story:
         picture = BitmapPicture(block.bitmap, alt, self._sheet.room_width, self._sheet.image_height)
         return Kept([gap(4), picture, self._figure_caption(block.caption)])
 
-    def _storyboard(self, story: Storyboard) -> list[Flowable]:
+    def _storyboard(self, storyboard: Storyboard) -> list[Flowable]:
         sheet = self._sheet
-        widest = max(frame.scene.bounds.width for frame in story.frames)
-        highest = max(frame.scene.bounds.height for frame in story.frames)
-        if story.abreast > 1:
-            pitch = sheet.room_width / story.abreast
-            rows = [story_row(row, self._setter, scale=min(pitch / widest, 1.0), pitch=pitch) for row in story.rows]
-            loose = 0 if story.whole else len(rows) - 1
-            return [*rows[:loose], Kept([*rows[loose:], self._figure_caption(story.caption)])]
+        widest = max(frame.scene.bounds.width for frame in storyboard.frames)
+        highest = max(frame.scene.bounds.height for frame in storyboard.frames)
+        if storyboard.abreast > 1:
+            pitch = sheet.room_width / storyboard.abreast
+            rows = [
+                story_row(row, self._setter, scale=min(pitch / widest, 1.0), pitch=pitch) for row in storyboard.rows
+            ]
+            loose = 0 if storyboard.whole else len(rows) - 1
+            return [*rows[:loose], Kept([*rows[loose:], self._figure_caption(storyboard.caption)])]
         room = (sheet.room_height - _STORY_CAPTION) / 2 - _FRAME_PADDING
         scale = min((sheet.room_width - _STORY_TEXT_WIDTH) / widest, room / highest, 1.0)
-        frames = [story_frame(frame, self._setter, scale=scale, width=sheet.room_width) for frame in story.frames]
-        return [keep_with_next(self._figure_caption(story.caption), frames[0]), *frames[1:]]
+        frames = [story_frame(frame, self._setter, scale=scale, width=sheet.room_width) for frame in storyboard.frames]
+        return [keep_with_next(self._figure_caption(storyboard.caption), frames[0]), *frames[1:]]
 
     def _figure_caption(self, text: Text) -> Flowable:
         self._figures += 1
@@ -277,64 +262,6 @@ def _points(items: list[ListItem], first: int, *, numbered: bool) -> Flowable:
         bulletFontSize=BULLET.fontSize,
         bulletColor=BULLET.bulletColor,
     )
-
-
-def _merge_breaks(story: list[Flowable]) -> list[Flowable]:
-    """Remove redundant page breaks: merge adjacent landscape parts and collapse double breaks."""
-    merged: list[Flowable] = []
-    for flowable in story:
-        merged.append(flowable)
-        if _names_of(merged[-4:]) == [UPRIGHT, "break", TURNED, "break"]:
-            del merged[-4:]
-        elif _names_of(merged[-3:]) in (["break", TURNED, "break"], ["break", UPRIGHT, "break"]):
-            del merged[-3]
-        elif _names_of(merged[-2:]) == ["break", "break"]:
-            del merged[-1]
-    return merged
-
-
-def _names_of(flowables: list[Flowable]) -> list[str]:
-    """Classify each flowable as a page break, the next page template, or text."""
-    return [
-        "break"
-        if isinstance(flowable, PdfPageBreak)
-        else str(flowable.action[1])
-        if isinstance(flowable, NextPageTemplate)
-        else "text"
-        for flowable in flowables
-    ]
-
-
-def _keep_introduction(story: list[Flowable], sheet: Sheet) -> list[Flowable]:
-    """Keep an introductory paragraph on the same page as the start of what it introduces."""
-    introduction, first, *rest = story
-    if isinstance(first, CondPageBreak):
-        room = stacked_height([introduction], sheet) + first.height
-        if not isinstance(rest[0], Kept):
-            return [CondPageBreak(min(room, sheet.room_height / 2)), introduction, *rest]
-        first, *rest = rest
-    return [keep_with_next(introduction, first), *rest]
-
-
-def _keep_opening_figure(section: Section, story: list[Flowable], sheet: Sheet) -> list[Flowable]:
-    """Keep the paragraphs that open a section with the figure after them, if they are short together."""
-    at = next((at for at, block in enumerate(section.blocks) if not isinstance(block, Paragraph)), 0)
-    if not at or not isinstance(section.blocks[at], Figure) or stacked_height(story[: at + 1], sheet) > _SHORT_OPENING:
-        return story
-    return [Kept([*story[:at], *story[at].parts]), *story[at + 1 :]]
-
-
-def _is_tall_text(flowable: Flowable, sheet: Sheet) -> bool:
-    """Whether the flowable should be split between pages rather than move there with its heading."""
-    is_text = not isinstance(flowable, Kept | NextPageTemplate | PdfPageBreak)
-    return is_text and stacked_height([flowable], sheet) > 2 * ROOM_FOR_START
-
-
-def _keep_heading(heading: Flowable, rest: list[Flowable]) -> list[Flowable]:
-    """Keep a heading on the same page as the first flowable after it."""
-    if not rest or isinstance(rest[0], NextPageTemplate | PdfPageBreak):
-        return [heading, *rest]
-    return [keep_with_next(heading, rest[0]), *rest[1:]]
 
 
 def _leveled(blocks: tuple[Block, ...], level: int) -> "list[tuple[Section, int]]":
