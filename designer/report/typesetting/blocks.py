@@ -209,9 +209,8 @@ class BlockSetter:
         highest = max(frame.scene.bounds.height for frame in storyboard.frames)
         if storyboard.abreast > 1:
             pitch = sheet.room_width / storyboard.abreast
-            rows = [
-                story_row(row, self._setter, scale=min(pitch / widest, 1.0), pitch=pitch) for row in storyboard.rows
-            ]
+            scale = min(pitch / widest, 1.0)
+            rows = [story_row(row, self._setter, scale=scale, pitch=pitch) for row in storyboard.rows]
             loose = 0 if storyboard.whole else len(rows) - 1
             return [*rows[:loose], Kept([*rows[loose:], self._figure_caption(storyboard.caption)])]
         room = (sheet.room_height - _STORY_CAPTION) / 2 - _FRAME_PADDING

@@ -1,1 +1,1 @@
-"""Write the content tree as a Word document."""
+"""Write the content tree as a Word document. Open ``writer.py`` first."""

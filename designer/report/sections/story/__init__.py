@@ -1,1 +1,6 @@
-"""The conclusions that the design document and the slides share, so that both tell the client one story."""
+"""The *story*: the conclusions that the client is told, in the same words in the design document and on the slides.
+
+Open ``headlines`` first. A headline, such as "Only Stretched meets every target", is a slide's title and the first
+sentence of a chapter. ``advice`` gives the recommendation with its reasons, and ``variant_figures`` the figures beside
+it. The story is not the *storyboard*, which is a row of pictures from a simulation.
+"""
