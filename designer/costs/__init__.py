@@ -1,7 +1,8 @@
 """What a design consists of, and what it costs (docs/prices.md).
 
 ``materials`` and ``licences`` count what must be bought, and ``parts`` lists it by kind. A kind spells out a
-specification, such as ``switch/48/``, and is the key of the project's price list.
+specification, such as ``switch/48/``, and is the key of the project's price list. ``specifications`` reads a kind
+back into its figures.
 
 Two sums are made of those parts. The ``bill`` adds the prices that were typed, and is what a client sees. The ``total``
 adds an estimate for every other part, so every design has one; variants are ranked and proposed by it alone.

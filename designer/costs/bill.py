@@ -9,6 +9,7 @@ from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.costs.parts import FABRIC, MEDIATOR, OTHER, WITNESS_LINK, BomItem, PartGroup, box_parts, parts_of
+from designer.costs.specifications import product_word
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, Price, PriceList
 from designer.model.project_data.part_kinds import named_cost_kind, named_cost_place
@@ -233,7 +234,7 @@ def _omitted(design: Design, unpriced: Sequence[BomItem], priced_groups: set[Par
     """Name a whole group if nothing in it has a price, and otherwise its first few parts without one."""
     for group, parts in group_by(unpriced, lambda part: part.group).items():
         if group is PartGroup.OTHER:
-            yield from (_OTHER_NAMES[part.kind.partition("/")[0]] for part in parts)
+            yield from (_OTHER_NAMES[product_word(part.kind)] for part in parts)
         elif group in priced_groups:
             yield from abbreviated_list(_names(design, [subject for part in parts for subject in part.subjects]))
         else:

@@ -5,15 +5,29 @@ EUR, plus its yearly costs. Typed prices then correct it. If that server was quo
 server with 768 GiB is estimated at 0.8 of its own. Of several quotations, the most similar one counts.
 """
 
-from contextlib import suppress
 from enum import StrEnum
+from typing import assert_never
 
 from designer.base.record import record
 from designer.base.texts import Message, msg_in
 from designer.base.units import MIB_PER_GIB
 from designer.costs.licences import Metric
-from designer.costs.parts import FABRIC, MEDIATOR, OWN_DISKS, WITNESS_LINK, BomItem
+from designer.costs.parts import BomItem
 from designer.costs.rates import Rates, is_rates_currency, rates_of
+from designer.costs.specifications import (
+    ArraySpec,
+    CircuitSpec,
+    LicenceSpec,
+    LocalDisksSpec,
+    LumpSumSpec,
+    OneSizeSpec,
+    PartSpec,
+    ReplicationProductSpec,
+    ServerSpec,
+    SwitchSpec,
+    WitnessSpec,
+    specification_of,
+)
 from designer.model.prices import Price, PriceList, Rate
 
 _GIB_PER_TIB, _MBIT_PER_GBIT = 1024, 1000
@@ -124,55 +138,50 @@ class Estimator:
 
 
 def plain_estimate(part_kind: str, rates: Rates, protected_vms: int | None = None) -> PriceEstimate | None:
-    """Estimate in euros, from the rates alone. None if the kind does not say how large the part is."""
-    with suppress(ValueError, OverflowError):  # a file may hold any kind
-        return _from_rates(part_kind.split("/"), rates, protected_vms)
-    return None
+    """Estimate in euros, from the rates alone. None if the kind cannot be read, or does not give the part's size."""
+    spec = specification_of(part_kind)
+    return None if spec is None else _from_rates(spec, rates, protected_vms)
 
 
-def _from_rates(specification: list[str], rates: Rates, protected_vms: int | None) -> PriceEstimate | None:
+def _from_rates(spec: PartSpec, rates: Rates, protected_vms: int | None) -> PriceEstimate | None:  # noqa: C901, PLR0912 - one case a kind
     estimate: PriceEstimate | None
-    match specification:
-        case ["server", *_family, processors, memory_mib, _hbas, _nics, drives]:
-            estimate = _server(rates, processors, int(memory_mib), drives)
-        case ["array", *_model, _processors, capacity_gib]:
-            estimate = _array(rates, int(capacity_gib))
-        case [head, usable_gib] if head == OWN_DISKS:
-            estimate = _local_disks(rates, int(usable_gib))
-        case ["switch", ports, *_]:
-            estimate = PriceEstimate(EstimateKind.SWITCHES, rates[Rate.SWITCH] + rates[Rate.SWITCH_PORT] * int(ports))
-        case ["replication-link", paths, total_mbit, _km]:
-            estimate = _circuits(rates, int(paths), int(total_mbit))
-        case ["network-link" | "third-site-link" | "inter-switch-link", rate_mbit, _km]:
-            estimate = _circuits(rates, 1, int(rate_mbit))
-        case ["licence", *product, metric]:
-            estimate = _licence(rates, "/".join(product), Metric(metric))
-        case ["replication-product", *_] if protected_vms is not None:
-            yearly = rates[Rate.REPLICATION_VM_YEARLY] * protected_vms
-            estimate = PriceEstimate(EstimateKind.REPLICATION_PRODUCT, rates[Rate.REPLICATION_PRODUCT], yearly)
+    match spec:
+        case ServerSpec():
+            estimate = _server(rates, spec)
+        case ArraySpec():
+            estimate = None if spec.capacity_gib is None else _array(rates, spec.capacity_gib)
+        case LocalDisksSpec():
+            estimate = _local_disks(rates, spec.usable_gib)
+        case SwitchSpec():
+            estimate = PriceEstimate(EstimateKind.SWITCHES, rates[Rate.SWITCH] + rates[Rate.SWITCH_PORT] * spec.ports)
+        case CircuitSpec():
+            estimate = _circuits(rates, spec.paths or 1, spec.rate_mbit)
+        case LicenceSpec():
+            estimate = _licence(rates, spec)
+        case ReplicationProductSpec():
+            estimate = None if protected_vms is None else _replication_product(rates, protected_vms)
+        case WitnessSpec():
+            estimate = PriceEstimate(EstimateKind.WITNESS, rates[Rate.WITNESS])
+        case OneSizeSpec.FABRIC:
+            estimate = PriceEstimate(EstimateKind.FABRICS, rates[Rate.FABRIC])
+        case OneSizeSpec.MEDIATOR:
+            estimate = PriceEstimate(EstimateKind.MEDIATOR, rates[Rate.WITNESS])
+        case OneSizeSpec.WITNESS_LINK:
+            estimate = PriceEstimate(EstimateKind.WITNESS_LINKS, yearly=rates[Rate.WITNESS_LINK_YEARLY])
+        case LumpSumSpec():
+            estimate = None
         case _:
-            estimate = _of_one_size(rates).get(specification[0])
+            assert_never(spec)
     return estimate
 
 
-def _of_one_size(rates: Rates) -> dict[str, PriceEstimate]:
-    return {
-        FABRIC: PriceEstimate(EstimateKind.FABRICS, rates[Rate.FABRIC]),
-        "witness": PriceEstimate(EstimateKind.WITNESS, rates[Rate.WITNESS]),
-        MEDIATOR: PriceEstimate(EstimateKind.MEDIATOR, rates[Rate.WITNESS]),
-        WITNESS_LINK: PriceEstimate(EstimateKind.WITNESS_LINKS, yearly=rates[Rate.WITNESS_LINK_YEARLY]),
-    }
-
-
-def _server(rates: Rates, processors: str, memory_mib: int, drives: str) -> PriceEstimate:
-    """``processors`` reads like ``2x16``, and ``drives`` like ``8x7152`` or is empty."""
-    sockets, cores_per_socket = map(int, processors.split("x"))
+def _server(rates: Rates, server: ServerSpec) -> PriceEstimate:
     purchase = rates[Rate.SERVER]
-    purchase += rates[Rate.SERVER_CORE] * sockets * cores_per_socket
-    purchase += rates[Rate.SERVER_GIB] * memory_mib / MIB_PER_GIB
-    if drives:
-        drive_count, drive_gib = map(int, drives.split("x"))
-        purchase += drive_count * (rates[Rate.DRIVE] + rates[Rate.DRIVE_TIB] * drive_gib / _GIB_PER_TIB)
+    purchase += rates[Rate.SERVER_CORE] * server.processors.count * server.processors.size
+    purchase += rates[Rate.SERVER_GIB] * server.memory_mib / MIB_PER_GIB
+    if server.drives is not None:
+        drive_price = rates[Rate.DRIVE] + rates[Rate.DRIVE_TIB] * server.drives.size / _GIB_PER_TIB
+        purchase += server.drives.count * drive_price
     return PriceEstimate(EstimateKind.SERVERS, purchase, _support(rates, purchase) + rates[Rate.SERVER_YEARLY])
 
 
@@ -196,23 +205,29 @@ def _circuits(rates: Rates, count: int, total_mbit: int) -> PriceEstimate:
     return PriceEstimate(EstimateKind.CIRCUITS, yearly=yearly)
 
 
-def _licence(rates: Rates, product: str, metric: Metric) -> PriceEstimate:
-    if metric is Metric.ARRAY:
+def _licence(rates: Rates, licence: LicenceSpec) -> PriceEstimate:
+    if licence.metric is Metric.ARRAY:
         return PriceEstimate(EstimateKind.STORAGE_LICENCES, rates[Rate.ARRAY_LICENCE])
-    if not product.startswith("Windows"):
+    if not licence.is_windows:
         return PriceEstimate(EstimateKind.STORAGE_LICENCES, rates[Rate.ENABLER_LICENCE])
-    if product.endswith("Datacenter"):
+    if licence.product.endswith("Datacenter"):
         pack = rates[Rate.DATACENTER_PACK]
-    elif product.endswith("Enterprise"):
+    elif licence.product.endswith("Enterprise"):
         pack = 2 * rates[Rate.STANDARD_PACK]  # it covers twice the VMs of today's Standard
     else:
         pack = rates[Rate.STANDARD_PACK]
-    return PriceEstimate(EstimateKind.WINDOWS, pack * _PACKS_PER_LICENCE[metric])
+    return PriceEstimate(EstimateKind.WINDOWS, pack * _PACKS_PER_LICENCE[licence.metric])
+
+
+def _replication_product(rates: Rates, protected_vms: int) -> PriceEstimate:
+    yearly = rates[Rate.REPLICATION_VM_YEARLY] * protected_vms
+    return PriceEstimate(EstimateKind.REPLICATION_PRODUCT, rates[Rate.REPLICATION_PRODUCT], yearly)
 
 
 def _model(part_kind: str) -> str:
     """Return an array's model, since makers' prices differ more than sizes do; nothing for other parts."""
-    return part_kind.rsplit("/", 2)[0] if part_kind.startswith("array/") else ""
+    spec = specification_of(part_kind)
+    return spec.model if isinstance(spec, ArraySpec) else ""
 
 
 def _quotations(prices: PriceList) -> list[Quotation]:

@@ -1,16 +1,30 @@
 """Describe a kind of part that no design may have any more, from its spelling in the price list."""
 
-from contextlib import suppress
+from collections import Counter
+from typing import assert_never
 
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
-from designer.costs.licences import Metric, unit_name
+from designer.costs.licences import unit_name
 from designer.costs.parts import FOR_SURVIVORS
+from designer.costs.specifications import (
+    ArraySpec,
+    CircuitSpec,
+    LicenceSpec,
+    LocalDisksSpec,
+    LumpSumSpec,
+    OneSizeSpec,
+    PartSpec,
+    ReplicationProductSpec,
+    ServerSpec,
+    SwitchSpec,
+    WitnessSpec,
+    is_windows_licence,
+    product_word,
+    specification_of,
+)
 from designer.help.choice_labels import name_of_choice
-from designer.model.project_data.part_kinds import SURVIVORS
-from designer.model.witness import WitnessKind
 
-_WINDOWS = "licence/Windows"
 PRODUCT_NAMES = {
     "server": msg("Server"),
     "array": msg("Array"),
@@ -32,11 +46,11 @@ PRODUCT_NAMES = {
 
 def is_same_product(kind: str, other: str) -> bool:
     """Whether two kinds differ only in their specification, as two servers or two editions of Windows do."""
-    if kind.startswith(_WINDOWS):
-        return other.startswith(_WINDOWS)
-    if kind.startswith("licence/"):
+    if is_windows_licence(kind):
+        return is_windows_licence(other)
+    if product_word(kind) == "licence":
         return kind == other
-    return kind.partition("/")[0] == other.partition("/")[0]
+    return product_word(kind) == product_word(other)
 
 
 def former_text(former: str, kind: str) -> Message:
@@ -46,54 +60,78 @@ def former_text(former: str, kind: str) -> Message:
 
 def quoted_details(quoted: str, kind: str) -> tuple[Message | str, ...]:
     """Describe the ``quoted`` kind by the details in which it differs from ``kind``, or in full if it is unlike it."""
-    if not is_same_product(quoted, kind) and quoted.partition("/")[0] in PRODUCT_NAMES:
+    if not is_same_product(quoted, kind) and product_word(quoted) in PRODUCT_NAMES:
         return (kind_text(quoted),)
-    details: tuple[Message | str, ...] = ()
-    with suppress(ValueError, OverflowError):  # a file may hold any kind
-        details = tuple(detail for detail in _details(quoted) if detail and detail not in _details(kind))
-    return details or (msg("another specification"),)
+    quoted_spec = specification_of(quoted)
+    spec = specification_of(kind)
+    differences: tuple[Message | str, ...] = ()
+    if quoted_spec is not None and spec is not None:
+        differences = tuple(detail for detail in _details(quoted_spec) if detail and detail not in _details(spec))
+    return differences or (msg("another specification"),)
 
 
 def kind_text(kind: str) -> Message:
-    """Name one of the ``PRODUCT_NAMES`` with its details."""
-    title = PRODUCT_NAMES[kind.partition("/")[0]]
-    details: list[Message | str] = [kind]
-    with suppress(ValueError, OverflowError):
-        details = _details(kind)
-    for detail in (detail for detail in details if detail):
+    """Name one of the ``PRODUCT_NAMES`` with its details. A kind that cannot be read is quoted as it is spelled."""
+    title = PRODUCT_NAMES[product_word(kind)]
+    spec = specification_of(kind)
+    details: list[Message | str] = [kind] if spec is None else _details(spec)
+    for detail in filter(None, details):
         title = msg("{first}, {second}", first=title, second=detail)
     return title
 
 
 def capacity_text(array_kind: str) -> Message:
-    return memory_text(int(array_kind.rpartition("/")[2]) * MIB_PER_GIB)
+    spec = specification_of(array_kind)
+    assert isinstance(spec, ArraySpec)
+    assert spec.capacity_gib is not None
+    return memory_text(spec.capacity_gib * MIB_PER_GIB)
 
 
-def _details(kind: str) -> list[Message | str]:
-    details: list[Message | str] = []
-    match kind.split("/"):
-        case ["server", *family, cores, mib, hbas, nics, drives]:
-            rates, (count, _, gib) = nics.split("+") if nics else [], drives.partition("x")
-            details += ["/".join(family), msg("{count} cores", count=cores.replace("x", " × ")), memory_text(int(mib))]
-            details += [msg("{n} × NIC {rate}", n=rates.count(r), rate=rate_text(int(r))) for r in dict.fromkeys(rates)]
-            details.append(drives and msg("{n} × drive {size}\u00a0GiB", n=count, size=int(gib)))
-            count, _, rate = hbas.partition("x")
-            details.append(hbas and msg("{n} × HBA {rate}", n=count, rate=rate_text(int(rate))))
-        case ["array", *model, count, gib]:
-            processors = msg_n("{n} storage processor", "{n} storage processors", int(count))
-            size = FOR_SURVIVORS if gib == SURVIVORS else gib and capacity_text(kind)
-            details += ["/".join(model), processors, size]
-        case ["own-disks", gib]:
-            details.append(memory_text(int(gib) * MIB_PER_GIB))
-        case ["switch", ports, pfc, *model]:
-            details += [msg_n("{n} port", "{n} ports", int(ports)), pfc.upper(), "/".join(model)]
-        case ["licence", *product, metric]:
-            details.append(msg("{product}, {unit}", product="/".join(product), unit=unit_name(Metric(metric))))
-        case ["replication-product", *product]:
-            details.append("/".join(product))
-        case ["witness", name]:
-            details.append(name_of_choice(WitnessKind(name)))
-        case [_, *paths, rate, km]:
-            details += [msg_n("{n} path", "{n} paths", int(count)) for count in paths]
-            details += [rate_text(int(rate)), msg("{n}\u00a0km", n=int(km))]
+def _details(spec: PartSpec) -> list[Message | str]:
+    """A detail that the part does not have, such as a switch's model, may be empty."""
+    details: list[Message | str]
+    match spec:
+        case ServerSpec():
+            details = _server_details(spec)
+        case ArraySpec():
+            details = _array_details(spec)
+        case LocalDisksSpec():
+            details = [memory_text(spec.usable_gib * MIB_PER_GIB)]
+        case SwitchSpec():
+            details = [msg_n("{n} port", "{n} ports", spec.ports), "PFC" if spec.has_pfc else "", spec.model]
+        case CircuitSpec():
+            paths = "" if spec.paths is None else msg_n("{n} path", "{n} paths", spec.paths)
+            details = [paths, rate_text(spec.rate_mbit), msg("{n}\u00a0km", n=spec.distance_km)]
+        case LicenceSpec():
+            details = [msg("{product}, {unit}", product=spec.product, unit=unit_name(spec.metric))]
+        case ReplicationProductSpec():
+            details = [spec.name]
+        case WitnessSpec():
+            details = [name_of_choice(spec.witness_kind)]
+        case OneSizeSpec() | LumpSumSpec():
+            details = []
+        case _:
+            assert_never(spec)
+    return details
+
+
+def _server_details(server: ServerSpec) -> list[Message | str]:
+    cores = msg("{count} cores", count=f"{server.processors.count} × {server.processors.size}")
+    details: list[Message | str] = [server.cpu_family, cores, memory_text(server.memory_mib)]
+    for rate_mbit, count in Counter(server.nic_rates_mbit).items():
+        details.append(msg("{n} × NIC {rate}", n=count, rate=rate_text(rate_mbit)))
+    if server.drives is not None:
+        details.append(msg("{n} × drive {size}\u00a0GiB", n=server.drives.count, size=server.drives.size))
+    if server.hbas is not None:
+        details.append(msg("{n} × HBA {rate}", n=server.hbas.count, rate=rate_text(server.hbas.size)))
+    return details
+
+
+def _array_details(array: ArraySpec) -> list[Message | str]:
+    processors = msg_n("{n} storage processor", "{n} storage processors", array.storage_processors)
+    details: list[Message | str] = [array.model, processors]
+    if array.is_for_survivors:
+        details.append(FOR_SURVIVORS)
+    if array.capacity_gib is not None:
+        details.append(memory_text(array.capacity_gib * MIB_PER_GIB))
     return details

@@ -6,11 +6,11 @@ One is the price of an array "of any capacity", and the other a price that is st
 """
 
 from designer.costs.parts import BomItem, array_parts, parts_of
+from designer.costs.specifications import is_unsized_array
 from designer.editing.commands.prices import with_stored_price
 from designer.model.design import Design
-from designer.model.prices import ListedPrice, Price, StoredPrice
+from designer.model.prices import ListedPrice, StoredPrice
 from designer.model.project import Project
-from designer.model.project_data.part_kinds import is_unsized_array
 
 
 def with_sized_array_prices(project: Project) -> Project:
@@ -28,30 +28,46 @@ def with_sized_array_prices(project: Project) -> Project:
 
 
 def with_kept_quotations(before: Project, after: Project) -> Project:
-    """Take a stored price off the elements whose specification an edit has changed, and list it under the old one."""
+    """Take a stored price off the elements whose specification an edit has changed, and list it under the old one.
+
+    Say an older file stores 9,000 on each server of 256 GiB, and an edit gives them 512 GiB. The servers then have no
+    price, and the list has 9,000 for a server of 256 GiB. This comes after every edit, and does nothing in a project
+    whose prices are all in the list.
+    """
     if not any(map(_stores_prices, before.designs)):
         return after
-    quoted = [part for design in before.designs for part in _parts_with_stored_price(design)]
-    unchanged = {(part.kind, part.own_price) for part in quoted}
-    kind_by_price: dict[Price, str] = {part.own_price: part.kind for part in quoted}
+
+    former_parts: list[BomItem] = []
+    for design in before.designs:
+        former_parts += _parts_with_stored_price(design)
+
+    project = after
     listed = {item.kind: item for item in after.prices.items}
     for design in after.designs:
         for part in _parts_with_stored_price(design):
-            if (part.kind, part.own_price) in unchanged or part.own_price not in kind_by_price:
+            quoted_kind = _kind_quoted_for(part, former_parts)
+            if quoted_kind == part.kind:
                 continue
-            former_kind = _former_kind(part, quoted) or kind_by_price[part.own_price]
-            listed.setdefault(former_kind, ListedPrice(kind=former_kind, price=part.own_price))
+            listed.setdefault(quoted_kind, ListedPrice(kind=quoted_kind, price=part.own_price))
             place = StoredPrice(design.id, part.subjects)
-            after = after.with_design(with_stored_price(after.design(design.id), place, None))
-    return _with_items(after, listed)
+            project = project.with_design(with_stored_price(project.design(design.id), place, None))
+    return _with_items(project, listed)
 
 
-def _former_kind(part: BomItem, quoted: list[BomItem]) -> str | None:
-    """Return the kind that the part's elements had with this price."""
-    for former in quoted:
-        if former.own_price == part.own_price and set(former.subjects) & set(part.subjects):
+def _kind_quoted_for(part: BomItem, former_parts: list[BomItem]) -> str:
+    """Return the kind that the part's stored price was typed for.
+
+    An element does not record that, so the price is traced to a part that had the same one before the edit.
+    """
+    same_priced = [former for former in former_parts if former.own_price == part.own_price]
+    if not same_priced:
+        return part.kind  # the edit itself has brought the price
+    if any(former.kind == part.kind for former in same_priced):
+        return part.kind
+    for former in same_priced:
+        if set(former.subjects) & set(part.subjects):
             return former.kind
-    return None
+    return same_priced[-1].kind  # the elements are new, and have copied the price from others
 
 
 def _parts_with_stored_price(design: Design) -> list[BomItem]:

@@ -59,6 +59,7 @@ def total_of(design: Design, prices: PriceList = NO_PRICES) -> TotalCost:
             costs.append(PartCost(part, price.over(years)))
         elif estimate := estimator.estimate(part):
             costs.append(PartCost(part, estimate.over(years), estimate))
+        # Only a lump sum has no estimate, and without a price it is not bought.
     has_typed = any(cost.estimate is None and cost.amount for cost in costs)
     has_estimates = any(cost.estimate is not None for cost in costs)
     mixes_currencies = has_typed and has_estimates and not estimator.follows_currency

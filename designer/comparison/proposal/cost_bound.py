@@ -11,6 +11,7 @@ from designer.comparison.proposal.candidates import CountCandidate
 from designer.costs.estimates import Estimator
 from designer.costs.licences import least_licences
 from designer.costs.parts import BomItem, PartGroup
+from designer.costs.specifications import is_windows_licence
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.project_data.part_kinds import server_kind
@@ -40,7 +41,7 @@ class CostBound:
                 self._prices = self._prices.with_price(cost.part.kind, cost.part.own_price)
         self._estimator = Estimator(self._prices, total.currency, total.years)
 
-        windows = [cost for cost in total.parts if cost.part.kind.startswith("licence/Windows")]
+        windows = [cost for cost in total.parts if is_windows_licence(cost.part.kind)]
         self._licence_amount = min((cost.unit_amount for cost in windows), default=0.0)
         bare_servers = sum(self._bare_server_amount(node) for node in design.nodes if not node.owned)
         self._others = total.amount - bare_servers - sum(cost.amount for cost in windows)

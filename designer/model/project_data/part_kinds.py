@@ -21,11 +21,6 @@ def server_kind(design: Design, node: Node) -> str:
     return spelled_kind("server", *processors, node.memory_mib, hbas, nics, drives)
 
 
-def is_unsized_array(kind: str) -> bool:
-    """Whether the kind is that of an array without its capacity, as files before format 11 have it."""
-    return kind.startswith("array/") and kind.endswith(("/", f"/{SURVIVORS}"))
-
-
 def switch_kind(switch: Switch) -> str:
     return spelled_kind("switch", switch.ports, "pfc" if switch.pfc else None, *filter(None, (switch.model,)))
 

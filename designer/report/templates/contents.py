@@ -9,13 +9,19 @@ from designer.costs.kind_texts import PRODUCT_NAMES, kind_text
 from designer.costs.price_rows import price_rows
 from designer.costs.quotations import with_sized_array_prices
 from designer.costs.rate_texts import rate_title, rate_unit
+from designer.costs.specifications import (
+    ReplicationProductSpec,
+    is_unsized_array,
+    product_word,
+    size_words,
+    specification_of,
+)
 from designer.editing.commands.templates import LoadTemplate
 from designer.help.field_labels import field_label
 from designer.model.prices import ListedPrice, Price
 from designer.model.project import Project
 from designer.model.project_data.authoring import OWN_PREFIX
 from designer.model.project_data.company_template import IMAGE_NAME, CompanyTemplate
-from designer.model.project_data.part_kinds import is_unsized_array
 from designer.report.chapter import Chapter
 from designer.report.office.word.stored_styles import stored_styles, word_texts
 from designer.report.outline import listed_title
@@ -57,9 +63,8 @@ def template_entries(project: Project) -> Iterator[TemplateEntry]:
             title = listed_title(project, Profile.HLD, text.chapter)
             yield entry(f"text:{text.chapter}", title, text.title, text.markdown)
     for kind, price in _unit_prices(project).items():
-        specification = kind.partition("/")[2]
         title = kind_text(kind)
-        doubt = names.found_in(specification) or _price_doubt(project, kind)
+        doubt = names.found_in(size_words(kind)) or _price_doubt(project, kind)
         yield TemplateEntry(f"price:{kind}", title, price_text(price, _currency(project)), doubt)
     for edited in project.prices.rates:
         title = msg("Rate for estimates: {title}", title=rate_title(edited.rate))
@@ -119,7 +124,7 @@ def _unit_prices(project: Project) -> dict[str, Price]:
 
 def _is_for_any_client(kind: str) -> bool:
     """An array without a capacity, as older files list it, was priced for one client's volumes."""
-    return kind.partition("/")[0] in PRODUCT_NAMES and not is_unsized_array(kind)
+    return product_word(kind) in PRODUCT_NAMES and not is_unsized_array(kind)
 
 
 def _price_doubt(project: Project, kind: str) -> Message | None:
@@ -127,7 +132,9 @@ def _price_doubt(project: Project, kind: str) -> Message | None:
         return msg("An example price")
     if project.prices.carried_from(kind) is not None:
         return msg("Entered for another part, and not confirmed")
-    return msg("Priced for this client's VMs") if kind.startswith("replication-product/") else None
+    if isinstance(specification_of(kind), ReplicationProductSpec):
+        return msg("Priced for this client's VMs")
+    return None
 
 
 def _currency(project: Project) -> str:

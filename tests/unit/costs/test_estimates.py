@@ -3,15 +3,22 @@
 import pytest
 
 from designer.base.texts import msg
+from designer.costs.bill import billed_parts
 from designer.costs.difference import cost_difference
 from designer.costs.estimates import EstimateKind, Estimator
+from designer.costs.kind_texts import PRODUCT_NAMES
 from designer.costs.parts import BomItem, PartGroup, parts_of
+from designer.costs.specifications import LumpSumSpec, product_word, specification_of
 from designer.costs.total import total_of
-from designer.model.prices import EditedRate, ListedPrice, Price, PriceList, Rate
-from designer.model.storage.catalogue import OFFERED
+from designer.model.era import Era
+from designer.model.prices import EditedRate, ListedPrice, NamedCost, Price, PriceList, Rate
+from designer.model.storage.catalogue import CHOICES, OFFERED, ON_POOLS
+from designer.model.surroundings import ExternalBox
 from designer.planning.blueprint import Blueprint
+from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built
 from tests.support.product_designs import design_on
+from tests.support.shipped import sample_project
 
 SMALL, LARGE = "server/Xeon/2x16/524288/2x32000/25000+25000/", "server/Xeon/2x16/786432/2x32000/25000+25000/"
 ARRAY = "array/SAN/2/40960"
@@ -88,12 +95,30 @@ def test_a_kind_that_gives_no_size_has_no_estimate_and_scales_none(kind):
     assert estimate(SMALL, quoted(kind, 5)).once == 21_040
 
 
-@pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
-def test_every_bought_part_of_every_product_has_an_estimate(product):
-    design = design_on(product)
-    estimated = {cost.part.kind for cost in total_of(design).parts if cost.amount > 0}
+def assert_only_lump_sums_lack_an_estimate(design):
+    """Any other part without an estimate would count as zero in the ranking."""
+    prices = PriceList(named_costs=(NamedCost(name="Training"),))
+    kinds = {part.kind for part in billed_parts(design, prices)}
+    lump_sums = {kind for kind in kinds if isinstance(specification_of(kind), LumpSumSpec)}
 
-    assert estimated == {part.kind for part in parts_of(design)} - {"other"}
+    assert {cost.part.kind for cost in total_of(design, prices).parts if cost.amount > 0} == kinds - lump_sums
+    assert {product_word(kind) for kind in kinds - lump_sums} <= set(PRODUCT_NAMES)
+
+
+@pytest.mark.parametrize("product", dict.fromkeys((*OFFERED, *CHOICES, *ON_POOLS)), ids=lambda product: product.id)
+def test_every_bought_part_of_every_product_has_an_estimate(product):
+    if product.is_for_one_site:
+        design = built(Blueprint(2, 0, era=Era.W2025, storage=StorageChoice(product)))
+    else:
+        design = design_on(product)
+
+    assert_only_lump_sums_lack_an_estimate(design.evolve(boxes=(ExternalBox(id="ups", name="UPS"),)))
+
+
+@pytest.mark.parametrize("name", ["active-active", "stretch-or-replicate"])
+def test_every_bought_part_of_a_sample_has_an_estimate(name):
+    for design in sample_project(name).designs:
+        assert_only_lump_sums_lack_an_estimate(design)
 
 
 def test_a_price_that_was_carried_to_another_size_is_a_quotation_for_the_size_that_it_came_from():

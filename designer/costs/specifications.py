@@ -1,0 +1,195 @@
+"""Read the specification that a part's kind spells out. No other module takes a priced kind apart.
+
+A *kind* is a string, because projects store it as the key of their price list. Its first word names the product, and
+the others its size: ``switch/48/pfc`` is a switch with 48 ports and PFC. ``specification_of`` reads it as
+``SwitchSpec(48, has_pfc=True, model="")``. A name may itself hold slashes, as in ``array/FlashArray//X50 R4/2/40960``,
+so it takes the words that the figures leave. The kinds are spelled in ``parts`` and ``model.project_data.part_kinds``.
+"""
+
+from enum import StrEnum
+from functools import lru_cache
+
+from designer.base.record import record
+from designer.costs.licences import Metric
+from designer.model.project_data.part_kinds import SURVIVORS
+from designer.model.witness import WitnessKind
+
+_MOST_DIGITS = 15
+
+
+@record
+class EqualUnits:
+    """``2x16``: a count of sockets, adapters or drives, and the cores, Mbit/s or GiB of each."""
+
+    count: int
+    size: int
+
+
+@record
+class ServerSpec:
+    cpu_family: str
+    processors: EqualUnits
+    memory_mib: int
+    hbas: EqualUnits | None
+    nic_rates_mbit: tuple[int, ...]
+    drives: EqualUnits | None
+
+
+@record
+class ArraySpec:
+    """Only files before format 11 have an array without a capacity, or one that ``is_for_survivors``."""
+
+    model: str
+    storage_processors: int
+    capacity_gib: int | None
+    is_for_survivors: bool = False
+
+
+@record
+class LocalDisksSpec:
+    usable_gib: int
+
+
+@record
+class SwitchSpec:
+    ports: int
+    has_pfc: bool
+    model: str
+
+
+@record
+class CircuitSpec:
+    """A link from a carrier. Only a replication link has ``paths``; its rate is that of all of them together."""
+
+    rate_mbit: int
+    distance_km: int
+    paths: int | None = None
+
+
+@record
+class LicenceSpec:
+    product: str
+    metric: Metric
+
+    @property
+    def is_windows(self) -> bool:
+        return self.product.startswith("Windows")
+
+
+@record
+class ReplicationProductSpec:
+    name: str
+
+
+@record
+class WitnessSpec:
+    witness_kind: WitnessKind
+
+
+class OneSizeSpec(StrEnum):
+    """The parts that come in one size. The value is the whole kind."""
+
+    FABRIC = "fabric"
+    MEDIATOR = "mediator"
+    WITNESS_LINK = "witness-link"
+
+
+@record
+class LumpSumSpec:
+    """A box, a named cost or another sum that the architect types. It has no size, and so no estimate."""
+
+
+PartSpec = (
+    ServerSpec
+    | ArraySpec
+    | LocalDisksSpec
+    | SwitchSpec
+    | CircuitSpec
+    | LicenceSpec
+    | ReplicationProductSpec
+    | WitnessSpec
+    | OneSizeSpec
+    | LumpSumSpec
+)
+
+
+class _MisspelledKindError(Exception):
+    """A word of a kind is not the number or the choice that belongs in its place."""
+
+
+@lru_cache(maxsize=1024)
+def specification_of(kind: str) -> PartSpec | None:
+    """Return None for an unknown or misspelled kind. A file may hold one, but no part of a design may have one."""
+    try:
+        return _read(kind.split("/"))
+    except _MisspelledKindError:
+        return None
+
+
+def product_word(kind: str) -> str:
+    """Return the first word, such as ``server``."""
+    return kind.partition("/")[0]
+
+
+def size_words(kind: str) -> str:
+    """Return all that follows the first word."""
+    return kind.partition("/")[2]
+
+
+def is_unsized_array(kind: str) -> bool:
+    """Whether the kind is that of an array without its capacity, as files before format 11 have it."""
+    spec = specification_of(kind)
+    return isinstance(spec, ArraySpec) and spec.capacity_gib is None
+
+
+def is_windows_licence(kind: str) -> bool:
+    spec = specification_of(kind)
+    return isinstance(spec, LicenceSpec) and spec.is_windows
+
+
+def _read(words: list[str]) -> PartSpec | None:  # noqa: C901, PLR0911, PLR0912 - one case a kind
+    match words:
+        case ["server", *family, processors, memory_mib, hbas, nics, drives]:
+            return ServerSpec(
+                cpu_family="/".join(family),
+                processors=_equal_units(processors),
+                memory_mib=_number(memory_mib),
+                hbas=_equal_units(hbas) if hbas else None,
+                nic_rates_mbit=tuple(map(_number, nics.split("+"))) if nics else (),
+                drives=_equal_units(drives) if drives else None,
+            )
+        case ["array", *model, processors, capacity]:
+            is_for_survivors = capacity == SURVIVORS
+            capacity_gib = _number(capacity) if capacity and not is_for_survivors else None
+            return ArraySpec("/".join(model), _number(processors), capacity_gib, is_for_survivors)
+        case ["own-disks", usable_gib]:
+            return LocalDisksSpec(_number(usable_gib))
+        case ["switch", ports, pfc, *model]:
+            return SwitchSpec(_number(ports), has_pfc=bool(pfc), model="/".join(model))
+        case ["replication-link", paths, rate_mbit, km]:
+            return CircuitSpec(_number(rate_mbit), _number(km), _number(paths))
+        case ["network-link" | "third-site-link" | "inter-switch-link", rate_mbit, km]:
+            return CircuitSpec(_number(rate_mbit), _number(km))
+        case ["licence", *product, metric] if metric in tuple(Metric):
+            return LicenceSpec("/".join(product), Metric(metric))
+        case ["replication-product", *name]:
+            return ReplicationProductSpec("/".join(name))
+        case ["witness", witness_kind] if witness_kind in tuple(WitnessKind):
+            return WitnessSpec(WitnessKind(witness_kind))
+        case [word] if word in tuple(OneSizeSpec):
+            return OneSizeSpec(word)
+        case ["box" | "named-cost" | "all-licences" | "other", *_]:
+            return LumpSumSpec()
+        case _:
+            return None
+
+
+def _equal_units(word: str) -> EqualUnits:
+    count, _, size = word.partition("x")
+    return EqualUnits(_number(count), _number(size))
+
+
+def _number(word: str) -> int:
+    if not word.isdecimal() or len(word) > _MOST_DIGITS:  # a longer one could overflow an estimate
+        raise _MisspelledKindError(word)
+    return int(word)
