@@ -2,7 +2,8 @@
 
 A name or an architect's text can have any length, and Czech is longer than English. Text that is too long for its
 box is first set smaller, down to a size that a room can still read. What then remains too long is cut with an
-ellipsis; the speaker's notes have it in full.
+ellipsis; the speaker's notes have the sentences in full. An *essential* paragraph, such as the sentence that decides
+between the variants, is cut only after all others in its box have gone.
 """
 
 from collections.abc import Sequence
@@ -61,24 +62,37 @@ def fitted_text(area: SlideTextBox, ruler: TextRuler) -> SlideTextBox:
         if has_whole_words and text_height(paragraphs, box.width, ruler) <= box.height:
             break
     while text_height(paragraphs, box.width, ruler) > box.height:
-        longest = max(paragraphs, key=lambda paragraph: len(paragraph.text))
-        if len(lines_of(longest, box.width, ruler)) == 1:
-            paragraphs.pop()
-        else:
-            paragraphs[paragraphs.index(longest)] = _cut(longest)
+        paragraphs = _shortened(paragraphs, box.width, ruler)
     return replace(area, paragraphs=tuple(paragraphs))
 
 
-def fitted_table(table: SlideTable, ruler: TextRuler) -> SlideTable:
-    """Give the rows the heights that their texts need, in a size at which they fit the table's box if any does."""
+def least_text_height(paragraphs: Sequence[SlideText], width: float, ruler: TextRuler) -> float:
+    """Return the height of the paragraphs in the smallest size, with nothing cut."""
+    return text_height([_shrunk(paragraph, _SHRINK_STEPS[-1]) for paragraph in paragraphs], width, ruler)
+
+
+def fitted_table(table: SlideTable, ruler: TextRuler, most_height: float | None = None) -> SlideTable:
+    """Give the rows the heights that their texts need, in a size at which they fit the table's box if any does.
+
+    In the smallest size the table may outgrow its box. Beyond ``most_height``, its cells are cut, down to one line.
+    """
+    widths = table.column_widths
+    box_height = table.box.height if most_height is None else min(table.box.height, most_height)
     for share in _SHRINK_STEPS:
-        rows = tuple(tuple(_shrunk(cell, share) for cell in row) for row in table.rows)
-        heights = tuple(_row_height(row, table.column_widths, ruler) for row in rows)
-        if sum(heights) <= table.box.height:
+        rows = [tuple(_shrunk(cell, share) for cell in row) for row in table.rows]
+        heights = [_row_height(row, widths, ruler) for row in rows]
+        if sum(heights) <= box_height:
             break
-    air = min(max(table.box.height - sum(heights), 0.0) / len(heights), _MOST_AIR)
-    heights = tuple(height + air for height in heights)
-    return replace(table, box=replace(table.box, height=sum(heights)), rows=rows, row_heights=heights)
+    while most_height is not None and sum(heights) > most_height:
+        tallest = heights.index(max(heights))
+        shorter_row = _one_line_shorter(rows[tallest], widths, ruler)
+        if shorter_row == rows[tallest]:
+            break
+        rows[tallest] = shorter_row
+        heights[tallest] = _row_height(shorter_row, widths, ruler)
+    air = min(max(box_height - sum(heights), 0.0) / len(heights), _MOST_AIR)
+    row_heights = tuple(height + air for height in heights)
+    return replace(table, box=replace(table.box, height=sum(row_heights)), rows=tuple(rows), row_heights=row_heights)
 
 
 def fitted_box(picture: Rect, room: Rect) -> Rect:
@@ -86,6 +100,34 @@ def fitted_box(picture: Rect, room: Rect) -> Rect:
     scale = min(room.width / picture.width, room.height / picture.height)
     width, height = picture.width * scale, picture.height * scale
     return Rect(room.centre.x - width / 2, room.centre.y - height / 2, width, height)
+
+
+def _shortened(paragraphs: list[SlideText], width: float, ruler: TextRuler) -> list[SlideText]:
+    """Cut the longest paragraph that may give way; if that has only one line, drop the last of them."""
+    places = [place for place, paragraph in enumerate(paragraphs) if not paragraph.is_essential]
+    if not places:
+        places = list(range(len(paragraphs)))
+    longest = max(places, key=lambda place: len(paragraphs[place].text))
+    shortened = list(paragraphs)
+    if len(lines_of(paragraphs[longest], width, ruler)) == 1:
+        del shortened[places[-1]]
+    else:
+        shortened[longest] = _cut(paragraphs[longest])
+    return shortened
+
+
+def _one_line_shorter(row: Sequence[SlideText], widths: Sequence[float], ruler: TextRuler) -> tuple[SlideText, ...]:
+    """Cut the cells that have the most lines. A row of one line stays as it is."""
+    rooms = [width - 2 * CELL_PADDING_X for width in widths]
+    line_count = max(len(lines_of(cell, room, ruler)) for cell, room in zip(row, rooms, strict=True))
+    allowed_lines = max(line_count - 1, 1)
+    cells = []
+    for cell, room in zip(row, rooms, strict=True):
+        shown = cell
+        while len(lines_of(shown, room, ruler)) > allowed_lines:
+            shown = _cut(shown)
+        cells.append(shown)
+    return tuple(cells)
 
 
 def _words_fit(paragraph: SlideText, width: float, ruler: TextRuler) -> bool:

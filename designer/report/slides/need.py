@@ -79,7 +79,9 @@ def _tiers_table(
         texts = (msg("{value}", value=len(group.vms)), *_limits(group, tier_targets(design, group.tier, case)))
         rows.append((Cell(group.title, strong=True), *map(Cell, texts)))
     widths = [share * _TIERS.width for share in (0.22, 0.12, 0.33, 0.33)]
-    return typesetter.table(_TIERS, widths, rows, msg("The targets of each tier"), size=BODY_SIZE)
+    return typesetter.table(
+        _TIERS, widths, rows, msg("The targets of each tier"), size=BODY_SIZE, most_height=_TIERS.height
+    )
 
 
 def _limits(group: TierGroup, targets: RecoveryTargets | None) -> tuple[Message, Message]:

@@ -2,9 +2,11 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
+from math import ceil
 
 from designer.assessment.assess import Assessment
-from designer.base.texts import msg, sentences
+from designer.base.record import record
+from designer.base.texts import Message, msg, sentences
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
@@ -18,12 +20,21 @@ from designer.report.sections.story.variant_figures import (
     targets_cell,
 )
 from designer.report.sections.variants import alt_text
-from designer.report.slides.deck import BODY_BOX, CELL_PADDING_X, Slide, SlidePicture, SlideTopic
-from designer.report.slides.fitting import fitted_box
+from designer.report.slides.deck import (
+    BODY_BOX,
+    CELL_PADDING_X,
+    Slide,
+    SlidePicture,
+    SlideText,
+    SlideTextBox,
+    SlideTopic,
+)
+from designer.report.slides.fitting import fitted_box, least_text_height
 from designer.report.slides.typesetter import SlideTypesetter, below, side_by_side
 
 _TITLES_WIDTH = 216.0
 _TEXT_SIZE, _NOTE_SIZE = 16.0, 12.0
+_GAP = 10
 _MINIATURES = Rect(BODY_BOX.x + _TITLES_WIDTH, BODY_BOX.y, BODY_BOX.width - _TITLES_WIDTH, 124)
 _TABLE = Rect(BODY_BOX.x, _MINIATURES.bottom + 6, BODY_BOX.width, 190)
 
@@ -38,23 +49,58 @@ def options_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | 
     miniatures = [_miniature(variant, column, typesetter) for variant, column in zip(variants, columns, strict=True)]
     widths = (_TITLES_WIDTH, *(column.width for column in columns))
     chosen_column = 1 + [variant.design.id for variant in variants].index(advice.chosen.design.id)
-    table = typesetter.table(
-        _TABLE, widths, _rows(figures, variants), msg("Key figures"), size=_TEXT_SIZE, tinted_column=chosen_column
-    )
 
     own_reason = typesetter.translator.render(advice.evidence.project.recommendation_reason.strip())
-    reason = ranking.deciding
-    if advice.is_overruled:
-        reason = sentences(*advice.reasons(own_reason, is_brief=True))
-    steps_up = [step for step in advice.steps if step is ranking.step_up]  # the table shows what a step down misses
-    gains = (sentences(msg("{title}.", title=step.title), step.brief) for step in steps_up)
-    remark = typesetter.body(sentences(reason, *gains, *advice.ranking_caveats), _TEXT_SIZE)
+    remark = _remark(advice, ranking.deciding, own_reason)
     footnote = typesetter.aside(sentences(*figures.notes), _NOTE_SIZE)
-    text = typesetter.area(below(table.box, BODY_BOX, 10), (remark, footnote))
+
+    # Long labels make the table taller, but it must leave room for the deciding sentence and the footnote.
+    deciding = typesetter.body(remark.deciding, _TEXT_SIZE)
+    reserved_height = ceil(least_text_height((deciding, footnote), BODY_BOX.width, typesetter.ruler)) + _GAP
+    table = typesetter.table(
+        _TABLE,
+        widths,
+        _rows(figures, variants),
+        msg("Key figures"),
+        size=_TEXT_SIZE,
+        tinted_column=chosen_column,
+        most_height=BODY_BOX.bottom - _TABLE.y - reserved_height,
+    )
+    text = _text_area(below(table.box, BODY_BOX, _GAP), remark, footnote, typesetter)
 
     steps = (sentences(msg("{title}.", title=step.title), step.text) for step in advice.steps)
     notes = (sentences(*advice.reasons(own_reason, is_brief=False)), *steps, *advice.ranking_caveats)
     return typesetter.slide(SlideTopic.OPTIONS, headline, (table, *miniatures, text), notes)
+
+
+@record
+class _Remark:
+    """The sentences under the table, around the one that decides."""
+
+    before: tuple[Message, ...]
+    deciding: Message
+    after: tuple[Message, ...]
+
+
+def _remark(advice: ClientAdvice, deciding: Message, own_reason: str) -> _Remark:
+    before: list[Message] = []
+    if advice.is_overruled:  # the architect's reason then comes first, and the ranking's last
+        *before, deciding = advice.reasons(own_reason, is_brief=True)
+    step_up = advice.ranking.step_up if advice.ranking else None  # the table shows what a step down misses
+    gains = [sentences(msg("{title}.", title=step.title), step.brief) for step in advice.steps if step is step_up]
+    return _Remark(tuple(before), deciding, (*gains, *advice.ranking_caveats))
+
+
+def _text_area(room: Rect, remark: _Remark, footnote: SlideText, typesetter: SlideTypesetter) -> SlideTextBox:
+    """Set the remark as one paragraph, unless that would cut the deciding sentence."""
+    deciding = replace(typesetter.body(remark.deciding, _TEXT_SIZE), is_essential=True)
+    joined = typesetter.body(sentences(*remark.before, remark.deciding, *remark.after), _TEXT_SIZE)
+    area = typesetter.area(room, (joined, footnote))
+    if any(deciding.text in paragraph.text for paragraph in area.paragraphs):
+        return area
+    # The sentences after it go, as they would have been cut anyway. The notes have them.
+    before = [typesetter.body(sentences(*remark.before), _TEXT_SIZE)] if remark.before else []
+    return typesetter.area(room, (*before, deciding, footnote))
 
 
 def _rows(figures: VariantFigures, variants: Sequence[Assessment]) -> list[list[Cell]]:

@@ -59,7 +59,7 @@ class SlideTypesetter:
         panel = SlideTextBox(box, paragraphs, VerticalAnchor.MIDDLE, is_centred=True, fill=Role.PRIMARY_TINT)
         return fitted_text(panel, self.ruler)
 
-    def table(
+    def table(  # noqa: PLR0913 - the table's options
         self,
         box: Rect,
         widths: Sequence[float],
@@ -68,10 +68,12 @@ class SlideTypesetter:
         *,
         size: float = DETAIL_SIZE,
         tinted_column: int | None = None,
+        most_height: float | None = None,
     ) -> SlideTable:
         """The table begins at the top of the box, and ends where its rows do."""
         texts = tuple(tuple(self.cell(cell, size) for cell in row) for row in rows)
-        return fitted_table(SlideTable(box, tuple(widths), (), texts, self.line(alt), tinted_column), self.ruler)
+        table = SlideTable(box, tuple(widths), (), texts, self.line(alt), tinted_column)
+        return fitted_table(table, self.ruler, most_height)
 
     def slide(self, topic: SlideTopic, title: Text, parts: Iterable[SlidePart], notes: Iterable[Text | None]) -> Slide:
         heading = self.area(TITLE_BOX, (self.heading(title, TITLE_SIZE),), VerticalAnchor.MIDDLE)

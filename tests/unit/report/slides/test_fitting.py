@@ -12,10 +12,13 @@ from designer.model.project import Project
 from designer.model.project_data.register import DocumentDetails
 from designer.planning.blueprint import Blueprint, build
 from designer.report.evidence import gather
+from designer.report.sections.story.advice import ClientAdvice
 from designer.report.slides.compose import build_deck
 from designer.report.slides.deck import SLIDE, SlideText, SlideTextBox, SlideTopic
 from designer.report.slides.fitting import fitted_box, fitted_text
+from designer.report.slides.options import options_slide
 from designer.report.slides.scene import slide_marks
+from designer.report.slides.typesetter import SlideTypesetter
 
 RULER = BundledRuler()
 BOX = Rect(0, 0, 300, 60)
@@ -61,3 +64,23 @@ def test_long_names_and_texts_neither_leave_the_slide_nor_overlap(language):
     notes = {slide.topic: slide.notes for slide in deck.slides}
     assert long in notes[SlideTopic.NEED]
     assert long in notes[SlideTopic.DECISION]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("language", "own_reason"), [("cs", ""), ("en", "The client prefers it. " * 60)], ids=["cs", "en"]
+)
+def test_the_deciding_sentence_stays_under_a_table_of_the_longest_labels(language, own_reason):
+    label = "Roztažený cluster se synchronní replikací, rozšířenou pamětí a witnessem ve třetí lokalitě zákazníka"
+    designs = tuple(build(Blueprint(nodes, 1, vms=2)).evolve(label=f"{nodes}+1 {label}") for nodes in (1, 2, 3, 4))
+    project = Project(designs=designs)
+    if own_reason:
+        project = project.evolve(recommended=designs[-1].id, recommendation_reason=own_reason)
+    evidence = gather(project, translator(language), RULER)
+    typesetter = SlideTypesetter(evidence.translator, RULER)
+
+    table, *_, text = options_slide(ClientAdvice(evidence), typesetter).parts
+
+    deciding = typesetter.line(evidence.compared.recommendation.deciding)
+    assert any(deciding in paragraph.text for paragraph in text.paragraphs)
+    assert table.box.bottom < text.box.y
