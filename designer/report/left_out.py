@@ -1,14 +1,14 @@
 """What a client will also have to pay for, although the bill does not list it.
 
-The architect can price any of it as a box or as a further cost. Such an item has only the name that was typed, so its
-name decides: a cost called "Migration of the VMs" takes the migration off the list.
+The architect can price any of it as a box or as a further cost. Such a *named item* has only the name that was typed,
+and a name does not tell what a price covers: "Backup power" is no backup. So named items take nothing off the list.
+Where the bill has any, the sentences about the list make an exception for them instead. Only a box with the backup
+icon says what it is.
 """
-
-import re
 
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg_in
-from designer.costs.bill import CostFigure, billed_costs
+from designer.costs.bill import CostFigure, PricedPart, billed_costs
 from designer.model.design import Design
 from designer.model.link import LinkProtocol
 from designer.model.node import Edition
@@ -30,46 +30,31 @@ _CABLING = msg_in("left out of the bill", "cabling")
 _RACKS = msg_in("left out of the bill", "server cabinets")
 _CALS = msg_in("left out of the bill", "CALs")
 
-_NAMES = {
-    BACKUP: r"back-?up|záloh",
-    FCIP_GATEWAYS: r"\bFCIP\b",
-    _MIGRATION: r"migra",
-    _SERVICES: r"\bservices\b|služby|instal|implement",
-    _MONITORING: r"monitoring|dohled",
-    _GUEST_LICENCES: r"\bWindows\b.*licen|licen.*\bWindows\b",
-    _SQL_LICENCES: r"\bSQL\b.*licen|licen.*\bSQL\b",
-    _CORE_SWITCHES: r"core switch|páteřní",
-    _SWITCHES: r"switch",
-    _CABLING: r"cabl|kabel",
-    _RACKS: r"\brack|cabinet|rozvaděč",
-    _CALS: r"\bCALs?\b",
-}
-"""What an item of each kind is called, in English or Czech."""
-
 
 def left_out_of_bill(assessment: Assessment) -> tuple[Message, ...]:
     """Return short lower-case nouns, the most important first."""
-    return left_out_of(assessment.design, billed_costs(assessment.design, assessment.prices))
+    return left_out_of(assessment.design)
 
 
-def left_out_of(design: Design, cost: CostFigure | None) -> tuple[Message, ...]:
-    """The same for a bill with these costs."""
-    return tuple(need for need in _further_needs(design) if not priced_as(need, design, cost))
+def left_out_of(design: Design) -> tuple[Message, ...]:
+    needs = _further_needs(design)
+    if priced_backup_boxes(design):
+        needs.remove(BACKUP)
+    return tuple(needs)
 
 
-def priced_as(need: Message, design: Design, cost: CostFigure | None) -> tuple[str, ...]:
-    """Name the boxes and further costs that have a price and are of this kind."""
-    names = []
-    for box in design.shown_boxes:
-        has_icon = need == BACKUP and box.icon is BoxIcon.BACKUP
-        if box.price.is_entered and (has_icon or _is_called(need, box.name)):
-            names.append(box.name)
-    costs = [str(item.part.title) for item in cost.named] if cost else []
-    return *names, *(name for name in costs if _is_called(need, name))
+def priced_backup_boxes(design: Design) -> tuple[str, ...]:
+    """Return the names of the boxes that have the backup icon and a price."""
+    return tuple(box.name for box in design.shown_boxes if box.icon is BoxIcon.BACKUP and box.price.is_entered)
 
 
-def _is_called(need: Message, name: str) -> bool:
-    return re.search(_NAMES[need], name, re.IGNORECASE) is not None
+def named_items(cost: CostFigure | None) -> tuple[PricedPart, ...]:
+    """Return the boxes and further costs of a bill."""
+    return () if cost is None else (*cost.boxes, *cost.named)
+
+
+def has_named_items(assessment: Assessment) -> bool:
+    return bool(named_items(billed_costs(assessment.design, assessment.prices)))
 
 
 def _further_needs(design: Design) -> list[Message]:

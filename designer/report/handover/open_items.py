@@ -8,7 +8,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.costs.kind_texts import quoted_details
 from designer.costs.lost_prices import quoted_in_other_size
 from designer.costs.price_rows import price_rows, sized_title
-from designer.report.left_out import FCIP_GATEWAYS, left_out_of_bill
+from designer.report.left_out import FCIP_GATEWAYS, has_named_items, left_out_of_bill
 from designer.report.open_points import open_errors, placeholders_in
 from designer.report.profile import Profile
 from designer.report.stated_facts import text_warnings
@@ -54,8 +54,7 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
         text = msg("The automatic sizes of {variants} are out of date; Resize updates them.", variants=labels)
         yield OpenItem(text, CheckPlace.REQUIREMENTS)
     if FCIP_GATEWAYS in left_out_of_bill(subject.assessment):
-        text = msg("Fibre Channel between the sites needs FCIP gateways. They are not in the bill.")
-        yield OpenItem(text, CheckPlace.PRICES)
+        yield OpenItem(_gateways_text(subject), CheckPlace.PRICES)
     suggestion = subject.comparison and subject.comparison.suggestion
     if suggestion and subject.assessment.meets_targets:
         yield OpenItem(sentences(suggestion.sentence, msg("It would then rank first.")), CheckPlace.COMPARE)
@@ -72,6 +71,12 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
             names=names,
         )
         yield OpenItem(text, CheckPlace.VERSIONS)
+
+
+def _gateways_text(subject: DocumentSubject) -> Message:
+    if has_named_items(subject.assessment):
+        return msg("Fibre Channel between the sites needs FCIP gateways. Check that the bill has them.")
+    return msg("Fibre Channel between the sites needs FCIP gateways. They are not in the bill.")
 
 
 def _price_items(subject: DocumentSubject) -> Iterator[OpenItem]:

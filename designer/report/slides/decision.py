@@ -13,10 +13,10 @@ from designer.costs.bill import money_text
 from designer.costs.parts import listed_parts
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
-from designer.report.left_out import left_out_of_bill
+from designer.report.left_out import has_named_items, left_out_of_bill
 from designer.report.sections.hld.circuits import circuit_orders, circuits_text
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.sections.story.headlines import risks_headline
+from designer.report.sections.story.headlines import decision_headline, risks_headline
 from designer.report.sections.story.implementation import phase_names
 from designer.report.sections.story.told_risks import told_risks
 from designer.report.slides.deck import BODY_BOX, Slide, SlideText, SlideTopic
@@ -65,7 +65,7 @@ def decision_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide |
         typesetter.panel(box, typesetter.heading(name, DETAIL_SIZE, Role.PRIMARY))
         for box, name in zip(side_by_side(_PHASES, len(names), gap=10), names, strict=True)
     ]
-    headline = msg("We ask you to approve {label}", label=chosen.design.label)
+    headline = decision_headline(chosen.design)
     parts = (typesetter.area(_ORDER, paragraphs), *steps)
     return typesetter.slide(SlideTopic.DECISION, headline, parts, (advice.headline, request, *caveats))
 
@@ -77,7 +77,10 @@ def _order(advice: ClientAdvice) -> Iterator[Message]:
     if advice.ranking is not None and not advice.is_overruled and advice.ranking.depends_on is not None:
         yield advice.ranking.depends_on
     yield _price(chosen)
-    if left_out := left_out_of_bill(chosen)[:_MOST_LEFT_OUT]:
+    left_out = left_out_of_bill(chosen)[:_MOST_LEFT_OUT]
+    if has_named_items(chosen):
+        yield msg("Unless the bill lists them, the price leaves out {items}, among other things.", items=left_out)
+    else:
         yield msg("The price leaves out {items}, among other things.", items=left_out)
 
 

@@ -81,13 +81,31 @@ def with_automatic_links(design):
 
 def test_the_bill_leaves_out_what_has_no_price():
     box = ExternalBox(id="box", name="Veeam", icon=BoxIcon.BACKUP, price=Price(once=9000))
-    move, unpriced = NamedCost(name="Migrace VM", price=Price(once=5000)), NamedCost(name="Installation")
 
     assert left_out(SMALL)[:3] == ["backup", "the migration of the VMs", "installation services"]
-    assert left_out(SMALL.evolve(boxes=(box,)), move, unpriced)[0] == "installation services"
+    assert left_out(SMALL.evolve(boxes=(box,)))[0] == "the migration of the VMs"
     assert "FCIP gateways" in left_out(changed_all(SMALL, "replication_links", protocol=LinkProtocol.FCIP))
     assert "immutable copy, are not in the bill" in plain(backup_section(SMALL).blocks[0].text)
     assert "the bill has only “Veeam”" in plain(backup_section(SMALL.evolve(boxes=(box,))).blocks[0].text)
+
+
+@pytest.mark.parametrize(
+    "name", ["Backup power (UPS)", "Backup internet line", "Remote Desktop Services licences", "KVM switch"]
+)
+def test_a_typed_name_takes_nothing_off_the_exclusions(name):
+    box = ExternalBox(id="box", name=name, price=Price(once=900))
+
+    assert left_out(SMALL, NamedCost(name=name, price=Price(once=900))) == left_out(SMALL)
+    assert left_out(SMALL.evolve(boxes=(box,))) == left_out(SMALL)
+
+
+def test_the_exclusions_make_an_exception_for_items_that_the_architect_named():
+    prices = PriceList(named_costs=(NamedCost(name="Backup and migration", price=Price(once=900)),))
+
+    opener = purchase_section(Assessment(SMALL, prices=prices)).blocks[0].text
+
+    assert "Not included, unless the bill has an item for them: backup, the migration" in plain(opener)
+    assert "are extra, unless the bill lists them" in plain(backup_section(SMALL, prices).blocks[0].text)
 
 
 def test_the_closing_chapters_open_with_a_sentence_and_give_the_architect_no_orders():

@@ -21,7 +21,7 @@ from designer.replica.sizing import replicated_vms
 from designer.report.by_kind import POOL_ALERT, texts_for
 from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Bullets, Paragraph, Section
-from designer.report.left_out import BACKUP, priced_as
+from designer.report.left_out import named_items, priced_backup_boxes
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.runbook.provisioning.encryption import encrypts_migrations
 from designer.storage.capacity.logs import log_volumes
@@ -92,8 +92,14 @@ def _need_for_backup(design: Design) -> tuple[Message, ...]:
 
 
 def _backup_in_bill(design: Design, prices: PriceList) -> Message:
-    if items := priced_as(BACKUP, design, billed_costs(design, prices)):
-        return msg("For backup, the bill has only {items}.", items=tuple(msg("“{title}”", title=it) for it in items))
+    boxes = tuple(msg("“{title}”", title=name) for name in priced_backup_boxes(design))
+    has_other_named_items = len(named_items(billed_costs(design, prices))) > len(boxes)
+    if boxes and has_other_named_items:
+        return msg("For backup, the bill has {items}.", items=boxes)
+    if boxes:
+        return msg("For backup, the bill has only {items}.", items=boxes)
+    if has_other_named_items:
+        return msg("Backup software, storage and any off-site or immutable copy are extra, unless the bill lists them.")
     return msg("Backup software and storage, including any off-site or immutable copy, are not in the bill.")
 
 

@@ -145,6 +145,10 @@ def risks_headline(assessment: Assessment) -> Message:
     return msg("No single failure loses data, but risks remain in {label}", label=label)
 
 
+def decision_headline(design: Design) -> Message:
+    return msg("We ask you to approve {label}", label=design.label)
+
+
 def _condition(effect: Effect, design: Design) -> Message:
     site = next((site for site in design.sites if effect.event == f"site:{site.id}"), None)
     if site is None:

@@ -16,7 +16,7 @@ from designer.comparison.summary import answers
 from designer.comparison.summary.key_rows import cost_reference
 from designer.costs.bill import money_text
 from designer.report.content import Cell, Tone
-from designer.report.left_out import left_out_of_bill
+from designer.report.left_out import has_named_items, left_out_of_bill
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.terms import JUDGEMENT
@@ -69,8 +69,8 @@ class VariantFigures:
             notes.append(msg("{title}.", title=msg("Example prices")))
         if cost is not None and (uncounted := uncounted_cost_text([variant.design for variant in self.variants])):
             notes.append(uncounted)
-        if self._chosen.total.typed_amount and (left_out := left_out_of_bill(self._chosen)):
-            notes.append(msg("Items such as {item} are extra.", item=left_out[0]))
+        if self._chosen.total.typed_amount:
+            notes.append(_extras_note(self._chosen))
         return tuple(notes)
 
     def cost(self, variant: Assessment) -> Cell:
@@ -81,6 +81,12 @@ class VariantFigures:
         if total.is_estimated and len(self.variants) == 1:
             return Cell(msg("{amount} priced so far", amount=money_text(total.typed_amount, total.currency)))
         return Cell(answers.cost(variant, self._reference, self.variants).text)
+
+
+def _extras_note(chosen: Assessment) -> Message:
+    if has_named_items(chosen):
+        return msg("Items outside the bill are extra.")
+    return msg("Items such as {item} are extra.", item=left_out_of_bill(chosen)[0])
 
 
 def server_failure_cell(variant: Assessment) -> Cell:
