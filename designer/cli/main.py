@@ -44,7 +44,7 @@ COMMANDS: dict[str, Message] = {
     "sweep": msg("evaluate all m+n, witness and vote configurations and list the Pareto-optimal ones"),
     "explore": msg("inject every fault at every step and verify the model's safety invariants"),
     "calibrate": msg("compare the pre-copy model with measured migrations"),
-    "report": msg("generate the design document as PDF, Word or Excel"),
+    "report": msg("generate the design document (PDF, Word, Excel) or the slides"),
     "export": msg("write the documents, tables, runbook and diagram into a folder"),
     "draw": msg("export the diagram as an image, or for draw.io or yEd"),
     "animate": msg("export a simulation as an animation: HTML, GIF or MP4"),

@@ -79,7 +79,7 @@ def add_target_options(options: Options) -> None:
         metavar="M",
         about=msg("memory per node (default: enough for all VMs)"),
     )
-    growth = msg("growth of memory, vCPUs and disks (default: {value})", value=usual.growth_percent)
+    growth = msg("growth of the workload (default: {value})", value=usual.growth_percent)
     options.whole("--growth", 0, MOST_GROWTH_PERCENT, metavar="PERCENT", about=growth)
     ratio = msg(
         "vCPUs per physical core after the worst failure (default: {value})", value=Decimal(usual.vcpus_per_core)
