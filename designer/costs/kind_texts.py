@@ -75,8 +75,9 @@ def kind_text(kind: str) -> Message:
     title = PRODUCT_NAMES[product_word(kind)]
     spec = specification_of(kind)
     details: list[Message | str] = [kind] if spec is None else _details(spec)
-    for detail in filter(None, details):
-        title = msg("{first}, {second}", first=title, second=detail)
+    for detail in details:
+        if detail:
+            title = msg("{first}, {second}", first=title, second=detail)
     return title
 
 

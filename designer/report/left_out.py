@@ -1,13 +1,14 @@
 """What a client will also have to pay for, although the bill does not list it.
 
 The architect can price any of it as a box or as a further cost. Such a *named item* has only the name that was typed,
-and a name does not tell what a price covers: "Backup power" is no backup. So named items take nothing off the list.
-Where the bill has any, the sentences about the list make an exception for them instead. Only a box with the backup
-icon says what it is.
+and a name does not tell what a price covers: "Backup power" is no backup. So an entry leaves the list only for an
+item of exactly its name, such as "Installation services", or for a box with the backup icon. For all other named items,
+the sentences about the list make an exception.
 """
 
 from designer.assessment.assess import Assessment
-from designer.base.texts import Message, msg_in
+from designer.assets.translations import translator
+from designer.base.texts import LANGUAGES, Message, msg_in
 from designer.costs.bill import CostFigure, PricedPart, billed_costs
 from designer.model.design import Design
 from designer.model.link import LinkProtocol
@@ -33,14 +34,16 @@ _CALS = msg_in("left out of the bill", "CALs")
 
 def left_out_of_bill(assessment: Assessment) -> tuple[Message, ...]:
     """Return short lower-case nouns, the most important first."""
-    return left_out_of(assessment.design)
+    return left_out_of(assessment.design, billed_costs(assessment.design, assessment.prices))
 
 
-def left_out_of(design: Design) -> tuple[Message, ...]:
+def left_out_of(design: Design, cost: CostFigure | None) -> tuple[Message, ...]:
     needs = _further_needs(design)
     if priced_backup_boxes(design):
         needs.remove(BACKUP)
-    return tuple(needs)
+    typed_names = {str(item.part.title).strip().casefold() for item in named_items(cost)}
+    unlisted = [need for need in needs if typed_names.isdisjoint(_names_of(need))]
+    return tuple(unlisted or needs)  # the sentences need an entry, and their exception keeps them true
 
 
 def priced_backup_boxes(design: Design) -> tuple[str, ...]:
@@ -55,6 +58,11 @@ def named_items(cost: CostFigure | None) -> tuple[PricedPart, ...]:
 
 def has_named_items(assessment: Assessment) -> bool:
     return bool(named_items(billed_costs(assessment.design, assessment.prices)))
+
+
+def _names_of(need: Message) -> set[str]:
+    """Return the entry's words in each language, since the architect may have typed in any."""
+    return {translator(language).render(need).casefold() for language in LANGUAGES}
 
 
 def _further_needs(design: Design) -> list[Message]:

@@ -127,3 +127,10 @@ def test_no_default_site_name_is_capitalised_inside_a_sentence(sample):
 
     for translator in document_translators(evidence.project.document, ENGLISH):
         assert [text for text in map(translator.render, texts) if inside.search(text)] == []
+
+
+@pytest.mark.parametrize("name", ["Installation services", "instalační služby"])
+def test_a_cost_of_exactly_that_name_takes_an_entry_off_what_the_bill_leaves_out(name):
+    entries = left_out(SMALL, NamedCost(name=name, price=Price(once=9000)))
+
+    assert set(left_out(SMALL)) - set(entries) == {"installation services"}

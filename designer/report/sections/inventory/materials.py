@@ -168,7 +168,7 @@ def _total_title(cost: CostFigure | None) -> Message:
 
 def left_out_text(design: Design, cost: CostFigure | None) -> Message:
     """Say what the client needs besides the bill."""
-    items = left_out_of(design)
+    items = left_out_of(design, cost)
     if named_items(cost):
         return msg("Not included, unless the bill has an item for them: {items}.", items=items)
     if _priced(cost, OTHER):
