@@ -1,1 +1,13 @@
-"""Immutable values, messages, units and errors. Nothing here is specific to clusters."""
+"""The values and small tools that every other package builds on. Nothing here knows how a cluster works.
+
+Almost all data in the program is immutable, and an edit makes a changed copy. There are two main kinds of value: a
+``Frozen`` model (``frozen``) is validated and saved in the project file, and a ``@record`` (``record``) exists only in
+memory. Because a value never changes, whatever is computed from it can be cached with it: by ``cached_property``
+(``lazy``), or by ``memoize`` where the question has arguments.
+
+Text is a value too. ``msg("Node {node} fails", node="P1")`` returns a ``Message``, which stays untranslated until the
+window, the terminal or a document renders it (``texts``). ``units`` makes such messages for times, sizes and rates. A
+request that cannot be done raises a ``DesignerError``, with a message and a stable code (``errors``).
+
+Read ``frozen``, ``record`` and ``texts`` first.
+"""

@@ -1,4 +1,19 @@
-"""The one memoizer for results that describe an immutable value, such as a design or a failure case."""
+"""Cache the results of a function with the immutable value that they describe.
+
+The function's first argument is the *owner*, and the other arguments make the *key*. Since an owner never changes, a
+result never has to be invalidated. There are two places to keep the results::
+
+    @memoize()  # in self.answers, for as long as this object lives
+    def arrays_at_paths(self, node_id): ...
+
+    @memoize(same=is_)  # beside the function, for the last four designs only
+    def reach_in(design, down): ...
+
+The second form is for designs. The undo history keeps old designs alive, and would keep all their results with them.
+
+A ``key`` function lets calls with different arguments share a result. With ``lambda _, lun: lun.make``, for example,
+the function runs once for all LUNs that are configured alike.
+"""
 
 from collections.abc import Callable, Hashable
 from functools import wraps

@@ -1,4 +1,20 @@
-"""The ``@record`` decorator: a frozen dataclass with slots that is quicker to define."""
+"""The ``@record`` decorator, for immutable values that are not saved in the project file.
+
+A record is written and used like a frozen dataclass with slots::
+
+    @record
+    class Size:
+        width: int
+        height: int = 1
+
+    evolve(Size(3), height=2)  # Size(width=3, height=2)
+
+The difference is the cost of defining it. The program has hundreds of such classes, and a run uses few of their
+methods. So ``__init__``, ``__eq__`` and the others in ``_COMPILED`` begin as stubs. On its first call, a stub writes
+the source of the real method for the class's fields, compiles it and puts it in its own place.
+
+A record has no ``__dict__``, so a class that needs a ``cached_property`` is a ``dataclass(frozen=True)`` instead.
+"""
 
 from collections.abc import Callable
 from dataclasses import MISSING, Field, FrozenInstanceError, dataclass, field, fields

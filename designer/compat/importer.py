@@ -1,4 +1,13 @@
-"""The import hook that resolves the names in :mod:`designer.compat.old_names`."""
+"""The import hook that resolves the names in :mod:`designer.compat.old_names`.
+
+Each of the three tables there has its own mechanism:
+
+- ``MOVED_MODULES``: importing the old name puts the new module into ``sys.modules`` under that name too.
+- ``MOVED_NAMES``: the module that has lost a name gets a ``__getattr__``, which fetches it from its new place.
+- ``RETIRED_MEMBERS``: the class gets a descriptor, which fetches the method or property from ``retired_members``.
+
+The new place is imported only when the old name is used, so retired code adds nothing to the start-up time.
+"""
 
 import inspect
 import sys

@@ -1,4 +1,12 @@
-"""Supported import formats, in detection order."""
+"""Detect the format of an import file, and read it.
+
+``read`` tries the ``FORMATS`` in order, and takes the first that recognises the file. It returns that format and a
+``Reading``: the parsed file, from which ``drafted`` makes a design for any import options. Tables give an
+``EstateReading``, and drawings a ``DrawnReading``.
+
+A tool's export has fixed columns. A *plain list*, which somebody typed or scripted, has columns that the user may
+correct. It has no entry of its own in ``FORMATS``: it is tried under the last one, that of Hyper-V.
+"""
 
 from collections.abc import Callable
 from dataclasses import replace

@@ -1,4 +1,8 @@
-"""What every kind of storage answers. The kinds are in ``kinds``, and ``lookup`` finds that of a volume."""
+"""``StorageKind``: the traits and questions by which kinds of storage differ.
+
+A *trait* is a class attribute, such as ``has_mediator``. A question is a method, such as which stores are writable
+after a failure. The subclasses in ``kinds`` override both, and ``lookup.kind_of`` returns the kind of a volume.
+"""
 
 from typing import ClassVar
 

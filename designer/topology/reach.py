@@ -1,4 +1,16 @@
-"""Which nodes exchange heartbeats. Every cluster network carries them (docs/model/quorum.md)."""
+"""Which nodes exchange heartbeats. Every cluster network carries them (docs/model/quorum.md).
+
+The question is answered on a graph with two kinds of vertex. A *node class* stands for all nodes of a site that are on
+the same networks and switches, so 32 equally cabled nodes are one vertex. A *segment* is one cluster network on one
+switch (see ``segments``). Edges join a class to its segments, and segments to each other over peer links and
+inter-site links. Each edge carries the condition under which it works.
+
+Two classes *hear* each other if a path of working edges joins them. The path may lead through a third class, provided
+that one of its nodes is *connected*: up, and on some cluster network. A *partition* consists of the connected nodes of
+classes that hear each other. A node that is up but not connected is *isolated*, and forms a partition of its own.
+
+``Reach`` gives these answers in any algebra. For one set of failures, call ``partitions``.
+"""
 
 from collections.abc import Callable, Iterator, Mapping
 from itertools import product

@@ -1,4 +1,17 @@
-"""The document controller: the only object that changes the project. Views send commands and observe signals."""
+"""The document controller: the only object that changes the project. Views send commands and observe signals.
+
+An edit, ``controller.run(command)``, takes these steps:
+
+1. A gesture in progress on the canvas is cancelled, because it refers to the old project.
+2. ``revise`` applies the command, and repeats a changed fact of the client in the other variants. If the command is
+   refused, the project stays as it is and the reason becomes a notice.
+3. The ``Session`` records the new project as an undo step.
+4. Removed elements leave the selection, and ``document_changed`` carries both projects and their difference.
+
+The controller also holds the *view state* that several views share: the mode, the shown variant, the selection, the
+findings and the current run. That state is neither saved nor undone. The controller computes neither findings nor runs;
+others publish them through ``set_judgement`` and ``set_timeline``.
+"""
 
 from collections.abc import Callable, Iterable
 from dataclasses import replace

@@ -1,1 +1,4 @@
-"""The Compare, Simulate and Document pages."""
+"""The pages of the modes Requirements, Compare, Simulate and Document, in one sub-package each.
+
+The page of Design mode is :mod:`designer.app.canvas`. :mod:`designer.app.window.pages` builds the others on first use.
+"""

@@ -1,1 +1,4 @@
-"""Background jobs, garbage collection and single-instance start."""
+"""The process around the window: background jobs, garbage collection and the single running instance.
+
+``background`` is the module that other code uses. It runs jobs on threads, and heavy ones in a process (``worker``).
+"""

@@ -1,6 +1,12 @@
-"""Background tasks: run pure functions on thread and process pools, and deliver results on the GUI thread.
+"""Background tasks: run pure functions on threads or in worker processes, and deliver results on the GUI thread.
 
-Only the newest result of each channel is delivered. Never pass a widget, a QObject or mutable data to a job.
+A *job* is a function without arguments, and a *channel* is the name of what it computes::
+
+    tasks.submit("findings", partial(analyse, design), self._show_findings)
+
+Each submission takes the channel's next *ticket*, and only the outcome with the newest ticket is delivered. If the user
+edits again while the rules are running, the findings of the older design are thus dropped. A *heavy* job runs in a
+worker process, so it and its result must be picklable. Never pass a widget, a QObject or mutable data to a job.
 """
 
 import logging

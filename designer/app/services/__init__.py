@@ -1,1 +1,5 @@
-"""Services that every widget is given: preferences, icons, presets and notices."""
+"""Services that widgets share, such as preferences, icons, presets, notices and file dialogs.
+
+Start with ``context``: a widget is given an ``AppContext``, which holds the language, the colours and the services that
+have state.
+"""

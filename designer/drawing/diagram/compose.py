@@ -1,4 +1,16 @@
-"""Compose the diagram of a design as a scene, shared by the canvas, the document, image export and thumbnails."""
+"""Compose the overview diagram of a design as a ``Scene``.
+
+``compose`` is a pure function, and builds a whole new scene after every edit:
+
+1. It finds the rectangle of every symbol (the *placing*), and groups the nodes of a large site that is shown small.
+2. It routes the links around those rectangles (the *wiring*). This is the costly step, so ``link_cache`` keeps it.
+3. ``_SceneBuilder`` makes the sites and the cards. For a node, say, it collects what the card shows in a ``NodeLook``,
+   and ``symbols.node`` turns that into marks.
+4. It adds the user's boxes and arrows, the flows of a simulation and the legend, and sorts all items by z-order.
+
+The ``condition`` is a ``DisplayState``: where the picture differs from the design, such as a failed node or a VM that
+has moved. A moment of a simulation is therefore drawn by the same code as the design itself.
+"""
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -1,4 +1,9 @@
-"""Choose the smallest text size of a diagram, so that it is readable at the scale at which it is shown."""
+"""Choose the smallest text size of a diagram, so that it is readable at the scale at which it is shown.
+
+Text on a screen should measure at least 11 pixels. At a zoom of 50 %, the *least text* is therefore 22 points of the
+scene. The diagram is composed again with that size, and each symbol leaves out the text that no longer fits. A least
+text of 0 means full detail.
+"""
 
 from collections.abc import Callable
 from math import ceil

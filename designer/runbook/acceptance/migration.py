@@ -1,4 +1,4 @@
-"""The live migration that stands for all."""
+"""Choose and simulate the one live migration that the documents and the acceptance tests use as their example."""
 
 from collections.abc import Sequence
 

@@ -1,4 +1,7 @@
-"""What the runbook asks of an architecture. The defaults are those of one cluster."""
+"""``DesignProcedures``: the base class that gives a design's key facts, procedures and acceptance tests.
+
+Each architecture has a subclass. The defaults are those of a design with one cluster.
+"""
 
 from abc import ABC, abstractmethod
 from collections.abc import Iterator

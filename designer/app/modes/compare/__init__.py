@@ -1,1 +1,6 @@
-"""The Compare page."""
+"""The Compare page, which shows the results of :mod:`designer.comparison`. Start with ``compare_page``.
+
+A large comparison takes a while, so the page fills in stages: the failure rows, the first place, the whole ranking, and
+then the detailed ``tabs``. ``comparer`` orders the stages and signals each result, and ``compare_job`` has the
+functions that run in the background.
+"""

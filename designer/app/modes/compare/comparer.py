@@ -1,4 +1,10 @@
-"""Compares variants in the background, in the order in which the page shows the results."""
+"""Compares variants in the background, in the order in which the page shows the results.
+
+The order is written as one generator, ``_compare``, which runs on the GUI thread. Each ``yield`` hands over a list of
+jobs and whether they are heavy. ``_advance`` submits them, and once ``_collect`` has all their results, the generator
+resumes with those. ``(rows,) = yield [job], False`` thus means: run this job on a thread, and continue with its result
+without blocking the window. To stop a comparison, the generator is dropped.
+"""
 
 from collections.abc import Callable, Generator, Sequence
 from functools import partial
