@@ -2,8 +2,8 @@
 
 The architect can price any of it as a box or as a further cost. Such a *named item* has only the name that was typed,
 and a name does not tell what a price covers: "Backup power" is no backup. So an entry leaves the list only for an
-item of exactly its name, such as "Installation services", or for a box with the backup icon. For all other named items,
-the sentences about the list make an exception.
+item of exactly its name, such as "Installation services", or for a box with the backup icon. If the bill has any other
+named item, the sentences about the list make an exception for it.
 """
 
 from designer.assessment.assess import Assessment
@@ -13,7 +13,7 @@ from designer.costs.bill import CostFigure, PricedPart, billed_costs
 from designer.model.design import Design
 from designer.model.link import LinkProtocol
 from designer.model.node import Edition
-from designer.model.surroundings import BoxIcon
+from designer.model.surroundings import BoxIcon, ExternalBox
 from designer.model.workload import WorkloadKind
 from designer.planning.network.circuit_speeds import needs_fcip
 from designer.planning.network.fabrics import inter_switch_links
@@ -38,26 +38,44 @@ def left_out_of_bill(assessment: Assessment) -> tuple[Message, ...]:
 
 
 def left_out_of(design: Design, cost: CostFigure | None) -> tuple[Message, ...]:
-    needs = _further_needs(design)
-    if priced_backup_boxes(design):
-        needs.remove(BACKUP)
-    typed_names = {str(item.part.title).strip().casefold() for item in named_items(cost)}
-    unlisted = [need for need in needs if typed_names.isdisjoint(_names_of(need))]
-    return tuple(unlisted or needs)  # the sentences need an entry, and their exception keeps them true
+    """The same for a bill with these costs. It is never empty, because the sentences need an entry."""
+    return _unlisted_needs(design, cost) or tuple(_further_needs(design))
 
 
-def priced_backup_boxes(design: Design) -> tuple[str, ...]:
-    """Return the names of the boxes that have the backup icon and a price."""
-    return tuple(box.name for box in design.shown_boxes if box.icon is BoxIcon.BACKUP and box.price.is_entered)
+def may_list_more(design: Design, cost: CostFigure | None) -> bool:
+    """Whether the bill may have an item for something that :func:`left_out_of` names."""
+    if cost is None:
+        return False
+    known_names = set().union(*map(_names_of, _further_needs(design)))
+    backup_box_ids = {box.id for box in _backup_boxes(design)}
+    for item in (*cost.boxes, *cost.named):
+        if _typed_name(item) not in known_names and backup_box_ids.isdisjoint(item.part.subjects):
+            return True
+    return not _unlisted_needs(design, cost)
 
 
-def named_items(cost: CostFigure | None) -> tuple[PricedPart, ...]:
-    """Return the boxes and further costs of a bill."""
-    return () if cost is None else (*cost.boxes, *cost.named)
+def bill_may_list_more(assessment: Assessment) -> bool:
+    return may_list_more(assessment.design, billed_costs(assessment.design, assessment.prices))
 
 
-def has_named_items(assessment: Assessment) -> bool:
-    return bool(named_items(billed_costs(assessment.design, assessment.prices)))
+def priced_as(need: Message, design: Design, cost: CostFigure | None) -> tuple[str, ...]:
+    """Return the names of the bill's boxes and further costs that are known to be for this need."""
+    names = [box.name for box in _backup_boxes(design)] if need == BACKUP else []
+    if cost is not None:
+        names += [str(item.part.title) for item in (*cost.boxes, *cost.named) if _typed_name(item) in _names_of(need)]
+    return tuple(dict.fromkeys(names))
+
+
+def _unlisted_needs(design: Design, cost: CostFigure | None) -> tuple[Message, ...]:
+    return tuple(need for need in _further_needs(design) if not priced_as(need, design, cost))
+
+
+def _backup_boxes(design: Design) -> list[ExternalBox]:
+    return [box for box in design.shown_boxes if box.icon is BoxIcon.BACKUP and box.price.is_entered]
+
+
+def _typed_name(item: PricedPart) -> str:
+    return str(item.part.title).strip().casefold()
 
 
 def _names_of(need: Message) -> set[str]:

@@ -8,7 +8,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.costs.kind_texts import quoted_details
 from designer.costs.lost_prices import quoted_in_other_size
 from designer.costs.price_rows import price_rows, sized_title
-from designer.report.left_out import FCIP_GATEWAYS, has_named_items, left_out_of_bill
+from designer.report.left_out import FCIP_GATEWAYS, bill_may_list_more, left_out_of_bill
 from designer.report.open_points import open_errors, placeholders_in
 from designer.report.profile import Profile
 from designer.report.stated_facts import text_warnings
@@ -74,7 +74,7 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
 
 
 def _gateways_text(subject: DocumentSubject) -> Message:
-    if has_named_items(subject.assessment):
+    if bill_may_list_more(subject.assessment):
         return msg("Fibre Channel between the sites needs FCIP gateways. Check that the bill has them.")
     return msg("Fibre Channel between the sites needs FCIP gateways. They are not in the bill.")
 

@@ -13,7 +13,7 @@ from designer.costs.bill import money_text
 from designer.costs.parts import listed_parts
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
-from designer.report.left_out import has_named_items, left_out_of_bill
+from designer.report.left_out import bill_may_list_more, left_out_of_bill
 from designer.report.sections.hld.circuits import circuit_orders, circuits_text
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import decision_headline, risks_headline
@@ -78,7 +78,7 @@ def _order(advice: ClientAdvice) -> Iterator[Message]:
         yield advice.ranking.depends_on
     yield _price(chosen)
     left_out = left_out_of_bill(chosen)[:_MOST_LEFT_OUT]
-    if has_named_items(chosen):
+    if bill_may_list_more(chosen):
         yield msg("Unless the bill lists them, the price leaves out {items}, among other things.", items=left_out)
     else:
         yield msg("The price leaves out {items}, among other things.", items=left_out)

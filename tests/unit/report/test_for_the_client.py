@@ -131,6 +131,9 @@ def test_no_default_site_name_is_capitalised_inside_a_sentence(sample):
 
 @pytest.mark.parametrize("name", ["Installation services", "instalační služby"])
 def test_a_cost_of_exactly_that_name_takes_an_entry_off_what_the_bill_leaves_out(name):
-    entries = left_out(SMALL, NamedCost(name=name, price=Price(once=9000)))
+    prices = PriceList(named_costs=(NamedCost(name=name, price=Price(once=9000)),))
+
+    entries = left_out(SMALL, *prices.named_costs)
 
     assert set(left_out(SMALL)) - set(entries) == {"installation services"}
+    assert "unless" not in plain(purchase_section(Assessment(SMALL, prices=prices)).blocks[0].text)

@@ -21,7 +21,7 @@ from designer.replica.sizing import replicated_vms
 from designer.report.by_kind import POOL_ALERT, texts_for
 from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Bullets, Paragraph, Section
-from designer.report.left_out import named_items, priced_backup_boxes
+from designer.report.left_out import BACKUP, may_list_more, priced_as
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.runbook.provisioning.encryption import encrypts_migrations
 from designer.storage.capacity.logs import log_volumes
@@ -92,12 +92,13 @@ def _need_for_backup(design: Design) -> tuple[Message, ...]:
 
 
 def _backup_in_bill(design: Design, prices: PriceList) -> Message:
-    boxes = tuple(msg("“{title}”", title=name) for name in priced_backup_boxes(design))
-    has_other_named_items = len(named_items(billed_costs(design, prices))) > len(boxes)
-    if boxes and has_other_named_items:
-        return msg("For backup, the bill has {items}.", items=boxes)
-    if boxes:
-        return msg("For backup, the bill has only {items}.", items=boxes)
+    cost = billed_costs(design, prices)
+    items = tuple(msg("“{title}”", title=name) for name in priced_as(BACKUP, design, cost))
+    has_other_named_items = may_list_more(design, cost)
+    if items and has_other_named_items:
+        return msg("For backup, the bill has {items}.", items=items)
+    if items:
+        return msg("For backup, the bill has only {items}.", items=items)
     if has_other_named_items:
         return msg("Backup software, storage and any off-site or immutable copy are extra, unless the bill lists them.")
     return msg("Backup software and storage, including any off-site or immutable copy, are not in the bill.")

@@ -63,7 +63,7 @@ from designer.planning.network.routing import Router, router_of
 from designer.replica.clusters import each_cluster, used_witness_paths
 from designer.report.content import Align, Cell, Column, Formula, GroupRow, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
-from designer.report.left_out import left_out_of, named_items
+from designer.report.left_out import left_out_of, may_list_more
 from designer.report.terms import medium_text
 from designer.topology.carriers import is_on_routes
 
@@ -169,7 +169,7 @@ def _total_title(cost: CostFigure | None) -> Message:
 def left_out_text(design: Design, cost: CostFigure | None) -> Message:
     """Say what the client needs besides the bill."""
     items = left_out_of(design, cost)
-    if named_items(cost):
+    if may_list_more(design, cost):
         return msg("Not included, unless the bill has an item for them: {items}.", items=items)
     if _priced(cost, OTHER):
         return msg("The bill has no item for {items}.", items=items)

@@ -16,7 +16,7 @@ from designer.comparison.summary import answers
 from designer.comparison.summary.key_rows import cost_reference
 from designer.costs.bill import money_text
 from designer.report.content import Cell, Tone
-from designer.report.left_out import has_named_items, left_out_of_bill
+from designer.report.left_out import bill_may_list_more, left_out_of_bill
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.terms import JUDGEMENT
@@ -84,7 +84,7 @@ class VariantFigures:
 
 
 def _extras_note(chosen: Assessment) -> Message:
-    if has_named_items(chosen):
+    if bill_may_list_more(chosen):
         return msg("Items outside the bill are extra.")
     return msg("Items such as {item} are extra.", item=left_out_of_bill(chosen)[0])
 
