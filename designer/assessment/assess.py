@@ -15,7 +15,7 @@ from designer.analysis.availability.texts import single_points_text
 from designer.analysis.finding import Finding, Severity
 from designer.analysis.headroom import Headroom, worst_headroom
 from designer.analysis.renaming import new_names, with_names
-from designer.analysis.run import RULES, analyse
+from designer.analysis.run import RULES, analyse, has_expired
 from designer.analysis.single_verdicts import shared_matrix
 from designer.assessment.available_bandwidth import bandwidth_limit, cannot_mirror
 from designer.assessment.blackout import Blackout
@@ -40,6 +40,7 @@ from designer.costs.bill import CostFigure, costs
 from designer.costs.total import TotalCost, total_of
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, SizedPart
 from designer.model.design import Design
+from designer.model.note import Waiver
 from designer.model.policy import FailureCase
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project import Project
@@ -68,6 +69,8 @@ class Assessment:
     reliability: TypedReliability = SHIPPED
     prices: PriceList = NO_PRICES
     _rows: tuple[Row, ...] | None = field(default=None, compare=False, repr=False)
+    today: str = field(default="", compare=False)
+    """The day, as YYYY-MM-DD, by which waivers may have expired. Without one they all apply."""
     _derived: dict[object, Any] = field(default_factory=dict, init=False, compare=False, repr=False)
     _costs: "_Costs" = field(init=False, compare=False, repr=False)
 
@@ -88,7 +91,7 @@ class Assessment:
 
     def carried_over(self, design: Design, prices: PriceList) -> "Assessment":
         """Return the assessment of an edited design at these prices, with the conclusions so far if they hold."""
-        carried = Assessment(design, self.reliability, prices)
+        carried = Assessment(design, self.reliability, prices, today=self.today)
         names = new_names(self.design, design)
         if names is None or design.waivers != self.design.waivers:
             return carried
@@ -123,6 +126,10 @@ class Assessment:
         judged.errors = compliance.errors
         judged.cannot_mirror = compliance.cannot_mirror
         return judged
+
+    @property
+    def expired_waivers(self) -> tuple[Waiver, ...]:
+        return tuple(waiver for waiver in self.design.waivers if has_expired(waiver, self.today))
 
     @property
     def has_matrix(self) -> bool:
@@ -244,7 +251,7 @@ class Assessment:
     def _open_findings(self) -> tuple[Finding, ...]:
         """The errors, and the warnings about sizes, that are not waived."""
         counted = []
-        for finding in analyse(self.design):
+        for finding in analyse(self.design, self.today):
             is_about_size = finding.rule in PART_BY_RULE and finding.severity is Severity.WARNING
             if finding.is_open_error or (is_about_size and not finding.waived):
                 counted.append(finding)
@@ -302,9 +309,9 @@ class Assessment:
         return self._costs.total
 
 
-def assess(design: Design, project: Project) -> Assessment:
+def assess(design: Design, project: Project, today: str = "") -> Assessment:
     """Assess a design with the project's reliability figures and prices."""
-    return Assessment(design, project.reliability, project.prices)
+    return Assessment(design, project.reliability, project.prices, today=today)
 
 
 @dataclass

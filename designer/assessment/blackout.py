@@ -57,16 +57,19 @@ def simulated_blackout(design: Design) -> Blackout:
 
 
 def _worst_migration(design: Design) -> tuple[VirtualMachine | None, str | None]:
-    """The clustered VM with the longest blackout by the closed form, and its first owner at another site."""
+    """Return the clustered VM whose estimated blackout is the longest, and the node that it moves to.
+
+    Each VM is estimated on its way to its own first owner at another site, which is the move that is then simulated.
+    """
     moves = moves_of(design)
+    peers = {vm.id: node_id for vm in design.vms if vm.is_vm and (node_id := _peer(design, vm))}
 
     def hardness(vm: VirtualMachine) -> tuple[float, float, int]:
-        move = moves.across(vm)
+        move = moves.across_to(vm, peers[vm.id])
         return 0.0 if move is None else move.copied.downtime_s, vm.dirty_mib_s, vm.memory.startup_mib
 
-    movable = sorted((vm for vm in design.vms if vm.is_vm and _peer(design, vm) is not None), key=lambda vm: vm.id)
-    hardest = max(movable, key=hardness, default=None)
-    return hardest, None if hardest is None else _peer(design, hardest)
+    hardest = max(map(design.vm, sorted(peers)), key=hardness, default=None)
+    return hardest, None if hardest is None else peers[hardest.id]
 
 
 def _peer(design: Design, vm: VirtualMachine) -> str | None:

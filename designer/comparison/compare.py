@@ -107,15 +107,16 @@ def compare(
     progress: Callable[[float], None] | None = None,
     counting: Callable[[float], None] | None = None,
     early: Callable[[tuple[Assessment, ...]], None] | None = None,
+    today: str = "",
 ) -> Comparison:
     """Compare the given designs in order, by default all of them.
 
     ``progress`` receives the fraction of failures evaluated (above 0, up to 1); then ``counting`` receives the fraction
     of designs that are assessed (0 to 1). Before both, ``early`` receives the assessments, which compute what it asks
-    for. Raises ``UnknownElement`` for an unknown id.
+    for. ``today`` (YYYY-MM-DD) lets waivers expire. Raises ``UnknownElement`` for an unknown id.
     """
     designs = project.designs if design_ids is None else tuple(project.design(design_id) for design_id in design_ids)
-    variants = tuple(assess(design, project) for design in designs)
+    variants = tuple(assess(design, project, today) for design in designs)
     if early is not None:
         early(variants)
     return comparison_of(project, variants, progress, counting)

@@ -166,7 +166,8 @@ def _described(variant: Assessment, draft: _Draft) -> Suggestion:
     design = with_fewest_votes_set(draft.design).evolve(
         id=free_id(base.id, {base.id}), label=shortened(str(label), _LONGEST_LABEL), description=""
     )
-    return Suggestion(base.id, label, changes, sentence, Assessment(design, variant.reliability, variant.prices))
+    assessment = Assessment(design, variant.reliability, variant.prices, today=variant.today)
+    return Suggestion(base.id, label, changes, sentence, assessment)
 
 
 def _with_mediator(draft: _Draft) -> Iterator[_Draft]:

@@ -2,12 +2,12 @@
 
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
-from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Literal, get_args
 
 from designer.base.texts import Message, Translator
 from designer.model.project import Project
 from designer.model.project_data.authoring import Paper
+from designer.persistence.clock import local_date
 from designer.report.assemble import assemble, prints_comparison
 from designer.report.chapter import Chapter
 from designer.report.content import Document
@@ -75,7 +75,8 @@ def report(  # noqa: PLR0913 - the document's options
         compares = len(project.designs) > 1
     else:
         compares = prints_comparison(project, profile, printed_chapters(project.document, profile, without, also))
-    subject = find_subject(project, design_id, early, with_comparison=compares)
+    today = printed_today(reproducible=reproducible)
+    subject = find_subject(project, design_id, early, with_comparison=compares, today=today)
     if warn is not None:
         for warning in filter(None, (subject.warning, *text_warnings(project, subject.design))):
             warn(warning)
@@ -177,7 +178,7 @@ class DocumentWriter:
 
 
 def printed_today(*, reproducible: bool) -> str:
-    return "" if reproducible else datetime.now(tz=UTC).astimezone().date().isoformat()
+    return "" if reproducible else local_date()
 
 
 def scaled_progress(progress: Progress | None, start: float, end: float) -> Progress:

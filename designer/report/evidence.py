@@ -128,7 +128,7 @@ def gather(
     progress: Callable[[float], None] | None = None,
 ) -> Evidence:
     """Compare and analyse all designs, or only ``design_id``, for any chapter."""
-    subject = find_subject(project, design_id, progress, with_comparison=True)
+    subject = find_subject(project, design_id, progress, with_comparison=True, today=today)
     evidence = evidence_for(subject, translator, ruler, today=today)
     return replace(evidence, comparison=in_detail(evidence.compared))
 

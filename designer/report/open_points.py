@@ -11,11 +11,12 @@ from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.register import RegisterKind
+from designer.persistence.clock import local_date
 from designer.report.chapter import Chapter
 from designer.report.markdown import missing_images
 from designer.report.outline import chapter_title, omitted_chapters, ordered_chapters
 from designer.report.profile import Profile
-from designer.report.subject import chosen_design, first_ranked, needs_ranking, unexplained_choice
+from designer.report.subject import chosen_design, first_ranked, needs_ranking, unexplained_choice, waiver_day
 from designer.report.user_texts import own_texts
 from designer.requirements.stored_texts import doubts
 
@@ -33,9 +34,9 @@ class OpenPoints:
 
 def open_points(project: Project, profile: Profile, design_id: str | None = None, today: str = "") -> OpenPoints:
     """Check the document of all designs, or of ``design_id``. Waivers count on its date, or else ``today``."""
-    first = _first(project) if design_id is None and needs_ranking(project) else None
+    first = _first(project, today) if design_id is None and needs_ranking(project) else None
     design = chosen_design(project, first) if design_id is None else project.design(design_id)
-    errors = () if design is None else tuple(text for _, text in open_errors(design, project.document.date or today))
+    errors = () if design is None else tuple(text for _, text in open_errors(design, waiver_day(project, today)))
     unfinished = [*_missing(project), *placeholders_in(project, profile), *doubts(project)]
     if (unexplained := unexplained_choice(project, first)) is not None:
         unfinished.append(unexplained)
@@ -53,12 +54,13 @@ def favoured_instead(project: Project) -> Design | None:
     """Return the design that the comparison ranks first, if the architect recommends another one."""
     if project.recommended is None or len(project.designs) < 2:
         return None
-    first = _first(project)
+    first = _first(project, local_date())
     return None if first is None or first.id == project.recommended else first
 
 
-def _first(project: Project) -> Design | None:
-    return first_ranked([assess(design, project) for design in project.designs])
+def _first(project: Project, today: str) -> Design | None:
+    day = waiver_day(project, today)
+    return first_ranked([assess(design, project, day) for design in project.designs])
 
 
 def _missing(project: Project) -> Iterator[Message]:

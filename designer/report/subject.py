@@ -10,6 +10,7 @@ from designer.comparison.compare import Ranking, rank
 from designer.comparison.ranking.order import can_be_ranked, ranked
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.persistence.clock import local_date
 
 
 @record
@@ -37,16 +38,19 @@ def find_subject(
     *,
     with_comparison: bool,
     known: Sequence[Assessment] = (),
+    today: str = "",
 ) -> DocumentSubject:
     """Assess all designs, or only ``design_id``. ``progress`` receives the share of a comparison that is done.
 
     A ``known`` assessment saves that work if its design, reliability figures and prices are the project's.
+    Waivers count on the document's date, or else ``today``.
     Raises :class:`ReportFailed` for a project without designs and ``UnknownElement`` for an unknown design.
     """
     designs = project.designs if design_id is None else (project.design(design_id),)
     if not designs:
         raise ReportFailed("report-empty", msg("The project has no design to document. Add one first."))
-    variants = tuple(_assessed(design, project, known) for design in designs)
+    day = waiver_day(project, today)
+    variants = tuple(_known_or_fresh(assess(design, project, day), known) for design in designs)
     comparison = rank(project, variants, progress) if with_comparison else None
     first = _first(project, variants, comparison) if design_id is None and needs_ranking(project) else None
     design = (chosen_design(project, first) if design_id is None else None) or designs[0]
@@ -55,7 +59,22 @@ def find_subject(
 
 def documented_design(project: Project) -> Design:
     """Return the variant that the document describes, and so the runbook builds."""
-    return find_subject(project, project.recommended, with_comparison=False).design
+    return find_subject(project, project.recommended, with_comparison=False, today=local_date()).design
+
+
+def draft_date(project: Project) -> str:
+    """Return the date that is entered for the document, unless it is left over from an issued version."""
+    date = project.document.date
+    for baseline in project.kept_baselines:
+        is_own_version = baseline.issued and baseline.belongs_to(project.designs, project.document.customer)
+        if is_own_version and date <= baseline.date:
+            return ""
+    return date
+
+
+def waiver_day(project: Project, today: str) -> str:
+    """Return the day on which the document judges whether a waiver has expired."""
+    return draft_date(project) or today or project.document.date
 
 
 def first_ranked(variants: Sequence[Assessment]) -> Design | None:
@@ -80,9 +99,11 @@ def unexplained_choice(project: Project, first: Design | None) -> Message | None
     return msg("The figures favour {label}, and the recommendation has no reason.", label=first.label)
 
 
-def _assessed(design: Design, project: Project, known: Sequence[Assessment]) -> Assessment:
-    fresh = assess(design, project)
-    return next((variant for variant in known if variant == fresh), fresh)
+def _known_or_fresh(fresh: Assessment, known: Sequence[Assessment]) -> Assessment:
+    for variant in known:
+        if variant == fresh and variant.expired_waivers == fresh.expired_waivers:
+            return variant
+    return fresh
 
 
 def _first(project: Project, variants: Sequence[Assessment], comparison: Ranking | None) -> Design | None:

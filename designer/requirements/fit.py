@@ -71,17 +71,17 @@ class _ResizeForecast:
     kept: tuple[Message, ...] = ()
 
 
-def fits_of(project: Project) -> dict[str, VariantFit]:
+def fits_of(project: Project, today: str = "") -> dict[str, VariantFit]:
     pairs = zip(project.designs, with_earlier_sizing(project).designs, strict=True)
-    return {design.id: fit_of(design, project.reliability, basis) for design, basis in pairs}
+    return {design.id: fit_of(design, project.reliability, basis, today) for design, basis in pairs}
 
 
-def fit_of(design: Design, reliability: TypedReliability, basis: Design | None = None) -> VariantFit:
+def fit_of(design: Design, reliability: TypedReliability, basis: Design | None = None, today: str = "") -> VariantFit:
     """Judge one variant. ``basis`` is the design with what an older import was sized for; Resize starts from it."""
     if not _is_finished(design):
         return VariantFit(FitState.UNFINISHED, (msg("The design is not finished."),))
 
-    variant = Assessment(design, reliability)
+    variant = Assessment(design, reliability, today=today)
     resized = generate(basis or design)
     forecast = _forecast_resize(variant, resized)
     state = _state_of(variant, resized, forecast)
@@ -123,7 +123,7 @@ def _forecast_resize(variant: Assessment, resized: Design) -> _ResizeForecast:
     # A second assessment is costly. It is needed only if a target is missed and Resize changes something.
     if variant.meets_targets:
         return _ResizeForecast(new_sizes, vm_moves, outcome=variant)
-    outcome = Assessment(resized, variant.reliability) if new_sizes or vm_moves else variant
+    outcome = Assessment(resized, variant.reliability, today=variant.today) if new_sizes or vm_moves else variant
     return _ResizeForecast(
         new_sizes, vm_moves, outcome, helps=is_better(outcome, variant), kept=fixed_shortages(outcome)
     )

@@ -42,7 +42,8 @@ def fixed_shortages(variant: Assessment) -> tuple[Message, ...]:
     elements = {element.id: element for element in generated_elements(design)}
     too_small = [(key, kind) for key, kind in enlargements(design, free) if is_fixed(elements[key], kind)]
     arrays = overfull_arrays(design)
-    if not (too_small or arrays) or not is_better(Assessment(free, variant.reliability), variant):
+    freed = Assessment(free, variant.reliability, today=variant.today)
+    if not (too_small or arrays) or not is_better(freed, variant):
         return ()
 
     # Where the assessment names what is short, a size that is merely below the usual one is not to blame.

@@ -80,6 +80,7 @@ class Moves:
         self._first_of = design.classes.vms.of
         self._across = {vm.id: _route(design, vm, crosses=True) for vm in design.reduced.vms}
         self._inside = {vm.id: _route(design, vm, crosses=False) for vm in design.reduced.vms}
+        self._to_node: dict[tuple[str, str], _Route | None] = {}
         self._design = design
         self._held = held_mib(design)
         self._drained_us = drained_us(design)
@@ -87,6 +88,13 @@ class Moves:
     def across(self, vm: VirtualMachine) -> Move | None:
         """Estimate a migration to the VM's first possible owner at another site; None if there is no path."""
         return self._over(vm, self._across[self._first_of[vm.id]])
+
+    def across_to(self, vm: VirtualMachine, node_id: str) -> Move | None:
+        """Estimate a migration to this node of another site; None if it cannot take the VM, or there is no path."""
+        first = self._first_of[vm.id]
+        if (first, node_id) not in self._to_node:
+            self._to_node[first, node_id] = _route(self._design, self._design.vm(first), crosses=True, only_to=node_id)
+        return self._over(vm, self._to_node[first, node_id])
 
     def inside(self, vm: VirtualMachine) -> Move | None:
         """Estimate a migration within the VM's site; None if there is no other node or no path."""
@@ -147,11 +155,15 @@ def moves_of(design: Design) -> Moves:
     return Moves(design)
 
 
-def _route(design: Design, vm: VirtualMachine, *, crosses: bool, any_cpu: bool = False) -> _Route | None:
+def _route(
+    design: Design, vm: VirtualMachine, *, crosses: bool, any_cpu: bool = False, only_to: str | None = None
+) -> _Route | None:
     """Find the route to the first reachable possible owner with a compatible CPU, at another site or the same."""
     group, source = design.group_of(vm.id), design.node(vm.node)
     members = next(cluster.node_ids for cluster in each_cluster(design) if source.id in cluster.node_ids)
     for target in owners(design, group) if group is not None and vm.luns and vm.is_vm else ():
+        if only_to not in {None, target.id}:
+            continue
         is_wanted = target.id in members and target.id != source.id and (target.site != source.site) is crosses
         is_wanted = is_wanted and not incompatibility(design, target, vm)
         is_wanted = is_wanted and (any_cpu or cpu_obstacle(source, target) is None)

@@ -23,6 +23,7 @@ from designer.editing.commands.variants import (
     RenameDesign,
 )
 from designer.model.design_platform import Platform
+from designer.persistence.clock import local_date
 
 if TYPE_CHECKING:
     from designer.app.dialogs.new_cluster import NewClusterDialog
@@ -82,7 +83,7 @@ class VariantHandlers(WindowPart):
         from designer.requirements.fit import fits_of  # noqa: PLC0415 - loads the analysis
 
         project = self._controller.project
-        job, done = partial(fits_of, project), partial(self._preview_resize, project)
+        job, done = partial(fits_of, project, local_date()), partial(self._preview_resize, project)
         self._context.tasks.submit("resize", job, done, name=msg("Resize variants"))
 
     def _preview_resize(self, assessed: "Project", outcome: "JobOutcome[dict[str, VariantFit]]") -> None:

@@ -1,7 +1,6 @@
 """Run the design rules on the current variant after each change, in a background thread."""
 
 from dataclasses import replace
-from datetime import datetime
 from functools import partial
 
 from PySide6.QtCore import QObject, QTimer
@@ -12,6 +11,7 @@ from designer.app.runtime.background import JobOutcome, TaskRunner
 from designer.base.texts import msg
 from designer.editing.unfinished import finished, missing_steps
 from designer.model.design import Design
+from designer.persistence.clock import local_date
 
 CHANNEL = "findings"
 OPENED_MS = 150
@@ -40,7 +40,7 @@ class LiveChecks(QObject):
             self._tasks.forget(CHANNEL)
             self._controller.set_judgement(CheckResult(""))
             return
-        job = partial(_run_rules, design, datetime.now().astimezone().date().isoformat())
+        job = partial(_run_rules, design, local_date())
         name = msg("Checking the design") if len(design.vms) > _MANY_VMS else None
         self._tasks.submit(CHANNEL, job, self._show, name=name)
 

@@ -11,6 +11,7 @@ from designer.base.record import record
 from designer.base.texts import msg
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.persistence.clock import local_date
 from designer.report.branding import logo_of
 from designer.report.images import Bitmap
 
@@ -39,7 +40,7 @@ def prepare_presentation(project: Project, order: DocumentOrder, known: Sequence
 
     compares = order.design_id is None and len(project.designs) > 1
     early = scaled_progress(report_progress, 0.0, _SHARE_OF_SUBJECT)
-    subject = find_subject(project, order.design_id, early, with_comparison=compares, known=known)
+    subject = find_subject(project, order.design_id, early, with_comparison=compares, known=known, today=local_date())
     if not has_cluster(subject.design):
         raise nothing_to_present()
     writer = DocumentWriter(subject, translator(order.language), reproducible=bool(project.document.date))

@@ -2,7 +2,6 @@
 
 from argparse import Namespace
 from collections.abc import Sequence
-from datetime import datetime
 
 from designer.analysis.finding import Finding, Severity
 from designer.analysis.run import analyse
@@ -15,6 +14,7 @@ from designer.cli.usage import Options, one_of
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.note import Waiver
+from designer.persistence.clock import local_date
 
 FORMAT = "geocluster/findings/1"
 SEVERITIES: dict[Severity, Message] = {
@@ -39,7 +39,7 @@ def add_options(options: Options) -> None:
 def run(arguments: Namespace, console: Console) -> int:
     """Print the findings. Return 1 if any error has no waiver; ``--if-era`` does not affect the exit code."""
     project, design = open_design(arguments.file, arguments.design, console)
-    today = datetime.now().astimezone().date().isoformat()
+    today = local_date()
     findings = analyse(design, today)
     other = None if arguments.if_era is None else version_change_effects(design, Era(arguments.if_era), today)
     if arguments.json:

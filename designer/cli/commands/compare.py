@@ -22,6 +22,7 @@ from designer.comparison.ranking.steps import CostStep
 from designer.comparison.recommend import architects_choice
 from designer.comparison.summary.key_rows import KeyRow, OverviewAnswer, key_caveats, key_rows
 from designer.model.project import Project
+from designer.persistence.clock import local_date
 from designer.persistence.files import load
 from designer.requirements.differences import differences
 from designer.resilience.cluster.outcome import Outcome
@@ -52,14 +53,18 @@ def run(arguments: Namespace, console: Console) -> int:
     evaluating, counting = msg("Evaluating failures:"), msg("Calculating availability:")
     if not (arguments.json or arguments.full):
         designs = project.designs if wanted is None else map(project.design, wanted)
-        variants = [assess(design, project) for design in designs]
+        variants = [assess(design, project, local_date()) for design in designs]
         _prepare_rows(variants, partial(console.progress, counting))
         ranking = rank(project, variants)
         _print_overview(ranking, console)
         _print_recommendation(project, ranking, console)
         return 0
     comparison = compare(
-        project, wanted, progress=partial(console.progress, evaluating), counting=partial(console.progress, counting)
+        project,
+        wanted,
+        progress=partial(console.progress, evaluating),
+        counting=partial(console.progress, counting),
+        today=local_date(),
     )
     if arguments.json:
         console.json(_document(project, comparison, console))

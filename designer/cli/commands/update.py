@@ -40,6 +40,7 @@ from designer.model.requirements import (
     TierTargets,
 )
 from designer.model.site import SiteRole
+from designer.persistence.clock import local_date
 from designer.persistence.codec import encode
 from designer.persistence.files import load, read_bytes, shortened_name
 from designer.requirements.changes import hardware_changes
@@ -161,7 +162,8 @@ class _ReportedVariant:
 def _reported(design: Design, before: Project, hint: Message | None) -> _ReportedVariant:
     """A variant that was not there ``before`` has no hardware changes."""
     earlier = next((other for other in before.designs if other.id == design.id), design)
-    return _ReportedVariant(design, hardware_changes(earlier, design), fit_of(design, before.reliability), hint)
+    fit = fit_of(design, before.reliability, today=local_date())
+    return _ReportedVariant(design, hardware_changes(earlier, design), fit, hint)
 
 
 def _variant_document(variant: _ReportedVariant, console: Console) -> dict[str, object]:

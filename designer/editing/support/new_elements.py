@@ -88,7 +88,7 @@ def new_site(design: Design, role: SiteRole | None, name: str, words: DefaultNam
 
 
 def new_node(design: Design, site: Site, name: str) -> Node:
-    """Create a voting node with the hardware, OS and networks of its nearest neighbour."""
+    """Create a voting node with the hardware, OS and networks of its site's first node, or else the design's."""
     new_id = node_id(site, design.by_id)
     wanted = _name(design, name or next_node_name(design.nodes_in(site.id), names_in(design)) or new_id.upper())
     like = next(iter(design.nodes_in(site.id)), next(iter(design.nodes), None))

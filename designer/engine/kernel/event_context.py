@@ -1,6 +1,7 @@
 """The mutable context of one event: the current state, the recorded steps and the scheduled events.
 
-Every state change goes through here, and through a transition table of :mod:`designer.engine.kernel.machines`.
+Every state change goes through here. Where an element has a state machine, such as the condition of a VM, the change
+follows its transition table in :mod:`designer.engine.kernel.machines`.
 """
 
 from collections.abc import Iterable, Iterator

@@ -36,7 +36,8 @@ def export_handover(
     """
     today, words = printed_today(reproducible=order.reproducible), translator(order.language)
     compares = order.design_id is None and len(project.designs) > 1
-    subject = find_subject(project, order.design_id, scaled_progress(progress, 0, _ASSESSED), with_comparison=compares)
+    assessing = scaled_progress(progress, 0, _ASSESSED)
+    subject = find_subject(project, order.design_id, assessing, with_comparison=compares, today=today)
     command, saved = None, {}
     if order.version is not None:
         changes = change_lines(subject) if order.changes is None else order.changes

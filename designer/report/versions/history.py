@@ -13,7 +13,7 @@ from designer.model.project import Project
 from designer.model.project_data.authoring import Paper
 from designer.model.project_data.baseline import Baseline, PrintedCost
 from designer.model.project_data.register import DocumentDetails, DocumentStatus
-from designer.report.subject import DocumentSubject
+from designer.report.subject import DocumentSubject, draft_date
 from designer.storage.racks import SiteText, worded_for
 
 _FAILURES: dict[FailureKind, Message | SiteText] = {
@@ -92,9 +92,8 @@ def printed_details(project: Project, version: Baseline | None) -> DocumentDetai
         return details.evolve(status=DocumentStatus.FINAL, date=version.date)
     if not any(baseline.issued for baseline in project.kept_baselines):
         return details
-    is_outdated = any(details.date <= it.date for it in issued_versions(project))
     status = DocumentStatus.DRAFT if details.status is DocumentStatus.FINAL else details.status
-    return details.evolve(version=next_version(project), status=status, date="" if is_outdated else details.date)
+    return details.evolve(version=next_version(project), status=status, date=draft_date(project))
 
 
 def printed_results(assessment: Assessment) -> dict[str, Message]:

@@ -28,7 +28,7 @@ class ExportReview:
 
 
 def review_export(project: Project, design_id: str | None, today: str) -> ExportReview:
-    subject = find_subject(project, design_id, with_comparison=False)
+    subject = find_subject(project, design_id, with_comparison=False, today=today)
     status: list[Message] = []
     for variant in subject.variants:
         if variant.design.id == subject.design.id:

@@ -25,6 +25,7 @@ from designer.comparison.overview import overview_of
 from designer.comparison.summary.key_rows import rows_before_downtime
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.persistence.clock import local_date
 
 CHANNEL = "comparison"
 _CHANNELS = (CHANNEL, *(f"{CHANNEL} {worker}" for worker in range(1, MOST_WORKERS)))
@@ -66,11 +67,13 @@ class Comparer(QObject):
             self._tasks.forget(channel)
 
     def _compare(self, project: Project, designs: Sequence[Design]) -> _Steps:
+        today = local_date()
         kept = [self._kept[design.id] for design in project.designs if design.id in self._kept]
-        if kept := [variant for variant in kept if variant.reliability == project.reliability]:
+        kept = [variant for variant in kept if variant.reliability == project.reliability and variant.today == today]
+        if kept:
             (kept,) = yield [partial(compare_job.carry_over, project, kept)], False
         self._kept = {variant.design.id: variant for variant in kept}
-        self._kept |= {design.id: assess(design, project) for design in designs if design.id not in self._kept}
+        self._kept |= {design.id: assess(design, project, today) for design in designs if design.id not in self._kept}
         due = [design for design in designs if not self._kept[design.id].has_matrix]
         workers = worker_count(self._tasks, designs)
         if due:

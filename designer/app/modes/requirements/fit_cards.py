@@ -17,6 +17,7 @@ from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.model.design import Design
 from designer.model.project_data.reliability import TypedReliability
+from designer.persistence.clock import local_date
 from designer.requirements.fit import FitState, VariantFit, fit_of
 from designer.requirements.update import with_earlier_sizing
 
@@ -71,7 +72,7 @@ class FitCards(QWidget):
             card.button.setEnabled(due is None)
         if due is not None and self._running is None:
             self._running = (due, project.reliability)
-            job = partial(fit_of, *self._running, with_earlier_sizing(project).design(due.id))
+            job = partial(fit_of, *self._running, with_earlier_sizing(project).design(due.id), local_date())
             self._context.tasks.submit("fit", job, self._keep, heavy=len(due.vms) > _MOST_VMS_IN_THREAD)
 
     def _keep(self, outcome: JobOutcome[VariantFit]) -> None:

@@ -1,7 +1,6 @@
 """The findings of all variants, computed only while the problems list shows them all."""
 
 from collections.abc import Sequence
-from datetime import datetime
 from functools import partial
 
 from PySide6.QtCore import QObject, Signal
@@ -9,6 +8,7 @@ from PySide6.QtCore import QObject, Signal
 from designer.analysis.finding import Finding
 from designer.app.runtime.background import JobOutcome, TaskRunner
 from designer.model.design import Design
+from designer.persistence.clock import local_date
 
 _CHANNEL = "findings-of-variants"
 
@@ -30,7 +30,7 @@ class VariantFindings(QObject):
         known = {design.id: (design, findings) for design, findings in self._cached}
         if any(design.id not in known or known[design.id][0] is not design for design in designs):
             self.is_looking = True
-            today = datetime.now().astimezone().date().isoformat()
+            today = local_date()
             self._tasks.submit(_CHANNEL, partial(_check_all, tuple(designs), today), self._on_result)
         return tuple((design, known[design.id][1] if design.id in known else ()) for design in designs)
 
