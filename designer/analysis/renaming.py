@@ -66,14 +66,13 @@ def with_names(result: _Result, names: Mapping[str, str]) -> _Result:
 def memoize_across_names(compute: Callable[[Design], _Result]) -> Callable[[Design], _Result]:
     """Cache a result for the last few designs, and for those to which :func:`new_names` leads from them."""
 
-    @memoize(same=lambda known, design: new_names(known, design) is not None)
+    @memoize(same=lambda known, design: known is design or new_names(known, design) is not None)
     def first_computed(design: Design) -> tuple[Design, _Result]:
         """Return the result with the design whose names it holds, which may be an earlier one."""
         return design, compute(design)
 
     @memoize(same=is_same_to_rules)
-    @wraps(compute)
-    def memoized(design: Design) -> _Result:
+    def renamed(design: Design) -> _Result:
         known, result = first_computed(design)
         if known is design:
             return result
@@ -81,6 +80,11 @@ def memoize_across_names(compute: Callable[[Design], _Result]) -> Callable[[Desi
         if names is None:  # each of several edits was harmless, but together they make a name ambiguous
             return compute(design)
         return with_names(result, names)
+
+    @wraps(compute)
+    def memoized(design: Design) -> _Result:
+        first_computed(design)  # a design that is in use must stay among the last few there too, for its next name
+        return renamed(design)
 
     return memoized
 

@@ -164,7 +164,8 @@ class Scrolled(QWidget):
         least, layout, room = super().minimumSizeHint(), self.layout(), self.parentWidget()
         if layout is None or room is None or not layout.hasHeightForWidth():
             return least
-        return QSize(least.width(), layout.heightForWidth(max(room.width(), least.width())))
+        width = min(room.width(), self.maximumWidth())
+        return QSize(least.width(), layout.heightForWidth(max(width, least.width())))
 
 
 def section_head(context: AppContext, text: Message) -> QLabel:

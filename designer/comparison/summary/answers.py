@@ -260,7 +260,7 @@ def downtime(variant: Assessment) -> OverviewAnswer:
         return _blank(msg("Not compared"))
     note = msg("{percent} available", percent=nines_text(variant.downtime.unavailability))
     if minutes := variant.downtime.excused:
-        note = msg("{time} of it for VMs that rely on backup", time=time_text(60 * minutes))
+        note = msg("{time} of it for backup-only VMs", time=time_text(60 * minutes))
     is_missed = any(check.id == "availability" for check in variant.missed_targets)
     return OverviewAnswer(
         msg("{time} a year", time=time_text(downtime_s(variant))),

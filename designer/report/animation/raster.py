@@ -19,6 +19,7 @@ Patch = tuple[Image.Image, tuple[int, int]]
 _MARGIN = 12.0
 _BLEED = 6.0
 """Points by which antialiasing, accents and mitres may reach beyond the bounds of an item."""
+_WIDEST_GLYPH = 32.0
 _BATCH = 8
 """Frames that are drawn together, which saves embedding the fonts for each."""
 _MAX_SCALE = 2.0
@@ -50,13 +51,24 @@ class Raster:
         """For each cue, what to paste over the frame before, if anything. Position and size are even."""
         changes = self._changes(cues)
         while batch := list(islice(changes, _BATCH)):
-            drawn = iter(images([change for change in batch if change], self._palette, self._scale))
+            drawn = self._draw([change for change in batch if change])
             for change in batch:
                 if change is None:
                     yield None
                 else:
                     left, top = self._pixels(change[1].x, change[1].y)
                     yield next(drawn), (round(left), round(top))
+
+    def _draw(self, changes: Iterable[tuple[Scene, Rect]]) -> Iterator[Image.Image]:
+        """Draw each area with a strip to its left, and cut that off again.
+
+        PDFium places a glyph that begins left of the image a part of a pixel aside, which would show as a seam.
+        """
+        strip_px = ceil(_WIDEST_GLYPH * self._scale)
+        strip = strip_px / self._scale
+        pages = [(scene, Rect(area.x - strip, area.y, area.width + strip, area.height)) for scene, area in changes]
+        for image in images(pages, self._palette, self._scale):
+            yield image.crop((strip_px, 0, image.width, image.height))
 
     def _changes(self, cues: Iterable[Cue]) -> Iterator[tuple[Scene, Rect] | None]:
         """For each cue, the area that differs from the frame before, and the items in it."""

@@ -21,8 +21,6 @@ from designer.model.array import ConsistencyGroup
 from designer.model.node import Edition
 from designer.model.note import Note
 from designer.model.project import Project
-from designer.model.set_values import as_set
-from designer.model.value_kind import ValueKind
 from designer.model.workload import MemoryKind
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
@@ -233,7 +231,7 @@ def test_different_values_show_as_mixed_in_every_kind_of_field(
     other = design.node("s1").evolve(
         memory_mib=1 << 20, cpu_family="Xeon", edition=Edition.DATACENTER, processor_compatibility=True
     )
-    other = as_set(other, ValueKind.MEMORY)
+    other = other.evolve(set_values=())  # the size of P1 is set
     nodes = tuple(other if node.id == "s1" else node for node in design.nodes)
     controller.adopt(Project(designs=(design.evolve(nodes=nodes),)), None)
 

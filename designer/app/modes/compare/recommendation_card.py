@@ -55,7 +55,7 @@ class RecommendationCard(QWidget):
         self._head = section_head(context, msg("Recommendation"))
         self.name = plain_label(context, "", face=Face.SEMIBOLD, role=Role.PRIMARY, wrap=True)
         self.name.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
-        self._texts = column(margins=(0, 0, UNIT, 0), spacing=UNIT)
+        self._texts = column(spacing=UNIT)
         self._inside = Scrolled(self._texts)
         self._scroll = scroll_area(self._inside)
         self._scroll.setAccessibleName(context.text(msg("Recommendation")))
@@ -65,9 +65,12 @@ class RecommendationCard(QWidget):
         tip = msg("Adds the decision to the document, with its options and reasons")
         self.record = push_button(context, msg("Record decision…"), self._ask_decision, tip=tip)
         self.prices = push_button(context, msg("Enter prices…"), self.prices_asked)
-        buttons = container(column(self._adopted, self.adopt, row(self.record, self.prices), spacing=6))
-        parts = (self._head, self.name, grows(self._scroll), buttons)
-        self.setLayout(column(*parts, margins=(16, 16, PADDING, PADDING), spacing=6))
+        # The texts have no right margin of their own: the room that is kept for their scroll bar serves as one.
+        right_margin = (0, 0, PADDING, 0)
+        heading = column(self._head, self.name, margins=right_margin, spacing=6)
+        buttons = column(self._adopted, self.adopt, row(self.record, self.prices), margins=right_margin, spacing=6)
+        parts = (heading, grows(self._scroll), container(buttons))
+        self.setLayout(column(*parts, margins=(16, 16, 0, PADDING), spacing=6))
 
     def show_early(self, ranking: Ranking) -> None:
         """Show the opening of the recommendation. The rest is added below it later, so that nothing moves."""
