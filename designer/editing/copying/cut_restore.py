@@ -58,6 +58,8 @@ def restore_cut(
     moved = _move_to_host(after, was, cut, inside)
     strays = [key for key in cut if bounds.has_place(was.by_id[key]) and _site_of(after, key) != _site_of(moved, key)]
     moved = with_free_positions(moved.evolve(layout=moved.layout.without(frozenset(strays))), strays)
+    if offset is None and not strays:
+        moved = _with_former_layout(moved, was, left)
     placed = tuple(key for key in cut if moved.layout.place_of(key) is not None and key not in strays)
     dx, dy = _free_offset(was, moved, placed) if offset is None else offset
     return shifted(moved, dict.fromkeys(placed, (dx, dy)))
@@ -103,6 +105,19 @@ def _merged(design: Design, was: Design, left: Design, cut: tuple[str, ...]) -> 
             routes=_in_order(was.layout.routes, cut, design.layout.routes),
         ),
     )
+
+
+def _with_former_layout(design: Design, was: Design, left: Design) -> Design:
+    """Undo what the cut did to the rest of the drawing, such as a site that shrank, unless it was moved since."""
+    places = []
+    for place in design.layout.places:
+        is_untouched = place == left.layout.place_of(place.element)
+        places.append((was.layout.place_of(place.element) or place) if is_untouched else place)
+    routes = []
+    for route in design.layout.routes:
+        is_untouched = route == left.layout.route_of(route.link)
+        routes.append((was.layout.route_of(route.link) or route) if is_untouched else route)
+    return design.evolve(layout=design.layout.evolve(places=tuple(places), routes=tuple(routes)))
 
 
 def _revert_waivers(was: Sequence[Waiver], cut: tuple[str, ...], now: Sequence[Waiver]) -> tuple[Waiver, ...]:

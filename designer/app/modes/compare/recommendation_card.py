@@ -70,7 +70,7 @@ class RecommendationCard(QWidget):
         heading = column(self._head, self.name, margins=right_margin, spacing=6)
         buttons = column(self._adopted, self.adopt, row(self.record, self.prices), margins=right_margin, spacing=6)
         parts = (heading, grows(self._scroll), container(buttons))
-        self.setLayout(column(*parts, margins=(16, 16, 0, PADDING), spacing=6))
+        self.setLayout(column(*parts, margins=(16, PADDING, 0, PADDING), spacing=UNIT))
 
     def show_early(self, ranking: Ranking) -> None:
         """Show the opening of the recommendation. The rest is added below it later, so that nothing moves."""
