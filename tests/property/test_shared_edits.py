@@ -1,6 +1,7 @@
 """No command leaves a difference between variants that agreed."""
 
 from contextlib import suppress
+from dataclasses import replace
 from functools import cache
 
 import pytest
@@ -12,6 +13,8 @@ from designer.editing.commands.importing import ImportDesign
 from designer.editing.undo.macro import MacroCommand
 from designer.requirements.commands import AddOnOtherVersion
 from designer.requirements.differences import differences
+from designer.requirements.inheritance import as_new_variant
+from designer.requirements.proposals import ReplaceProposals
 from designer.requirements.revision import revise
 from tests.support.builders import commands
 from tests.support.estates import three_architectures
@@ -26,6 +29,16 @@ def asks_for_a_difference(command):
     return isinstance(command, ImportDesign | AddOnOtherVersion) or getattr(command, "path", "") == "role"
 
 
+def with_proposals_for(project, command):
+    """The search makes its proposals from the project's facts, so give those to the drawn ones too."""
+    if isinstance(command, MacroCommand):
+        return replace(command, commands=tuple(with_proposals_for(project, step) for step in command.commands))
+    if not isinstance(command, ReplaceProposals):
+        return command
+    successors = tuple((old_id, as_new_variant(new, project.designs)) for old_id, new in command.successors)
+    return ReplaceProposals((), successors)
+
+
 @pytest.mark.slow
 @given(st.data())
 def test_variants_that_agreed_still_agree(data):
@@ -33,5 +46,5 @@ def test_variants_that_agreed_still_agree(data):
     for _ in range(8):
         command = data.draw(commands(project).filter(lambda command: not asks_for_a_difference(command)))
         with suppress(EditRefused):
-            project = revise(project, command).project
+            project = revise(project, with_proposals_for(project, command)).project
         assert [str(difference.text) for difference in differences(project.designs)] == []

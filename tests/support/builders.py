@@ -523,7 +523,7 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
             st.integers(1, 2),
             st.none() | st.sampled_from(WitnessPlace),
             _labels | st.just(""),
-            st.booleans(),
+            st.booleans().map(lambda replicates: "hyper-v-replica" if replicates else ""),
         ),
         "UseEverywhere": st.builds(UseEverywhere, designs, st.sampled_from(("vms", "distance", "host-name"))),
         "SetFact": st.builds(SetFact, designs, st.sampled_from(("growth", "distance", "rto")), st.integers(-1, 2000)),
