@@ -36,7 +36,10 @@ def open_points(project: Project, profile: Profile, design_id: str | None = None
     """Check the document of all designs, or of ``design_id``. Waivers count on its date, or else ``today``."""
     first = _first(project, today) if design_id is None and needs_ranking(project) else None
     design = chosen_design(project, first) if design_id is None else project.design(design_id)
-    errors = () if design is None else tuple(text for _, text in open_errors(design, waiver_day(project, today)))
+    errors: tuple[Message, ...] = ()
+    if design is not None:
+        day = waiver_day(project, today)
+        errors = tuple(text for _, text in open_errors(design, day))
     unfinished = [*_missing(project), *placeholders_in(project, profile), *doubts(project)]
     if (unexplained := unexplained_choice(project, first)) is not None:
         unfinished.append(unexplained)

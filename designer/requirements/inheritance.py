@@ -166,7 +166,13 @@ def _stated_values(fact: ClientFact, design: Design) -> Values:
 
 def _offered_values(fact: ClientFact, others: Sequence[Design]) -> list[Values]:
     """Return each variant's values for a new variant. One that has no nodes yet does not pass on its defaults."""
-    return [fact.settled(other) if other.nodes else _stated_values(fact, other) for other in others]
+    offers = []
+    for other in others:
+        if other.nodes:
+            offers.append(fact.settled(other))
+        else:
+            offers.append(_stated_values(fact, other))
+    return offers
 
 
 def _agreeing_values_first(fact: ClientFact, old: Values, others: Sequence[Design]) -> list[Values]:

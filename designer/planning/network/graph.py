@@ -68,13 +68,18 @@ def _links_without_ports(design: Design, scheduled: tuple[Cable, ...]) -> Iterat
             ends = _ends(core_id(route.a), core_id(route.b))
             yield Cable(CableUse.ROUTE, *ends, route.rate_mbit, networks, route.id)
 
-    arrays = {array.id for array in design.arrays}
     for link in design.replication_links:
         has_own_line = link.id not in scheduled_links and not carriers_of(design, link)
         if has_own_line:
-            # A pool has no ports: its nodes replicate through their site's network.
-            devices = [end if end in arrays else core_id(design.site_of(end)) for end in (link.a, link.b)]
-            yield Cable(CableUse.REPLICATION, *_ends(*devices), link.rate_mbit, (), link.id)
+            ends = _ends(_device_of(design, link.a), _device_of(design, link.b))
+            yield Cable(CableUse.REPLICATION, *ends, link.rate_mbit, (), link.id)
+
+
+def _device_of(design: Design, store_id: str) -> str:
+    """Return where a store's replication link ends. A pool has no ports: its nodes use their site's network."""
+    if any(array.id == store_id for array in design.arrays):
+        return store_id
+    return core_id(design.site_of(store_id))
 
 
 def _ends(first: str, second: str) -> tuple[CableEnd, CableEnd]:

@@ -87,7 +87,10 @@ class _NodeBalancer:
     def __init__(self, design: Design, *, on_equal_nodes: bool) -> None:
         self._design = design
         self._on_equal_nodes = on_equal_nodes
-        self._capacities = {node.id: 1 if on_equal_nodes else max(node.available_mib, 1) for node in design.nodes}
+        if on_equal_nodes:
+            self._capacities = {node.id: 1 for node in design.nodes}
+        else:
+            self._capacities = {node.id: max(node.available_mib, 1) for node in design.nodes}
         self.node_loads = {node.id: 0 for node in design.nodes}
         self._site_loads = {site.id: 0 for site in design.sites}
         self._used_mib = {node.id: 0 for node in design.nodes}

@@ -102,7 +102,7 @@ def _settled_vms(recovery: RecoveryState, touched: Sequence[VmVerdict]) -> _Sett
         runs_unattended = verdict.started and (verdict.disconnected or verdict.outcome in AUTOMATIC)
         new_nodes[verdict.vm] = verdict.node if runs_unattended else None
     displaced: set[str] = set()
-    if recovery.quorum.living:  # without quorum nothing starts by itself, so nothing is displaced yet
+    if recovery.quorum.living:  # without quorum nothing starts automatically, so nothing is displaced yet
         displaced = {verdict.vm for verdict in touched if verdict.displaced}
     return _SettledVms(recovery.case.before, new_nodes, displaced)
 
