@@ -13,6 +13,7 @@ from designer.comparison.diff.difference import CLUSTER, Difference, difference
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline
+from designer.persistence.clock import local_date
 from designer.resilience.evaluation.verdict import Verdict
 
 FORMAT = "geocluster/changes/1"
@@ -26,7 +27,10 @@ def print_changes(
     known = {design.id for design in project.designs if baseline.holds_earlier(design)}
     olds = baseline.designs if design_ids is None else [_kept(project, baseline, name) for name in design_ids]
     pairs = [(old, project.design(old.id)) for old in olds if old.id in known]
-    compared = [(old, new, difference(old, new), consequences(project, old, new).without_costs()) for old, new in pairs]
+    today = local_date()
+    compared = [
+        (old, new, difference(old, new), consequences(project, old, new, today).without_costs()) for old, new in pairs
+    ]
     if as_json:
         console.json(
             {

@@ -8,7 +8,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from designer.assessment.assess import Assessment
-from designer.comparison.proposal.propose import proposal_command, propose
+from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
 from designer.model.prices import NO_PRICES, Price
 from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets
@@ -63,7 +63,7 @@ def price_lists(draw):
 
 
 def proposed(design, product, prices=NO_PRICES):
-    (result,) = propose(Project(designs=(design,), prices=prices), products=(product,))
+    (result,) = propose(Project(designs=(design,), prices=prices), ProposalScope(products=(product,)))
     assert result.reason is None
     return Assessment(result.design, prices=prices)
 

@@ -120,10 +120,12 @@ class VariantHandlers(WindowPart):
     def propose(self) -> None:
         """Search in the background; the status bar shows the progress, and cancels."""
         from designer.app.runtime.worker import report_progress  # noqa: PLC0415 - used with the process pool only
-        from designer.comparison.proposal.propose import propose  # noqa: PLC0415 - loads the analysis
+        from designer.comparison.proposal.propose import ProposalScope, propose  # noqa: PLC0415 - loads the analysis
 
-        project, shown = self._controller.project, self._controller.design_id
-        job = partial(propose, project, shown, words=self._context.wording, progress=report_progress)
+        project, scope = self._controller.project, ProposalScope(shown=self._controller.design_id)
+        job = partial(
+            propose, project, scope, words=self._context.wording, progress=report_progress, today=local_date()
+        )
         done = partial(self._add_proposal, project)
         self._context.tasks.submit("variant-proposal", job, done, name=msg("Proposing variants"), heavy=True)
 

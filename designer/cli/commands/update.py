@@ -121,9 +121,10 @@ def run(arguments: Namespace, console: Console) -> int:
     ]
     resized = revise(updated, Resize(ids, releases_sizes=True)).project if arguments.resize else updated
     words = default_names_in(own)
-    proposal = propose(resized, words=words) if arguments.propose else ()
+    proposal = propose(resized, words=words, today=local_date()) if arguments.propose else ()
     project = revise(resized, proposal_command(proposal)).project
-    hints = cheaper_counts(project, words) if arguments.resize and not arguments.propose else {}
+    wants_hints = arguments.resize and not arguments.propose
+    hints = cheaper_counts(project, words, today=local_date()) if wants_hints else {}
     console.put_after_answer(PreparedOutput(encode(project), arguments.output, keep_backup=True))
     variants = [_reported(design, updated, hints.get(design.id)) for design in project.designs]
     if arguments.json:

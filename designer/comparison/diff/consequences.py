@@ -50,14 +50,14 @@ def issued_text(baseline: Baseline, design_id: str, language: str) -> Message | 
     return sentences(msg("Issued as version {version}.", version=baseline.name), *told)
 
 
-def consequences(project: Project, before: Design, after: Design) -> Consequences:
-    """Compare ``after`` with ``before`` under the project's settings."""
+def consequences(project: Project, before: Design, after: Design, today: str = "") -> Consequences:
+    """Compare ``after`` with ``before`` under the project's settings, with the waivers that hold ``today``."""
     pair = (before.evolve(id="before"), after.evolve(id="after"))
-    table = tabulate([assess(design, project) for design in pair])
+    table = tabulate([assess(design, project, today) for design in pair])
     changed = (criterion for criterion in table.criteria if criterion.cells[0].value != criterion.cells[1].value)
     criteria = tuple(criterion for criterion in changed if criterion.id != ESTIMATED_COST)
     failures = tuple(line for line in table.failures if _outcomes(line)[0] != _outcomes(line)[1])
-    old, new = _unwaived(analyse(before)), _unwaived(analyse(after))
+    old, new = _unwaived(analyse(before, today)), _unwaived(analyse(after, today))
     return Consequences(criteria, failures, _missing(old, new), _missing(new, old))
 
 

@@ -15,7 +15,10 @@ from designer.model.project import Project
 
 
 def cheaper_counts(
-    project: Project, words: DefaultNames = ENGLISH_NAMES, progress: Callable[[float], None] = lambda _: None
+    project: Project,
+    words: DefaultNames = ENGLISH_NAMES,
+    progress: Callable[[float], None] = lambda _: None,
+    today: str = "",
 ) -> dict[str, Message]:
     """Return a sentence for the best variant of each product that other node counts undercut, by the variant's id.
 
@@ -28,7 +31,7 @@ def cheaper_counts(
         if product is None:
             continue
         agreeing = agreeing_designs(on_product)
-        present = [assess(design, project) for design in agreeing]
+        present = [assess(design, project, today) for design in agreeing]
         try:
             search = CountSearch(project, search_start(agreeing, product, words), product, words=words, witness=None)
             best = search.best(present, lambda: progress(0))

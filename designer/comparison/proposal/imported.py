@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import replace
 
-from designer.comparison.proposal.propose import propose
+from designer.comparison.proposal.propose import ProposalScope, propose
 from designer.comparison.proposal.search import counts_of
 from designer.inventory.draft import Draft, ImportOptions, Reading
 from designer.model.prices import NO_PRICES, PriceList
@@ -27,8 +27,8 @@ def proposed_draft(
     # The drafts are nobody's work, so they count as earlier proposals and win no tie.
     drafts = tuple(design.evolve(is_proposal=True) for design in draft.designs)
     project = Project(designs=drafts, prices=prices)
-    words = options.wording
-    proposal = propose(project, products=target.products, witness=target.witness, words=words, progress=progress)
+    scope = ProposalScope(products=target.products, witness=target.witness)
+    proposal = propose(project, scope, words=options.wording, progress=progress)
     designs = [proposed.design or drafted for proposed, drafted in zip(proposal, drafts, strict=True)]
 
     # Drafting these node counts gives the ids, the labels and the texts of any other import.

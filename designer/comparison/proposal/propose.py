@@ -45,22 +45,36 @@ class ProposedVariant:
     outdated: tuple[Design, ...] = ()
 
 
+@record
+class ProposalScope:
+    """What is to be proposed.
+
+    Without ``products`` these are one product for each architecture, and those that have an unedited proposal. Where
+    the variants differ, facts and product are those of the one ``shown``. A ``witness`` replaces the usual one.
+    """
+
+    shown: str = ""
+    products: Sequence[StorageProduct] = ()
+    witness: WitnessPlace | None = None
+
+
+_USUAL_SCOPE = ProposalScope()
+
+
 def propose(
     project: Project,
-    shown: str = "",
+    scope: ProposalScope = _USUAL_SCOPE,
     *,
-    products: Sequence[StorageProduct] = (),
-    witness: WitnessPlace | None = None,
     words: DefaultNames = ENGLISH_NAMES,
     progress: Callable[[float], None] = lambda _: None,
+    today: str = "",
 ) -> tuple[ProposedVariant, ...]:
     """Return the least costly quotable variant of each product. Raises ``DesignerError`` without VMs.
 
-    By default these are one product for each architecture, and those that have an unedited proposal. Where the variants
-    differ, facts and product are those of the one ``shown``.
+    Waivers that ended before ``today`` do not count.
     """
     project = prepared(project)
-    designs = sizable_designs(project, shown)
+    designs = sizable_designs(project, scope.shown)
     if not designs:
         raise DesignerError("proposal-empty", msg("Add or import VMs first; the variants are sized for them."))
     agreeing = agreeing_designs(designs)
@@ -68,18 +82,20 @@ def propose(
     def best_of(product: StorageProduct, step: Callable[[], None]) -> Assessment | Message:
         own = [design for design in agreeing if product_of(design) == product and not design.is_proposal]
         try:
-            search = CountSearch(project, search_start(agreeing, product, words), product, words=words, witness=witness)
-            best = search.best([assess(design, project) for design in own], step)
+            start = search_start(agreeing, product, words)
+            search = CountSearch(project, start, product, words=words, witness=scope.witness)
+            best = search.best([assess(design, project, today) for design in own], step)
         except DesignerError as refusal:
             return refusal.message
         return too_far_text(best.design, product) if is_too_far(best) else best
 
     results: _Results = {}
-    waiting = list(products or _open_products(designs, results))
+    waiting = list(scope.products or _open_products(designs, results))
     while waiting:
         product_count = len(results) + len(waiting)
         results[waiting[0]] = best_of(waiting[0], partial(_report, progress, len(results), product_count, count()))
-        waiting = [product for product in products or _open_products(designs, results) if product not in results]
+        wanted = scope.products or _open_products(designs, results)
+        waiting = [product for product in wanted if product not in results]
     return _placed(project, designs, results, words)
 
 

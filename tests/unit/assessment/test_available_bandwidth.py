@@ -8,7 +8,7 @@ from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import shortage_sentences
 from designer.base.texts import ENGLISH
-from designer.comparison.proposal.propose import propose
+from designer.comparison.proposal.propose import ProposalScope, propose
 from designer.comparison.ranking.common_targets import on_common_targets
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.summary import answers
@@ -185,6 +185,6 @@ def test_a_mirror_that_cannot_be_carried_is_not_recommended_for_its_recovery():
 
 @pytest.mark.slow
 def test_propose_says_why_an_architecture_cannot_meet_it():
-    (proposed,) = propose(Project(designs=(limited(REPLICA, 50),)), products=(HYPER_V_REPLICA,))
+    (proposed,) = propose(Project(designs=(limited(REPLICA, 50),)), ProposalScope(products=(HYPER_V_REPLICA,)))
 
     assert "Available bandwidth: needs 110 Mbit/s; 50 Mbit/s can be had." in plain(proposed.reason)

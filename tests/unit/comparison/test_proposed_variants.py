@@ -10,7 +10,7 @@ from designer.assessment import targets
 from designer.assessment.assess import assess
 from designer.base.errors import DesignerError
 from designer.comparison.proposal import start
-from designer.comparison.proposal.propose import proposal_command, propose
+from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
 from designer.costs.parts import PartGroup, parts_of
 from designer.inventory.target import variants
 from designer.model.defaults.names import ENGLISH_NAMES
@@ -42,7 +42,7 @@ def design_on(product=ACTIVECLUSTER, **options):
 
 
 def proposed(design, product, **fields):
-    return propose(Project(designs=(design,), **fields), products=(product,))[0]
+    return propose(Project(designs=(design,), **fields), ProposalScope(products=(product,)))[0]
 
 
 def test_a_stretched_cluster_gets_a_witness_a_mediator_equal_sites_and_two_routes():
@@ -191,7 +191,7 @@ def test_owned_servers_are_used_and_those_beside_them_are_of_one_type():
     server = Equipment(kind=EquipmentKind.SERVER, site=SiteRole.SECONDARY, memory_mib=128 * 1024, cores_per_socket=8)
     project = revise(Project(designs=(design,)), SetOwnedEquipment(design.id, (server, server))).project
 
-    result = propose(project, products=(ACTIVECLUSTER,))[0]
+    result = propose(project, ProposalScope(products=(ACTIVECLUSTER,)))[0]
 
     primary, secondary = node_counts(result.design)
     assert result.reason is None

@@ -7,7 +7,7 @@ from functools import cache
 import pytest
 
 from designer.comparison.proposal.cheaper_counts import cheaper_counts
-from designer.comparison.proposal.propose import proposal_command, propose
+from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
 from designer.comparison.proposal.summary import proposal_summary
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.prices import SetCostPeriod
@@ -33,7 +33,7 @@ OWN, PROPOSAL = "five-plus-five", "two-plus-two"
 
 
 def with_proposal(project, products=(ACTIVECLUSTER,)):
-    proposal = propose(project, products=products)
+    proposal = propose(project, ProposalScope(products=products))
     text = " ".join(map(str, proposal_summary(project, proposal)))
     return revise(project, proposal_command(proposal)).project, text
 

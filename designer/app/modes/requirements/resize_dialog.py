@@ -17,6 +17,7 @@ from designer.comparison.proposal.cheaper_counts import cheaper_counts
 from designer.costs.bill import GROUP_NAMES
 from designer.costs.lost_prices import parts_losing_price
 from designer.drawing.graphics.ink import Face, Role
+from designer.persistence.clock import local_date
 from designer.requirements.fit import VariantFit
 from designer.requirements.resize import Resize
 
@@ -57,7 +58,8 @@ class ResizeDialog(Dialog):
         self.resize(max(480, lines.sizeHint().width() + 60), lines.sizeHint().height() + 130)
 
         # The search takes seconds for a large estate, so the preview does not wait for it.
-        job = partial(cheaper_counts, controller.preview(self._command), context.wording, report_progress)
+        resized = controller.preview(self._command)
+        job = partial(cheaper_counts, resized, context.wording, report_progress, local_date())
         context.tasks.submit(_HINTS, job, self._show_hints, heavy=True)
 
     def done(self, result: int) -> None:

@@ -26,6 +26,7 @@ from designer.comparison.diff.consequences import Consequences, consequences, is
 from designer.comparison.diff.difference import Difference, difference
 from designer.drawing.overlays.differences import Missing, Sign, missing_from
 from designer.model.design import Design
+from designer.persistence.clock import local_date
 
 CHANNEL = "consequences"
 
@@ -169,7 +170,7 @@ class DifferencePanel(QWidget):
         self._difference = diff
         self._fill(pair, diff)
         if self._impact is None and not diff.is_empty:
-            job = partial(consequences, self._controller.project, pair[0].design, pair[1].design)
+            job = partial(consequences, self._controller.project, pair[0].design, pair[1].design, local_date())
             self._context.tasks.submit(CHANNEL, job, self._on_result, name=msg("Evaluating the impact"))
         self._emit_markers()
 
