@@ -35,6 +35,7 @@ _NAMES = {
     "availability": msg_in("target for", "availability"),
     "write-latency": msg_in("target for", "write latency"),
     "latency-limit": msg_in("target for", "link latency"),
+    "distance": msg_in("target for", "the distance"),
     "windows-version": msg_in("target for", "the Windows version"),
     "available-bandwidth": msg_in("target for", "available bandwidth"),
     "bandwidth": msg_in("target for", "link bandwidth"),

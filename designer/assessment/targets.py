@@ -28,7 +28,7 @@ from designer.model.project_data.reliability import TypedReliability
 from designer.model.reference.limits import Standing
 from designer.model.tiers import tier_groups, tier_targets
 from designer.planning.extent import inter_site_links, oldest_era
-from designer.planning.sizing.distance import is_latency_assumed
+from designer.planning.sizing.distance import exceeds_one_location, is_latency_assumed, site_distance_km
 from designer.planning.storage_choice import runs_on, storage_choice_of
 from designer.storage.capacity.usage import fullest_volume
 from designer.storage.racks import SiteText, worded_for
@@ -81,6 +81,7 @@ def check_targets(
         *(() if skips_downtime else _availability(design, annual_minutes(design, reliability))),
         *_write_latency(design),
         *_latency_limits(design),
+        *_distance(design),
         *_windows_version(design),
     )
 
@@ -200,7 +201,8 @@ def _recovery(
     effect = worst.gravest if must_be_automatic or worst.rto_s < inf else worst.slowest
     is_partial = any(each.left_out for each in worst.effects)
     recovery = msg("Recovery of the replicated VMs") if is_partial else msg("Recovery of all VMs")
-    is_met = effect.is_automatic if must_be_automatic else all(_recovers(each, targets) for each in worst.effects)
+    can_recover = all(_recovers(failure, targets) for failure in worst.effects)
+    is_met = effect.is_automatic if must_be_automatic else can_recover
     result = msg("no administrator needed") if effect.is_automatic else effect.impact.text
     if restore := effect.deciding_restore:
         result = restore.clause
@@ -380,6 +382,20 @@ def _latency_limits(design: Design) -> Iterator[TargetCheck]:
                 None if is_assumed and rtt_us <= limit.value else rtt_us <= limit.value,
                 link_text(name),
             )
+
+
+def _distance(design: Design) -> Iterator[TargetCheck]:
+    """A campus cluster stays one when the client's sites turn out to be apart. It then cannot be built."""
+    if exceeds_one_location(design):
+        yield TargetCheck(
+            "distance",
+            msg("Distance"),
+            msg("{value}\u00a0km", value=site_distance_km(design)),
+            msg("one location only"),
+            is_met=False,
+            covers=msg("both racks"),
+            gap=msg("a campus cluster needs one location"),
+        )
 
 
 def _windows_version(design: Design) -> Iterator[TargetCheck]:

@@ -38,6 +38,7 @@ from designer.planning.network.circuit_speeds import bundled_circuits
 
 _GIB_PER_TIB, _MBIT_PER_GBIT = 1024, 1000
 _RATED_FABRIC_PORTS = 24
+_USUAL_SOCKETS = 2
 _FULL_PRICE_GBIT, _BULK_SHARE = 10, 1 / 3
 """Each Gbit/s of a circuit beyond the first ten costs a third."""
 _PACKS_PER_LICENCE = {Metric.CORE_PACK: 1, Metric.PROCESSOR: 4, Metric.PROCESSOR_PAIR: 8, Metric.SERVER: 8}
@@ -164,6 +165,8 @@ def _server(rates: Rates, server: ServerSpec) -> PriceEstimate:
     purchase = rates[Rate.SERVER]
     purchase += rates[Rate.SERVER_CORE] * server.processors.count * server.processors.size
     purchase += rates[Rate.SERVER_GIB] * server.memory_mib / MIB_PER_GIB
+    if server.processors.count > _USUAL_SOCKETS:  # its board, CPUs and large memory modules all cost more
+        purchase += purchase * rates[Rate.FOUR_SOCKET_PERCENT] / 100
     if server.drives is not None:
         purchase += _drives(rates, server.drives.count, server.drives.size)
     return PriceEstimate(EstimateKind.SERVERS, purchase, _support(rates, purchase) + rates[Rate.SERVER_YEARLY])

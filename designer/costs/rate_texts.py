@@ -11,6 +11,7 @@ _TEXTS: Mapping[Rate, tuple[Message, Message]] = {
     Rate.SERVER: (msg("Server, base price"), _ONCE),
     Rate.SERVER_CORE: (msg("Server, per core"), _ONCE),
     Rate.SERVER_GIB: (msg("Server, per GiB of memory"), _ONCE),
+    Rate.FOUR_SOCKET_PERCENT: (msg("Server with more than two CPUs"), msg("% on top")),
     Rate.SERVER_YEARLY: (msg("Server, ports, space, power and care"), _YEARLY),
     Rate.DRIVE: (msg("Drive, base price"), _ONCE),
     Rate.DRIVE_TIB: (msg("Drive, per TiB"), _ONCE),

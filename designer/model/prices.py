@@ -68,6 +68,7 @@ class Rate(StrEnum):
     SERVER = "server"
     SERVER_CORE = "server-core"
     SERVER_GIB = "server-gib"
+    FOUR_SOCKET_PERCENT = "four-socket-percent"
     SERVER_YEARLY = "server-yearly"
     DRIVE = "drive"
     DRIVE_TIB = "drive-tib"
@@ -98,7 +99,7 @@ class Rate(StrEnum):
 
     @property
     def is_percentage(self) -> bool:
-        return self in {Rate.SUPPORT_PERCENT, Rate.CIRCUIT_DISTANCE_PERCENT}
+        return self in {Rate.FOUR_SOCKET_PERCENT, Rate.SUPPORT_PERCENT, Rate.CIRCUIT_DISTANCE_PERCENT}
 
 
 class EditedRate(Frozen):

@@ -22,7 +22,7 @@ from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.model.storage.product import StorageProduct
 from designer.model.witness import WitnessKind
-from designer.planning.sizing.distance import assumes_one_location, stated_distance_km
+from designer.planning.sizing.distance import assumes_one_location, exceeds_one_location, stated_distance_km
 from designer.planning.storage_plans import STRETCH_PRODUCT, STRETCH_SITE_NODES, plan_of
 from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.name_lists import named
@@ -154,8 +154,8 @@ def high_latency(design: Design, pool: StoragePool) -> Iterator[Observation]:
 
 def distant_racks(design: Design, pool: StoragePool) -> Iterator[Observation]:
     """SD23: both racks must be in one location, however low the latency. A campus is assumed to span up to 2 km."""
-    distance_km = stated_distance_km(design) or 0
-    if distance_km > limits.CAMPUS_KM.value:
+    if exceeds_one_location(design):
+        distance_km = stated_distance_km(design) or 0
         yield Observation(
             (pool.id,),
             msg("The sites are {km}\u00a0km apart, but a campus cluster must be in one location.", km=distance_km),

@@ -4,6 +4,7 @@ from functools import cache
 
 from designer.base.record import record
 from designer.comparison.by_architecture import contender_of
+from designer.comparison.proposal.products import is_for_own_disks
 from designer.model.design import Design
 from designer.model.equipment import EquipmentKind
 from designer.model.site import SiteRole
@@ -51,7 +52,8 @@ def count_candidates(design: Design, product: StorageProduct) -> list[CountCandi
     has_local_vms = len(loads[1]) < len(loads[0])
 
     disks = disk_demand_of(design)
-    allowed = [count for count in plan.site_nodes(era) if count <= MAX_NODES_PER_SITE]
+    most_nodes = 1 if is_for_own_disks(product, design) else MAX_NODES_PER_SITE
+    allowed = [count for count in plan.site_nodes(era) if count <= most_nodes]
     quotable = contender.quotable_counts(allowed, owned, has_local_vms=has_local_vms)
     without_tiers = set(contender.quotable_counts(allowed, owned, has_local_vms=False))
 

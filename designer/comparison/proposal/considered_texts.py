@@ -3,7 +3,7 @@
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import percent_text
 from designer.comparison.proposal.considered import current_options
-from designer.comparison.proposal.products import storage_of
+from designer.comparison.proposal.products import has_own_disks, storage_of
 from designer.comparison.proposal.start import counts_of, product_of
 from designer.model.defaults.names import DefaultNames
 from designer.model.era import facts
@@ -59,7 +59,11 @@ def considered_rows(project: Project, words: DefaultNames) -> list[tuple[Message
 
 def storage_drawbacks(project: Project) -> list[Message]:
     """Return two sentences for each kind of storage, where the project's variants offer the choice."""
-    kinds = {storage_of(product) for product in map(product_of, project.designs) if product}
+    kinds = set()
+    for design in project.designs:
+        product = product_of(design)
+        if product and not has_own_disks(product, max(counts_of(design))):
+            kinds.add(storage_of(product))
     return list(_DRAWBACKS.values()) if len(kinds) > 1 else []
 
 

@@ -11,10 +11,12 @@ from designer.model.requirements import AcceptedStorage
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import CHOICES, NEUTRAL_PRODUCTS, OFFERED
 from designer.model.storage.product import StorageProduct
+from designer.planning.arithmetic.hardware import node_sizes
 from designer.planning.extent import oldest_era
 from designer.planning.sizing.distance import is_one_location
+from designer.planning.sizing.nodes import margins_of, totals_of
 from designer.planning.storage_choice import runs_on
-from designer.planning.storage_plans import CAMPUS_PRODUCT
+from designer.planning.storage_plans import CAMPUS_PRODUCT, plan_for
 from designer.requirements.equipment_texts import owned_items
 
 
@@ -34,7 +36,7 @@ def products_to_try(
     for product in unstretched:
         products |= {on_pools(product, ()), on_pools(product, SiteRole)}
 
-    accepted = [product for product in products if is_accepted(product, design)]
+    accepted = [product for product in products if is_accepted(product, design) or is_for_own_disks(product, design)]
     return sorted(accepted, key=lambda product: (CHOICES.index(on_pools(product, ())), product.id))
 
 
@@ -47,6 +49,22 @@ def storage_of(product: StorageProduct) -> AcceptedStorage:
 
 def is_accepted(product: StorageProduct, design: Design) -> bool:
     return design.cluster.requirements.accepted_storage in {AcceptedStorage.ANY, storage_of(product)}
+
+
+def has_own_disks(product: StorageProduct, site_nodes: int) -> bool:
+    """Whether a site with this many nodes keeps its VMs on their drives, in place of the product's array."""
+    drives = plan_for(product).node_drives(SiteRole.PRIMARY, volumes_gib=1, site_nodes=site_nodes, copies=None)
+    return storage_of(product) is AcceptedStorage.ARRAYS and drives is not None
+
+
+def is_for_own_disks(product: StorageProduct, design: Design) -> bool:
+    """Whether the client accepts no array, but the product needs none if a single host at each site runs the VMs."""
+    if is_accepted(product, design) or not has_own_disks(product, 1) or design.cluster.targets.restart_on_site:
+        return False
+    node = design.nodes[0]
+    needed = margins_of(design).share(totals_of(design.vms), 1).size(node.hardware_era, node.reserve_mib)
+    largest = node_sizes(node.hardware_era)[-1]
+    return needed.cores <= largest.cores and needed.memory_mib <= largest.memory_mib
 
 
 def obstacle(product: StorageProduct, design: Design) -> Rejection | None:

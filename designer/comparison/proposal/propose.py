@@ -12,10 +12,10 @@ from designer.comparison.by_architecture import contender_of
 from designer.comparison.proposal.assessor import Assessor
 from designer.comparison.proposal.considered import current_options, lost_option, products_in, ruled_out_option
 from designer.comparison.proposal.placing import as_proposal, labelled, predecessors
-from designer.comparison.proposal.products import obstacle, products_to_try, storage_of
+from designer.comparison.proposal.products import is_for_own_disks, obstacle, products_to_try, storage_of
 from designer.comparison.proposal.search import CountSearch, SearchTerms, best_of, is_replaceable
 from designer.comparison.proposal.shortfalls import shortfall_text, too_far_text
-from designer.comparison.proposal.start import agreeing_designs, product_of, sizable_designs
+from designer.comparison.proposal.start import agreeing_designs, counts_of, product_of, sizable_designs
 from designer.comparison.ranking.order import first_ranked, is_too_far
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
@@ -157,8 +157,11 @@ def _usual_products(project: Project, designs: Sequence[Design]) -> list[Storage
 
 
 def _searched(terms: SearchTerms, product: StorageProduct) -> CountSearch | _Refusal:
+    present = terms.designs
+    if is_for_own_disks(product, present[0]):
+        present = [design for design in present if max(counts_of(design)) == 1]
     try:
-        search = CountSearch(terms, product, terms.designs)
+        search = CountSearch(terms, product, present)
         cheapest = search.cheapest
     except DesignerError as error:
         return _Refusal(Rejection.CANNOT_BE_BUILT, error.message)

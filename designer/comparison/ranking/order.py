@@ -22,6 +22,7 @@ from designer.comparison.ranking.measures import OUTCOMES, SERVERS, Measure, Ove
 from designer.costs.difference import CostDifference, cost_difference
 from designer.costs.total import candidate_prices, total_of
 from designer.model.policy import FailureCase
+from designer.planning.sizing.distance import assumes_one_location
 from designer.resilience.evaluation.matrix import events_of
 
 _GRAVEST_FIRST = (FailureCase.COMPONENT, FailureCase.SITE, "restart-on-site", None)
@@ -49,6 +50,9 @@ class VariantStanding:
     lacks_local_node: bool
     """Whether it misses restart on site for want of a second node, and not only of memory."""
     error_count: int
+    assumes_one_location: bool
+    """Whether it is a campus cluster and no distance is stated. It then survives a lost rack and buys fibre, while its
+    rivals survive a lost site and rent circuits, so neither its outcomes nor its total may win against theirs."""
 
     @property
     def is_faultless(self) -> bool:
@@ -134,6 +138,7 @@ def standing(variant: Assessment) -> VariantStanding:
         missed_counts=missed_counts(variant),
         lacks_local_node=lacks_local_node(variant),
         error_count=len(variant.errors),
+        assumes_one_location=assumes_one_location(variant.design),
     )
 
 

@@ -19,6 +19,7 @@ from designer.comparison.ranking.order import (
     recovers_better,
     standing,
 )
+from designer.planning.sizing.distance import assumes_one_location, exceeds_one_location
 
 _MOST_GAINS = 2
 
@@ -112,12 +113,8 @@ def _cost_clause(rival: Assessment, first: Assessment) -> Message:
 
 def _shortfall(rival: Assessment, first: Assessment) -> Message:
     """Say, without a subject, why a variant stands behind the first whatever it costs."""
-    if rival.idle_count > first.idle_count:
-        return msg("has VMs that cannot run")
-    if is_too_far(rival) and not is_too_far(first):
-        return msg("cannot replicate synchronously between these sites")
-    if rival.cannot_mirror and not first.cannot_mirror:
-        return msg("needs more bandwidth than can be had")
+    if obstacle := _obstacle(rival, first):
+        return obstacle
     if missed := missed_only_by(rival, first):
         return msg("misses {targets}", targets=the_targets_text(rival.design, missed))
     if lacks_local_node(rival) and not lacks_local_node(first):
@@ -125,4 +122,19 @@ def _shortfall(rival: Assessment, first: Assessment) -> Message:
     titles = tuple(msg("“{title}”", title=title) for title in rival.errors if title not in first.errors)
     if titles:
         return msg_n("has the error {titles}", "has the errors {titles}", len(titles), titles=titles)
+    if assumes_one_location(rival.design):
+        return msg("survives only a lost rack, and needs one location, which is not confirmed")
     return msg("needs more bandwidth than can be had")
+
+
+def _obstacle(rival: Assessment, first: Assessment) -> Message | None:
+    """Say, without a subject, why the rival cannot work as designed where the first can."""
+    if rival.idle_count > first.idle_count:
+        return msg("has VMs that cannot run")
+    if is_too_far(rival) and not is_too_far(first):
+        if exceeds_one_location(rival.design):
+            return msg("needs both sites in one location")
+        return msg("cannot replicate synchronously between these sites")
+    if rival.cannot_mirror and not first.cannot_mirror:
+        return msg("needs more bandwidth than can be had")
+    return None

@@ -30,6 +30,7 @@ from designer.comparison.ranking.order import (
     standing,
 )
 from designer.costs.estimates import KIND_NAMES, EstimateKind
+from designer.planning.sizing.distance import assumes_one_location
 
 _MOST_SETTLING_KINDS = 2
 _SHORT_LABEL = 12
@@ -89,13 +90,18 @@ def _among_equals(first: Assessment, rivals: Sequence[Assessment]) -> tuple[Over
     if outdone := [variant for variant in rivals if are_tied(first, variant)]:
         return _cheaper_and_better(first, outdone[0])
     equals = [variant for variant in rivals if standing(variant) == standing(first)]
+    cheaper = [variant for variant in rivals if variant.meets_targets and difference_of(variant, first).amount < 0]
     if not first.meets_targets:
         sentence = msg(
             "{equal}, and {label} is the least costly", equal=_equal_text(first, equals), label=_named_again(first)
         )
-    elif any(variant.meets_targets and difference_of(variant, first).amount < 0 for variant in rivals):
+    elif any(len(variant.errors) > len(first.errors) for variant in cheaper):
         sentence = msg(
             "Of those compared, {label} meets every target with the fewest errors and at the least cost", label=label
+        )
+    elif cheaper:
+        sentence = msg(
+            "Of those that do not rely on one location, {label} meets every target at the least cost", label=label
         )
     else:
         sentence = msg("Of those compared, {label} is the least costly variant that meets every target", label=label)
@@ -273,6 +279,8 @@ def _lead(first: Assessment, rival: Assessment) -> tuple[OverviewTopic, Message]
         return OverviewTopic.NODE, msg("has a second local node for the VMs of a failed one")
     if len(first.errors) < len(rival.errors):
         return OverviewTopic.WARNINGS, _lacks_errors(first, rival)
+    if assumes_one_location(rival.design) and not assumes_one_location(first.design):
+        return OverviewTopic.SITE, msg("does not rely on one location, which is not confirmed")
     if saving := _saving(first, rival):
         return OverviewTopic.COST, saving[0]
     if measure := deciding_measure(first, rival):

@@ -33,6 +33,12 @@ def assumes_one_location(design: Design) -> bool:
     return plan_of(design).location_km is not None and stated_distance_km(design) is None
 
 
+def exceeds_one_location(design: Design) -> bool:
+    """Whether the design needs one location, and the stated distance is more than that spans."""
+    location_km = plan_of(design).location_km
+    return location_km is not None and (stated_distance_km(design) or 0) > location_km
+
+
 def known_distance_km(design: Design) -> int | None:
     """Return the stated or default distance: 0 for one location, and None if there is neither."""
     return 0 if is_one_location(design) else site_distance_km(design) or None

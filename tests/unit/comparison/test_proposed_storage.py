@@ -15,6 +15,7 @@ from designer.comparison.proposal.propose import ProposalScope, proposal_command
 from designer.comparison.proposal.search import CountSearch, SearchTerms
 from designer.comparison.proposal.start import counts_of
 from designer.comparison.ranking.conditions import conditions_text
+from designer.costs.estimates import EstimateKind
 from designer.editing.commands.prices import SetCostPeriod
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.variants import RecommendDesign, RemoveDesign, RenameDesign
@@ -35,7 +36,13 @@ from designer.persistence.files import load
 from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import Blueprint, build
 from designer.requirements.commands import SetFact, SetOwnedEquipment
-from designer.requirements.table import ACCEPTED_STORAGE, DISTANCE
+from designer.requirements.table import (
+    ACCEPTED_STORAGE,
+    AUTOMATIC_RECOVERY,
+    AUTOMATIC_SITE_RECOVERY,
+    DISTANCE,
+    RESTART_ON_SITE,
+)
 from tests.support.client_facts import edited
 from tests.support.commands import in_process
 from tests.support.tiers import STANDARD, TEST, tiered
@@ -74,6 +81,18 @@ def test_only_accepted_storage_is_tried_and_no_second_vendor(accepted, ids):
 @pytest.mark.parametrize(("km", "why"), [(0, None), (None, Rejection.ONE_LOCATION), (60, Rejection.ONE_LOCATION)])
 def test_a_campus_is_tried_only_in_one_location(km, why):
     assert obstacle(S2D_CAMPUS, DISTANCE.write(own(), {"": km})) is why
+
+
+def test_a_client_who_accepts_no_array_is_offered_single_hosts_on_their_own_disks():
+    design = RESTART_ON_SITE.write(ACCEPTED_STORAGE.write(own(), {"": "s2d"}), {"": False})
+    design = AUTOMATIC_RECOVERY.write(design, {"": False})
+    design = AUTOMATIC_SITE_RECOVERY.write(design, {"": False})
+
+    designs = [result.design for result in propose(Project(designs=(design,))) if result.design]
+
+    assert "1+1 Replica" in [design.label for design in designs]
+    parts = [cost for design in designs for cost in Assessment(design).total.parts]
+    assert EstimateKind.ARRAYS not in {cost.kind for cost in parts}
 
 
 def test_s2d_alone_is_refused_before_windows_server_2016():

@@ -10,6 +10,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.site_link import longest_evacuation_s
 from designer.comparison.ranking.conditions import conditions_text
 from designer.comparison.ranking.order import ranked
+from designer.comparison.ranking.steps import step_down
 from designer.costs.circuits import short_circuit_texts
 from designer.costs.estimates import plain_estimate
 from designer.costs.parts import PartGroup
@@ -118,14 +119,17 @@ def test_the_links_of_an_older_campus_keep_their_price():
 
 
 @pytest.mark.parametrize(("km", "rules"), [(60, {"SD23"}), (20, {"SD23"}), (None, {"SD24"}), (0, set()), (2, set())])
-def test_a_campus_wins_only_where_it_may_be_in_one_location(km, rules):
+def test_a_campus_wins_only_where_one_location_is_stated(km, rules):
     campus, stretch = stated("distance", km, between_sites("s2d-campus"), between_sites("s2d-stretch", 4))
 
     first, second = ranked([Assessment(campus), Assessment(stretch)])
 
     assert {finding.rule for finding in analyse(campus)} & {"SD23", "SD24"} == rules
-    assert first.design is (stretch if "SD23" in rules else campus)
-    assert ("one location" in str(conditions_text(first, [second]))) == ("SD24" in rules)
+    assert first.design is (stretch if rules else campus)
+    assert Assessment(campus).meets_targets == ("SD23" not in rules)
+    assert ("one location" in str(conditions_text(Assessment(campus), []))) == ("SD24" in rules)
+    if rules:
+        assert "one location" in str(step_down(first, [second]).text)
 
 
 def test_fibre_channel_below_its_optics_runs_through_gateways():

@@ -61,6 +61,10 @@ def test_the_shipped_rates(kind, once, yearly):
     assert (found.once, found.yearly) == pytest.approx((once, yearly))
 
 
+def test_the_same_cores_in_four_sockets_cost_half_as_much_again_but_the_drives_do_not():
+    assert estimate(SMALL.replace("2x16", "4x8") + "4x2048").once == 31_560 + 4 * 700
+
+
 def test_a_quotation_scales_the_estimates_of_its_kind_and_no_others():
     """The small server is estimated at 21,040 and 3,304 a year, the large one at 26,160 and 3,816."""
     prices = quoted(SMALL, 0.8 * 21_040, 0.8 * 3304)
