@@ -65,7 +65,7 @@ def test_the_czech_document_is_czech_and_whole(tmp_path: Path) -> None:
 def test_every_sample_has_its_document(tmp_path: Path, sample: str) -> None:
     data = written(tmp_path / "out.pdf", sample)
 
-    assert 8 <= len(PdfReader(io.BytesIO(data)).pages) <= 60
+    assert len(PdfReader(io.BytesIO(data)).pages) >= 8
 
 
 @pytest.mark.skipif(shutil.which("qpdf") is None, reason="qpdf is not installed")

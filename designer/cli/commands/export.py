@@ -20,6 +20,8 @@ def add_options(options: Options) -> None:
     options.option("-o", "--output", metavar="DIR", required=True, about=msg("output folder"))
     options.option("--design", metavar="ID", about=msg("design to use (default: the one that report documents)"))
     options.option("--issue", metavar="VERSION", about=msg("issue the files as this version, and record it in FILE"))
+    options.flag("--slides", about=msg("also write slides.pptx"))
+    options.flag("--budget", about=msg("give the estimated cost as a range in the summary and the slides"))
     about = msg("produce byte-identical output for the same input; no dates except the document's own")
     options.flag("--reproducible", about=about)
 
@@ -27,10 +29,14 @@ def add_options(options: Options) -> None:
 def run(arguments: Namespace, console: Console) -> int:
     refuse_onto_input(arguments.output, arguments.file)
     project, design = open_design(arguments.file, arguments.design)
+    if arguments.budget:
+        project = project.evolve(document=project.document.evolve(indicative_budget=True))
     ticks = {item: tuple(offered_formats(item)) for item in Deliverable}
+    if not arguments.slides:
+        ticks[Deliverable.SLIDES] = ()
     order = HandoverOrder(
         named_place(arguments.output),
-        ticks | {Deliverable.DIAGRAMS: ("svg",), Deliverable.SLIDES: (), Deliverable.ANIMATIONS: ()},
+        ticks | {Deliverable.DIAGRAMS: ("svg",), Deliverable.ANIMATIONS: ()},
         console.translator.language,
         design_id=None if arguments.design is None else design.id,
         version=arguments.issue,

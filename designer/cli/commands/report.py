@@ -57,6 +57,7 @@ def add_options(options: Options) -> None:
         metavar="FILE",
         about=msg("output of the Hyper-V collector to compare with the design; needs --profile as-built"),
     )
+    options.flag("--budget", about=msg("give the estimated cost as a range in the summary and the slides"))
     options.flag(
         "--reproducible",
         about=msg("produce byte-identical output for the same input; no dates except the document's own"),
@@ -74,6 +75,8 @@ def run(arguments: Namespace, console: Console) -> int:
             "chapter-both", msg("--with and --without both name {chapters}; leave one out.", chapters=both)
         )
     project = load(arguments.file, name=arguments.file)
+    if arguments.budget:
+        project = project.evolve(document=project.document.evolve(indicative_budget=True))
     word_template = None
     if arguments.template is not None:
         refuse_onto_input(arguments.output, arguments.template)

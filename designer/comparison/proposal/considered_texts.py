@@ -1,5 +1,7 @@
 """Word the table "Also considered", and what each kind of storage gives up."""
 
+from collections.abc import Callable
+
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import percent_text
 from designer.comparison.proposal.considered import current_options
@@ -10,7 +12,6 @@ from designer.model.era import facts
 from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.project_data.considered import ConsideredOption, Rejection
-from designer.model.requirements import AcceptedStorage
 from designer.planning.labels import product_label_of
 
 CONSIDERED_TITLE = msg("Also considered")
@@ -27,22 +28,6 @@ _REASONS = {
     Rejection.OTHER_TARGET: msg("Misses a target for capacity, performance or availability."),
     Rejection.ERRORS: msg("Has design errors."),
 }
-_DRAWBACKS = {
-    AcceptedStorage.ARRAYS: sentences(
-        msg("Arrays need a storage network, kept apart from other traffic ({source}).", source="S143"),
-        msg(
-            "Their vendor must confirm firmware, drivers and multipath software for each Windows version ({source}).",
-            source="S143",
-        ),
-    ),
-    AcceptedStorage.S2D: sentences(
-        msg("With Storage Spaces Direct, mirroring takes half of the raw capacity or more ({source}).", source="S100"),
-        msg(
-            "A server in maintenance takes its drives along, so the next must wait until they are in sync ({source}).",
-            source="S151",
-        ),
-    ),
-}
 
 
 def considered_rows(project: Project, words: DefaultNames) -> list[tuple[Message | str, Message]]:
@@ -57,14 +42,36 @@ def considered_rows(project: Project, words: DefaultNames) -> list[tuple[Message
     return rows
 
 
-def storage_drawbacks(project: Project) -> list[Message]:
-    """Return two sentences for each kind of storage, where the project's variants offer the choice."""
+def storage_drawbacks(project: Project, cite: Callable[[str], Message | str] = "({})".format) -> list[Message]:
+    """Return two sentences for each kind of storage, where the project's variants offer the choice.
+
+    ``cite`` words the reference to a source.
+    """
     kinds = set()
     for design in project.designs:
         product = product_of(design)
         if product and not has_own_disks(product, max(counts_of(design))):
             kinds.add(storage_of(product))
-    return list(_DRAWBACKS.values()) if len(kinds) > 1 else []
+    if len(kinds) <= 1:
+        return []
+    of_arrays = sentences(
+        msg("Arrays need a storage network, kept apart from other traffic {source}.", source=cite("S143")),
+        msg(
+            "Their vendor must confirm firmware, drivers and multipath software for each Windows version {source}.",
+            source=cite("S143"),
+        ),
+    )
+    of_pools = sentences(
+        msg(
+            "With Storage Spaces Direct, mirroring takes half of the raw capacity or more {source}.",
+            source=cite("S100"),
+        ),
+        msg(
+            "A server in maintenance takes its drives along, so the next must wait until they are in sync {source}.",
+            source=cite("S151"),
+        ),
+    )
+    return [of_arrays, of_pools]
 
 
 def _reason(option: ConsideredOption, rival: str) -> Message:

@@ -217,7 +217,7 @@ def cost(variant: Assessment, reference: Assessment | None, variants: Sequence[A
     if not any(other.total.is_estimated for other in variants):
         return OverviewAnswer(typed, reason, joined(period, example))
     if reference is None or reference is variant:
-        text = msg("the reference")
+        text = percent_text(100)
     else:
         text = cost_difference(total, reference.total).percent_text
     if not total.is_estimated and reference is variant:

@@ -109,7 +109,7 @@ class DocumentDetails(Frozen):
     ``translations`` let one project produce the document in several languages. They are keyed by source text, so
     editing a text drops its translations. ``summary`` states the need, and ``decision_asked`` what the client is asked
     to decide. ``chapters`` are shared by all document types; ``outlines`` arrange them for each. ``images``
-    are those that the chapters show.
+    are those that the chapters show. With ``indicative_budget``, the client sees an estimated cost as a range.
     """
 
     title: str = Field(default="", max_length=200)
@@ -128,6 +128,7 @@ class DocumentDetails(Frozen):
     outlines: tuple[Outline, ...] = ()
     template: Template = Template()
     images: tuple[StoredImage, ...] = ()
+    indicative_budget: bool = False
 
     @model_validator(mode="after")
     def _check_unique(self) -> Self:

@@ -39,8 +39,16 @@ class FallbackRuler:
     def warnings(self) -> tuple[Message, ...]:
         """Name the characters that were replaced, and say why."""
         shaped = [character for character in self._lost if needs_shaping(character)]
-        absent = [character for character in self._lost if not needs_shaping(character)]
+        controls = [character for character in self._lost if unicodedata.category(character) == "Cc"]
+        absent = [character for character in self._lost if character not in shaped and character not in controls]
         warnings = []
+        if controls:
+            warnings.append(
+                msg(
+                    "A name or text has control characters, which cannot be printed: {characters}. Remove them.",
+                    characters=_named(controls),
+                )
+            )
         if absent:
             warnings.append(
                 msg(

@@ -11,7 +11,7 @@ from designer.assessment.hardware import ServerLot
 from designer.base.grouping import group_by
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.base.units import gib_text, memory_text
-from designer.costs.bill import excluded_text, money_text
+from designer.costs.bill import excluded_text
 from designer.costs.parts import listed_parts
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
@@ -21,9 +21,11 @@ from designer.report.sections.hld.circuits import backup_line_text, circuit_orde
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import decision_headline, risks_headline
 from designer.report.sections.story.implementation import phase_names
+from designer.report.sections.story.price import price_sentence
 from designer.report.sections.story.told_risks import told_risks
 from designer.report.slides.deck import BODY_BOX, Slide, SlideText, SlideTopic
-from designer.report.slides.typesetter import DETAIL_SIZE, NOTE_SIZE, SlideTypesetter, side_by_side
+from designer.report.slides.fitting import least_text_height
+from designer.report.slides.typesetter import DETAIL_SIZE, SlideTypesetter, side_by_side
 
 _RISKS = Rect(BODY_BOX.x, 116, BODY_BOX.width, 380)
 _ORDER = Rect(BODY_BOX.x, 116, BODY_BOX.width, 304)
@@ -46,7 +48,7 @@ def risks_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | No
     ransomware = _ransomware_line(chosen)
     if told.other_data_losses or ransomware:
         remark = sentences(told.other_data_losses, ransomware)
-        paragraphs.append(replace(typesetter.aside(remark, NOTE_SIZE), space_before=_WIDE_SPACE))
+        paragraphs.append(replace(typesetter.aside(remark), space_before=_WIDE_SPACE))
     notes = [risk.sentence for risk in chosen.risks if not risk.is_repetition]
     if chosen.encryption:
         notes.append(chosen.encryption.explanation)
@@ -57,14 +59,13 @@ def decision_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide |
     chosen = advice.chosen
     if not chosen.design.vms or not chosen.design.nodes:
         return None
-    own_text = typesetter.translator.render(advice.evidence.project.document.decision_asked.strip())
-    request = own_text or advice.approval
-    paragraphs = [typesetter.bullet(text) for text in _order(advice)]
-    if request != advice.plain_approval:  # which the title says
-        paragraphs.append(replace(typesetter.heading(request, DETAIL_SIZE + 2), space_before=_WIDE_SPACE))
+    request = advice.request
     caveats = advice.design_caveats or tuple(filter(None, (open_errors_text((chosen,)),)))
-    if caveats:
-        paragraphs.append(replace(typesetter.aside(sentences(*caveats)), role=Role.FAILED))
+    paragraphs = _decision_paragraphs(advice, request, caveats, typesetter)
+    if least_text_height(paragraphs, _ORDER.width, typesetter.ruler) > _ORDER.height:
+        # Half a decision can mean its opposite, so it is given whole or not at all.
+        pointer = msg("The summary of the design document has the decision and its conditions.")
+        paragraphs = _decision_paragraphs(advice, pointer, caveats, typesetter)
     names = phase_names(chosen.design)
     steps = [
         typesetter.panel(box, typesetter.heading(name, DETAIL_SIZE, Role.PRIMARY))
@@ -75,10 +76,20 @@ def decision_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide |
     return typesetter.slide(SlideTopic.DECISION, headline, parts, (advice.headline, request, *caveats))
 
 
+def _decision_paragraphs(
+    advice: ClientAdvice, request: Message | str, caveats: tuple[Message, ...], typesetter: SlideTypesetter
+) -> list[SlideText]:
+    paragraphs = [typesetter.bullet(text) for text in _order(advice)]
+    if request != advice.plain_approval:  # which the title says
+        paragraphs.append(replace(typesetter.heading(request, DETAIL_SIZE + 2), space_before=_WIDE_SPACE))
+    if caveats:
+        paragraphs.append(replace(typesetter.aside(sentences(*caveats)), role=Role.FAILED))
+    return paragraphs
+
+
 def _ransomware_line(chosen: Assessment) -> Message | None:
-    if chosen.encryption:
-        return sentences(msg("Ransomware can encrypt the data."), chosen.encryption.sentence)
-    if chosen.link_need:
+    """With a backup policy, the losses of data say what ransomware does."""
+    if chosen.link_need and not chosen.encryption:
         return msg("Replication is not a backup: a deletion or ransomware reaches every copy.")
     return None
 
@@ -89,7 +100,7 @@ def _order(advice: ClientAdvice) -> Iterator[Message]:
     yield from _equipment(chosen)
     if advice.ranking is not None and not advice.is_overruled and advice.ranking.depends_on is not None:
         yield advice.ranking.depends_on
-    yield _price(chosen)
+    yield price_sentence(advice.evidence)
     if excluded := excluded_text(chosen.cost):
         yield excluded
     left_out = left_out_of_bill(chosen)[:_MOST_LEFT_OUT]
@@ -125,15 +136,3 @@ def _equipment(chosen: Assessment) -> Iterator[Message]:
 def _servers_text(lot: ServerLot) -> Message:
     size = {"cores": msg_n("{n} core", "{n} cores", lot.cores), "memory": memory_text(lot.memory_mib)}
     return msg_n("{n} server ({cores}, {memory})", "{n} servers ({cores} and {memory} each)", lot.count, **size)
-
-
-def _price(chosen: Assessment) -> Message:
-    """An estimate is never given as an amount, and the typed part alone would be taken for the cost."""
-    bill = chosen.cost
-    if bill is None or not bill.is_complete or not bill.total:
-        return msg("The price follows from quotations.")
-    amount = money_text(bill.total, bill.currency)
-    period = msg_n("over {n} year", "over {n} years", bill.years)
-    if bill.is_example:
-        period = msg("{value} ({origin})", value=period, origin=msg("example prices"))
-    return msg("It costs {amount} {period}.", amount=amount, period=period)

@@ -28,7 +28,7 @@ def need_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | Non
     if headline is None:
         return None
     case, groups = needed_case(design), tier_groups(design)
-    own_text = typesetter.translator.render(advice.evidence.project.document.summary.strip())
+    own_text = advice.own_text(advice.evidence.project.document.summary)
     remarks: list[Text] = [text for text in (advice.sizing_caveat, own_text) if text]
     parts: list[SlidePart]
     if groups:
@@ -45,7 +45,7 @@ def need_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | Non
     if remarks:
         room = below(parts[0].box, BODY_BOX, 1.5 * _GAP)
         parts.append(typesetter.area(room, (typesetter.aside(remark, BODY_SIZE) for remark in remarks)))
-    notes = (advice.need(own_text), msg("Targets: {targets}.", targets=targets_text(design)))
+    notes = (advice.need, msg("Targets: {targets}.", targets=targets_text(design)))
     return typesetter.slide(SlideTopic.NEED, headline, parts, notes)
 
 

@@ -13,6 +13,7 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.report.content import Cell, Tone
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import options_headline
+from designer.report.sections.story.storage_reason import storage_reason
 from designer.report.sections.story.variant_figures import (
     VariantFigures,
     server_failure_cell,
@@ -44,14 +45,14 @@ def options_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | 
     if headline is None or ranking is None or not advice.chosen.failure_classes:
         return None
     figures = VariantFigures(advice)
-    variants = sorted(figures.variants, key=lambda variant: variant.total.amount)
+    project_order = [design.id for design in advice.evidence.project.designs]
+    variants = sorted(figures.variants, key=lambda variant: project_order.index(variant.design.id))
     columns = side_by_side(_MINIATURES, len(variants), gap=0)
     miniatures = [_miniature(variant, column, typesetter) for variant, column in zip(variants, columns, strict=True)]
     widths = (_TITLES_WIDTH, *(column.width for column in columns))
     chosen_column = 1 + [variant.design.id for variant in variants].index(advice.chosen.design.id)
 
-    own_reason = typesetter.translator.render(advice.evidence.project.recommendation_reason.strip())
-    remark = _remark(advice, ranking.deciding, own_reason)
+    remark = _remark(advice, ranking.deciding)
     footnote = typesetter.aside(sentences(*figures.notes), _NOTE_SIZE)
 
     # Long labels make the table taller, but it must leave room for the deciding sentence and the footnote.
@@ -69,7 +70,9 @@ def options_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | 
     text = _text_area(below(table.box, BODY_BOX, _GAP), remark, footnote, typesetter)
 
     steps = (sentences(msg("{title}.", title=step.title), step.text) for step in advice.steps)
-    notes = (sentences(*advice.reasons(own_reason, is_brief=False)), *steps, *advice.ranking_caveats)
+    notes = [sentences(*advice.reasons()), *steps, *advice.ranking_caveats]
+    if why_storage := storage_reason(advice.evidence):
+        notes.append(why_storage)
     return typesetter.slide(SlideTopic.OPTIONS, headline, (table, *miniatures, text), notes)
 
 
@@ -82,10 +85,10 @@ class _Remark:
     after: tuple[Message, ...]
 
 
-def _remark(advice: ClientAdvice, deciding: Message, own_reason: str) -> _Remark:
+def _remark(advice: ClientAdvice, deciding: Message) -> _Remark:
     before: list[Message] = []
     if advice.is_overruled:  # the architect's reason then comes first, and the ranking's last
-        *before, deciding = advice.reasons(own_reason, is_brief=True)
+        *before, deciding = advice.reasons()
     step_up = advice.ranking.step_up if advice.ranking else None  # the table shows what a step down misses
     gains = [sentences(msg("{title}.", title=step.title), step.brief) for step in advice.steps if step is step_up]
     return _Remark(tuple(before), deciding, (*gains, *advice.ranking_caveats))
@@ -109,7 +112,7 @@ def _rows(figures: VariantFigures, variants: Sequence[Assessment]) -> list[list[
     for variant in variants:
         cells = (
             Cell(variant.design.label, strong=True),
-            targets_cell(variant, names_missed=True),
+            targets_cell(variant),
             figures.cost(variant),
             server_failure_cell(variant),
             site_loss_cell(variant),

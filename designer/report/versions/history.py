@@ -65,7 +65,6 @@ def content_fingerprint(project: Project) -> str:
     template = project.document.template.evolve(paper=Paper.A4)
     details = project.document.evolve(version="", status=DocumentStatus.DRAFT, date="", template=template)
     printed = project.evolve(document=details, kept_baselines=(), prices=project.prices.evolve(outside_bill=()))
-    printed = printed.evolve(also_considered=())
     content = printed.model_dump_json(exclude_defaults=True, exclude={"designs": {"__all__": _NOT_PRINTED}})
     return hashlib.sha256(content.encode()).hexdigest()
 

@@ -179,7 +179,7 @@ def test_a_total_with_estimates_is_shown_as_a_share_and_never_as_an_amount():
     project = Project(designs=(known, unknown), prices=priced((known, 30_000), licence=800))
     (cost,) = (row for row in key_rows(compare(project)) if row.topic is OverviewTopic.COST)
 
-    assert plain(cost.answers[0].text) == "the reference"
+    assert plain(cost.answers[0].text) == "100 %"
     assert re.fullmatch(r"about \d+ % more", plain(cost.answers[1].text))
     assert [plain(cell.note) for cell in cost.answers] == ["partly estimated"] * 2
     assert not any(re.search(r"\d,\d{3}", plain(cell.reason)) for cell in cost.answers)
@@ -193,7 +193,7 @@ def test_an_amount_never_stands_beside_a_share_of_another_variant():
     project = Project(designs=(small, large, estimated), prices=prices)
     (cost,) = (row for row in key_rows(compare(project)) if row.topic is OverviewTopic.COST)
 
-    assert plain(cost.answers[0].note).startswith("the reference")
+    assert plain(cost.answers[0].note).startswith("100 %")
     assert [plain(cell.text).endswith("% more") for cell in cost.answers] == [False, True, True]
 
 

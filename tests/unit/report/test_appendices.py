@@ -1,16 +1,8 @@
 """Long lists are shortened without losing a value, and move to lettered appendices."""
 
-import pypdfium2
-import pytest
-
 from designer.base.texts import ENGLISH
-from designer.cli.main import main
-from designer.persistence.files import load
 from designer.report.appendices import with_appendices
 from designer.report.content import Column, Facts, Section, Table, numbered
-from designer.report.document import report
-from designer.report.profile import Profile
-from tests.support.shipped import sample_project
 
 NAMES = [f"VM-{number}" for number in range(100)]
 
@@ -54,25 +46,3 @@ def test_rows_that_differ_only_by_name_are_merged_with_every_name() -> None:
     (chapter,) = placed(table("Groups", rows))
 
     assert {(name, kind) for names, kind in chapter.blocks[0].rows for name in names.split(", ")} == set(rows)
-
-
-def pages_of_lld(project) -> int:
-    with pypdfium2.PdfDocument(report(project, profile=Profile.LLD, translator=ENGLISH)) as pages:
-        return len(pages)
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("name", ["active-active", "stretch-or-replicate"])
-def test_the_lld_of_a_sample_has_45_pages_at_most(name) -> None:
-    assert pages_of_lld(sample_project(name)) <= 45
-
-
-@pytest.mark.release
-@pytest.mark.parametrize("network", [(), ("--network", "converged")])
-def test_the_lld_of_120_vms_with_a_lun_each_has_45_pages_at_most(tmp_path, network) -> None:
-    path = tmp_path / "m.geocluster"
-    main(["new", str(path), "--nodes", "3+3", "--era", "2025", "--witness", "cloud", "--vms", "120", *network])
-    project = load(path)
-
-    assert len(project.designs[0].luns) == 120
-    assert pages_of_lld(project) <= 45

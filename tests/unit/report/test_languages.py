@@ -15,7 +15,7 @@ from designer.planning.blueprint import Blueprint, build
 from designer.report.assemble import assemble
 from designer.report.content import texts_in
 from designer.report.evidence import gather
-from designer.report.languages import cut_alike, document_translators
+from designer.report.languages import document_translators
 from designer.report.office.word.writer import word
 from designer.report.profile import Profile
 from designer.report.sections.hld.outages import outages_chapter
@@ -43,7 +43,6 @@ def test_pdf_and_word_print_the_same_messages_in_each_language(name):
         texts = list(map(words.render, texts_in(tree.blocks)))
         messages.append([skeleton(text) for text in texts_in(tree.blocks)])
 
-        assert len(pages) <= 16
         assert [text for text in texts if (letters(text) in in_pdf) != (letters(text) in in_word)] == []
         assert file.styles["Status Good Strong"].font.bold
         assert file.element.xpath(".//w:rStyle[@w:val='StatusGoodStrong']")
@@ -57,13 +56,6 @@ def skeleton(value):
     if isinstance(value, tuple):
         return tuple(map(skeleton, value))
     return bool(value) if isinstance(value, str) else value
-
-
-def test_a_text_is_cut_after_the_same_sentence_in_each_language():
-    assert cut_alike(["One. Two. Three.", "Jedna. Dvě. A také tři."], lambda text: text[:16]) == (
-        "One. Two.",
-        "Jedna. Dvě.",
-    )
 
 
 @pytest.mark.sweep

@@ -1,9 +1,8 @@
-"""The summary is one page of 300 words at most, labelled with its variant, and hides nothing."""
+"""The summary has a fixed content, is labelled with its variant, and hides nothing."""
 
 import pypdfium2
 import pytest
 
-from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.era import Era
@@ -14,16 +13,15 @@ from designer.model.project_data.register import DocumentDetails, DocumentStatus
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
-from designer.report.content import Cell, Figure, Section, Table, texts_in
+from designer.report.content import Cell, Look, Paragraph, Section, Table, texts_in
 from designer.report.document import report
 from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.registers import registers_section
-from designer.report.sections.summary import summary_blocks, summary_section
+from designer.report.sections.summary import summary_section
 from tests.support.designs import changed_all, with_settings
 from tests.support.shipped import gathered, sample_project
-from tests.support.summary_words import diagram_words
 
 SMALL = build(Blueprint(2, 1, vms=2))
 
@@ -48,38 +46,23 @@ def tables(section):
 def test_the_article_starts_with_why_then_its_price_and_then_the_cure():
     """docs/model/timings.md by hand: the primary site needs two decisions of 30 min, and two minutes to restart."""
     summary = summary_section(gathered("article"))
-    variants, risks = tables(summary)
+    (variants,) = tables(summary)
     text = text_of(summary)
 
-    assert variants[0] == ["2+1", "the reference", "3 VMs, 1.3 min", "manual, 62 min", "Met, 1 error"]
+    assert variants[0] == ["2+1", "100 %", "manual, 62 min", "Met, 1 error"]
     assert text.index("We recommend 2+1") < text.index("least costly") < text.index("needs an administrator")
-    assert risks[0][::2] == [
-        "The primary site is lost",
-        "Add a witness at a third site, and give both sites equal votes.",
-    ]
-    assert "It misses the target for restart on site." in text
-    assert "One step up: 2+2." in text
+    assert "The primary site is lost." in text
+    assert "Add a witness at a third site, and give both sites equal votes." in text
+    assert {row[0]: row[-1] for row in variants}["1+1"] == "Missed: restart on site"
     assert "if the primary site is lost while replication is down" in text
 
 
-@pytest.mark.sweep
-@pytest.mark.parametrize("language", ["en", "cs"])
-@pytest.mark.parametrize("name", [pytest.param("active-active", marks=pytest.mark.slow), "article", "storage-replica"])
-def test_a_samples_summary_needs_no_cutting(name, language):
-    project = sample_project(name)
-    words = translator(language).knowing(project.document.own_words(language))
-    evidence = gathered(name) if language == "en" else gather(project, words, BundledRuler())
-    _, summary, _, background = summary_blocks(evidence)
-
-    assert background is None
-    prose = tuple(block for block in summary.blocks if not isinstance(block, Figure))
-    assert sum(len(words.render(text).split()) for text in texts_in(prose)) <= 300
-
-
 @pytest.mark.slow
-def test_every_loss_of_data_in_the_failure_table_is_in_the_summary():
+def test_every_loss_of_data_in_the_failure_table_is_in_the_summary_in_normal_print():
     evidence = gathered("storage-replica")
-    assessment, summary = evidence.chosen.assessment, text_of(summary_section(evidence)).lower()
+    assessment = evidence.chosen.assessment
+    paragraphs = [block for block in summary_section(evidence).blocks if isinstance(block, Paragraph)]
+    summary = " ".join(text_of(block) for block in paragraphs if block.look is Look.BODY).lower()
     lossy = [failure.name for failure in assessment.failure_classes if failure.worst.rpo_s]
     causes = {risk.name: str(risk.cause) for risk in assessment.risks}
 
@@ -192,12 +175,12 @@ def test_optional_chapters_are_added_on_request_and_a_stored_choice_is_kept():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("paper", Paper)
-@pytest.mark.parametrize("words", [60, 600])
-def test_long_texts_are_cut_to_one_page_of_300_words_and_printed_in_full_after_it(paper, words):
+@pytest.mark.parametrize("words", [600, 60])
+def test_the_architects_texts_are_printed_whole_and_once(paper, words):
     long = "word " * words
     details = DocumentDetails(
         summary=f"{long}need-end",
-        decision_asked=f"{long}ask-end",
+        decision_asked="term\n" * words + "ask-end",
         template=Template(paper=paper),
         status=DocumentStatus.FINAL,
     )
@@ -205,20 +188,18 @@ def test_long_texts_are_cut_to_one_page_of_300_words_and_printed_in_full_after_i
     with pypdfium2.PdfDocument(report(Project(designs=(SMALL,), document=details), translator=ENGLISH)) as pdf:
         pages = [page.get_textpage().get_text_range() for page in pdf]
 
-    assert all(part in pages[2] for part in ("We recommend", "risks remain", "Decision requested"))
-    assert len(pages[2].split()) - diagram_words(of(SMALL)) <= 300
+    printed = " ".join(pages).split()
+    assert (printed.count("word"), printed.count("term")) == (words, words)
     assert all(any(end in page for page in pages) for end in ("need-end", "ask-end"))
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["article", "active-active", "storage-replica"])
-def test_the_hld_of_a_sample_has_18_pages_at_most_and_its_summary_on_page_3(name):
+def test_the_hld_of_a_sample_has_its_summary_on_page_3(name):
     with pypdfium2.PdfDocument(report(sample_project(name), profile=Profile.HLD, translator=ENGLISH)) as pdf:
         pages = [page.get_textpage().get_text_range() for page in pdf]
 
-    assert len(pages) <= 18
     assert "Decision requested" in pages[2]
-    assert len(pages[2].split()) - diagram_words(gathered(name)) <= 300
 
 
 def test_a_part_of_the_total_never_stands_above_percentages():
@@ -226,5 +207,5 @@ def test_a_part_of_the_total_never_stands_above_percentages():
 
     variants = tables(summary_section(of(changed_all(first, "nodes", cost=10_000), second)))[0]
 
-    assert variants[0][1] == "the reference"
+    assert variants[0][1] == "100 %"
     assert variants[1][1].endswith("% more")

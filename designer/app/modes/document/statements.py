@@ -1,6 +1,6 @@
-"""The architect's statements for the summary: the need, the decision requested and the recommendation's reason."""
+"""The architect's statements for the summary: the need, the decision, the recommendation's reason and the budget."""
 
-from PySide6.QtWidgets import QLabel, QWidget
+from PySide6.QtWidgets import QCheckBox, QLabel, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import column, extend
@@ -8,6 +8,7 @@ from designer.app.modes.document.text_area import TextArea
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
 from designer.app.widgets.parts import plain_label
+from designer.base.texts import msg
 from designer.editing.commands.authoring import ExplainRecommendation
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.editing.undo.command import Command
@@ -16,6 +17,7 @@ from designer.model.project import Project
 from designer.model.project_data.register import DocumentDetails
 
 _REASON = "recommendation_reason"
+_BUDGET = "indicative_budget"
 
 
 class Statements(QWidget):
@@ -38,6 +40,11 @@ class Statements(QWidget):
             area.left.connect(self._commit)
             area.textChanged.connect(self._record_draft)
             extend(layout, self._labels[name], area)
+        self.budget = QCheckBox(context.text(field_label(_BUDGET)))
+        self.budget.setObjectName(f"document:{_BUDGET}")
+        self.budget.setToolTip(context.text(msg("Give the estimated cost as a range in the summary and the slides")))
+        self.budget.clicked.connect(self._store_budget)
+        layout.addWidget(self.budget)
         controller.open_field.wanted.connect(self._commit)
         controller.document_changed.connect(self._load)
         controller.document_opened.connect(self._load)
@@ -62,7 +69,13 @@ class Statements(QWidget):
             self._controller.run(edit)
             self._controller.break_merging()
 
+    def _store_budget(self, is_ticked: bool) -> None:
+        self._commit()
+        self._controller.run(SetDocumentDetail(_BUDGET, is_ticked))
+        self._controller.break_merging()
+
     def _load(self) -> None:
+        self.budget.setChecked(self._controller.project.document.indicative_budget)
         for name, area in self.areas.items():
             area.show_text(self._stored(name))
         for part in (self._labels[_REASON], self.areas[_REASON]):

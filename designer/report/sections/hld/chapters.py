@@ -6,8 +6,10 @@ from designer.drawing.views.view import View
 from designer.report.chapter import Chapter
 from designer.report.content import Block
 from designer.report.evidence import Evidence
+from designer.report.sections.hld.alternatives import storage_alternatives
 from designer.report.sections.hld.architecture import architecture_section
 from designer.report.sections.hld.assumptions import assumptions_section
+from designer.report.sections.hld.cost_chart import cost_chart
 from designer.report.sections.hld.networks import short_networks_section
 from designer.report.sections.hld.options import options_chapter
 from designer.report.sections.hld.purchase import purchase_section
@@ -24,7 +26,14 @@ def architecture_chapter(evidence: Evidence) -> Block:
 def storage_chapter(evidence: Evidence) -> Block | None:
     design = evidence.chosen.design
     view = (view_figure(evidence, View.STORAGE),) if design.luns and design.nodes else ()
-    return storage_section(evidence.chosen.assessment, view)
+    # A single variant has no chapter on options to say this.
+    alternatives = () if evidence.is_comparison else storage_alternatives(evidence)
+    return storage_section(evidence.chosen.assessment, (*alternatives, *view))
+
+
+def purchase_chapter(evidence: Evidence) -> Block | None:
+    chart = () if evidence.is_comparison else cost_chart(evidence)
+    return purchase_section(evidence.chosen.assessment, chart)
 
 
 def networks_chapter(evidence: Evidence) -> Block | None:
@@ -39,7 +48,7 @@ HLD_WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.CAPACITY: lambda evidence: servers_section(evidence.chosen.assessment),
     Chapter.STORAGE: storage_chapter,
     Chapter.NETWORKS: networks_chapter,
-    Chapter.MATERIALS: lambda evidence: purchase_section(evidence.chosen.assessment),
+    Chapter.MATERIALS: purchase_chapter,
     Chapter.ASSUMPTIONS: lambda evidence: assumptions_section(evidence.chosen.assessment),
 }
 

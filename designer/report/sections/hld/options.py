@@ -1,8 +1,7 @@
-"""The options: Compare's overview, the course of the deciding failure, and the variants' diagrams side by side."""
+"""The options: Compare's overview, the costs, the storage, the deciding failure, and the variants' diagrams."""
 
 from collections.abc import Iterator
 from math import ceil
-from textwrap import shorten
 
 from designer.assessment.outcome_words import joined
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -30,16 +29,18 @@ from designer.report.content import (
     Tone,
 )
 from designer.report.evidence import Evidence
-from designer.report.languages import cut_alike, document_translators
 from designer.report.paper import PORTRAIT
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.sections.hld.alternatives import storage_alternatives
 from designer.report.sections.hld.conclusions.requirements import errors_sentence
+from designer.report.sections.hld.cost_chart import cost_chart
 from designer.report.sections.story.headlines import as_sentence, options_headline
 from designer.report.terms import JUDGEMENT
 from designer.requirements.stored_texts import current_description
 
 _ABREAST, _MOST_COLUMNS = 3, 4
 _LONGEST_DESCRIPTION = 300
+"""The characters that fit under a diagram. A longer description gets a paragraph of its own."""
 _TITLE_WIDTH = 84.0
 
 
@@ -51,8 +52,11 @@ def options_chapter(evidence: Evidence) -> Block | None:
         Paragraph(_conclusion(evidence)),
         *_overview(evidence),
         *_remarks(evidence),
+        *cost_chart(evidence),
+        *storage_alternatives(evidence),
         *_chart(evidence),
         _diagrams(evidence),
+        *_long_descriptions(evidence),
     )
     return Section(Chapter.VARIANTS.heading, blocks)
 
@@ -97,7 +101,7 @@ def _diagrams(evidence: Evidence) -> Storyboard:
             scene=variant_sketch(design, lettering),
             title=_title(evidence, design),
             time=msg("{name}", name=writer_of(design).product_names(design) or "–") if differ else "",
-            texts=_description(evidence, design),
+            texts=_frame_texts(evidence, design),
             why="",
         )
         for design in designs
@@ -106,7 +110,7 @@ def _diagrams(evidence: Evidence) -> Storyboard:
     caption = msg("The variants; a server with a slashed ring has no vote") if has_silent else msg("The variants")
     if len(frames) == _ABREAST + 1:  # the last one would stand alone, perhaps on another page
         return Storyboard(caption, caption, frames, abreast=2)
-    return Storyboard(caption, caption, frames, _ABREAST, whole=False)
+    return Storyboard(caption, caption, frames, _ABREAST, whole=len(frames) <= 2 * _ABREAST)
 
 
 def _title(evidence: Evidence, design: Design) -> Text:
@@ -117,15 +121,25 @@ def _title(evidence: Evidence, design: Design) -> Text:
     return msg("{label} (recommended)", label=design.label) if is_recommended else design.label
 
 
-def _description(evidence: Evidence, design: Design) -> tuple[Text, ...]:
+def _description(evidence: Evidence, design: Design) -> str:
     """A description that all variants share, as after an import, says nothing about this one."""
-    description = current_description(design)
-    if not description or all(other.design.description == design.description for other in evidence.designs):
-        options = {writer_of(it.design).phrases(it.design).option for it in evidence.designs}
-        return (writer_of(design).phrases(design).option,) if len(options) > 1 else ()
-    languages = document_translators(evidence.project.document, evidence.translator)
-    versions = [" ".join(language.render(description).split()) for language in languages]
-    return cut_alike(versions, lambda text: shorten(text, _LONGEST_DESCRIPTION - 1, placeholder=""))[:1]
+    is_shared = all(other.design.description == design.description for other in evidence.designs)
+    return "" if is_shared else current_description(design)
+
+
+def _frame_texts(evidence: Evidence, design: Design) -> tuple[Text, ...]:
+    description = _description(evidence, design)
+    if 0 < len(description) <= _LONGEST_DESCRIPTION:
+        return (" ".join(evidence.translator.render(description).split()),)
+    options = {writer_of(variant.design).phrases(variant.design).option for variant in evidence.designs}
+    return (writer_of(design).phrases(design).option,) if len(options) > 1 else ()
+
+
+def _long_descriptions(evidence: Evidence) -> Iterator[Paragraph]:
+    for variant in evidence.designs:
+        description = _description(evidence, variant.design)
+        if len(description) > _LONGEST_DESCRIPTION:
+            yield Paragraph(description, label=msg("{title}.", title=variant.design.label))
 
 
 def _overview(evidence: Evidence) -> Iterator[Table]:

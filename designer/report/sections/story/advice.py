@@ -44,11 +44,17 @@ class ClientAdvice:
         """The small change with which a variant would meet every target."""
         return self.evidence.compared.suggestion if self.evidence.is_comparison else suggestion_for((self.chosen,))
 
-    def need(self, own_text: str, *, with_backup: bool = True) -> Message | str:
-        """The architect's ``own_text`` replaces the generated need, but not the VMs that rely on backup."""
+    def own_text(self, text: str) -> str:
+        """Return one of the architect's texts in the document's language."""
+        return self.evidence.translator.render(text.strip())
+
+    @property
+    def need(self) -> Message | str:
+        """The architect's text replaces the generated need, but not the VMs that rely on backup."""
         design = self.chosen.design
-        need = own_text or tiered_need(design) or writer_of(design).phrases(design).need
-        backup = backup_text(self.chosen) if with_backup else None
+        own_need = self.own_text(self.evidence.project.document.summary)
+        need = own_need or tiered_need(design) or writer_of(design).phrases(design).need
+        backup = backup_text(self.chosen)
         return sentences(msg("{name}", name=need), backup) if backup else need
 
     @property
@@ -76,23 +82,23 @@ class ClientAdvice:
             return msg("We recommend {label}: {layout}.", label=design.label, layout=layout)
         return msg("This document describes {label}: {layout}.", label=design.label, layout=layout)
 
-    def reasons(self, own_reason: str, *, is_brief: bool) -> Iterator[Message]:
-        """Say why this variant, and what the client accepts with it. The brief form leaves some to Options."""
+    def reasons(self) -> Iterator[Message]:
+        """Say why this variant, and what the client accepts with it."""
         chosen, ranking = self.chosen, self.ranking
         if ranking is None:
             yield status_sentence(chosen)
             yield from drawbacks(chosen)
         elif self.is_overruled:
-            if own_reason:
+            if own_reason := self.own_text(self.evidence.project.recommendation_reason):
                 yield msg("{name}", name=own_reason)
             yield from drawbacks(chosen)
             yield msg("By the figures alone: {sentence}", sentence=ranking.deciding)
         else:
             yield ranking.deciding
             yield from filter(None, (ranking.price_request, ranking.depends_on))
-            yield from self._brief_drawbacks() if is_brief else ranking.price
+            yield from self._untold_drawbacks()
 
-    def _brief_drawbacks(self) -> tuple[Message, ...]:
+    def _untold_drawbacks(self) -> tuple[Message, ...]:
         """Leave out what the summary says elsewhere: VMs that rely on backup, and a site loss that has a sentence."""
         chosen, design = self.chosen, self.chosen.design
         harmful_cases = {effect.case for effect in chosen.singles.of() if effect.is_harmful}
@@ -133,6 +139,11 @@ class ClientAdvice:
         if era is None or year is None or (date and int(date[:4]) < year):
             return None
         return msg("Support for {version} ended in {year}.", version=facts(era).label, year=str(year))
+
+    @property
+    def request(self) -> Message | str:
+        """The decision that is asked for, in the architect's words if there are any."""
+        return self.own_text(self.evidence.project.document.decision_asked) or self.approval
 
     @property
     def plain_approval(self) -> Message:

@@ -20,6 +20,7 @@ from designer.report.left_out import bill_may_list_more, left_out_of_bill
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.restore_cells import restore_cells
 from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.price import indicative_budget
 from designer.report.terms import JUDGEMENT
 from designer.requirements.equipment_texts import uncounted_cost_text
 from designer.storage.failover_table import DataLoss
@@ -33,13 +34,14 @@ class VariantFigures:
 
     def __init__(self, advice: ClientAdvice) -> None:
         evidence, chosen = advice.evidence, advice.chosen
-        self.step_ids = {step.design for step in advice.steps}
+        step_ids = {step.design for step in advice.steps}
         rankable = [variant.assessment for variant in evidence.designs if can_be_ranked(variant.assessment)]
         rivals = [variant for variant in ranked(rankable) if variant is not chosen]
-        steps_first = sorted(rivals, key=lambda rival: rival.design.id not in self.step_ids)
+        steps_first = sorted(rivals, key=lambda rival: rival.design.id not in step_ids)
         shown_ids = {rival.design.id for rival in steps_first[: _MOST_VARIANTS - 1]}
         self.variants: Sequence[Assessment] = (chosen, *(rival for rival in rivals if rival.design.id in shown_ids))
         self._chosen = chosen
+        self._has_budget = indicative_budget(evidence) is not None
         self._reference = (cost_reference(evidence.compared) if evidence.is_comparison else None) or chosen
 
     @property
@@ -69,7 +71,7 @@ class VariantFigures:
         """Say what the times and the costs cover."""
         design = self._chosen.design
         notes = [writer_of(design).phrases(design).times_note]
-        if not self._has_costs:
+        if not self._has_costs and not self._has_budget:
             return tuple(notes)
         cost = next((variant.cost for variant in self.variants if variant.cost), None)
         if cost is not None and cost.is_example:
@@ -78,7 +80,7 @@ class VariantFigures:
             notes.append(uncounted)
         if excluded := excluded_text(self._chosen.cost):
             notes.append(excluded)
-        if self._is_priced:
+        if self._is_priced or self._has_budget:
             notes.append(_extras_note(self._chosen))
         return tuple(notes)
 
@@ -103,9 +105,9 @@ def site_loss_cell(variant: Assessment) -> Cell:
     return _outcome(variant, FailureKind.SITE, with_count=False)
 
 
-def targets_cell(variant: Assessment, *, names_missed: bool) -> Cell:
+def targets_cell(variant: Assessment) -> Cell:
     text = targets_label(variant)
-    if names_missed and variant.missed_targets and not variant.idle_count:
+    if variant.missed_targets and not variant.idle_count:
         names = target_names(variant.design, variant.missed_targets, plainly=True)
         text = msg("Missed: {targets}", targets=names)
     if not variant.meets_targets:

@@ -77,6 +77,16 @@ def test_saving_takes_the_text_that_is_being_typed(qtbot, page, controller):
     assert (details.text_of(_order(controller)[0]).markdown, details.decision_asked) == ("Text", "Approve")
 
 
+def test_the_indicative_budget_is_stored_and_can_be_undone(page, controller):
+    tick = page.settings.statements.budget
+
+    tick.click()
+    assert controller.project.document.indicative_budget
+
+    controller.undo()
+    assert not tick.isChecked()
+
+
 def test_a_chapter_is_added_named_moved_and_removed(qtbot, page, controller):
     before = _order(controller)
     qtbot.mouseClick(page.chapters.add, _LEFT)

@@ -75,3 +75,12 @@ def test_an_image_from_the_screen_warns_only_of_replaced_characters(name, count)
     design = design_named(name)
 
     assert len(screen_warnings(compose(design, BundledRuler(), ENGLISH), design)) == count
+
+
+def test_a_control_character_is_to_be_removed_and_needs_no_font():
+    ruler = FallbackRuler()
+    ruler.missing("Title\x07")
+
+    (warning,) = map(str, ruler.warnings())
+
+    assert "U+0007. Remove them." in warning

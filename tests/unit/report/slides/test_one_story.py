@@ -78,10 +78,10 @@ def test_slides_summary_and_compare_recommend_the_same_variant_for_the_same_reas
 def test_slides_summary_and_compare_give_the_same_figures(name):
     on_slide = columns(slides_of(name)[SlideTopic.OPTIONS])
     table = next(block for block in summary_section(gathered(name)).blocks if isinstance(block, Table))
-    in_summary = {plain(row[0]): [plain(cell) for cell in row[-4:-1]] for row in table.rows}
+    in_summary = {plain(row[0]): [plain(cell) for cell in row[-3:]] for row in table.rows}
     rows = {row.topic: row.answers for row in key_rows(compared(name))}
 
-    assert {label: cells[1:] for label, cells in on_slide.items()} == in_summary
+    assert {label: [cost, site, targets] for label, (targets, cost, _, site) in on_slide.items()} == in_summary
     for place, variant in enumerate(compared(name).assessments):
         _, cost, server, site = on_slide[variant.design.label]
         assert cost == plain(rows[OverviewTopic.COST][place].text)

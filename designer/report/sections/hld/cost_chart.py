@@ -1,0 +1,26 @@
+"""Where the money goes, in per cent, so that the client sees no estimate as an amount."""
+
+from designer.base.texts import msg, msg_n
+from designer.comparison.ranking.order import can_be_ranked
+from designer.comparison.summary.key_rows import cost_reference
+from designer.drawing.charts.cost_bars import percent_bars
+from designer.report.content import Figure
+from designer.report.evidence import Evidence
+from designer.report.paper import PORTRAIT
+
+
+def cost_chart(evidence: Evidence) -> tuple[Figure, ...]:
+    """Return a bar for each variant, against the same variant as the tables; nothing if that has no cost."""
+    reference = cost_reference(evidence.compared) if evidence.is_comparison else evidence.chosen.assessment
+    variants = [variant.assessment for variant in evidence.designs if can_be_ranked(variant.assessment)]
+    if reference is None or not reference.total.amount or not variants:
+        return ()
+    caption = msg(
+        "Where the money goes {period}, in per cent of the cost of {label}",
+        period=msg_n("over {n} year", "over {n} years", reference.total.years),
+        label=reference.design.label,
+    )
+    if any(variant.total.is_estimated for variant in variants):
+        caption = msg("{value} ({origin})", value=caption, origin=msg("estimated"))
+    width = (evidence.sheet or PORTRAIT).room_width
+    return (Figure(percent_bars(evidence.chosen.lettering, variants, reference, width), caption, caption),)

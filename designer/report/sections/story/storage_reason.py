@@ -1,0 +1,93 @@
+"""Why the documented variant has its storage. The answer never claims more than was assessed."""
+
+from collections.abc import Sequence
+
+from designer.assessment.assess import Assessment
+from designer.base.texts import Message, msg, sentences
+from designer.comparison.proposal.considered import current_options, products_in
+from designer.comparison.proposal.products import has_own_disks, is_accepted, storage_of
+from designer.comparison.proposal.start import counts_of, product_of
+from designer.comparison.ranking.order import can_be_ranked, difference_of, is_close_call
+from designer.model.design import Design
+from designer.model.equipment import EquipmentKind
+from designer.model.requirements import AcceptedStorage
+from designer.model.storage.product import StorageProduct
+from designer.report.evidence import Evidence
+from designer.report.sections.by_architecture.lookup import writer_of
+from designer.requirements.equipment_texts import owned_items
+
+_KIND_NAMES = {
+    AcceptedStorage.ARRAYS: msg("array storage"),
+    AcceptedStorage.S2D: msg("the servers' own drives"),
+    AcceptedStorage.ANY: msg("an array at one site and the servers' own drives at the other"),
+}
+
+
+def storage_reason(evidence: Evidence) -> Message | None:
+    """Return None without storage, and where the document leaves out the variants that the answer rests on."""
+    chosen = evidence.chosen.assessment
+    product = product_of(chosen.design)
+    if product is None or len(evidence.designs) < len(evidence.project.designs):
+        return None
+    considered = [other for other in products_in(current_options(evidence.project)) if other != product]
+    kinds = {_kind(chosen.design, product), *map(storage_of, considered)}
+    rivals = []
+    for variant in evidence.designs:
+        other = product_of(variant.design)
+        if other is None or not can_be_ranked(variant.assessment):
+            continue
+        kind = _kind(variant.design, other)
+        kinds.add(kind)
+        if other != product or kind is not _kind(chosen.design, product):
+            rivals.append(variant.assessment)
+
+    constraint = _constraint(chosen.design, product)
+    parts = [_storage_sentence(chosen.design, product), constraint]
+    if rivals:
+        parts.append(_against_rivals(chosen, rivals))
+    if not rivals and not considered:
+        parts.append(None if constraint else msg("That is our choice, and not the result of a comparison."))
+        parts.append(msg("No other storage product was assessed."))
+    elif len(kinds) == 1:
+        parts.append(msg("No other kind of storage was assessed."))
+    return sentences(*parts)
+
+
+def _kind(design: Design, product: StorageProduct) -> AcceptedStorage:
+    """A single host's own disks count with the pools: neither needs an array."""
+    return AcceptedStorage.S2D if has_own_disks(product, max(counts_of(design))) else storage_of(product)
+
+
+def _storage_sentence(design: Design, product: StorageProduct) -> Message:
+    storage = _KIND_NAMES[_kind(design, product)]
+    if names := writer_of(design).product_names(design):
+        return msg("{label} uses {storage}, with {products}.", label=design.label, storage=storage, products=names)
+    return msg("{label} uses {storage}.", label=design.label, storage=storage)
+
+
+def _constraint(design: Design, product: StorageProduct) -> Message | None:
+    """Name the fact of the client's that narrows the choice."""
+    if any(item.kind is EquipmentKind.ARRAY for item in owned_items(design)):
+        return msg("It reuses storage that you already own.")
+    is_restricted = design.cluster.requirements.accepted_storage is not AcceptedStorage.ANY
+    if is_restricted and is_accepted(product, design):
+        return msg("Your requirements accept only this kind of storage.")
+    return None
+
+
+def _against_rivals(chosen: Assessment, rivals: Sequence[Assessment]) -> Message:
+    sound = [rival for rival in rivals if rival.meets_targets]
+    if not sound:
+        return msg("No variant with other storage or replication meets every target.")
+    contenders = []
+    for rival in sound:
+        is_clearly_dearer = difference_of(rival, chosen).amount > 0 and not is_close_call(chosen, rival)
+        if not is_clearly_dearer:
+            contenders.append(rival.design.label)
+    if not contenders:
+        return msg("Among these variants, meeting the targets with other storage or replication costs more.")
+    return msg(
+        "Cost is not the reason: {labels} would meet the targets with other storage or replication, "
+        "and not clearly cost more.",
+        labels=tuple(contenders),
+    )
