@@ -41,7 +41,9 @@ from designer.report.sections.story.variant_figures import (
 )
 from designer.report.sections.variants import alt_text
 
-_DIAGRAM_HEIGHT = 150.0
+_DIAGRAM_HEIGHT = 140.0
+_LABEL_WIDTH = 96.0
+"""Keeps a generated label, such as "2+2 Storage Replica", on one line."""
 
 
 def summary_section(evidence: Evidence, reasons: tuple[Text, ...] = ()) -> Section:
@@ -93,7 +95,6 @@ def _variants(advice: ClientAdvice, *, names_errors: bool) -> Iterator[Table]:
     variants = figures.variants
     has_yearly_costs = any(other.cost and other.cost.yearly and not other.total.is_estimated for other in variants)
     titles = (
-        msg("Variant"),
         *((PURCHASE, EACH_YEAR) if has_yearly_costs else ()),
         figures.cost_title,
         figures.site_loss_title,
@@ -112,7 +113,8 @@ def _variants(advice: ClientAdvice, *, names_errors: bool) -> Iterator[Table]:
     rows[0] = tuple(replace(cell, highlighted=len(rows) > 1) for cell in rows[0])
     errors = open_errors_text(variants) if names_errors else None
     note = sentences(*figures.notes, *advice.ranking_caveats, errors, *advice.design_caveats)
-    yield Table("", tuple(map(Column, titles)), tuple(rows), note)
+    label_column = Column(msg("Variant"), least=0 if has_yearly_costs else _LABEL_WIDTH)
+    yield Table("", (label_column, *map(Column, titles)), tuple(rows), note)
 
 
 def _cost_parts(variant: Assessment) -> tuple[Cell, Cell]:

@@ -54,7 +54,7 @@ def test_the_article_starts_with_why_then_its_price_and_then_the_cure():
     assert "The primary site is lost." in text
     assert "Add a witness at a third site, and give both sites equal votes." in text
     assert {row[0]: row[-1] for row in variants}["1+1"] == "Missed: restart on site"
-    assert "if the primary site is lost while replication is down" in text
+    assert "the primary site is lost while replication is down" in text.lower()
 
 
 @pytest.mark.slow

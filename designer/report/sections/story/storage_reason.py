@@ -87,7 +87,7 @@ def _against_rivals(chosen: Assessment, rivals: Sequence[Assessment]) -> Message
     if not contenders:
         return msg("Among these variants, meeting the targets with other storage or replication costs more.")
     return msg(
-        "Cost is not the reason: {labels} would meet the targets with other storage or replication, "
-        "and not clearly cost more.",
+        "Cost is not the reason: with other storage or replication, {labels} would meet the targets "
+        "at a similar or lower cost.",
         labels=tuple(contenders),
     )
