@@ -2,7 +2,7 @@
 
 import hashlib
 import re
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
@@ -16,6 +16,9 @@ from designer.model.project_data.last_import import ImportAnswers
 from designer.model.project_data.register import DocumentDetails, DocumentStatus
 from designer.report.subject import DocumentSubject, draft_date
 from designer.storage.racks import SiteText, worded_for
+
+if TYPE_CHECKING:
+    from designer.report.evidence import Evidence
 
 _FAILURES: dict[FailureKind, Message | SiteText] = {
     FailureKind.NODE: msg("A node fails"),
@@ -99,6 +102,38 @@ def current_version(subject: DocumentSubject) -> Baseline | None:
     results = {key: str(text) for key, text in printed_results(subject.assessment).items()}
     is_same = results == latest.issued.results_in("en") and printed_cost(subject.assessment) == latest.issued.cost
     return latest if is_same else None
+
+
+def subject_of(evidence: "Evidence") -> DocumentSubject:
+    variants = tuple(variant.assessment for variant in evidence.designs)
+    return DocumentSubject(evidence.project, evidence.chosen.design, variants, None, None)
+
+
+def earlier_versions(subject: DocumentSubject) -> tuple[Baseline, ...]:
+    """Return the versions and baselines that precede the document, oldest first."""
+    versions = history(subject.project)
+    current = current_version(subject)
+    return versions[: versions.index(current)] if current else versions
+
+
+def is_recommended(subject: DocumentSubject) -> bool:
+    """A variant that is documented alone, among several, need not be the recommended one."""
+    project = subject.project
+    return len(subject.variants) == len(project.designs) or project.recommended == subject.design.id
+
+
+def changed_recommendation(evidence: "Evidence") -> Message | None:
+    """Say that the previous issued version recommended another variant; None if it did not."""
+    subject = subject_of(evidence)
+    issued = [version for version in earlier_versions(subject) if version.issued]
+    before = issued[-1].issued_design if issued else None
+    if before is None or before.id == subject.design.id or not is_recommended(subject):
+        return None
+    return msg(
+        "The recommendation has changed: version {version} recommended “{old}”.",
+        version=issued[-1].name,
+        old=before.label,
+    )
 
 
 def printed_details(project: Project, version: Baseline | None) -> DocumentDetails:
