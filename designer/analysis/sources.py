@@ -350,7 +350,7 @@ SOURCES: dict[str, Source] = {
     ),
     "S151": Source(
         "Microsoft: Failover cluster maintenance procedures",
-        "github.com/MicrosoftDocs/azure-stack-docs/blob/main/azure-local/manage/maintain-servers.md",
+        "learn.microsoft.com/azure/azure-local/manage/maintain-servers",
     ),
     "S160": Source(
         "Microsoft: Service overview and network port requirements for Windows",

@@ -114,7 +114,7 @@ def _variants(advice: ClientAdvice, *, names_errors: bool) -> Iterator[Table]:
     errors = open_errors_text(variants) if names_errors else None
     note = sentences(*figures.notes, *advice.ranking_caveats, errors, *advice.design_caveats)
     label_column = Column(msg("Variant"), least=0 if has_yearly_costs else _LABEL_WIDTH)
-    yield Table("", (label_column, *map(Column, titles)), tuple(rows), note)
+    yield Table(msg("Variants"), (label_column, *map(Column, titles)), tuple(rows), note)
 
 
 def _cost_parts(variant: Assessment) -> tuple[Cell, Cell]:

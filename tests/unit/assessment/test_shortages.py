@@ -59,7 +59,7 @@ def test_a_link_below_the_average_writes_is_named_with_both_figures(form):
     assert gap in plain(recommendation_of((variant,)).paragraph)
     summary = " ".join(map(plain, texts_in((summary_section(evidence),))))
     assert gap in summary
-    assert f"The link is too slow for the writes It has 50 Mbit/s and needs {needed}." in summary
+    assert f"The link is too slow for the writes. It has 50 Mbit/s and needs {needed}." in summary
 
 
 @pytest.mark.parametrize(("rate_mbit", "is_short"), [(104, True), (105, False)])

@@ -205,7 +205,7 @@ def test_the_summary_of_the_sample_says_that_failover_is_manual():
     evidence = gather(sample_project("stretch-or-replicate"), ENGLISH, BundledRuler())
     text = rendered(texts_of(assemble(evidence, Profile.HLD, "")))
 
-    assert "Failover to the standby is manual." in text
+    assert "Failover to the standby is manual: it takes about 49" in text
     assert "manual, 49 min, 7.4 min of data lost" in text.replace("\u00a0", " ")
 
 

@@ -8,6 +8,9 @@ from designer.report.content import Figure
 from designer.report.evidence import Evidence
 from designer.report.paper import PORTRAIT
 
+_SCALE = 0.75
+"""The chart is lettered for the screen; this gives its text the size of a table's."""
+
 
 def cost_chart(evidence: Evidence) -> tuple[Figure, ...]:
     """Return a bar for each variant, against the same variant as the tables; nothing if that has no cost."""
@@ -22,5 +25,5 @@ def cost_chart(evidence: Evidence) -> tuple[Figure, ...]:
     )
     if any(variant.total.is_estimated for variant in variants):
         caption = msg("{value} ({origin})", value=caption, origin=msg("estimated"))
-    width = (evidence.sheet or PORTRAIT).room_width
-    return (Figure(percent_bars(evidence.chosen.lettering, variants, reference, width), caption, caption),)
+    width = (evidence.sheet or PORTRAIT).room_width / _SCALE
+    return (Figure(percent_bars(evidence.chosen.lettering, variants, reference, width), caption, caption, _SCALE),)
