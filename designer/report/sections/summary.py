@@ -40,6 +40,7 @@ from designer.report.sections.story.variant_figures import (
     targets_cell,
 )
 from designer.report.sections.variants import alt_text
+from designer.report.versions.history import changed_recommendation
 
 _DIAGRAM_HEIGHT = 140.0
 _LABEL_WIDTH = 96.0
@@ -49,7 +50,7 @@ _LABEL_WIDTH = 96.0
 def summary_section(evidence: Evidence, reasons: tuple[Text, ...] = ()) -> Section:
     """``reasons`` replace the comparison's arguments for the chosen design."""
     advice = ClientAdvice(evidence)
-    opening = (advice.need, advice.sizing_caveat)
+    opening = (advice.need, advice.sizing_caveat, changed_recommendation(evidence))
     budget = indicative_budget(evidence)
     blocks = (
         *(Paragraph(text) for text in opening if text),

@@ -144,7 +144,7 @@ def test_configured_votes_and_those_in_force_stand_side_by_side() -> None:
 
 def test_the_comparison_shows_the_minutes_of_every_variant_as_bars(with_criteria: Document) -> None:
     figure = next(
-        block for block in blocks(with_criteria) if isinstance(block, Figure) and "scale" in block.scene.by_key
+        block for block in blocks(with_criteria) if isinstance(block, Figure) and "per year" in shown(block.alt)
     )
 
     assert [item.element_id for item in figure.scene.items if item.key.startswith("row:")] == [

@@ -88,7 +88,8 @@ def test_a_sketch_names_its_nodes_or_counts_them(count, shown):
 )
 def test_the_chart_shows_the_deciding_failure_with_the_times_of_the_table(sample, event, row):
     chapter = options_chapter(gathered(sample))
-    (figure,), (table,) = only(Figure, chapter), only(Table, chapter)
+    _costs, figure = only(Figure, chapter)
+    (table,) = only(Table, chapter)
     (cells,) = (cells[1:] for cells in table.rows if str(cells[0].text) == row)
     times = [found[0] for cell in cells if (found := re.search(r"[\d.]+\smin", str(cell.text)))]
     variants = gathered(sample).compared.assessments
@@ -102,7 +103,7 @@ def test_the_chart_shows_the_deciding_failure_with_the_times_of_the_table(sample
 def test_the_chart_runs_no_simulation(monkeypatch):
     monkeypatch.delattr("designer.film.joint.courses.run")
 
-    assert only(Figure, chapter_of((1, 1), (2, 1))[1])
+    assert "VMs running" in str(only(Figure, chapter_of((1, 1), (2, 1))[1])[-1].caption)
 
 
 @pytest.mark.parametrize("witness", [WitnessPlace.THIRD, WitnessPlace.NONE])
@@ -117,7 +118,9 @@ def test_the_chart_begins_and_ends_as_the_film_does(witness, target):
     assert (drawn.ending, drawn.tone, drawn.settled_us) == (played.ending, played.tone, played.recovery_us)
 
 
-def test_one_variant_with_vms_gets_no_chart():
+def test_one_variant_with_vms_gets_no_chart_of_a_failure():
     project = Project(designs=(build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 1, vms=0))))
 
-    assert not only(Figure, options_chapter(gather(project, ENGLISH, BundledRuler())))
+    (figure,) = only(Figure, options_chapter(gather(project, ENGLISH, BundledRuler())))
+
+    assert str(figure.caption).startswith("Where the money goes")
