@@ -43,6 +43,7 @@ _LABELS: dict[str, Message] = {
     "buffer_percent": msg("Memory buffer"),
     "card": msg("Adapter card"),
     "carried_by": msg("Carried by"),
+    "cells": msg("Before and after"),
     "change": msg("Change"),
     "change_percent": msg("Daily change rate"),
     "changes": msg("Changes"),

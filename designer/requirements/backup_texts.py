@@ -36,6 +36,15 @@ def policy_contrast(policy: BackupPolicy | None, policies: Sequence[BackupPolicy
     return _joined(_labelled_setting(policy, name) for name in names)
 
 
+def retention_text(policy: BackupPolicy) -> Message:
+    points = [msg_n("{n} daily point", "{n} daily points", policy.retention_days)]
+    if policy.monthly_points:
+        points.append(msg_n("{n} monthly point", "{n} monthly points", policy.monthly_points))
+    if policy.yearly_points:
+        points.append(msg_n("{n} yearly point", "{n} yearly points", policy.yearly_points))
+    return msg("{points}, with a full backup every week.", points=tuple(points))
+
+
 def differing_settings(policies: Sequence[BackupPolicy]) -> list[str]:
     return [name for name in BackupPolicy.model_fields if len({getattr(policy, name) for policy in policies}) > 1]
 

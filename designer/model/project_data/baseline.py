@@ -18,11 +18,15 @@ MAX_PRINTED = 4000
 
 
 class PrintedText(Frozen):
-    """A text as it was printed in one language. ``key`` names the result that it gives, if any."""
+    """A text as it was printed in one language. ``key`` names the result that it gives, if any.
+
+    A change that was a row of the table also has its ``cells``: the subject, and the values before and after.
+    """
 
     key: str = Field(default="", max_length=200)
     language: str = Field(max_length=20)
     text: str = Field(max_length=MAX_PRINTED)
+    cells: tuple[str, str, str] | None = None
 
 
 class PrintedCost(Frozen):

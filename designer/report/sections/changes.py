@@ -1,4 +1,4 @@
-"""The changes since the previous version: a line for each decision, and the full list."""
+"""The changes since the previous version: the recommendation, before and after, removed VMs; and the full list."""
 
 from designer.base.texts import Message, msg
 from designer.comparison.diff.change_texts import altered_texts, element_text
@@ -6,44 +6,69 @@ from designer.comparison.diff.difference import Difference, difference
 from designer.model.design import Design
 from designer.model.project_data.baseline import Baseline
 from designer.report.chapter import Chapter
-from designer.report.content import Bullets, Paragraph, Section, Text
+from designer.report.content import Block, Bullets, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import Evidence
-from designer.report.subject import DocumentSubject
-from designer.report.versions.change_lines import change_lines, earlier_design
-from designer.report.versions.history import current_version, history
+from designer.report.versions.change_lines import change_lines
+from designer.report.versions.change_rows import cells_of
+from designer.report.versions.history import current_version, earlier_design, earlier_versions, subject_of
+from designer.report.versions.removed_vms import removed_vms_text
+
+_Change = tuple[Text, tuple[Text, ...]]
+"""A line, and its cells if it is a row of the table."""
 
 
 def changes_section(evidence: Evidence) -> Section | None:
     """An issued version prints the lines that were stored with it. None for a first version."""
-    subject = _subject(evidence)
-    version, previous = _versions(subject)
-    if previous is None:
+    subject = subject_of(evidence)
+    earlier = earlier_versions(subject)
+    if not earlier:
         return None
+    previous = earlier[-1]
+    version = current_version(subject)
+    changes: list[_Change]
     if version is None or version.issued is None:
-        return _section(Chapter.CHANGES, previous, change_lines(subject))
-    lines = tuple(line.text for line in version.issued.changes if line.language == evidence.translator.language)
-    return _section(Chapter.CHANGES, previous, lines) if lines else None
+        changes = [(line, cells_of(line)) for line in change_lines(subject)]
+    else:
+        language = evidence.translator.language
+        changes = [(line.text, line.cells or ()) for line in version.issued.changes if line.language == language]
+        if not changes:
+            return None
+    removed = removed_vms_text((previous,), subject.design)
+    if removed:
+        after_table = max((number for number, (_, cells) in enumerate(changes, 1) if cells), default=len(changes))
+        changes.insert(after_table, (removed, ()))
+    if any(cells for _, cells in changes):
+        return _section_with_table(previous, changes)
+    return _section(Chapter.CHANGES, previous, tuple(line for line, _ in changes))
 
 
 def all_changes_section(evidence: Evidence) -> Section | None:
-    _, previous = _versions(_subject(evidence))
-    if previous is None:
+    earlier = earlier_versions(subject_of(evidence))
+    if not earlier:
         return None
     after = evidence.chosen.design
-    before = earlier_design(previous, after)
-    return _section(Chapter.ALL_CHANGES, previous, _changes(difference(before, after), before, after))
+    before = earlier_design(earlier[-1], after)
+    return _section(Chapter.ALL_CHANGES, earlier[-1], _changes(difference(before, after), before, after))
 
 
-def _subject(evidence: Evidence) -> DocumentSubject:
-    variants = tuple(variant.assessment for variant in evidence.designs)
-    return DocumentSubject(evidence.project, evidence.chosen.design, variants, None, None)
-
-
-def _versions(subject: DocumentSubject) -> tuple[Baseline | None, Baseline | None]:
-    """Return the version that the document is, unless it is a draft, and the one before."""
-    version, earlier = current_version(subject), history(subject.project)
-    earlier = earlier[: earlier.index(version)] if version else earlier
-    return version, earlier[-1] if earlier else None
+def _section_with_table(previous: Baseline, changes: list[_Change]) -> Section:
+    """The sentences before the first row open the chapter, and the others follow the table."""
+    opening: list[Block] = []
+    rows: list[Row] = []
+    remarks: list[Block] = []
+    for line, cells in changes:
+        if cells:
+            what, before, after = cells
+            rows.append((Cell(what, strong=True), before, after))
+        elif rows:
+            remarks.append(Paragraph(line))
+        else:
+            opening.append(Paragraph(line))
+    earlier = msg("Version {name}", name=previous.name) if previous.issued else previous.name
+    columns = tuple(Column(title, share=1) for title in (msg("Item"), earlier, msg("This version")))
+    table = Table(msg("Before and after"), columns, tuple(rows))
+    opening = opening or [Paragraph(_since(previous))]
+    return Section(Chapter.CHANGES.heading, (*opening, table, *remarks))
 
 
 def _section(chapter: Chapter, previous: Baseline, lines: tuple[Text, ...]) -> Section:

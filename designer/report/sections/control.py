@@ -25,7 +25,7 @@ from designer.report.profile import Profile, number_for
 from designer.report.sections.by_architecture.base import ArchitectureWriter
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.terms import STATUS, date_text
-from designer.report.versions.history import issued_versions
+from designer.report.versions.history import changed_recommendation, issued_versions
 
 _MOST_LINES = 2
 _ROOM_TO_SIGN = "\u00a0\n\u00a0"
@@ -74,7 +74,7 @@ def control_section(evidence: Evidence, profile: Profile, date: Text, fingerprin
         msg("Document control"),
         (
             *_sign_off_warning(evidence),
-            Table(msg("Revision history"), revisions, _revisions(evidence.project, date, evidence.translator.language)),
+            Table(msg("Revision history"), revisions, _revisions(evidence, date)),
             Table(msg("Approval of this version"), approvals, signatures, origin if fingerprint else ""),
         ),
         plain=True,
@@ -138,11 +138,13 @@ def _identity(details: DocumentDetails, profile: Profile, date: Text) -> tuple[t
     )
 
 
-def _revisions(project: Project, date: Text, language: str) -> tuple[Row, ...]:
+def _revisions(evidence: Evidence, date: Text) -> tuple[Row, ...]:
     """List the entered revisions and the issued versions, and then this document if it is neither."""
-    details, versions = project.document, issued_versions(project)
+    details = evidence.project.document
+    versions = issued_versions(evidence.project)
+    language = evidence.translator.language
     entered, names = {it.version: it.change for it in details.revisions}, {it.name for it in versions}
-    rows: list[Row] = [
+    rows: list[tuple[Text, ...]] = [
         (it.version, date_text(it.date), it.author, it.change) for it in details.revisions if it.version not in names
     ]
     for version in versions:
@@ -150,11 +152,12 @@ def _revisions(project: Project, date: Text, language: str) -> tuple[Row, ...]:
             change = entered.get(version.name) or _brief(issued.changes_in(language)) or _first(version.name, rows)
             rows.append((version.name, date_text(version.date), issued.author, change))
     if not rows or details.version not in {"", *names, *entered}:
-        rows.append((details.version, date, details.author, _first(details.version, rows) or STATUS[details.status]))
-    return tuple(rows)
+        change = changed_recommendation(evidence) or _first(details.version, rows) or STATUS[details.status]
+        rows.append((details.version, date, details.author, change))
+    return tuple(tuple(text or "–" for text in row) for row in rows)
 
 
-def _first(version: str, earlier: list[Row]) -> Text:
+def _first(version: str, earlier: list[tuple[Text, ...]]) -> Text:
     is_later = earlier or re.search(r"(?<![\d.])([1-9]\.0*[1-9]|[2-9]\b)", version)
     return "" if is_later else msg("Initial version")
 

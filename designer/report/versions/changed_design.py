@@ -20,7 +20,7 @@ from designer.planning.extent import inter_site_links, oldest_era
 from designer.planning.network.circuit_speeds import circuit_mbit
 from designer.planning.owned_equipment import owned_equipment, with_owned_equipment
 from designer.planning.structure.era_change import built_on
-from designer.report.versions.changed_requirements import Topic, instead
+from designer.report.versions.change_rows import change_row
 from designer.requirements.changes import equipment_of
 from designer.requirements.vms import VM_FACTS
 from designer.resilience.evaluation.name_lists import abbreviated_list
@@ -43,12 +43,12 @@ _TOLD_OR_FOLLOWING = {
 """Fields that another line tells, or that the program adjusts after a decision."""
 
 
-def design_topics(before: Design, after: Design, swapped: Design | None = None) -> tuple[Topic, ...]:
+def design_changes(before: Design, after: Design, swapped: Design | None = None) -> tuple[Message, ...]:
     """``swapped`` is the earlier design with the present primary site, if that has changed."""
     old, new = _choices(before), _choices(after)
 
     def told(*titles: Message | str) -> list[Message]:
-        return [instead(title, old[title], new[title]) for title in titles if old[title] != new[title]]
+        return [change_row(title, old[title], new[title]) for title in titles if old[title] != new[title]]
 
     product = told(_PRODUCT)
     storage = product + told(_ARRAYS) if product else told(*_OPTIONS)
@@ -58,9 +58,12 @@ def design_topics(before: Design, after: Design, swapped: Design | None = None) 
     if before.id == after.id:
         others = _other_settings(_with_facts_of(after, swapped or before), after, has_new_storage=bool(product))
     return (
-        (_node_count(before, after), (*_server(before, after), *told(_CPUS))),
-        (storage + told(_CAPACITY, _DRIVES), told(_UNCOPIED)),
-        (told(_LINKS), told(msg("Witness"), msg("Nodes without a vote")), others),
+        *_node_count(before, after),
+        *_server(before, after),
+        *told(_CPUS),
+        *storage,
+        *told(_CAPACITY, _DRIVES, _UNCOPIED, _LINKS, msg("Witness"), msg("Nodes without a vote")),
+        *others,
     )
 
 
@@ -115,7 +118,7 @@ def _node_count(before: Design, after: Design) -> Iterator[Message]:
         for design in (before, after)
     )
     if old != new:
-        yield msg("The number of servers is {new} instead of {old}.", old=old, new=new)
+        yield change_row(msg("Servers"), old, new)
 
 
 def _server(before: Design, after: Design) -> Iterator[Message]:
@@ -126,10 +129,14 @@ def _server(before: Design, after: Design) -> Iterator[Message]:
     if len(old) == len(new) == 1:
         parts = zip(_sizes(*min(old)), _sizes(*min(new)), strict=True)
         if changed := {was: now for was, now in parts if was != now}:
-            yield msg("Each server has {new} instead of {old}.", old=(*changed,), new=(*changed.values(),))
+            yield change_row(msg("Size of a server"), tuple(changed), tuple(changed.values()))
     elif old != new:
-        models = (msg("{count} with {sizes}", count=count, sizes=_sizes(*size)) for size, count in new.items())
-        yield instead(msg("Servers"), "", abbreviated_list([*models]))
+        yield change_row(msg("Size of a server"), _models(old), _models(new))
+
+
+def _models(counts: Counter[tuple[int, int, int]]) -> tuple[Message | str, ...]:
+    models = [msg("{count} with {sizes}", count=count, sizes=_sizes(*size)) for size, count in counts.items()]
+    return abbreviated_list(models)
 
 
 def _sizes(sockets: int, cores: int, memory_mib: int) -> tuple[Message, Message]:

@@ -1,23 +1,20 @@
-"""What the client asks for differently than in an earlier version, as sentences."""
+"""What the client asks for differently than in an earlier version."""
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from designer.base.texts import Message, Param, capitalised, msg, msg_n
+from designer.base.texts import Message, msg, msg_n
 from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
 from designer.model.write_load import throughput_text, write_load
+from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.versions.change_rows import change_row
 from designer.requirements import table
 from designer.requirements.backup_texts import differing_settings, setting_text
 from designer.requirements.equipment_texts import equipment_text, owned_items
 from designer.requirements.fact import ClientFact
 from designer.requirements.update import counts_text
 from designer.requirements.vms import by_name, differs
-
-Decision = Iterable[Message]
-"""The sentences of one line; none if nothing was decided."""
-Topic = tuple[Decision, ...]
-"""Related decisions, which may share a line."""
 
 _SIZING = (*table.SIZING, table.CHANGE_RATE, table.HOST_PEAK, table.EVACUATION)
 _SITES = (table.SITE_NAME, table.SITE_PLACE)
@@ -26,32 +23,20 @@ _TOLD = (
     table.ACCEPTED_STORAGE, table.OWNED, table.BACKUP, table.CONFIRMED,
 )  # fmt: skip
 _WRITES = {"write_mib_s": msg("Average writes"), "peak_write_mib_s": msg("Peak writes")}
-_SENTENCES = {
-    table.GROWTH.id: msg("Growth is now {new} instead of {old}."),
-    table.SITE_NAME.id: msg("{old} is now called {new}."),
-    table.DISTANCE.id: msg("The sites are {new} apart instead of {old}."),
-    table.ERA.id: msg("The Windows version is now {new} instead of {old}."),
-}
 
 
-def requirement_topics(before: Design, after: Design, others: Sequence[Design] = ()) -> tuple[Topic, ...]:
+def requirement_changes(before: Design, after: Design, others: Sequence[Design] = ()) -> Iterator[Message]:
     """The two designs must have the same primary site. ``others`` name the site that they lack."""
-    return (
-        (_workload(before, after), (*_facts(_SIZING, before, after), *_writes(before, after))),
-        (_facts(table.TARGETS, before, after), _tiers(before, after), _backup(before, after)),
-        (_facts(_SITES, before, after), _facts((table.DISTANCE,), before, after), _names(before, after)),
-        (
-            _facts((table.ERA, table.ACCEPTED_STORAGE), before, after),
-            _max_link(before, after),
-            _owned(before, after, others),
-        ),
-    )
-
-
-def instead(what: Param, old: Param, new: Param) -> Message:
-    if not old:
-        return capitalised(msg("{what}: now {new}.", what=what, new=new))
-    return capitalised(msg("{what}: {new} instead of {old}.", what=what, old=old, new=new or msg("none")))
+    yield from _workload(before, after)
+    yield from _facts(_SIZING, before, after)
+    yield from _writes(before, after)
+    yield from _facts(table.TARGETS, before, after)
+    yield from _tiers(before, after)
+    yield from _backup(before, after)
+    yield from _facts((*_SITES, table.DISTANCE, table.ERA, table.ACCEPTED_STORAGE), before, after)
+    yield from _max_link(before, after)
+    yield from _owned(before, after, others)
+    yield from _names(before, after)
 
 
 def _changed_keys(fact: ClientFact, before: Design, after: Design) -> list[str]:
@@ -64,15 +49,7 @@ def _facts(facts: Iterable[ClientFact], before: Design, after: Design) -> Iterat
     for fact in facts:
         for key in _changed_keys(fact, before, after):
             old, new = (fact.text(fact.read(design)[key]) for design in (before, after))
-            title, unset = fact.title_of(after, key), fact.text(None)
-            if new == unset:
-                yield msg("{what}: no longer stated.", what=title)
-            elif old != unset and fact.id in _SENTENCES:
-                yield Message(_SENTENCES[fact.id].text, (("old", old), ("new", new)))
-            elif fact is table.DISTANCE:
-                yield msg("The sites are {new} apart.", new=new)
-            else:
-                yield instead(title, "" if old == unset else old, new)
+            yield change_row(fact.title_of(after, key), old, new)
 
 
 def _backup(before: Design, after: Design) -> Iterator[Message]:
@@ -80,43 +57,36 @@ def _backup(before: Design, after: Design) -> Iterator[Message]:
     new = after.cluster.requirements.backup
     if old is None or new is None:
         yield from _facts((table.BACKUP,), before, after)
-    elif old != new:
-        yield msg("The backup policy changed.")
+    else:
         for name in differing_settings((old, new)):
-            if getattr(new, name) is None:
-                yield msg("{what}: no longer stated.", what=field_label(name))
-            else:
-                was = "" if getattr(old, name) is None else setting_text(old, name)
-                yield instead(field_label(name), was, setting_text(new, name))
+            title = msg("{name} – {facts}", name=table.BACKUP.title, facts=field_label(name))
+            yield change_row(title, setting_text(old, name), setting_text(new, name))
 
 
 def _max_link(before: Design, after: Design) -> Iterator[Message]:
     old, new = (design.cluster.requirements.max_link_mbit for design in (before, after))
     if old != new:
         was, now = (msg("no limit") if rate is None else table.MAX_LINK.text(rate) for rate in (old, new))
-        yield instead(table.MAX_LINK.title, was, now)
+        yield change_row(table.MAX_LINK.title, was, now)
 
 
 def _owned(before: Design, after: Design, others: Sequence[Design]) -> Iterator[Message]:
     if owned_items(before) != owned_items(after):
         old, new = (equipment_text(owned_items(design), (after, *others)) for design in (before, after))
         if old != new:
-            yield msg("Owned equipment: now {new}. Before: {old}.", old=old, new=new)
+            yield change_row(table.OWNED.title, old, new)
         else:
             yield msg("Details of the owned equipment changed.")
 
 
 def _workload(before: Design, after: Design) -> Iterator[Message]:
-    old, new = by_name(before.vms), by_name(after.vms)
+    old = by_name(writer_of(before).production_vms(before))
+    new = by_name(writer_of(after).production_vms(after))
     kept = [(old[key], vm) for key, vm in new.items() if key in old]
     changed = sum(differs(was, vm) and differs(was.with_fields_of(vm, ("tier", *_WRITES)), vm) for was, vm in kept)
     counts = counts_text(len(new) - len(kept), len(old) - len(kept), changed)
-    if len(new) > len(old):
-        yield msg("The workload grew from {old} to {vms} ({counts}).", old=len(old), vms=_vms(len(new)), counts=counts)
-    elif len(new) < len(old):
-        yield msg("The workload fell from {old} to {vms} ({counts}).", old=len(old), vms=_vms(len(new)), counts=counts)
-    elif changed or len(kept) < len(new):
-        yield msg("The list of VMs was updated ({counts}).", counts=counts)
+    if changed or old.keys() != new.keys():
+        yield change_row(msg("VMs"), len(old), msg("{title} ({subject})", title=len(new), subject=counts))
 
 
 def _writes(before: Design, after: Design) -> Iterator[Message]:
@@ -126,16 +96,16 @@ def _writes(before: Design, after: Design) -> Iterator[Message]:
         old, new = (throughput_text(getattr(it, rate)) for it in rates)
         edited = (getattr(known.get(key, vm), field) != getattr(vm, field) for key, vm in by_name(after.vms).items())
         if old != new and any(edited):
-            yield instead(title, old, new)
+            yield change_row(title, old, new)
 
 
 def _tiers(before: Design, after: Design) -> Iterator[Message]:
     old, new = (design.cluster.requirements.tier_by_name for design in (before, after))
     for group in (group for group in tier_groups(after) if group.tier and group.name not in old):
-        yield msg("{name} is a new tier with {vms}.", name=group.name, vms=_vms(len(group.vms)))
+        yield change_row(msg("New tier {name}", name=group.name), "", _vms(len(group.vms)))
         for fact in table.TIER_TARGETS:
             if any(value := fact.read(after)[group.name]):
-                yield msg("{title}: {values}.", title=fact.title, values=fact.text(value))
+                yield change_row(fact.title_of(after, group.name), "", fact.text(value))
     if old.keys() == new.keys() or old.keys() - new.keys():
         yield from _facts((table.TIERS,), before, after)
     yield from _facts(table.TIER_TARGETS, before, after)

@@ -5,17 +5,20 @@ a newer release has corrected the result or its wording. Where today's design di
 changed it.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 
 from designer.assessment.assess import Assessment
-from designer.base.texts import Decimal, KeptWording, Message, msg, msg_n, sentences
-from designer.costs.bill import CostFigure, missing_prices, money_text
+from designer.base.texts import KeptWording, Message, msg, msg_n, sentences
+from designer.costs.bill import CostFigure, money_text
 from designer.model.project_data.baseline import Baseline, IssuedDocument, PrintedCost
-from designer.report.versions.history import printed_cost, printed_results
+from designer.report.versions.change_rows import change_row
+from designer.report.versions.history import printed_cost, printed_results, titled_results
+
+_COST = msg("Cost")
 
 
 def result_lines(version: Baseline, present: Assessment) -> list[Message]:
-    """Return at most three lines: the architect's changes of results and of cost, and the program's corrections."""
+    """Return the architect's changes of results and of cost, and the program's corrections."""
     issued = version.issued
     if issued is None:
         return []
@@ -28,33 +31,45 @@ def result_lines(version: Baseline, present: Assessment) -> list[Message]:
     printed = issued.results_in("en")
     differing = {key: result for key, result in printed_results(present).items() if printed.get(key) != str(result)}
     without_edits = printed_results(reassessed) if differing else {}
-    corrected = {key: result for key, result in differing.items() if str(without_edits.get(key)) == str(result)}
-    edited = {key: result for key, result in differing.items() if key not in corrected}
 
-    lines = []
-    if edited:
-        lines.append(sentences(msg("These results changed."), *_before_and_after(issued, edited)))
-    lines += _edited_cost(reassessed, present)
-    corrections = (*_before_and_after(issued, corrected), *_corrected_cost(issued.cost, printed_cost(reassessed)))
+    edits = []
+    corrections = []
+    for key, (title, value) in titled_results(present).items():
+        if key not in differing:
+            continue
+        if str(without_edits.get(key)) == str(differing[key]):
+            corrections.append(change_row(_recalculated(title), _issued_value(issued, key), value))
+        else:
+            edits.append(change_row(title, _issued_value(issued, key), value))
+    edits += _edited_cost(reassessed, present)
+    corrections += _corrected_cost(issued.cost, printed_cost(reassessed))
     if corrections:
-        cause = msg("A newer release of the design program gives these results; no change of the design causes them.")
-        lines.append(sentences(cause, *corrections))
-    return lines
+        corrections.append(
+            msg(
+                "A newer release of the design program gives the recalculated results; no change of the design causes "
+                "them."
+            )
+        )
+    return [*edits, *corrections]
 
 
-def _before_and_after(issued: IssuedDocument, results: Mapping[str, Message]) -> Iterator[Message]:
-    """Give the results, and then what the issued version printed for them."""
-    yield from results.values()
-    if printed_keys := [key for key in results if key in issued.results_in("en")]:
-        yield msg("The previous version gave these.")
-    for key in printed_keys:
-        wordings = tuple((result.language, result.text) for result in issued.results if result.key == key)
-        yield msg("{value}", value=KeptWording(wordings))
+def _recalculated(title: Message) -> Message:
+    return msg("{title} (recalculated)", title=title)
+
+
+def _issued_value(issued: IssuedDocument, key: str) -> KeptWording | str:
+    """Every release has stored a result as "Title: value.", and the row has its own title."""
+    wordings = []
+    for result in issued.results:
+        if result.key == key:
+            value = result.text.split(": ", 1)[-1]
+            wordings.append((result.language, value.removesuffix(".")))
+    return KeptWording(tuple(wordings)) if wordings else ""
 
 
 def _corrected_cost(printed: PrintedCost | None, recounted: PrintedCost | None) -> Iterator[Message]:
     if printed is not None and recounted is not None and _total(printed) != _total(recounted):
-        yield msg("The previous design costs {new}, not {old}.", old=_total(printed), new=_total(recounted))
+        yield change_row(_recalculated(msg("Cost of the previous design")), _total(printed), _total(recounted))
 
 
 def _edited_cost(earlier: Assessment, present: Assessment) -> Iterator[Message]:
@@ -62,8 +77,7 @@ def _edited_cost(earlier: Assessment, present: Assessment) -> Iterator[Message]:
     old = printed_cost(earlier)
     bill = present.cost
     if old and bill and earlier.cost and _has_lost_prices(earlier.cost, bill):
-        unknown = msg("The new cost is not known yet; it was {old}.", old=_total(old))
-        yield sentences(unknown, missing_prices(present.design, bill))
+        yield change_row(_COST, _total(old), msg("{total} (some prices missing)", total=msg("not known yet")))
     else:
         yield from _cost(old, printed_cost(present))
 
@@ -80,23 +94,12 @@ def _priced_subjects(bill: CostFigure) -> set[str]:
 
 
 def _cost(old: PrintedCost | None, new: PrintedCost | None) -> Iterator[Message]:
-    """Totals rise or fall only in one currency, over one period, and with no price missing."""
-    if new is None:
-        yield from (msg("No cost is given now; it was {old}.", old=_total(old)),) if old else ()
-    elif old is None:
-        yield msg("The cost is {new}; none was given before.", new=_total(new))
-    elif (old.currency, old.years) != (new.currency, new.years) or not (old.is_complete and new.is_complete):
-        if _total(old) != _total(new):
-            yield msg("The cost is {new}; it was {old}.", old=_total(old), new=_total(new))
-    elif rise := round(new.total) - round(old.total):
-        period, was, now = _period(new), Decimal(old.total, 0), money_text(new.total, new.currency)
-        if rise > 0:
-            yield msg("The cost {period} rose from {old} to {new}.", period=period, old=was, new=now)
-        else:
-            yield msg("The cost {period} fell from {old} to {new}.", period=period, old=was, new=now)
-    elif round(new.once) != round(old.once):
-        paid, due = (money_text(cost.once, cost.currency) for cost in (old, new))
-        yield msg("The total is the same, but the purchase costs {new} instead of {old}.", old=paid, new=due)
+    before = _total(old) if old else ""
+    after = _total(new) if new else ""
+    if before != after:
+        yield change_row(_COST, before, after)
+    elif old and new and round(old.once) != round(new.once):
+        yield change_row(msg("Purchase"), money_text(old.once, old.currency), money_text(new.once, new.currency))
 
 
 def _total(cost: PrintedCost) -> Message:

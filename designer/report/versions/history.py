@@ -9,6 +9,8 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.outcome_words import joined
 from designer.base.texts import Message, msg
 from designer.comparison.summary import answers
+from designer.model.design import Design
+from designer.model.products import products_of
 from designer.model.project import Project
 from designer.model.project_data.authoring import Paper
 from designer.model.project_data.baseline import Baseline, IssuedDocument, PrintedCost
@@ -116,6 +118,18 @@ def earlier_versions(subject: DocumentSubject) -> tuple[Baseline, ...]:
     return versions[: versions.index(current)] if current else versions
 
 
+def earlier_design(baseline: Baseline, design: Design) -> Design:
+    """Return the variant that was issued. A plain baseline names none: take the same one, or else its first."""
+    key = baseline.issued.design if baseline.issued else design.id
+    return next((old for old in baseline.designs if old.id == key), baseline.designs[0])
+
+
+def is_other_variant(before: Design, after: Design) -> bool:
+    """A variant that was rebuilt and has another label counts too, such as a 2+2 that became 3+3."""
+    is_rebuilt = len(before.nodes) != len(after.nodes) or products_of(before) != products_of(after)
+    return before.id != after.id or (is_rebuilt and before.label != after.label)
+
+
 def is_recommended(subject: DocumentSubject) -> bool:
     """A variant that is documented alone, among several, need not be the recommended one."""
     project = subject.project
@@ -127,7 +141,7 @@ def changed_recommendation(evidence: "Evidence") -> Message | None:
     subject = subject_of(evidence)
     issued = [version for version in earlier_versions(subject) if version.issued]
     before = issued[-1].issued_design if issued else None
-    if before is None or before.id == subject.design.id or not is_recommended(subject):
+    if before is None or not is_other_variant(before, subject.design) or not is_recommended(subject):
         return None
     return msg(
         "The recommendation has changed: version {version} recommended “{old}”.",
@@ -149,6 +163,12 @@ def printed_details(project: Project, version: Baseline | None) -> DocumentDetai
 
 def printed_results(assessment: Assessment) -> dict[str, Message]:
     """Return the targets and the worst failures in Compare's words, a sentence each."""
+    results = titled_results(assessment)
+    return {key: msg("{title}: {values}.", title=title, values=value) for key, (title, value) in results.items()}
+
+
+def titled_results(assessment: Assessment) -> dict[str, tuple[Message, Message | str]]:
+    """Return the title and the value of each result that a version keeps."""
     design = assessment.design
     if not design.vms:
         return {}
@@ -156,10 +176,7 @@ def printed_results(assessment: Assessment) -> dict[str, Message]:
     for kind, title in _FAILURES.items():
         if worst := assessment.singles.worst_case(kind):
             cells[kind.value] = worded_for(title, design), answers.failure_answer(design, kind, worst)
-    return {
-        key: msg("{title}: {values}.", title=title, values=joined(cell.text, cell.note) or "")
-        for key, (title, cell) in cells.items()
-    }
+    return {key: (title, joined(cell.text, cell.note) or "") for key, (title, cell) in cells.items()}
 
 
 def printed_cost(assessment: Assessment) -> PrintedCost | None:

@@ -9,6 +9,7 @@ from designer.editing.undo.command import refusal
 from designer.model.project_data.baseline import MAX_PRINTED, IssuedDocument, PrintedText
 from designer.report.subject import DocumentSubject
 from designer.report.user_texts import default_name_translations
+from designer.report.versions.change_rows import cells_of
 from designer.report.versions.history import (
     content_fingerprint,
     issued_versions,
@@ -50,9 +51,15 @@ def issue_command(subject: DocumentSubject, version: str, date: str, changes: Se
 
 
 def _rendered(languages: Sequence[Translator], texts: Iterable[tuple[str, Message | str]]) -> tuple[PrintedText, ...]:
-    rendered = [(key, it.language, it.render(text)) for key, text in texts for it in languages]
-    if any(len(text) > MAX_PRINTED for _, _, text in rendered):
+    return tuple(_printed(key, text, words) for key, text in texts for words in languages)
+
+
+def _printed(key: str, line: Message | str, words: Translator) -> PrintedText:
+    text = words.render(line)
+    if len(text) > MAX_PRINTED:
         raise refusal(
             "value-refused", msg("A line of the changes can have at most {most} characters.", most=MAX_PRINTED)
         )
-    return tuple(PrintedText(key=key, language=language, text=text) for key, language, text in rendered)
+    printed = PrintedText(key=key, language=words.language, text=text)
+    cells = tuple(map(words.render, cells_of(line)))
+    return printed.evolve(cells=cells) if cells else printed

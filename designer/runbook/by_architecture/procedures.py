@@ -15,6 +15,7 @@ from designer.model.policy import FailureCase
 from designer.model.products import products_of
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.building import build
+from designer.runbook.provisioning.backup import with_backup_step
 from designer.runbook.steps import AcceptanceTest, RunbookProcedure, ScriptParameter, is_plain_host, name_of
 
 _NO_COPY = msg(
@@ -56,7 +57,7 @@ class DesignProcedures(ABC):
         return ()
 
     def building(self) -> Iterator[RunbookProcedure]:
-        yield build(self.design, self.dialect)
+        yield with_backup_step(build(self.design, self.dialect), self.design)
 
     @abstractmethod
     def trials(self) -> tuple[AcceptanceTest, ...]: ...

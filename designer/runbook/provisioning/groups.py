@@ -107,14 +107,19 @@ def start_step(design: Design) -> RunbookStep:
     )
 
 
-def failback_text(design: Design, home: Site) -> Message:
-    """Say when to run the failback procedure, and which roles do not wait for it."""
+def automatic_failback_names(design: Design) -> list[str]:
+    """Return the names of the roles that move back without an administrator."""
     is_delayed = design.cluster.enabler.delay_failback
-    automatic = [
+    return [
         group.name
         for group in design.groups
         if group.auto_failback and group.preferred_owners and not (is_delayed and has_enabler(design, group))
     ]
+
+
+def failback_text(design: Design, home: Site) -> Message:
+    """Say when to run the failback procedure, and which roles do not wait for it."""
+    automatic = automatic_failback_names(design)
     if not automatic:
         return msg(
             "Run this when {site} is healthy again. Failback is not automatic, so it can be scheduled.", site=home.name

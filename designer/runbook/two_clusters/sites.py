@@ -10,6 +10,7 @@ from designer.replica.clusters import Clusters, each_cluster
 from designer.replica.links import replica_links
 from designer.runbook.dialect import Dialect, dialect_of
 from designer.runbook.procedures.building import build
+from designer.runbook.provisioning.backup import with_backup_step
 from designer.runbook.steps import NETWORK_DEVICES, KeyStep, RunbookProcedure, RunbookStep, StaffRole, name_of
 
 SET_UP = RunbookProcedure("BuildReplication", msg("Set up replication"), (msg("Once, after both sites are built."),))
@@ -32,7 +33,8 @@ def build_procedures(
             nodes = tuple(node.name for node in cluster.nodes)
             where = msg("These steps concern only {nodes}. Set the variables to this site's values.", nodes=nodes)
             steps = (*own.steps, *(receiving(clusters, cluster, other) if receiving and other.nodes else ()))
-            yield RunbookProcedure(word, build_title(cluster), (*own.about, where), steps, computers=nodes)
+            procedure = RunbookProcedure(word, build_title(cluster), (*own.about, where), steps, computers=nodes)
+            yield with_backup_step(procedure, clusters.design) if cluster is primary else procedure
 
 
 def build_title(cluster: Design) -> Message:

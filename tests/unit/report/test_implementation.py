@@ -5,6 +5,7 @@ import pytest
 from designer.assessment.assess import Assessment
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
+from designer.model.backup import SOUND_POLICY
 from designer.model.design import Design
 from designer.model.project_data.register import DocumentDetails
 from designer.model.workload import StartPriority, WorkloadKind
@@ -18,6 +19,9 @@ from designer.report.sections.hld.implementation import implementation_section
 from designer.report.sections.planned_tests import planned_tests
 from designer.report.sections.story.implementation import phases
 from designer.report.sections.story.waves import waves
+from designer.requirements.table import BACKUP
+from designer.runbook.by_architecture.choice import procedures_of
+from designer.runbook.dialect import dialect_of
 from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all
 from tests.support.shipped import gathered, sample_project
@@ -57,23 +61,57 @@ def test_tiers_move_least_critical_first_and_only_replicas_cross_the_link() -> N
 
     # 500 GiB are 4,295 Gbit: 429 s at 10 Gbit/s, and 5,369 s at 80 % of 1 Gbit/s.
     assert wave_rows(design) == [
-        ["1. Test", "3", "1,500 GiB", "21 min", "–", "–"],
-        ["2. Standard", "2", "1,000 GiB", "14 min", "1,000 GiB", "3 h"],
-        ["3. ERP", "1", "500 GiB", "7.2 min", "500 GiB", "89 min"],
+        ["Pilot", "1", "1", "500 GiB", "7.2 min", "–"],
+        ["Test", "2", "1", "1,000 GiB", "14 min", "–"],
+        ["Standard", "2", "1", "1,000 GiB", "14 min", "3 h"],
+        ["ERP", "1", "1", "500 GiB", "7.2 min", "89 min"],
     ]
-    assert "at the 10 Gbit/s of a node's management network" in text_of(design)
-    assert "1,500 GiB must also be replicated, at up to 800 Mbit/s" in text_of(design)
+    text = text_of(design)
+    assert "the 10 Gbit/s of a node's management network" in text
+    assert "initial copy at up to 800 Mbit/s" in text
+    assert "3 VMs rely on backup alone" in text
+    assert "protected throughout" not in text
 
 
-@pytest.mark.parametrize(
-    ("link_mbit", "replication"),
-    [(500, ["200 GiB", "57 min"]), (4000, [])],  # 200 GiB are 1,718 Gbit: 3,436 s at 500 Mbit/s
-)
-def test_a_mirror_has_a_time_of_its_own_only_if_it_is_slower_than_the_copy(link_mbit, replication) -> None:
-    design = changed_all(with_adapters_of(built(Blueprint(1, 1, vms=2)), 1000), "vms", disk_gib=100)
-    design = changed_all(design, "replication_links", rate_mbit=link_mbit)
+def mirrored(vm_count: int, link_mbit: int) -> Design:
+    """A VM's 200 GiB are 1,718 Gbit: 57 min at 500 Mbit/s, and 29 min through its adapter of 1 Gbit/s."""
+    design = changed_all(with_adapters_of(built(Blueprint(1, 1, vms=vm_count)), 1000), "vms", disk_gib=200)
+    return changed_all(design, "replication_links", rate_mbit=link_mbit)
 
-    assert wave_rows(design) == [["All VMs", "2", "200 GiB", "29 min", *replication]]
+
+@pytest.mark.parametrize(("link_mbit", "time"), [(500, "57 min"), (4000, "29 min")])
+def test_a_synchronous_mirror_slows_the_copy_and_protects_throughout(link_mbit, time) -> None:
+    design = mirrored(2, link_mbit)
+
+    assert wave_rows(design)[1] == ["Remaining VMs", "1", "1", "200 GiB", time]
+    assert "protected throughout" in text_of(design)
+    assert "initial copy" not in text_of(design)
+
+
+def test_batches_fit_the_window_and_a_vm_that_does_not_is_named() -> None:
+    design = changed(mirrored(11, 500), "vms", "vm-05", disk_gib=2000)
+
+    # Four times 57 min fit into 4 h.
+    assert [list(map(len, wave.batches)) for wave in waves(design)] == [[2], [1, 4, 4]]
+    assert "VM-05 (9.5 h) takes longer to copy" in text_of(design)
+
+
+def test_many_small_vms_make_more_batches_but_no_more_rows() -> None:
+    design = changed_all(single_site(vms=60), "vms", disk_gib=1)
+
+    assert [list(map(len, wave.batches)) for wave in waves(design)] == [[3], [25, 25, 7]]
+
+
+@pytest.mark.parametrize("make", [single_site, replicated, lambda: single_site(1), lambda: mirrored(2, 500)])
+def test_a_backup_policy_is_set_up_once_in_build(make) -> None:
+    design = BACKUP.write(make(), {"": SOUND_POLICY})
+    building = procedures_of(design, dialect_of(design)).building()
+
+    (step,) = (step for procedure in building for step in procedure.steps if str(step.title) == "Set up the backup")
+
+    assert "immutable for 14 days" in str(step.points[1])
+    assert "Set up the backup." in str(phases(design, None)[1].work)
+    assert "backup" not in str(phases(make(), None)[1].work)
 
 
 def test_without_tiers_the_priorities_make_the_waves_and_other_roles_are_in_none() -> None:
@@ -81,22 +119,26 @@ def test_without_tiers_the_priorities_make_the_waves_and_other_roles_are_in_none
     design = changed(design, "vms", design.vms[0].id, priority=StartPriority.HIGH)
     design = changed(design, "vms", design.vms[1].id, kind=WorkloadKind.FILE_SERVER)
 
-    assert [(str(wave.name), wave.vm_count) for wave in waves(design)] == [("Medium priority", 2), ("High priority", 1)]
+    assert [(str(wave.name), len(wave.moves)) for wave in waves(design)] == [
+        ("Pilot", 1),
+        ("Medium priority", 1),
+        ("High priority", 1),
+    ]
     assert "roles that are not VMs are installed anew" in text_of(design)
 
 
 def test_a_size_that_nobody_entered_is_marked_as_assumed() -> None:
     design = single_site(vms=2)
 
-    assert [wave.is_size_assumed for wave in waves(changed_all(design, "vms", disk_gib=None))] == [True]
-    assert [wave.is_size_assumed for wave in waves(changed_all(design, "vms", disk_gib=60))] == [False]
+    assert [wave.is_size_assumed for wave in waves(changed_all(design, "vms", disk_gib=None))] == [True] * 2
+    assert [wave.is_size_assumed for wave in waves(changed_all(design, "vms", disk_gib=60))] == [False] * 2
 
 
 def test_a_design_without_vms_has_no_move_and_one_without_nodes_no_chapter() -> None:
     design = built(Blueprint(1, 1, vms=0))
 
     assert [str(phase.name) for phase in phases(design, None)] == ["Order", "Build", "Test", "Hand over"]
-    assert "wave" not in text_of(design)
+    assert "batch" not in text_of(design)
     assert implementation_section(studied(Design(id="empty", label="Empty")), has_inventory=False) is None
 
 

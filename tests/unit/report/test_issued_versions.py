@@ -83,7 +83,7 @@ def test_the_document_goes_from_issued_to_draft_to_issued():
 
     assert ["Status Draft" in text for text in (one, between, two)] == [False, True, False]
     assert "Version 1.1 Status Draft" in between
-    assert "1.0 5 January 2027 Initial version 1.1 1 February 2027 The cost" in two
+    assert "1.0 5 January 2027 – Initial version 1.1 1 February 2027 – Cost:" in two
     # two servers, and five years of 100 for each
     assert "31,000 EUR" in two
     assert "it was 21,000 EUR" in two

@@ -17,7 +17,7 @@ from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import build
 from designer.planning.generate import generate
 from designer.report.stated_facts import stated_facts
-from designer.report.versions.changed_requirements import requirement_topics
+from designer.report.versions.changed_requirements import requirement_changes
 from designer.requirements.commands import SetFact
 from designer.requirements.differences import differences
 from designer.requirements.table import BACKUP
@@ -90,15 +90,15 @@ def test_a_difference_names_what_differs(other, texts):
 @pytest.mark.parametrize(
     ("old", "new", "told"),
     [
-        (None, SOUND_POLICY, f"Backup policy: now {SUMMARY}."),
-        (SOUND_POLICY, None, "Backup policy: no longer stated."),
-        (SOUND_POLICY, SLOWER, "The backup policy changed. Backup and restore rate: 200 MB/s instead of 500 MB/s."),
+        (None, SOUND_POLICY, f"Backup policy: not set → {SUMMARY}."),
+        (SOUND_POLICY, None, f"Backup policy: {SUMMARY} → not set."),
+        (SOUND_POLICY, SLOWER, "Backup policy – Backup and restore rate: 500 MB/s → 200 MB/s."),
     ],
 )
 def test_the_next_version_tells_the_change(old, new, told):
     before, after = (BACKUP.write(without_policy().design(FIRST), {"": policy}) for policy in (old, new))
 
-    sentences = [str(text) for topic in requirement_topics(before, after) for line in topic for text in line]
+    sentences = [str(text) for text in requirement_changes(before, after)]
 
     assert " ".join(sentences).replace("\u00a0", " ") == told
 

@@ -173,6 +173,14 @@ class ArchitectureWriter(ABC):
     def outages_note(self, assessment: Assessment) -> Message:
         return self.phrases(assessment.design).times_note
 
+    def failback_after_loss(self, assessment: Assessment) -> Message:
+        """Say how the VMs return to a site that was lost, as the runbook's procedures do it."""
+        del assessment
+        return msg(
+            "The VMs cannot fail over to another site, so there is no failback. They start again once their servers "
+            "and storage are repaired, or are restored from a backup if one is left."
+        )
+
     def timings(self, design: Design, titles: dict[str, Message]) -> dict[str, Message]:
         """Keep the timings that the design uses, under titles that fit it."""
         used = titles.keys() - _BETWEEN_SITES if real_clusters(design) else _OF_HOSTS

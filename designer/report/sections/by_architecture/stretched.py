@@ -29,10 +29,12 @@ from designer.report.sections.by_architecture.cluster_texts import (
     witness_needs,
     witness_phrase,
 )
+from designer.report.sections.by_architecture.stretched_failback import stretched_failback
 from designer.report.sections.latency import stretched_latency
 from designer.report.sections.topics import Topic, clauses
 from designer.report.terms import QUORUM_MODE
 from designer.requirements.table import DISTANCE
+from designer.resilience.cluster.second_site import copies_any_data
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.racks import SiteText, heartbeat_between_sites, worded_for
 from designer.storage.selection import protected_volumes
@@ -124,6 +126,11 @@ class StretchedWriter(ArchitectureWriter):
             msg("The VMs' data crosses between the sites, so both sites and their links need the same protection."),
             msg("The VMs' data crosses between the racks, so both racks and their links need the same protection."),
         ).in_document(design)
+
+    def failback_after_loss(self, assessment: Assessment) -> Message:
+        design = assessment.design
+        can_fail_over = len(cluster_sites(design)) > 1 and copies_any_data(design)
+        return stretched_failback(assessment) if can_fail_over else super().failback_after_loss(assessment)
 
     def timings(self, design: Design, titles: dict[str, Message]) -> dict[str, Message]:
         unused = [texts_for(product).unused_timings for product in products_of(design)] or [frozenset()]

@@ -177,6 +177,15 @@ class TwoClustersWriter(ArchitectureWriter):
         standby = None if loss is None else msg("If the standby site is lost: {effect}", effect=loss.reason)
         return sentences(_times_note(assessment.design), standby)
 
+    def failback_after_loss(self, assessment: Assessment) -> Message:
+        if not clusters_of(assessment.design).copied:
+            return super().failback_after_loss(assessment)
+        return msg(
+            "After the repair, an administrator reverses the replication, which overwrites the old VMs and may copy "
+            "all data again. A planned failover then brings the VMs back, with an agreed downtime and no further data "
+            "loss."
+        )
+
     def assumptions(self, design: Design) -> Iterator[tuple[Message, Message]]:
         settings = clusters_of(design).settings
         if settings.changes_addresses:

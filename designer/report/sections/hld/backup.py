@@ -19,6 +19,7 @@ from designer.report.evidence import Evidence
 from designer.report.sections.hld.operations import backup_section, backup_software_needs
 from designer.report.sections.restore_cells import ENCRYPTED, encryption_cells, restore_cells
 from designer.report.sections.topics import Topic, topics_table
+from designer.requirements.backup_texts import retention_text
 from designer.runbook.restores import repository_name
 from designer.storage.racks import SiteText
 
@@ -67,7 +68,7 @@ def _protection(plan: BackupPlan) -> Iterator[Message]:
 
 def _topics(design: Design, plan: BackupPlan) -> Iterator[Topic]:
     policy = plan.policy
-    yield msg("Retention"), _retention(policy)
+    yield msg("Retention"), retention_text(policy)
     yield msg("Capacity"), _capacity(plan)
     yield msg("Daily job"), _daily_time(plan.load.job_s, policy.backup_window_s)
     if plan.copy:
@@ -78,15 +79,6 @@ def _topics(design: Design, plan: BackupPlan) -> Iterator[Topic]:
         )
         yield msg("Daily copy"), sentences(_daily_time(plan.daily_copy_s, policy.copy_window_s), first_copy)
     yield msg("Assumptions"), _assumptions(design, plan)
-
-
-def _retention(policy: BackupPolicy) -> Message:
-    points = [msg_n("{n} daily point", "{n} daily points", policy.retention_days)]
-    if policy.monthly_points:
-        points.append(msg_n("{n} monthly point", "{n} monthly points", policy.monthly_points))
-    if policy.yearly_points:
-        points.append(msg_n("{n} yearly point", "{n} yearly points", policy.yearly_points))
-    return msg("{points}, with a full backup every week.", points=tuple(points))
 
 
 def _capacity(plan: BackupPlan) -> Message:

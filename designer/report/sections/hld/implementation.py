@@ -1,16 +1,30 @@
 """The implementation chapter: the phases with their exit criteria, the waves of the move, and the way back."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from math import fsum, inf
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, gib_text, microseconds, rate_text
 from designer.model.design import Design
 from designer.report.chapter import Chapter
-from designer.report.content import Align, Block, Cell, Column, FigureOrigin, Paragraph, Row, Section, Table, Text
+from designer.report.content import Align, Block, Cell, Column, FigureOrigin, Paragraph, Row, Section, Table
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.story.implementation import ImplementationPhase, phases, reuses_equipment
-from designer.report.sections.story.waves import MoveWave, copy_mbit, least_time_s, replication_mbit, waves
+from designer.report.sections.story.waves import (
+    MOST_BATCH_VMS,
+    MOST_COPY_S,
+    WINDOW_S,
+    MoveWave,
+    VmMove,
+    copy_mbit,
+    least_time_s,
+    replication_mbit,
+    total_copy_s,
+    waves,
+)
+from designer.resilience.evaluation.name_lists import abbreviated_list
+
+_LONGEST_BATCH = msg("Longest batch")
 
 
 def implementation_chapter(evidence: Evidence) -> Section | None:
@@ -20,32 +34,36 @@ def implementation_chapter(evidence: Evidence) -> Section | None:
 def implementation_section(variant: AnalysedDesign, *, has_inventory: bool) -> Section | None:
     """Return None for a design without nodes. Only an inventory shows that the VMs exist today."""
     design = variant.design
-    plan, moves = phases(design, variant.migration), waves(design)
+    plan = phases(design, variant.migration)
     if not plan:
         return None
-    blocks: list[Block] = [Paragraph(_conclusion(len(plan), moves)), _phases_table(plan)]
+    all_waves = waves(design)
+    moves = [move for wave in all_waves for move in wave.moves]
+    blocks: list[Block] = [Paragraph(_conclusion(len(plan), all_waves)), _phases_table(plan)]
     if moves:
-        blocks.append(_waves_table(design, moves, has_inventory=has_inventory))
+        about_move = sentences(_window(len(moves)), _too_large(moves), *_protection(design, moves))
+        blocks.append(Paragraph(about_move, label=msg("The move.")))
+        note = sentences(_about_times(design), _about_data(design, has_inventory=has_inventory))
+        blocks.append(_waves_table(design, all_waves, note))
         blocks.append(Paragraph(_way_back(design), label=msg("The way back.")))
     return Section(Chapter.IMPLEMENTATION.heading, tuple(blocks))
 
 
-def _conclusion(phase_count: int, moves: Sequence[MoveWave]) -> Message:
+def _conclusion(phase_count: int, all_waves: Sequence[MoveWave]) -> Message:
     in_phases = msg_n(
         "The design goes into service in {n} phase, and is tested before production depends on it.",
         "The design goes into service in {n} phases, and is tested before production depends on it.",
         phase_count,
     )
-    in_waves = None
-    if len(moves) > 1:
-        in_waves = msg_n(
-            "The VMs then move in {n} wave, the least critical first, so that a fault does the least harm.",
-            "The VMs then move in {n} waves, the least critical first, so that a fault does the least harm.",
-            len(moves),
-        )
-    elif moves:
-        in_waves = msg("The VMs then move in one wave, because the design ranks none above another.")
-    return sentences(in_phases, in_waves, msg("Dates and effort are left to the project plan."))
+    after_pilot = all_waves[1:]
+    in_batches = msg_n(
+        "After a small pilot, the VMs move in at least {n} batch.",
+        "After a small pilot, the VMs move in at least {n} batches, the least critical first.",
+        sum(len(wave.batches) for wave in after_pilot),
+    )
+    return sentences(
+        in_phases, in_batches if after_pilot else None, msg("Dates and effort are left to the project plan.")
+    )
 
 
 def _phases_table(plan: Sequence[ImplementationPhase]) -> Table:
@@ -58,61 +76,107 @@ def _phases_table(plan: Sequence[ImplementationPhase]) -> Table:
     return Table(msg("Phases from ordering to hand-over"), columns, rows)
 
 
-def _waves_table(design: Design, moves: Sequence[MoveWave], *, has_inventory: bool) -> Table:
-    """Replication has columns only if it is slower than the copy, since it cannot be ahead of the data."""
-    copy_rate = copy_mbit(design)
-    replicated_gib = fsum(wave.replicated_gib for wave in moves)
-    replication_rate = replication_mbit(design) if replicated_gib else 0
-    waits_for_replication = 0 < replication_rate < (copy_rate or inf)
-    titles = [msg("VMs"), msg("Data")]
-    if copy_rate:
-        titles.append(msg("Least copy time"))
-    if waits_for_replication:
-        titles += [msg("With a second copy"), msg("Least replication time")]
-    rows: list[Row] = []
-    for number, wave in enumerate(moves, start=1):
-        figures: list[Text] = [gib_text(round(wave.data_gib))]
-        if copy_rate:
-            figures.append(_time(wave.data_gib, copy_rate))
-        if waits_for_replication:
-            figures.append(gib_text(round(wave.replicated_gib)) if wave.replicated_gib else "–")
-            figures.append(_time(wave.replicated_gib, replication_rate))
-        origin = FigureOrigin.ASSUMED if wave.is_size_assumed else FigureOrigin.COMPUTED
-        name = msg("{number}. {name}", number=number, name=wave.name) if len(moves) > 1 else wave.name
-        cells = []
-        for figure in figures:
-            is_blank = figure == "–"  # a dash is not marked as assumed
-            cells.append(Cell(figure) if is_blank else Cell(figure, origin=origin))
-        rows.append((Cell(name, strong=True), msg("{value}", value=wave.vm_count), *cells))
-    columns = (Column(msg("Wave"), share=2), *(Column(title, Align.RIGHT) for title in titles))
-    note = sentences(
-        _about_times(copy_rate, replication_rate, replicated_gib), _about_data(design, has_inventory=has_inventory)
+def _window(vm_count: int) -> Message:
+    window = msg(
+        "We assume a maintenance window of {window} for each batch: up to {copying} for copying, and the rest for "
+        "checks and the way back.",
+        window=_time(WINDOW_S),
+        copying=_time(MOST_COPY_S),
     )
+    size = msg("We also assume that at most {count} VMs can be checked in one window.", count=MOST_BATCH_VMS)
+    return sentences(window, size if vm_count > MOST_BATCH_VMS else None)
+
+
+def _too_large(moves: Sequence[VmMove]) -> Message | None:
+    slowest_first = sorted(moves, key=lambda move: move.copy_s, reverse=True)
+    too_slow = [move for move in slowest_first if move.copy_s > MOST_COPY_S]
+    names = [msg("{title} ({subject})", title=move.vm.name, subject=_time(move.copy_s)) for move in too_slow]
+    if not names:
+        return None
+    return msg_n(
+        "{names} takes longer to copy, and needs a longer window of its own or a tool that copies it while it runs.",
+        "{names} take longer to copy; each needs a longer window of its own or a tool that copies it while it runs.",
+        len(names),
+        names=abbreviated_list(names),
+    )
+
+
+def _protection(design: Design, moves: Sequence[VmMove]) -> Iterator[Message]:
+    """Say when the data has its second copy, and what that does to the speed."""
+    single_copy_count = sum(not move.mirrored_gib and not move.replicated_gib for move in moves)
+    if single_copy_count == len(moves):
+        return
+    rate_mbit = replication_mbit(design)
+    rate = rate_text(round(rate_mbit))
+    if any(move.mirrored_gib for move in moves):
+        yield msg("Data on synchronously mirrored volumes is protected throughout.")
+        if 0 < rate_mbit < (copy_mbit(design) or inf):
+            yield msg("The mirror limits its copying to {rate}.", rate=rate)
+    if rate_mbit and any(move.replicated_gib for move in moves):
+        yield msg(
+            "Asynchronous replication makes its initial copy at up to {rate}, while the VMs already run. A VM cannot "
+            "fail over until then, so let it finish before the next batch.",
+            rate=rate,
+        )
+    if single_copy_count:
+        yield msg_n(
+            "{n} VM relies on backup alone, and does not wait for the link.",
+            "{n} VMs rely on backup alone, and do not wait for the link.",
+            single_copy_count,
+        )
+
+
+def _waves_table(design: Design, all_waves: Sequence[MoveWave], note: Message) -> Table:
+    """A row stands for all batches of a wave, so that the table stays short. A time that no wave has gets no column."""
+    rate_mbit = replication_mbit(design)
+    times_by_wave = [_times_s(wave, rate_mbit) for wave in all_waves]
+    time_titles = [title for title in times_by_wave[0] if any(times[title] for times in times_by_wave)]
+    if all(len(wave.batches) == 1 for wave in all_waves):
+        time_titles = [title for title in time_titles if title != _LONGEST_BATCH]
+    rows: list[Row] = []
+    for wave, times in zip(all_waves, times_by_wave, strict=True):
+        origin = FigureOrigin.ASSUMED if wave.is_size_assumed else FigureOrigin.COMPUTED
+        data_gib = fsum(move.data_gib for move in wave.moves)
+        cells = [
+            Cell(wave.name, strong=True),
+            Cell(msg("{value}", value=len(wave.moves))),
+            Cell(msg("{value}", value=len(wave.batches))),
+            Cell(gib_text(round(data_gib)), origin=origin),
+        ]
+        for title in time_titles:
+            time_s = times[title]
+            cells.append(Cell(_time(time_s), origin=origin) if time_s else Cell("–"))
+        rows.append(tuple(cells))
+    titles = (msg("VMs"), msg("Batches"), msg("Data"), *time_titles)
+    columns = (Column(msg("Wave"), share=2), *(Column(title, Align.RIGHT) for title in titles))
     return Table(msg("The move of the VMs"), columns, tuple(rows), note, whole=True)
 
 
-def _time(data_gib: float, rate_mbit: float) -> Text:
-    return duration_text(microseconds(least_time_s(data_gib, rate_mbit))) if data_gib else "–"
+def _times_s(wave: MoveWave, replication_rate: float) -> dict[Message, float]:
+    replicated_gib = fsum(move.replicated_gib for move in wave.moves)
+    return {
+        msg("Least copy time"): total_copy_s(wave.moves),
+        _LONGEST_BATCH: max(map(total_copy_s, wave.batches)),
+        msg("Least replication time"): least_time_s(replicated_gib, replication_rate),
+    }
 
 
-def _about_times(copy_rate: int, replication_rate: float, replicated_gib: float) -> Message:
-    copying = replicating = None
-    if copy_rate:
-        copying = msg(
-            "The copy time counts whole disks, one after another, at the {rate} of a node's management network.",
-            rate=rate_text(copy_rate),
-        )
-    if replication_rate:
-        replicating = msg(
-            "Of the data, {size} must also be replicated, at up to {rate}, and is unprotected until then.",
-            size=gib_text(round(replicated_gib)),
-            rate=rate_text(round(replication_rate)),
-        )
-    limits = msg(
-        "The old platform, whose speed is not known, the storage and any conversion can make the move much slower. "
-        "Time the first VMs before you plan the downtime."
+def _time(time_s: float) -> Message:
+    return duration_text(microseconds(time_s))
+
+
+def _about_times(design: Design) -> Message:
+    copy_rate = copy_mbit(design)
+    copying = msg(
+        "The copy time counts whole disks, one after another, at no more than the {rate} of a node's management "
+        "network.",
+        rate=rate_text(copy_rate),
     )
-    return sentences(copying, replicating, limits)
+    limits = msg(
+        "The old platform, whose speed is not known, the storage, other traffic and any conversion can make the move "
+        "much slower. Time the first VMs before you fix the batches."
+    )
+    return sentences(copying if copy_rate else None, limits)
 
 
 def _about_data(design: Design, *, has_inventory: bool) -> Message:
@@ -127,7 +191,7 @@ def _way_back(design: Design) -> Message:
     return sentences(
         msg(
             "A VM is shut down for its final copy, and its original is kept, turned off, until the hand-over. If a "
-            "wave fails, shut down its new VMs and start the originals. Whatever was written since the move is then "
+            "batch fails, shut down its new VMs and start the originals. Whatever was written since the move is then "
             "lost, unless it is copied back."
         ),
         reused if reuses_equipment(design) else None,

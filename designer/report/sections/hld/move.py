@@ -6,13 +6,13 @@ from designer.base.texts import msg
 from designer.model.project_data.estate import HYPER_V
 from designer.report.content import Block, Column, Paragraph, Section, Table
 from designer.report.evidence import Evidence
-from designer.report.sections.hld.scope import current_state_section
+from designer.report.sections.hld.scope import current_state_section, removed_since_issue
 
 
 def current_state_chapter(evidence: Evidence) -> Section | None:
     """A finding is listed even if it is accepted, since its work remains."""
     estate, design = evidence.project.estate, evidence.chosen.design
-    inventory = current_state_section(estate)
+    inventory = current_state_section(estate, removed_since_issue(evidence))
     blocks: list[Block] = list(inventory.blocks) if inventory else []
     if inventory and estate and estate.source != HYPER_V:
         text = msg("Converting VMs from VMware or another platform to Hyper-V is a separate job, outside this design.")

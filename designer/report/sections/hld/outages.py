@@ -46,6 +46,7 @@ def outages_chapter(evidence: Evidence) -> Section | None:
         Paragraph(opening),
         _table(assessment, noticed),
         *removed_votes_note(assessment.design),
+        Paragraph(writer_of(assessment.design).failback_after_loss(assessment), label=msg("Failback.")),
     )
     return Section(Chapter.OUTAGES.heading, (*blocks, *_downtime(assessment)))
 

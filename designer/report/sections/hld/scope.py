@@ -11,6 +11,8 @@ from designer.report.chapter import Chapter
 from designer.report.content import Align, Block, Bullets, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.versions.history import earlier_versions, subject_of
+from designer.report.versions.removed_vms import removed_vms_text
 
 _MOST_SYSTEMS = 8
 
@@ -30,8 +32,8 @@ def scope_section(design: Design) -> Section | None:
     return Section(msg("Scope"), (Paragraph(sentences(covered, limit)),))
 
 
-def current_state_section(estate: EstateSummary | None) -> Section | None:
-    """The imported inventory; None without one."""
+def current_state_section(estate: EstateSummary | None, removed: Message | None = None) -> Section | None:
+    """The imported inventory; None without one. ``removed`` names the VMs that have left the scope since."""
     if estate is None or not estate.clusters:
         return None
     blocks: list[Block] = [Paragraph(_totals(estate))]
@@ -40,9 +42,17 @@ def current_state_section(estate: EstateSummary | None) -> Section | None:
     if any(system.name for system in estate.systems):
         blocks.append(_systems(estate))
     left_out = tuple(_left_out(entry.reason, entry.vms) for entry in estate.left_out if entry.vms)
+    if removed:
+        left_out += (removed,)
     if left_out:
         blocks += [Paragraph(msg("The design does not include:")), Bullets(left_out)]
     return Section(msg("Current state"), tuple(blocks))
+
+
+def removed_since_issue(evidence: Evidence) -> Message | None:
+    """Name the VMs that any earlier issued version covered, and this one does not."""
+    issued = [version for version in earlier_versions(subject_of(evidence)) if version.issued]
+    return removed_vms_text(issued, evidence.chosen.design)
 
 
 def _totals(estate: EstateSummary) -> Message:

@@ -6,6 +6,7 @@ the test plan. So a product that adds a step or a test changes the plan too, and
 
 from collections.abc import Sequence
 
+from designer.backup.plan import backup_plan
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.engine.kernel.timeline import Timeline
@@ -116,7 +117,7 @@ def _test(design: Design, migration: Timeline | None) -> ImplementationPhase:
     if parts := _lost_parts(design, failures):
         work.append(msg("Cause the failure of {parts}, one at a time.", parts=parts))
     if restores:
-        work.append(msg("Set up the backup job, and time a restore."))
+        work.append(msg("Time a restore from the backup."))
     exit_criteria = msg("Every test is within its limit for outage and data loss, or you have accepted the deviation.")
     return ImplementationPhase(_TEST, sentences(*work), exit_criteria)
 
@@ -125,6 +126,7 @@ def _move(design: Design, building: Sequence[RunbookProcedure]) -> Implementatio
     exit_criteria = sentences(
         *_checks(building, KeyStep.MOVE_CHECK),
         _copies_in_sync(design),
+        msg("Every VM has been backed up.") if backup_plan(design) else None,
         msg("The owners of the applications confirm that they work."),
     )
     work = _as_sentences(_titles(building, KeyStep.MOVE, KeyStep.MOVE_CHECK))

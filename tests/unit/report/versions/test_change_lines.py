@@ -20,14 +20,21 @@ from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.prices import Price, PriceList
 from designer.model.project import Project
+from designer.model.project_data.estate import ClusterSummary, EstateSummary
 from designer.model.requirements import Tier, TierTargets
 from designer.model.set_values import automatic_values, with_set
 from designer.model.storage.catalogue import ACTIVECLUSTER, POWERSTORE_METRO
 from designer.model.switch import NetworkLayout
+from designer.persistence.codec import decode, encode
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
+from designer.report.content import texts_in
 from designer.report.evidence import evidence_for
+from designer.report.profile import Profile
 from designer.report.sections.changes import changes_section
+from designer.report.sections.control import control_section
+from designer.report.sections.hld.move import current_state_chapter
+from designer.report.sections.hld.scope import removed_since_issue
 from designer.report.subject import find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.changed_design import minor_changes
@@ -41,31 +48,29 @@ from tests.support.shipped import sample_project
 
 ID = "one-plus-one"
 DECISIONS = {
-    "The workload fell from 4 to 3 VMs (0 added, 1 removed, 0 changed).": [RemoveElements(ID, ("vm-04",))],
-    "Growth is now 30 % instead of 20 %.": [SetFact(ID, "growth", 30)],
-    "RTO for a lost site: now 15 min.": [SetFact(ID, "site-rto", 900)],
-    "ERP is a new tier with 2 VMs. Targets for a lost site: may be manual, RPO 0 s.": [
+    "VMs: 4 → 3 (0 added, 1 removed, 0 changed).": [RemoveElements(ID, ("vm-04",))],
+    "Growth: 20 % → 30 %.": [SetFact(ID, "growth", 30)],
+    "RTO for a lost site: not set → 15 min.": [SetFact(ID, "site-rto", 900)],
+    "New tier ERP: – → 2 VMs. Targets for a lost site (ERP): – → may be manual, RPO 0 s.": [
         SetTier(ID, Tier(name="ERP", site=TierTargets(rpo_s=0))),
         AssignTier(ID, "VM-01,VM-02", "ERP"),
     ],
-    "Primary site is now called Praha.": [SetFact(ID, "site-name", "Praha", "primary")],
-    "The sites are 60 km apart instead of 30 km.": [SetFact(ID, "distance", 60)],
+    "Site name (Primary): Primary site → Praha.": [SetFact(ID, "site-name", "Praha", "primary")],
+    "Distance: 30 km → 60 km.": [SetFact(ID, "distance", 60)],
     "Names and addresses were updated: Domain and Host name.": [
         SetFact(ID, "domain", "corp.example"),
         SetFact(ID, "host-name", "HV01", "p1"),
     ],
-    "Each server has 768 GiB instead of 512 GiB.": [SetProperty(ID, n, "memory_mib", 768 * 1024) for n in ("p1", "s1")],
-    "The number of servers is 2+2 instead of 1+1.": [
-        AddElement(ID, ElementKind.NODE, inside=site, wired=True) for site in ("site-p", "site-s")
-    ],
-    "Storage product: Dell PowerStore Metro instead of Pure ActiveCluster. "
-    "Arrays: 2 × PowerStore instead of 2 × FlashArray. "
-    "SAN protocol: iSCSI instead of Fibre Channel.": [
+    "Size of a server: 512 GiB → 768 GiB.": [SetProperty(ID, n, "memory_mib", 768 * 1024) for n in ("p1", "s1")],
+    "Servers: 1+1 → 2+2.": [AddElement(ID, ElementKind.NODE, inside=site, wired=True) for site in ("site-p", "site-s")],
+    "Storage product: Pure ActiveCluster → Dell PowerStore Metro. "
+    "Arrays: 2 × FlashArray → 2 × PowerStore. "
+    "SAN protocol: Fibre Channel → iSCSI.": [
         ChangeStorage(ID, StorageChoice(POWERSTORE_METRO)),
         SetSan(ID, SanProtocol.ISCSI),
         SetReplicationCarrier(ID, "link-replication", on_routes=False),  # or the circuits would be a second decision
     ],
-    "Nodes without a vote: now S1.": [SetVote(ID, "s1", 0)],
+    "Nodes without a vote: – → S1.": [SetVote(ID, "s1", 0)],
 }
 
 
@@ -119,30 +124,29 @@ def test_switches_that_an_earlier_release_did_not_miss_are_no_change():
 
     project = project.evolve(kept_baselines=(baseline.evolve(issued=as_complete),))
 
-    assert not [line for line in lines(project) if line.startswith("The cost")]
+    assert not [line for line in lines(project) if line.startswith("Cost:")]
 
 
 @pytest.mark.parametrize("line", DECISIONS)
-def test_a_decision_is_one_line_and_a_plain_baseline_has_no_cost(line):
-    assert lines(edited(offer(), KeepBaseline("Offer"), *DECISIONS[line])) == [line]
+def test_a_decision_is_told_alone_and_a_plain_baseline_has_no_cost(line):
+    assert " ".join(lines(edited(offer(), KeepBaseline("Offer"), *DECISIONS[line]))) == line
 
 
-def test_all_decisions_fit_a_dozen_lines_and_none_is_dropped():
+def test_of_many_decisions_none_is_dropped():
     decided = edited(issued(), *(edit for edits in DECISIONS.values() for edit in edits))
     decided = edited(decided, SetVote(ID, "p2", 1))  # or the added node would lose its vote along with S1
     found = lines(priced(decided, 10_000))
 
-    assert len(found) <= 12
     assert [line for line in DECISIONS if line not in " ".join(found)] == []
-    assert found[-1] == "The cost over 5 years rose from 20,000 to 40,000 EUR."
+    assert "Cost: 20,000 EUR over 5 years → 40,000 EUR over 5 years." in found
 
 
 FACTS = {
-    "The Windows version is now Windows Server 2022 instead of Windows Server 2025.": SetFact("single", "era", "2022"),
-    "The primary site is now Vyskov instead of Brno.": SwapSites("single"),
-    "Brno is now called Olomouc.": SetFact("single", "site-name", "Olomouc", "primary"),
-    "Available bandwidth per circuit: 1 Gbit/s instead of no limit.": SetFact("single", "max-link", 1000),
-    "Owned equipment: now 1 inter-site link (1 Gbit/s). Before: none.": SetOwnedEquipment("single", (LINE,)),
+    "Windows version: Windows Server 2025 → Windows Server 2022.": SetFact("single", "era", "2022"),
+    "Primary site: Brno → Vyskov.": SwapSites("single"),
+    "Site name (Primary): Brno → Olomouc.": SetFact("single", "site-name", "Olomouc", "primary"),
+    "Available bandwidth per circuit: no limit → 1 Gbit/s.": SetFact("single", "max-link", 1000),
+    "Owned equipment: none → 1 inter-site link (1 Gbit/s).": SetOwnedEquipment("single", (LINE,)),
     "The variant “replica” was withdrawn.": RemoveDesign("replica"),
 }
 
@@ -164,7 +168,7 @@ def test_facts_are_told_although_another_variant_is_recommended():
     found = " ".join(lines(edited(project, RecommendDesign("single"), *decisions.values())))
 
     assert [line for line in decisions if line not in found] == []
-    assert "called" not in found
+    assert "Site name" not in found
 
 
 def test_setting_a_value_that_stays_the_same_is_no_change():
@@ -176,12 +180,12 @@ def test_setting_a_value_that_stays_the_same_is_no_change():
 
 def test_a_price_alone_is_a_change():
     assert lines(issued()) == []
-    assert lines(priced(issued(), 9000)) == ["The cost over 5 years fell from 20,000 to 18,000 EUR."]
+    assert lines(priced(issued(), 9000)) == ["Cost: 20,000 EUR over 5 years → 18,000 EUR over 5 years."]
 
 
 @pytest.mark.parametrize(("edit", "terms"), [(SetCurrency("CZK"), "CZK over 5"), (SetCostPeriod(3), "EUR over 3")])
 def test_costs_on_other_terms_neither_rise_nor_fall(edit, terms):
-    assert lines(edited(issued(), edit)) == [f"The cost is 20,000 {terms} years; it was 20,000 EUR over 5 years."]
+    assert lines(edited(issued(), edit)) == [f"Cost: 20,000 EUR over 5 years → 20,000 {terms} years."]
 
 
 def test_a_moved_recommendation_is_compared_with_the_issued_variant():
@@ -216,27 +220,70 @@ def test_an_issued_document_prints_the_architects_lines(language):
     assert (str(since.text), bullets.items) == ("Changes since version 1.0:", ("A discount.",))
 
 
+def evidence_of(project, language="en"):
+    return evidence_for(subject(project), translator(language), BundledRuler())
+
+
+def issued_as(version, project):
+    project = issue_command(subject(project), version, "2026-02-07", change_lines(subject(project))).apply(project)
+    return decode(encode(project), "saved")
+
+
+def printed(section, language="en"):
+    return [translator(language).render(text) for text in texts_in((section,))]
+
+
+def test_the_recommendation_precedes_the_table_and_the_removed_vms_in_a_draft_and_when_issued():
+    draft = edited(issued(), RemoveElements(ID, ("vm-03", "vm-04")), DuplicateDesign(ID, "Other"))
+    draft = edited(draft, RecommendDesign(draft.designs[1].id), SetDocumentDetail("version", "1.1"))
+    in_czech = []
+
+    for project in (draft, issued_as("1.1", draft)):
+        opening, table, removed = changes_section(evidence_of(project)).blocks
+        revisions = control_section(evidence_of(project), Profile.HLD, "today").blocks[-2].rows
+        in_czech.append(printed(changes_section(evidence_of(project, "cs")), "cs"))
+
+        assert str(opening.text) == "The recommendation is now “Other” instead of “1+1”."
+        assert list(map(str, table.rows[0][1:])) == ["4", "2 (0 added, 2 removed, 0 changed)"]
+        assert str(removed.text) == "2 VMs were taken out of the scope: VM-03 and VM-04."
+        assert str(revisions[-1][-1]).startswith("The recommendation")
+        assert all(map(all, revisions))
+    assert in_czech[0] == in_czech[1]
+
+
+def test_a_removed_vm_stays_excluded_in_later_versions():
+    project = issued_as("1.1", edited(issued(), RemoveElements(ID, ("vm-04",))))
+    evidence = evidence_of(project.evolve(estate=EstateSummary(clusters=(ClusterSummary(running=4),))))
+
+    assert "1 VM was taken out of the scope: VM-04." in printed(current_state_chapter(evidence))
+    assert "VM-04" not in " ".join(printed(changes_section(evidence)))
+
+
+def test_a_renamed_vm_has_not_left_the_scope():
+    assert removed_since_issue(evidence_of(edited(issued(), SetProperty(ID, "vm-04", "name", "ERP")))) is None
+
+
 def test_a_target_that_is_now_missed_is_told():
     """No VM restarts in one second."""
-    _, result = lines(edited(issued(), SetFact(ID, "site-rto", 1)))
+    _, result, *_ = lines(edited(issued(), SetFact(ID, "site-rto", 1)))
 
-    assert result.startswith("These results changed. Targets: ")
+    assert result.startswith("Targets: ")
 
 
-def test_a_changed_result_is_followed_by_the_issued_one_in_the_readers_language():
+def test_a_changed_result_stands_beside_the_issued_one_in_the_readers_language():
     project = edited(issued(), SetFact(ID, "site-rto", 1))
     sent = project.kept_baselines[-1].issued
 
-    *_, result = change_lines(subject(project))
+    _, result, *_ = change_lines(subject(project))
 
     for language in ("en", "cs"):
-        assert sent.results_in(language)["targets"] in translator(language).render(result)
+        assert sent.results_in(language)["targets"].removesuffix(".") + " → " in translator(language).render(result)
 
 
 def test_a_stated_write_rate_is_one_decision_and_changes_no_vm():
     project = edited(offer(), SetWrites(ID, 50, is_peak=True), KeepBaseline("Offer"), SetWrites(ID, 150, is_peak=True))
 
-    assert lines(project) == ["Peak writes: 150 MiB/s instead of 50 MiB/s."]
+    assert lines(project) == ["Peak writes: 50 MiB/s → 150 MiB/s."]
 
 
 def test_marks_and_vms_that_followed_are_no_changes_but_a_move_by_hand_is():

@@ -114,22 +114,20 @@ def test_a_corrected_result_is_told_apart_from_an_edited_one():
     project = reopened(document)
     without_votes = changed(changed(project.designs[0], "nodes", "s1", votes=0), "nodes", "s2", votes=0)
 
-    *_, edited, corrected = changes(project.with_design(without_votes))
+    found = changes(project.with_design(without_votes))
 
-    assert edited.startswith("These results changed.")
-    assert "A site is lost" in edited
-    assert "A link" not in edited
-    assert corrected.startswith(BY_RELEASE)
-    assert "A link fails: Outage." in corrected
-    assert "costs 452,600 EUR over 5 years, not 450,000 EUR" in corrected
-    assert "A site is lost" not in corrected
+    assert any(line.startswith("A site is lost: ") for line in found)
+    link, cost = (line for line in found if "(recalculated)" in line)
+    assert link.startswith("A link or switch fails (recalculated): Outage → ")
+    assert cost.endswith("450,000 EUR over 5 years → 452,600 EUR over 5 years.")
+    assert found[-1].startswith(BY_RELEASE)
 
 
 def test_changes_list_the_arrays_and_give_no_part_of_a_cost_as_a_saving():
     text = " ".join(changes(with_arrays_of(20_480)))
 
-    assert "Array capacity: 20,480 GiB instead of 102,400 GiB." in text
-    assert "The new cost is not known yet; it was 452,600 EUR" in text
+    assert "Array capacity: 102,400 GiB → 20,480 GiB." in text
+    assert "Cost: 452,600 EUR over 5 years → not known yet" in text
     assert "152,600" not in text
     assert BY_RELEASE not in text
 
@@ -166,4 +164,4 @@ def test_an_incomplete_cost_that_loses_prices_is_no_saving_either():
         prices["items"] = [item for item in prices["items"] if "licence" not in item["kind"]]
     project = reopened(document).with_design(with_arrays_of(20_480).designs[0])
 
-    assert "The new cost is not known yet" in " ".join(changes(project))
+    assert "→ not known yet" in " ".join(changes(project))

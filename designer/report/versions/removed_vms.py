@@ -1,0 +1,39 @@
+"""The VMs that an earlier version covered, and that have left the scope."""
+
+from collections.abc import Iterable
+
+from designer.base.texts import Message, msg_n
+from designer.model.design import Design
+from designer.model.project_data.baseline import Baseline
+from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.versions.history import earlier_design
+from designer.requirements.vms import by_name, differs
+
+
+def removed_vms_text(versions: Iterable[Baseline], design: Design) -> Message | None:
+    """Name every VM that one of the versions had and the design has not; None if there is none."""
+    names: set[str] = set()
+    for version in versions:
+        names.update(_removed_names(earlier_design(version, design), design))
+    if not names:
+        return None
+    return msg_n(
+        "{n} VM was taken out of the scope: {names}.",
+        "{n} VMs were taken out of the scope: {names}.",
+        len(names),
+        names=tuple(sorted(names)),
+    )
+
+
+def _removed_names(before: Design, after: Design) -> list[str]:
+    """A VM that only served a standby site was never the client's, and one that was renamed is still there."""
+    old = by_name(writer_of(before).production_vms(before))
+    new = by_name(after.vms)
+    newly_named = {vm.id: vm for key, vm in new.items() if key not in old}
+    names = []
+    for key, vm in old.items():
+        successor = newly_named.get(vm.id)
+        is_renamed = successor is not None and not differs(vm.evolve(name=successor.name), successor)
+        if key not in new and not is_renamed:
+            names.append(vm.name)
+    return names

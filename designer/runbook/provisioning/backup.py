@@ -1,0 +1,52 @@
+"""The step that sets up the backup. It names no product, and so has no commands."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from designer.backup.plan import BackupPlan, backup_plan
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.model.design import Design
+from designer.requirements.backup_texts import retention_text
+from designer.runbook.restores import repository_name
+from designer.runbook.steps import KeyStep, RunbookProcedure, RunbookStep, StaffRole
+
+
+def with_backup_step(build: RunbookProcedure, design: Design) -> RunbookProcedure:
+    """End the procedure with the step, if the design has a backup policy."""
+    plan = backup_plan(design)
+    if plan is None:
+        return build
+    step = RunbookStep(
+        msg("Add the VMs to the existing backup") if plan.policy.owned else msg("Set up the backup"),
+        seen=msg("The first backup has completed without errors."),
+        points=tuple(_points(design, plan)),
+        notes=(msg("Begin with the test VMs, and add each production VM when it has moved."),),
+        owner=StaffRole.STORAGE,
+        runs_on=msg("the backup server"),
+        key_step=KeyStep.BUILD_CHECK,
+    )
+    return replace(build, steps=(*build.steps, step))
+
+
+def _points(design: Design, plan: BackupPlan) -> Iterator[Message]:
+    policy = plan.policy
+    size = msg("{value}\u00a0TiB", value=plan.load.repository_tib)
+    immutable = msg_n(
+        "Make the backups there immutable for {n} day.",
+        "Make the backups there immutable for {n} days.",
+        policy.immutable_days,
+    )
+    for repository in plan.repositories:
+        name = repository_name(design, repository)
+        if repository.is_copy:
+            job = msg("Once the link is up, copy each backup to {repository} ({size}).", repository=name, size=size)
+        else:
+            job = msg("Back up all VMs daily to {repository} ({size}).", repository=name, size=size)
+        yield sentences(job, immutable if plan.is_immutable(repository) else None)
+    yield msg("{name}: {value}", name=msg("Retention"), value=retention_text(policy))
+    if policy.offline_days:
+        yield msg_n(
+            "Keep offline media at another location, and rotate them after {n} day.",
+            "Keep offline media at another location, and rotate them after {n} days.",
+            policy.offline_days,
+        )
