@@ -1,7 +1,7 @@
 """Headroom: the free memory and the vCPUs per core of the nodes that survive a loss, today and after growth.
 
 Both are pooled over the nodes that may host the VMs. The figure therefore does not depend on the node that each VM
-happens to restart on, which an administrator can change by live migration.
+happens to restart on, which an administrator can change by live migration. ``node_loads`` gives the load until then.
 """
 
 from collections import defaultdict
@@ -24,6 +24,8 @@ from designer.replica.clusters import clusters_of, each_cluster
 from designer.resilience.cluster.admission import demand_mib, floor_mib, target_mib
 from designer.resilience.cluster.host_fit import Misfit, incompatibility
 from designer.resilience.evaluation.name_lists import named
+
+TODAYS_LOAD = msg("Restarts and failovers are evaluated at today's load, without growth.")
 
 
 @record
@@ -168,6 +170,25 @@ def cpu_use_reason(design: Design, use: Headroom) -> Message:
 def after_growth(design: Design, figure: Message) -> Message:
     """Say that a figure includes the growth, if the design has any."""
     return msg("{figure} after growth", figure=figure) if _growth(design) else figure
+
+
+def todays_load_note(design: Design) -> Message | None:
+    """Say that a result leaves out the growth; None if the design has none."""
+    return msg("at today's load") if _growth(design) else None
+
+
+@memoize(same=is_same_to_rules)
+def node_loads(design: Design) -> tuple[Headroom, ...]:
+    """Return each surviving node's own load after each loss, with the VMs where they restart."""
+    production = each_cluster(design)[0]
+    rooms = []
+    for placement in after_losses(design):
+        if placement.lost is None or placement.lost not in production.by_id:
+            continue
+        for node, vms in placement.loads:
+            if pool := tightest_pool(design, (node.id,), vms):
+                rooms.append(Headroom(placement.lost, pool, (), _growth(design)))
+    return tuple(rooms)
 
 
 def _growth_to(capacity: float, load: float) -> float:

@@ -8,7 +8,6 @@ from collections.abc import Iterable, Iterator
 
 from designer.assessment.assess import Assessment
 from designer.assessment.target_texts import result_sentence
-from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, msg_n, sentences, with_clause
 
 
@@ -70,12 +69,25 @@ def shortage_sentences(variant: Assessment) -> tuple[Message, ...]:
     return tuple(result_sentence(check) for check in variant.missed_targets if check.gap is not None)
 
 
+def errors_to_name(variants: Iterable[Assessment]) -> tuple[Message, ...]:
+    """Return the errors that "meets every target" would hide."""
+    titles: list[Message] = []
+    for variant in variants:
+        if variant.meets_targets:
+            titles += variant.errors
+    return tuple(dict.fromkeys(titles))
+
+
 def _error_clauses(variants: Iterable[Assessment]) -> Iterator[Message]:
-    """Variants with the same errors share one clause."""
-    flawed = [variant for variant in variants if variant.meets_targets and variant.errors]
-    for errors, labels in multimap((variant.errors, variant.design.label) for variant in flawed).items():
+    """An error is told of every variant that has it, even of one that misses a target."""
+    variants = tuple(variants)
+    errors_by_labels: dict[tuple[str, ...], list[Message]] = {}
+    for title in errors_to_name(variants):
+        labels = tuple(variant.design.label for variant in variants if title in variant.errors)
+        errors_by_labels.setdefault(labels, []).append(title)
+    for labels, errors in errors_by_labels.items():
         named = msg_n("the error {titles}", "the errors {titles}", len(errors), titles=_quoted(errors))
-        yield msg_n("{labels} has {errors}", "{labels} have {errors}", len(labels), labels=tuple(labels), errors=named)
+        yield msg_n("{labels} has {errors}", "{labels} have {errors}", len(labels), labels=labels, errors=named)
 
 
 def _quoted(titles: Iterable[Message]) -> tuple[Message, ...]:

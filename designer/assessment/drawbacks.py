@@ -1,8 +1,9 @@
 """What a client accepts with a design: its missed targets, manual recovery, lost data and short memory."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from enum import Enum, auto
 from math import inf
+from operator import attrgetter
 
 from designer.analysis.headroom import after_growth
 from designer.assessment.assess import Assessment
@@ -73,19 +74,66 @@ def drawbacks(variant: Assessment, rivals: Sequence[Assessment] | None = None) -
 
 
 def tier_miss(variant: Assessment) -> Message | None:
-    """Tell in a clause what the first tier with a missed target would suffer: staying off, lost data, then time."""
+    """Tell in a clause what the first tier with a missed target would suffer: staying off, lost data, then time.
+
+    The other tiers that miss the same target are named with it, and the figure is the worst among them.
+    """
     missed = [check for check in variant.missed_targets if check.tier]
     own = {check.id: check.effect for check in missed if check.tier == missed[0].tier and check.effect}
     if not own:
         return None
-    tier, worst = missed[0].tier or "", WorstCase(tuple(own.values()))
-    if restore := worst.deciding_restore:
-        return msg("in {tier}, {result}", tier=tier, result=restore.clause)
-    if worst.rto_s == inf:
-        return msg("{tier} would be down until a repair", tier=tier)
+    worst = WorstCase(tuple(own.values()))
+    if worst.deciding_restore or worst.rto_s == inf:
+        return _tiers_down(variant, worst.slowest.event)
     if "rpo" in own and own["rpo"].rpo_s < inf:
-        return msg("{tier} would lose {time} of data", tier=tier, time=rpo_text(own["rpo"]))
-    return msg("{tier} would be down for {time}", tier=tier, time=rto_text(own["rto"])) if "rto" in own else None
+        tiers, shared = _tiers_missing(missed, "rpo", attrgetter("final_rpo_s"))
+        time = rpo_text(shared.lossiest)
+        return msg_n(
+            "{tiers} would lose {time} of data",
+            "{tiers} would lose up to {time} of data",
+            len(tiers),
+            tiers=tiers,
+            time=time,
+        )
+    if "rto" in own:
+        tiers, shared = _tiers_missing(missed, "rto", attrgetter("final_rto_s"))
+        time = rto_text(shared.slowest)
+        return msg_n(
+            "{tiers} would be down for {time}",
+            "{tiers} would be down for up to {time}",
+            len(tiers),
+            tiers=tiers,
+            time=time,
+        )
+    return None
+
+
+def _tiers_down(variant: Assessment, event: str) -> Message:
+    """Name every tier that this failure leaves down, whether it has a target or not."""
+    effect = next(effect for _, effect in variant.singles.by_kind if effect.event == event)
+    if effect.restore is not None:
+        return effect.restore.clause
+    tiers = tuple(tier_text(name) for name, own in effect.by_tier if own.rto_s == inf or own.left_out)
+    if len(effect.left_off) + len(effect.left_out) == len(variant.design.vms):
+        return msg("all VMs would be down until a repair")
+    return msg_n(
+        "{tiers} would be down until a repair", "{tiers} would be down until a repair", len(tiers), tiers=tiers
+    )
+
+
+def _tiers_missing(
+    missed: Sequence[TargetCheck], target_id: str, seconds: Callable[[Effect], float]
+) -> tuple[tuple[str, ...], WorstCase]:
+    """Return the first tier and those that miss this target by a known time, with the effects on them."""
+    tiers = []
+    effects = []
+    for check in missed:
+        if check.id != target_id or check.effect is None:
+            continue
+        if check.tier == missed[0].tier or seconds(check.effect) < inf:
+            tiers.append(check.tier or "")
+            effects.append(check.effect)
+    return tuple(dict.fromkeys(tiers)), WorstCase(tuple(effects))
 
 
 def case_clause(variant: Assessment, case: FailureCase, rivals: Sequence[Assessment] | None = None) -> Message | None:

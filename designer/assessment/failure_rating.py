@@ -69,3 +69,13 @@ def rate_worst(design: Design, effects: Iterable[Effect]) -> FailureRating:
 def rate_verdict(design: Design, event: str, verdict: Verdict) -> FailureRating:
     """Rate a row of the failure matrix."""
     return rate_failure(design, effect_of(design, parse_target(event, design), verdict))
+
+
+def with_missed_rto(design: Design, effects: Iterable[Effect], time: Message) -> Message | None:
+    """Mark an outage in a table as these failures are rated; None if they all meet their RTO."""
+    late = [effect for effect in effects if exceeds_rto(design, effect)]
+    if not late:
+        return None
+    if all(lacks_only_wait(design, effect) for effect in late):
+        return msg("{first}, {second}", first=time, second=msg("RTO not proven"))
+    return msg("{value}, target missed", value=time)

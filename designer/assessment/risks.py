@@ -130,11 +130,17 @@ def _failed_failover(
     yield Risk(cause, cause, consequence, advice, None, (1 - coverage) * harm, assumption=assumption)
 
 
-def _campus(design: Design) -> Iterator[Risk]:
-    """Two racks share one campus. It has no estimate, since a site's figures count outages, not disasters."""
+def campus_loss(design: Design) -> Effect | None:
+    """Evaluate the loss of both racks; None unless the design is a campus cluster with VMs."""
     racks = [site for site in design.sites if site.role is not SiteRole.THIRD]
     if spans_racks(design) and design.vms and racks:
-        effect = evaluated(design, (failing(racks),))
+        return evaluated(design, (failing(racks),))
+    return None
+
+
+def _campus(design: Design) -> Iterator[Risk]:
+    """Two racks share one campus. It has no estimate, since a site's figures count outages, not disasters."""
+    if effect := campus_loss(design):
         restore = effect.restore
         yield Risk(
             msg_in("what fails", "the whole campus"),

@@ -90,7 +90,10 @@ def target_name(check: TargetCheck) -> Message:
 
 
 def the_targets_text(design: Design, checks: Sequence[TargetCheck]) -> Message:
-    """Name targets as the object of "misses": ``the target for data loss after a lost site (Gold)``."""
+    """Name targets as the object of "misses": ``the target for data loss after a lost site (Gold)``.
+
+    Where the names stand for more targets, such as one for each tier, it gives their number as Compare counts them.
+    """
     phrases = []
     for case, of_case in multimap((_case_to_name(check), check) for check in checks).items():
         phrase = msg("{items}", items=target_names(design, of_case, plainly=True))
@@ -100,6 +103,8 @@ def the_targets_text(design: Design, checks: Sequence[TargetCheck]) -> Message:
             phrase = msg("{value} ({origin})", value=phrase, origin=tiers)
         phrases.append(phrase)
     count = max(len(phrases), len(target_names(design, checks)))
+    if count < len(checks):
+        return msg_n("{n} target for {targets}", "{n} targets for {targets}", len(checks), targets=tuple(phrases))
     return msg_n("the target for {targets}", "the targets for {targets}", count, targets=tuple(phrases))
 
 

@@ -1,5 +1,6 @@
 """The two sites of a campus cluster are racks: what texts call them, and where they differ from sites."""
 
+from collections.abc import Iterable
 from dataclasses import replace
 
 from designer.base.record import record
@@ -33,6 +34,11 @@ def worded_for(text: Message | SiteText, *designs: Design) -> Message:
 def spans_racks(design: Design) -> bool:
     """Whether the design's two sites are racks that share a pool, even an empty one."""
     return design.pool is not None
+
+
+def is_campus_among_sites(design: Design, compared: Iterable[Design]) -> bool:
+    """Whether a heading for all these designs says "site", which in this one is only a rack."""
+    return spans_racks(design) and not all(map(spans_racks, compared))
 
 
 def shares_one_location(design: Design) -> bool:

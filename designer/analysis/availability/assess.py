@@ -336,13 +336,16 @@ class Study:
         return self._downtime_in(self.lived, rates, assumed, quick=quick)
 
     def _downtime_in(self, structure: Structure, rates: list[Rates], assumed: Assumptions, *, quick: bool) -> _Downtime:
-        whole, shares = self._outages(structure, rates).minutes(rates, assumed, quick=quick)
+        outages = self._outages(structure, rates)
+        whole, shares = outages.minutes(rates, assumed, quick=quick)
         surviving = (vm.id for vm in structure.judge.vms if vm.id not in structure.judge.from_backup)
         rescue = self.standby.rescue(surviving, rates) if self.standby else NO_RESCUE
+        excused = self._patching.excused_minutes(rates, assumed)
         whole = replace(
             whole,
             planned=self._patching.minutes(rates, assumed, rescue),
-            excused=whole.excused + self._patching.excused_minutes(rates, assumed),
+            excused=whole.excused + excused,
+            backup_excess=whole.backup_excess + excused * (1.0 - outages.backup_share),
             unjudged=whole.unjudged + self._patching.borrowed_minutes(rates, assumed, rescue),
         )
         return whole.with_idle(self.idle_share), [(1.0 - self.idle_share) * share for share in shares]

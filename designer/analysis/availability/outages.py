@@ -40,6 +40,7 @@ class Minutes:
     ``unjudged`` bounds the effect of placement limits in the states that were not evaluated.
     ``unlisted`` is the time spent in the states that a truth table leaves out.
     ``excused`` is the part of the total in which VMs of a backup tier wait for a repair; no target counts it.
+    ``backup_excess`` is the part of the total that those VMs bear beyond their share of all VMs.
     """
 
     repair: float = 0.0
@@ -51,6 +52,7 @@ class Minutes:
     unjudged: float = 0.0
     excused: float = 0.0
     unlisted: float = 0.0
+    backup_excess: float = 0.0
 
     @property
     def total(self) -> float:
@@ -107,6 +109,7 @@ class Outages:
         """
         self.per_hour = per_hour
         self.is_large = len(lived.judge.vms) > _MANY_VMS
+        self.backup_share = _backup_share(lived, [vm.id for vm in lived.judge.vms])
         self.lived = lived
         self.verdicts = verdicts
         self._odd = odd
@@ -177,7 +180,11 @@ class Outages:
         shares = [0.0] * len(rates)
         for stranded in self._stranded:
             for at, repair, manual in stranded.minutes(rates):
-                whole = _sum(whole, Minutes(repair=repair, manual=manual, excused=repair * stranded.is_excused), 1.0)
+                excess = (repair + manual) * (stranded.is_excused - self.backup_share)
+                waits = Minutes(
+                    repair=repair, manual=manual, excused=repair * stranded.is_excused, backup_excess=excess
+                )
+                whole = _sum(whole, waits, 1.0)
                 shares[at] = shares[at] + repair + manual
         for at, restart in self._restored.minutes(rates):
             whole = _sum(whole, Minutes(restart=restart), 1.0)
@@ -188,6 +195,10 @@ class Outages:
             whole = _sum(whole, minutes, weight)
             shares = [share + weight * more for share, more in zip(shares, own, strict=True)]
         return whole, shares
+
+
+def _backup_share(lived: Structure, vms: Collection[str]) -> float:
+    return len(lived.judge.from_backup.intersection(vms)) / max(len(vms), 1)
 
 
 def _sum(first: Minutes, second: Minutes, weight: float) -> Minutes:
@@ -201,6 +212,7 @@ def _sum(first: Minutes, second: Minutes, weight: float) -> Minutes:
         first.unjudged + weight * second.unjudged,
         first.excused + weight * second.excused,
         first.unlisted + weight * second.unlisted,
+        first.backup_excess + weight * second.backup_excess,
     )
 
 
@@ -240,7 +252,7 @@ class _Group:
         self.year = year
         self.vms = vms
         self.query = TransitionQuery(root, changes, left_out=frozenset(representatives))
-        self._backup_share = len(year.lived.judge.from_backup.intersection(vms)) / len(vms)
+        self._backup_share = _backup_share(year.lived, vms)
         self._representatives = representatives
 
     @cached_property
@@ -268,6 +280,7 @@ class _Group:
         shares, sums, approximated = [0.0] * len(rates), dict.fromkeys(DowntimeKind, 0.0), 0.0
         standby = self.year.verdicts.standby if DowntimeKind.OUT in chances else None
         rescue = standby.rescue(self.vms, rates) if standby else NO_RESCUE
+        recovering = 0.0
         for change, own in chances.items():
             triggers = self._with_symmetric(own.critical)
             often = [HOURS_PER_YEAR * rates[at].per_hour * own.critical[like] for at, like in triggers]
@@ -286,6 +299,8 @@ class _Group:
                     cost = 60.0 * times * hours
                     sums[into] = sums[into] + cost
                     shares[at] = shares[at] + cost
+                    if change is not DowntimeKind.OUT:
+                        recovering = recovering + cost
                     if key in borrowed:
                         approximated = approximated + cost
         minutes = Minutes(
@@ -293,7 +308,10 @@ class _Group:
         )
         waiting = chances[DowntimeKind.OUT].at_level if DowntimeKind.OUT in chances else 0.0
         excused = MINUTES_PER_YEAR * self._backup_share * waiting
-        return replace(minutes, approximated=approximated, excused=excused), shares
+        # All VMs of the group recover alike, but no standby shortens the wait of those that rely on backup.
+        of_backup_vms = excused + self._backup_share * recovering
+        excess = of_backup_vms - self.year.backup_share * minutes.total
+        return replace(minutes, approximated=approximated, excused=excused, backup_excess=excess), shares
 
     def _with_symmetric(self, triggers: Collection[int]) -> list[tuple[int, int]]:
         """Return these variables and all that they represent, in order, each with its representative."""
@@ -339,13 +357,15 @@ class _SymmetricGroup:
     def minutes(self, chances: ChancesByKind, rates: list[Rates], assumed: Assumptions) -> tuple[Minutes, list[float]]:
         """See :meth:`_Group.minutes`."""
         whole, shares = Minutes(), [0.0] * len(rates)
+        year = self._group.year
         borrowed = self._group.durations.borrowed | self._group.durations.rare
         for hours, homes in self._by_hours:
             minutes, own = self._group.minutes_at(chances, rates, assumed, hours, borrowed=borrowed)
             causes = [(at, share) for at, share in enumerate(own) if not _is_same(share, 0.0)]
             for home in homes:
                 weight, exchanged = len(self._at[home]) / len(self.vms), self._exchanged(home)
-                whole = _sum(whole, minutes, weight)
+                excess = minutes.total * (_backup_share(year.lived, self._at[home]) - year.backup_share)
+                whole = _sum(whole, replace(minutes, backup_excess=excess), weight)
                 for at, share in causes:
                     cause = exchanged.get(at, at)
                     shares[cause] = shares[cause] + weight * share

@@ -11,6 +11,7 @@ from enum import StrEnum
 from math import floor, inf
 from operator import attrgetter, lt
 
+from designer.analysis.headroom import todays_load_note
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Recovery, WorstCase
 from designer.assessment.effects import FailureKind
@@ -79,6 +80,8 @@ class Measure:
 
     def advantage(self, variant: Assessment, rival: Assessment) -> Message:
         claim = worded_for(self.claim(variant), variant.design, rival.design)
+        if self.topic is OverviewTopic.SITE_THEN_NODE and (basis := todays_load_note(variant.design)):
+            claim = msg("{first}, {second}", first=claim, second=basis)
         if self.shown is None:
             return claim
         mine, theirs = self.shown(self.figure(variant)), self.shown(self.figure(rival))

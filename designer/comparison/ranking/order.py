@@ -92,7 +92,7 @@ def _best_of(variants: Sequence[Assessment]) -> Assessment:
     cheapest = [variant for variant in best if all(difference_of(variant, rival).amount <= 0 for rival in best)]
     if len(cheapest) == 1:
         return cheapest[0]
-    return min(cheapest, key=_exact_figures)
+    return min(cheapest, key=exact_figures)
 
 
 def leaders(variants: Sequence[Assessment], measures: Iterable[Measure]) -> list[Assessment]:
@@ -216,7 +216,7 @@ def better_outcomes(variant: Assessment, rival: Assessment) -> Iterator[Measure]
             decided.add(measure.topic)
 
 
-def _exact_figures(variant: Assessment) -> list[float]:
+def exact_figures(variant: Assessment) -> list[float]:
     """At the same total even a small gain is worth having, unless it may be an estimate's error."""
     return [measure.figure(variant) for measure in OUTCOMES if measure.error is None]
 

@@ -20,6 +20,7 @@ from designer.comparison.ranking.order import (
     better_outcomes,
     deciding_measure,
     difference_of,
+    exact_figures,
     is_clearly_cheaper,
     is_close_call,
     is_ruled_out,
@@ -155,11 +156,8 @@ def _tie_text(first: Assessment, tied: Sequence[Assessment]) -> Message:
 def _tie(first: Assessment, tied: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
     tie = _tie_text(first, tied)
     leads = [(rival, measure) for rival in tied if (measure := deciding_measure(first, rival))]
-    if not leads and any(deciding_measure(rival, first) for rival in tied):
-        # The better one has dropped out against a third variant.
-        return OverviewTopic.COST, msg("{title}.", title=tie)
     if not leads:
-        return OverviewTopic.COST, msg("{tie}; they recover about equally well.", tie=tie)
+        return OverviewTopic.COST, _tie_without_lead(first, tied)
     rival, measure = leads[0]
     label = _named_again(first)
     claim = measure.advantage(first, rival)
@@ -171,6 +169,33 @@ def _tie(first: Assessment, tied: Sequence[Assessment]) -> tuple[OverviewTopic, 
         label=label,
         rival=rival.design.label,
         claim=claim,
+    )
+
+
+def _tie_without_lead(first: Assessment, tied: Sequence[Assessment]) -> Message:
+    """Say what breaks a tie in which the first has neither a noticeably better outcome nor fewer servers."""
+    tie = _tie_text(first, tied)
+    label = _named_again(first)
+    for rival in tied:
+        if deciding_measure(rival, first) or difference_of(rival, first).amount < 0:
+            return msg(
+                "{tie}; {label} wins because {rival} loses to another variant.",
+                tie=tie,
+                label=label,
+                rival=rival.design.label,
+            )
+    same_total = [rival for rival in tied if not difference_of(rival, first).amount]
+    if not same_total:
+        reason = msg("has the lower total")
+    elif all(exact_figures(first) < exact_figures(rival) for rival in same_total):
+        reason = msg("has slightly better figures")
+    else:
+        reason = msg("is listed first")
+    return msg(
+        "{tie}; they recover about equally well, and {label} wins only because it {reason}.",
+        tie=tie,
+        label=label,
+        reason=reason,
     )
 
 

@@ -6,9 +6,9 @@ from math import inf
 from designer.analysis.availability.approximations import with_remarks
 from designer.analysis.availability.texts import nines_text
 from designer.analysis.figures.replication_link import estimated_rate_text
-from designer.analysis.headroom import after_growth, verdict_text
+from designer.analysis.headroom import after_growth, todays_load_note, verdict_text
 from designer.assessment.assess import Assessment
-from designer.assessment.conclusion import open_errors_text, status_sentence, targets_label
+from designer.assessment.conclusion import errors_to_name, open_errors_text, status_sentence, targets_label
 from designer.assessment.effect import Recovery, WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
@@ -17,6 +17,7 @@ from designer.assessment.memory_left import Fit
 from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined, left_out_note, lost_data_note
 from designer.assessment.target_texts import missed_target_name, result_sentence, target_names
 from designer.assessment.targets import TargetCheck, exceeds_rto, tier_text
+from designer.assessment.tier_results import downtime_by_tier
 from designer.backup.encryption import Encryption
 from designer.backup.plan import backup_need_text, backup_plan
 from designer.backup.restore import Restore
@@ -176,7 +177,7 @@ def unassessed(variant: Assessment) -> OverviewAnswer:
     return _blank(status_sentence(variant))
 
 
-def targets(variant: Assessment) -> OverviewAnswer:
+def targets(variant: Assessment, variants: Sequence[Assessment] = ()) -> OverviewAnswer:
     checks, missed = variant.stated_targets, variant.missed_targets
     label = targets_label(variant)
     if variant.idle_count:
@@ -192,7 +193,9 @@ def targets(variant: Assessment) -> OverviewAnswer:
     # A cell has room for one failure. With several, it names the targets, and its explanation has the rest.
     note = _missed_note(variant.design, failures.pop() if len(failures) == 1 else None, missed)
     event = next((check.effect.event for check in missed if check.effect is not None), "")
-    return OverviewAnswer(label, reason, note, Judgement.BAD, event)
+    shared_errors = [title for title in errors_to_name(variants) if title in variant.errors]
+    errors = [msg("error: {title}", title=title) for title in shared_errors]
+    return OverviewAnswer(label, reason, joined(note, *errors), Judgement.BAD, event)
 
 
 def hardware(variant: Assessment, variants: Sequence[Assessment]) -> OverviewAnswer:
@@ -243,10 +246,11 @@ def site_then_node(variant: Assessment) -> OverviewAnswer:
         waiting = effect.waiting_count
         by_hand = msg_n("{n} is started by hand", "{n} are started by hand", waiting) if waiting else None
         if off == planned:
-            return OverviewAnswer(left_out_note(off, off), effect.explanation, by_hand, None, effect.event)
+            note = joined(by_hand, todays_load_note(variant.design))
+            return OverviewAnswer(left_out_note(off, off), effect.explanation, note, None, effect.event)
         note = joined(as_planned, by_hand)
         return OverviewAnswer(_off_text(off - planned), effect.explanation, note, Judgement.DOUBTFUL, effect.event)
-    note = None if effect.is_automatic else msg("manual intervention")
+    note = joined(None if effect.is_automatic else msg("manual intervention"), todays_load_note(variant.design))
     return OverviewAnswer(msg("All VMs run again"), effect.explanation, note, None, effect.event)
 
 
@@ -326,8 +330,9 @@ def downtime(variant: Assessment) -> OverviewAnswer:
     if variant.downtime is None or variant.idle_count:
         return _blank(msg("Not compared"))
     note = msg("{percent} available", percent=nines_text(variant.downtime.unavailability))
-    if minutes := variant.downtime.excused:
-        note = msg("{time} of it for backup-only VMs", time=time_text(60 * minutes))
+    if by_tier := downtime_by_tier(variant):
+        surviving, restored = (time_text(60 * own.minutes) for own in by_tier)
+        note = msg("backup-only VMs {restored}, others {surviving}", restored=restored, surviving=surviving)
     is_missed = any(check.id == "availability" for check in variant.missed_targets)
     return OverviewAnswer(
         msg("{time} a year", time=time_text(downtime_s(variant))),

@@ -5,10 +5,11 @@ from dataclasses import replace
 from functools import partial
 from math import inf
 
+from designer.analysis.headroom import TODAYS_LOAD
 from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
-from designer.assessment.outcome_words import Judgement
+from designer.assessment.outcome_words import Judgement, joined
 from designer.assessment.site_link import SiteSwitch
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
@@ -26,12 +27,13 @@ from designer.model.prices import PriceList
 from designer.requirements.differences import differences
 from designer.requirements.equipment_texts import uncounted_cost_text, unused_equipment_text
 from designer.requirements.table import FACT_BY_ID
-from designer.storage.racks import SiteText, worded_for
+from designer.storage.racks import SiteText, is_campus_among_sites, worded_for
 
 __all__ = [
     "KeyRow",
     "OverviewAnswer",
     "OverviewTopic",
+    "basis_note",
     "design_caveats",
     "first_rows",
     "has_availability_target",
@@ -40,6 +42,8 @@ __all__ = [
     "ranked_rows",
     "rows_before_downtime",
 ]
+
+_OF_A_SITE = {OverviewTopic.SITE, OverviewTopic.SITE_THEN_NODE, OverviewTopic.SITE_SWITCH}
 
 
 @record
@@ -92,6 +96,15 @@ def ranked_rows(ranking: Ranking) -> tuple[KeyRow, ...]:
     """Return the rows as they stand once the variants are ranked, with the suggestion: only the downtime is pending."""
     suggested = (ranking.suggestion.assessment,) if ranking.suggestion else ()
     return _rows((*ranking.assessments, *suggested), {OverviewTopic.DOWNTIME}, cost_reference(ranking))
+
+
+def basis_note(designs: Sequence[Design]) -> Message:
+    """Say what the figures are of, for a table without the rows' scopes."""
+    has_growth = any(design.cluster.requirements.planned_growth_percent for design in designs)
+    return sentences(
+        TODAYS_LOAD if has_growth else None,
+        msg("Headroom is an average over the remaining nodes, and downtime over the VMs."),
+    )
 
 
 def key_caveats(comparison: Comparison | Ranking) -> tuple[Message, ...]:
@@ -156,17 +169,27 @@ def _rows(
             worded_for(scope, *designs),
             ()
             if topic in pending
-            else _with_best(topic, variants, [_cell(topic, answer, variant) for variant in variants]),
+            else _with_best(topic, variants, [_cell(topic, answer, variant, designs) for variant in variants]),
         )
         for topic, (title, scope, answer) in rows.items()
         if not omitted.get(topic)
     )
 
 
-def _cell(topic: OverviewTopic, answer: Callable[[Assessment], OverviewAnswer], variant: Assessment) -> OverviewAnswer:
+def _cell(
+    topic: OverviewTopic,
+    answer: Callable[[Assessment], OverviewAnswer],
+    variant: Assessment,
+    compared: Sequence[Design],
+) -> OverviewAnswer:
     """No failure harms a variant without VMs, which says nothing in its favour."""
     is_known = variant.design.vms or topic in {OverviewTopic.HARDWARE, OverviewTopic.COST, OverviewTopic.WARNINGS}
-    return answer(variant) if is_known else answers.unassessed(variant)
+    if not is_known:
+        return answers.unassessed(variant)
+    cell = answer(variant)
+    if topic in _OF_A_SITE and is_campus_among_sites(variant.design, compared):
+        return replace(cell, note=joined(msg("a rack, not the campus"), cell.note))
+    return cell
 
 
 def _errors_decide(variants: Sequence[Assessment]) -> bool:
@@ -234,7 +257,7 @@ def _row_table(
     """Return the title, the scope and the cell of each row."""
     worst = msg("worst case")
     return {
-        OverviewTopic.TARGETS: (msg("Targets"), msg("any single failure"), answers.targets),
+        OverviewTopic.TARGETS: (msg("Targets"), msg("any single failure"), partial(answers.targets, variants=variants)),
         OverviewTopic.HARDWARE: (
             msg("Hardware"),
             hardware_scope([variant.design for variant in variants]),
@@ -268,7 +291,7 @@ def _row_table(
             SiteText(msg("between the sites"), msg("between the racks")),
             answers.circuits,
         ),
-        OverviewTopic.HEADROOM: (msg("Memory headroom"), msg("after the worst failure"), answers.headroom),
+        OverviewTopic.HEADROOM: (msg("Memory headroom"), msg("worst failure, average"), answers.headroom),
         OverviewTopic.DOWNTIME: (msg("Downtime per VM"), msg("estimated"), answers.downtime),
         OverviewTopic.WARNINGS: (msg("Design errors"), msg("not waived"), answers.errors),
     }

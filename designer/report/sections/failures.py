@@ -9,7 +9,7 @@ from designer.analysis.caveats import Result, caveats_note
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import effect_of
 from designer.assessment.failure_lines import TierLine, failure_lines
-from designer.assessment.failure_rating import rate_failure, rate_verdict
+from designer.assessment.failure_rating import rate_failure, rate_verdict, with_missed_rto
 from designer.assessment.outcome_words import Judgement, impact_of, left_out_note
 from designer.assessment.targets import exceeds_rpo, exceeds_rto, rpo_text, rto_text
 from designer.base.record import evolve, record
@@ -287,8 +287,8 @@ def _outage(design: Design, effect: Effect) -> Cell:
     time = effect.outage_us
     text = rto_text(effect) if effect.deciding_restore else outage_text(time)
     origin = FigureOrigin.ASSUMED if time or effect.deciding_restore else FigureOrigin.COMPUTED
-    if exceeds_rto(design, effect):
-        return Cell(msg("{value}, target missed", value=text), Tone.BAD, origin)
+    if missed := with_missed_rto(design, (effect,), text):
+        return Cell(missed, Tone.BAD, origin)
     return Cell(text, origin=origin)
 
 

@@ -46,10 +46,22 @@ def requirements_table(evidence: Evidence, *, with_tests: bool = True) -> Table 
 
 def _averages_note(variant: Assessment) -> Message | str:
     cases = {"headroom": checked_headroom(variant.design), "vcpu-ratio": worst_cpu_load(variant.design)}
-    rooms = (cases.get(check.id) for check in variant.targets if check.target is not None)
-    lost = tuple(dict.fromkeys(site_text(variant.design.name_of(room.lost)) for room in rooms if room and room.lost))
-    text = msg("Memory and CPU are averaged over the nodes that are left after the loss of {lost}.", lost=lost)
-    return text if lost else ""
+    lost = {}
+    for check in variant.targets:
+        room = cases.get(check.id)
+        if check.target is not None and room is not None and room.lost:
+            lost[check.id] = site_text(variant.design.name_of(room.lost))
+    if not lost:
+        return ""
+    if len(set(lost.values())) == 1:
+        _, failed = lost.popitem()
+        return msg("Memory and CPU are averaged over the nodes that are left after the loss of {lost}.", lost=failed)
+    return msg(
+        "Memory and CPU are averaged over the nodes that one failure leaves. The worst for memory is the loss of "
+        "{memory}, and for CPU that of {cpu}.",
+        memory=lost["headroom"],
+        cpu=lost["vcpu-ratio"],
+    )
 
 
 def tiers_table(variant: Assessment) -> Table | None:

@@ -159,7 +159,8 @@ def test_variants_with_the_same_parts_and_outcomes_are_called_tied():
     found = recommended(servers(2, 32, 512, "a"), servers(2, 32, 512, "b"))
 
     assert plain(found.deciding) == (
-        "a and b both meet every target and cost the same; they recover about equally well."
+        "a and b both meet every target and cost the same; they recover about equally well, "
+        "and a wins only because it is listed first."
     )
     assert (found.tied_with, found.price_request) == (("b",), None)
 

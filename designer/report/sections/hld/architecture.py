@@ -13,6 +13,7 @@ from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Block, Paragraph, Section, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.sections.hld.conclusions.cloud_witness import cloud_witness_conclusion
 from designer.report.sections.hld.open_findings import findings_tables
 from designer.report.sections.inventory.infrastructure import operating_settings
 from designer.report.sections.missing_copy import missing_copy_warning
@@ -41,6 +42,8 @@ def architecture_section(
             *diagram,
             topics_table(msg("Part"), msg("Design"), topics, caption=msg("The design at a glance")),
         ]
+        if cloud := cloud_witness_conclusion(design):
+            blocks.append(Paragraph(cloud))
     return Section(msg("Architecture"), (*blocks, *findings_tables(variant.findings)))
 
 

@@ -5,6 +5,7 @@ from math import ceil
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
+from designer.assessment.risks import campus_loss
 from designer.backup.plan import BackupPlan, backup_plan
 from designer.backup.restore import Restore, estimate_text, largest_vm_restore
 from designer.backup.sizing import MOST_FITTED_GIB
@@ -12,6 +13,7 @@ from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
 from designer.base.units import US_PER_S, exact_duration_text, gib_text, percent_text, rate_text
 from designer.model.backup import BackupPolicy
 from designer.model.design import Design
+from designer.model.link import RENTED_MBIT
 from designer.model.tiers import tier_groups, tier_title
 from designer.report.chapter import Chapter
 from designer.report.content import Cell, Column, Paragraph, Row, Section, Table, Text
@@ -78,7 +80,24 @@ def _topics(design: Design, plan: BackupPlan) -> Iterator[Topic]:
             rate=rate_text(plan.link_mbit),
         )
         yield msg("Daily copy"), sentences(_daily_time(plan.daily_copy_s, policy.copy_window_s), first_copy)
+    if plan.has_outside_copy:
+        yield msg("Link for the copy"), _copy_link(plan)
     yield msg("Assumptions"), _assumptions(design, plan)
+
+
+def _copy_link(plan: BackupPlan) -> Message:
+    need_mbit = plan.load.copy_need_mbit
+    need = msg("A day's changes need {rate} to fit the window.", rate=rate_text(need_mbit))
+    rate = rate_text(plan.link_mbit)
+    if plan.link_mbit < need_mbit:
+        link = msg("The link has only {rate}, which is too little.", rate=rate)
+    elif plan.policy.copy_mbit:
+        link = msg("The link has {rate}, which is enough.", rate=rate)
+    elif any(need_mbit <= mbit < plan.link_mbit for mbit in RENTED_MBIT):
+        link = msg("The link has {rate}, because with a slower one a restore would miss a target.", rate=rate)
+    else:
+        link = msg("The link has {rate}, the next usual size.", rate=rate)
+    return sentences(need, link)
 
 
 def _capacity(plan: BackupPlan) -> Message:
@@ -138,6 +157,8 @@ def _restores_table(assessment: Assessment, plan: BackupPlan) -> Table:
         rows.extend(_tier_rows(design, title, restore))
 
     notes = [msg("Times run from the event, and include the decision and the boot.")]
+    if plan.load.growth_percent:
+        notes.append(msg("They are for the data after growth."))
     if any(restore.last.wait_s for restore in losses.values()):
         notes.append(_replacement_note(plan.policy))
     if encryption := assessment.encryption:
@@ -165,6 +186,9 @@ def _losses(assessment: Assessment) -> Iterator[tuple[Message, Restore]]:
         worst = assessment.singles.worst_case(kind)
         if worst and worst.restore:
             yield title, worst.restore
+    campus = campus_loss(assessment.design)
+    if campus and campus.restore:
+        yield msg("The whole campus is lost"), campus.restore
 
 
 def _tier_rows(design: Design, title: Text, restore: Restore) -> Iterator[Row]:

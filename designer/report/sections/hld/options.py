@@ -7,7 +7,7 @@ from designer.assessment.outcome_words import joined
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.automatic_failover import vote_trade_off
 from designer.comparison.recommend import architects_choice
-from designer.comparison.summary.key_rows import OverviewAnswer, key_caveats, key_rows
+from designer.comparison.summary.key_rows import OverviewAnswer, basis_note, key_caveats, key_rows
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.lettering import Lettering
 from designer.film.joint.chart import joint_chart
@@ -152,6 +152,7 @@ def _overview(evidence: Evidence) -> Iterator[Table]:
     rows = key_rows(comparison, with_suggestion=True)
     note = sentences(
         msg("Each row shows the worst of the failures that it names; times are estimates."),
+        basis_note([variant.design for variant in comparison.assessments]),
         msg("The best of a row is in bold."),
         *key_caveats(comparison),
     )

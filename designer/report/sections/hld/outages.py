@@ -5,17 +5,21 @@ from math import inf
 
 from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
 from designer.analysis.availability.outages import Minutes
-from designer.analysis.availability.texts import minutes_text, nines_text
+from designer.analysis.availability.texts import nines_text
+from designer.analysis.headroom import TODAYS_LOAD
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_lines import TierLine, failure_lines
 from designer.assessment.failure_names import arbiter_note
-from designer.assessment.failure_rating import rate_worst
+from designer.assessment.failure_rating import rate_worst, with_missed_rto
 from designer.assessment.risk_texts import what_happens, who_stays_off
-from designer.assessment.targets import exceeds_rpo, exceeds_rto, rpo_text, rto_text
+from designer.assessment.targets import exceeds_rpo, rpo_text, rto_text
+from designer.assessment.tier_results import downtime_by_tier
 from designer.backup.restore import Restore
-from designer.base.texts import Message, msg, msg_in, sentences
+from designer.base.record import record
+from designer.base.texts import Message, capitalised, msg, msg_in, sentences
+from designer.comparison.ranking.measures import time_text
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
 from designer.report.chapter import Chapter
@@ -30,6 +34,14 @@ from designer.report.terms import JUDGEMENT
 from designer.storage.failover_table import DataLoss
 
 _LEAST_MINUTES = 0.1
+
+
+@record
+class _PlannedOutage:
+    """The row of the tiers that stay off after a single failure. Among several failures, ``note`` stands for it."""
+
+    row: Row
+    note: Message
 
 
 def outages_chapter(evidence: Evidence) -> Section | None:
@@ -88,12 +100,19 @@ def _table(assessment: Assessment, classes: Sequence[FailureClass]) -> Table:
             [failure for failure in classes if not failure.is_single],
         ),
     )
+    planned = _first_planned_outage(design, classes)
+    has_omissions = False
     rows: list[Row] = []
     for title, members in groups:
         if members:
             rows.append(GroupRow(title))
         for failure in members:
-            rows.extend(_rows(design, failure, has_tiers=has_tiers))
+            lines = failure_lines(design, failure.worst)
+            own_rows = list(_rows(design, failure, lines, has_tiers=has_tiers))
+            if planned and not failure.is_single and _ends_with_own_tiers(lines) and own_rows[-1] == planned.row:
+                own_rows.pop()
+                has_omissions = True
+            rows += own_rows
     if encryption := assessment.encryption:
         tier = (msg_in("tiers", "All"),) if has_tiers else ()
         rows.append(GroupRow(msg("A ransomware attack")))
@@ -112,15 +131,34 @@ def _table(assessment: Assessment, classes: Sequence[FailureClass]) -> Table:
         msg("A restore from backup is always manual.") if encryption else None,
         writer_of(design).outages_note(assessment),
         msg("Tiers that share a line show the longest outage among them.") if has_tiers else None,
+        planned.note if planned and has_omissions else None,
+        TODAYS_LOAD if design.cluster.requirements.planned_growth_percent else None,
         arbiter_note(design),
     )
     caption = msg("The worst case of each kind of failure in {label}", label=design.label)
     return Table(caption, tuple(columns), tuple(rows), note)
 
 
-def _rows(design: Design, failure: FailureClass, *, has_tiers: bool) -> Iterator[Row]:
+def _first_planned_outage(design: Design, classes: Sequence[FailureClass]) -> _PlannedOutage | None:
+    for failure in classes:
+        lines = failure_lines(design, failure.worst) if failure.is_single else ()
+        if _ends_with_own_tiers(lines):
+            *_, row = _rows(design, failure, lines, has_tiers=True)
+            note = msg("A tier that a failure does not list fares as under “{name}”.", name=capitalised(failure.name))
+            return _PlannedOutage(row, note)
+    return None
+
+
+def _ends_with_own_tiers(lines: Sequence[TierLine]) -> bool:
+    """Whether the last of several lines is for tiers that stay off, and that no other line covers."""
+    if len(lines) < 2 or not all(line.tiers for line in lines):
+        return False
+    *others, last = lines
+    return last.is_left_out and all(set(line.tiers).isdisjoint(last.tiers) for line in others)
+
+
+def _rows(design: Design, failure: FailureClass, lines: Sequence[TierLine], *, has_tiers: bool) -> Iterator[Row]:
     """Yield a row for each group of VMs that fares alike. Only the first names the failure."""
-    lines = failure_lines(design, failure.worst)
     for line in lines:
         name = Cell(failure.name if line is lines[0] else "", strong=True, capital=True)
         tier = (line.title or msg_in("tiers", "All"),) if has_tiers else ()
@@ -161,8 +199,8 @@ def _outage(design: Design, worst: WorstCase, tone: Tone) -> Cell:
     time = rto_text(worst.slowest)
     if worst.rto_s < inf and not worst.gravest.is_automatic:
         time = msg("{time}, manual", time=time)
-    if any(exceeds_rto(design, effect) for effect in worst.effects):
-        return Cell(msg("{value}, target missed", value=time), Tone.BAD)
+    if missed := with_missed_rto(design, worst.effects, time):
+        return Cell(missed, Tone.BAD)
     return Cell(time, Tone.PLAIN if tone is Tone.GOOD else tone)
 
 
@@ -188,27 +226,10 @@ def _data(design: Design, worst: WorstCase, tone: Tone) -> Cell:
 
 
 def _downtime(assessment: Assessment) -> Iterator[Block]:
-    """Lead with the figure that the availability target is judged by."""
     minutes = assessment.downtime
     if minutes is None:
         return
-    has_backup_wait = minutes.excused >= _LEAST_MINUTES
-    counted = minutes.total - minutes.excused
-    figure = sentences(
-        msg(
-            "The average VM is down for about {minutes} a year, an availability of {percent}.",
-            minutes=minutes_text(counted),
-            percent=nines_text(counted / MINUTES_PER_YEAR),
-        ),
-        _main_cause(minutes),
-        msg(
-            "The VMs that rely on backup also wait for their site or storage to be repaired, which raises the average "
-            "to {minutes}.",
-            minutes=minutes_text(minutes.total),
-        )
-        if has_backup_wait
-        else None,
-    )
+    figure = sentences(*_downtime_figures(assessment, minutes))
     limits = sentences(
         msg(
             "This is an estimate from typical failure rates. Guest patching, applications, attacks and mistakes are "
@@ -222,9 +243,34 @@ def _downtime(assessment: Assessment) -> Iterator[Block]:
     yield Section(msg("Expected downtime"), (Paragraph(figure), Paragraph(limits)), whole=True)
 
 
+def _downtime_figures(assessment: Assessment, minutes: Minutes) -> Iterator[Message | None]:
+    """Lead with the average that Compare shows."""
+    yield msg(
+        "The average VM is down for about {minutes} a year, an availability of {percent}.",
+        minutes=time_text(60 * minutes.total),
+        percent=nines_text(minutes.unavailability),
+    )
+    yield _main_cause(minutes)
+    if by_tier := downtime_by_tier(assessment):
+        surviving, restored = by_tier
+        yield msg(
+            "A VM in {tiers} is down for about {time}, and one that relies on backup ({others}) for about {wait}.",
+            tiers=surviving.tiers,
+            time=time_text(60 * surviving.minutes),
+            others=restored.tiers,
+            wait=time_text(60 * restored.minutes),
+        )
+    if minutes.excused and assessment.design.cluster.targets.availability_percent is not None:
+        yield msg(
+            "The availability target does not count the time for which backup-only VMs wait for a repair, which "
+            "gives {percent}.",
+            percent=nines_text((minutes.total - minutes.excused) / MINUTES_PER_YEAR),
+        )
+
+
 def _main_cause(minutes: Minutes) -> Message | None:
     causes = (
-        (minutes.repair - minutes.excused, msg("The largest part is the wait for repairs.")),
+        (minutes.repair, msg("The largest part is the wait for repairs.")),
         (minutes.manual, msg("The largest part is the wait for an administrator.")),
         (minutes.failover, msg("The largest part is the time that failovers take.")),
         (minutes.restart, msg("The largest part is the time that automatic restarts take.")),

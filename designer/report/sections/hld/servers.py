@@ -1,14 +1,14 @@
 """The chapter on servers and capacity: the nodes, and the sums behind memory, CPU and disk."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from math import inf
 
-from designer.analysis.headroom import Pool, tightest_pool, worst_cpu_load, worst_cpu_use
+from designer.analysis.headroom import Pool, node_loads, tightest_pool, worst_cpu_load, worst_cpu_use
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.survivors import survivors_after
-from designer.base.texts import Decimal, Message, msg, sentences
+from designer.base.texts import Decimal, Message, msg, sentences, site_text
 from designer.base.units import MIB_PER_GIB, memory_text, percent_text
 from designer.model.design import Design
 from designer.model.measured_use import measured_use_text
@@ -82,9 +82,13 @@ def _capacity_table(assessment: Assessment) -> Table:
     grown = (msg("Needed after growth"), msg("Result after growth")) if growth else ()
     titles = (msg("Nodes"), msg("Available"), *today, *grown)
     has_buffers = any(pool.wanted_mib != pool.needed_mib for _, pool in cases)
+    fullest_memory = tuple(_fullest_memory_rows(design, stages))
     use_rows = tuple(_cpu_use_rows(design, stages))
     note = sentences(
-        msg("Each row is the worst case, summed over the nodes that may run the VMs."),
+        msg("Each row is the worst case. The targets apply to the sum over the nodes that may run the VMs."),
+        msg("A single node's row includes the VMs that restart on it, before any are moved.")
+        if fullest_memory
+        else None,
         msg("Available memory excludes the host reserve, and needed memory includes each VM's overhead."),
         capacity_note(assessment),
         msg("Needed memory includes the Dynamic Memory buffers.") if has_buffers else None,
@@ -95,6 +99,7 @@ def _capacity_table(assessment: Assessment) -> Table:
     columns = (Column(msg("Capacity"), share=3, least=110), *(Column(title, Align.RIGHT) for title in titles))
     rows = (
         *_memory_rows(design, cases, stages),
+        *fullest_memory,
         *_cpu_rows(design, cases[1:] if replicated_vms(design) else (), stages),
         *use_rows,
         *_disk_rows(design, stages),
@@ -115,6 +120,22 @@ def _memory_rows(design: Design, cases: Sequence[tuple[Message, Pool]], stages: 
         yield title, str(len(pool.nodes)), _gib(pool.available_mib), *_load_cells(loads), target
 
 
+def _fullest_memory_rows(design: Design, stages: Sequence[int]) -> Iterator[Row]:
+    """Show the fullest node after a node failure, and after the loss of a site if that fills one more."""
+    rooms = sorted(node_loads(design), key=lambda room: room.percent)
+    # Where one node is left, the sum already shows it.
+    hosts_left = Counter(room.lost for room in rooms)
+    after_node_failure = [room for room in rooms if room.lost in design.node_ids]
+    shown = after_node_failure[:1] if len(each_cluster(design)[0].nodes) > 2 else []
+    if rooms and rooms[0] not in shown and hosts_left[rooms[0].lost] > 1:
+        shown.append(rooms[0])
+    for room in shown:
+        pools = map(room.pool.grown, stages)
+        loads = ((_gib(pool.wanted_mib), percent_text(pool.free_percent, 1), False) for pool in pools)
+        title = msg("Fullest node if {lost} fails", lost=site_text(design.name_of(room.lost)))
+        yield title, "1", _gib(room.pool.available_mib), *_load_cells(loads), "–"
+
+
 def _cpu_rows(design: Design, cases: Sequence[tuple[Message, Pool]], stages: Sequence[int]) -> Iterator[Row]:
     """Show these cases, and the worst one if it is not among them."""
     worst, most = worst_cpu_load(design), design.cluster.requirements.vcpus_per_core
@@ -129,6 +150,11 @@ def _cpu_rows(design: Design, cases: Sequence[tuple[Message, Pool]], stages: Seq
             (_number(it.vcpus), it.ratio_text, it.vcpus_per_core > (most or inf)) for it in map(pool.grown, stages)
         )
         yield title, str(len(pool.nodes)), _number(pool.cores), *_load_cells(loads), target
+    fullest = max(node_loads(design), key=lambda room: room.pool.vcpus_per_core, default=worst)
+    if fullest.pool.vcpus_per_core > worst.pool.vcpus_per_core:
+        loads = ((_number(pool.vcpus), pool.ratio_text, False) for pool in map(fullest.pool.grown, stages))
+        title = msg("Busiest node if {lost} fails", lost=site_text(design.name_of(fullest.lost)))
+        yield title, "1", _number(fullest.pool.cores), *_load_cells(loads), "–"
 
 
 def _cpu_use_rows(design: Design, stages: Sequence[int]) -> Iterator[Row]:

@@ -24,7 +24,7 @@ from designer.report.sections.story.price import indicative_budget
 from designer.report.terms import JUDGEMENT
 from designer.requirements.equipment_texts import uncounted_cost_text
 from designer.storage.failover_table import DataLoss
-from designer.storage.racks import SiteText, worded_for
+from designer.storage.racks import SiteText, is_campus_among_sites, worded_for
 
 _MOST_VARIANTS = 4
 
@@ -64,13 +64,17 @@ class VariantFigures:
 
     @property
     def site_loss_title(self) -> Message:
-        return worded_for(SiteText(msg("A site is lost"), msg("A rack is lost")), self._chosen.design)
+        designs = [variant.design for variant in self.variants]
+        return worded_for(SiteText(msg("A site is lost"), msg("A rack is lost")), *designs)
 
     @property
     def notes(self) -> tuple[Message, ...]:
         """Say what the times and the costs cover."""
         design = self._chosen.design
         notes = [writer_of(design).phrases(design).times_note]
+        designs = [variant.design for variant in self.variants]
+        if campuses := tuple(shown.label for shown in designs if is_campus_among_sites(shown, designs)):
+            notes.append(msg("For {labels}, the lost site is one rack, not the campus.", labels=campuses))
         if not self._has_costs and not self._has_budget:
             return tuple(notes)
         cost = next((variant.cost for variant in self.variants if variant.cost), None)

@@ -98,6 +98,8 @@ def _lower_rate_texts(need: RouteNeed, lower_mbit: int) -> Iterator[Message]:
         yield msg("At {rate} it would take {time}.", rate=rate, time=duration_text(microseconds(copy_s)))
         if need.sum_mbit <= lower_mbit < need.least_mbit:
             yield msg("We advise at least {rate}, for the VMs' own traffic.", rate=rate_text(need.least_mbit))
+        elif need.sum_mbit <= lower_mbit:
+            yield msg("This sum alone therefore does not call for the faster route.")
 
 
 def _slow_moves(design: Design, need: RouteNeed, rate_mbit: int) -> Message | None:

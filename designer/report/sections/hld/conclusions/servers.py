@@ -4,11 +4,18 @@ from collections.abc import Iterator
 from math import floor
 
 from designer.analysis.figures.survivors import not_counted_text
-from designer.analysis.headroom import Headroom, checked_headroom, worst_cpu_load, worst_cpu_use
+from designer.analysis.headroom import (
+    Headroom,
+    checked_headroom,
+    node_loads,
+    today_and_grown,
+    worst_cpu_load,
+    worst_cpu_use,
+)
 from designer.assessment.assess import Assessment
 from designer.assessment.memory_left import shortage
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_in, msg_n, sentences
+from designer.base.texts import Message, msg, msg_in, msg_n, sentences, site_text
 from designer.base.units import percent_text
 from designer.model.design import Design
 from designer.model.set_values import is_fixed
@@ -18,6 +25,7 @@ from designer.resilience.evaluation.reasons import never_running_text
 from designer.storage.racks import SiteText
 
 _DOUBLED_PERCENT = 100
+_NOTICEABLE_PERCENT = 2
 
 
 @record
@@ -54,6 +62,7 @@ def servers_conclusion(assessment: Assessment) -> Message:
         _what_is_left(memory, cpu),
         _room_to_grow(tightest, is_only_limit=len(limits) == 1) if has_room else None,
         *missed,
+        _fullest_node(design, memory),
         *_memory_shortage(assessment),
     )
 
@@ -106,9 +115,25 @@ def _what_is_left(memory: Headroom, cpu: Headroom | None) -> Message:
         left = msg("{share} of the memory stays free", share=memory.text)
     if cpu is not None:
         left = msg("{memory} and the ratio of vCPUs to cores is {ratio}", memory=left, ratio=cpu.grown.ratio_text)
+    if memory.lost and len(memory.pool.nodes) > 1:
+        left = msg("{figures}, averaged over the remaining servers", figures=left)
     if memory.growth_percent:
         return msg("At worst, after {growth} growth, {left}.", growth=percent_text(memory.growth_percent), left=left)
     return msg("At worst, {left}.", left=left)
+
+
+def _fullest_node(design: Design, average: Headroom) -> Message | None:
+    """Return None unless the VMs restart so that a node is noticeably fuller than the worst average."""
+    fullest = min(node_loads(design), key=lambda room: room.percent, default=None)
+    if fullest is None or max(fullest.percent, 0) > average.percent - _NOTICEABLE_PERCENT:
+        return None
+    return msg(
+        "The VMs do not restart evenly: after the loss of {lost}, {node} is the fullest server until they are "
+        "rebalanced (free memory: {figures}).",
+        lost=site_text(design.name_of(fullest.lost)),
+        node=design.name_of(fullest.pool.nodes[0]),
+        figures=today_and_grown(fullest),
+    )
 
 
 def _room_to_grow(limit: _Limit, *, is_only_limit: bool) -> Message | None:

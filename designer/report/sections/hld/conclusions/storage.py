@@ -8,6 +8,8 @@ from designer.assessment.targets import rpo_text
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import gib_text, percent_text
 from designer.editing.quick_fixes.capacity import SizedPart
+from designer.model.design import Design
+from designer.model.write_load import throughput_text, write_load
 from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.second_site import lacks_replication_path
 from designer.storage.capacity.usage import total_usage
@@ -16,7 +18,7 @@ from designer.storage.racks import SiteText
 
 def storage_conclusion(assessment: Assessment) -> Message | None:
     """Return None where the design is too incomplete to conclude anything."""
-    conclusions = tuple(filter(None, (_protection(assessment), _capacity(assessment))))
+    conclusions = tuple(filter(None, (_protection(assessment), _capacity(assessment), _load(assessment.design))))
     return sentences(*conclusions) if conclusions else None
 
 
@@ -65,3 +67,17 @@ def _capacity(assessment: Assessment) -> Message | None:
             **sizes,
         )
     return msg("The volumes provide {size} for {used} of VM disks.", **sizes)
+
+
+def _load(design: Design) -> Message | None:
+    if not design.vms:
+        return None
+    writes = write_load(design).whole
+    rate = throughput_text(writes.average_mib_s)
+    if writes.is_assumed:
+        rate = msg("{value} ({origin})", value=rate, origin=msg("estimated"))
+    return msg(
+        "Today the VMs together write {rate} on average. The design does not size IOPS; the vendor must do that from "
+        "a measurement.",
+        rate=rate,
+    )

@@ -1,0 +1,134 @@
+"""A figure says what it is of, and agrees with the one beside it."""
+
+import pytest
+
+from designer.analysis.headroom import node_loads
+from designer.assessment.assess import Assessment
+from designer.assessment.conclusion import targets_label
+from designer.assessment.drawbacks import tier_miss
+from designer.assessment.target_texts import the_targets_text
+from designer.assessment.tier_results import downtime_by_tier
+from designer.comparison.summary import answers
+from designer.comparison.summary.key_rows import OverviewTopic, key_rows, rows_before_downtime
+from designer.model.era import Era
+from designer.model.products import product_named
+from designer.model.requirements import Tier, TierTargets
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.storage_choice import StorageChoice
+from designer.report.sections.failures import recovery_section
+from designer.report.sections.hld.backup import backup_chapter
+from designer.report.sections.hld.conclusions.cloud_witness import cloud_witness_conclusion
+from designer.report.sections.hld.outages import outages_chapter
+from designer.report.sections.hld.servers import servers_section
+from tests.support.designs import with_settings
+from tests.support.shipped import compared
+from tests.support.storage_findings import on
+from tests.support.tiers import ERP, STANDARD, TEST, tiered
+from tests.support.unstretched import replicated, single_site
+from tests.unit.report.test_backup_documents import backed_up, evidence_of, two_clusters
+from tests.unit.report.test_design_chapters import rows, text_of
+
+
+def stretched(product, era=Era.W2025):
+    return build(Blueprint(2, 2, WitnessPlace.THIRD, vms=4, era=era, storage=StorageChoice(product_named(product))))
+
+
+def three_tiers_at_one_site():
+    return Assessment(tiered(single_site(2, vms=6), (ERP, slice(2)), (STANDARD, slice(2, 4)), (TEST, slice(4, 6))))
+
+
+def test_the_fullest_node_has_all_vms_of_its_site_when_its_neighbour_fails():
+    design = build(Blueprint(2, 2, WitnessPlace.THIRD, vms=6))
+    landing = [vm for vm in design.vms if vm.node in {"p1", "p2"}]
+    needed_gib = sum(vm.memory.startup_mib + vm.memory.overhead_mib for vm in landing) / 1024
+    nodes, _, needed, *_ = rows(servers_section(Assessment(design)), "Capacity")["Fullest node if P1 fails"]
+
+    assert (nodes, float(needed)) == ("1", pytest.approx(needed_gib, abs=0.1))
+    assert max(room.pool.vcpus for room in node_loads(design)) == sum(vm.vcpus for vm in landing)
+
+
+def test_at_one_site_every_tier_has_about_the_same_downtime():
+    variant = three_tiers_at_one_site()
+
+    assert [own.minutes for own in downtime_by_tier(variant)] == pytest.approx([variant.downtime.total] * 2, rel=0.01)
+
+
+@pytest.mark.slow
+def test_each_tier_has_the_downtime_of_a_design_that_treats_all_vms_as_it():
+    standard, test = downtime_by_tier(two_clusters().chosen.assessment)
+
+    assert standard.minutes == pytest.approx(Assessment(replicated(2, 1, vms=4)).downtime.total, rel=0.1)
+    assert test.minutes == pytest.approx(Assessment(single_site(2, vms=4)).downtime.total, rel=0.05)
+
+
+def test_the_missed_targets_are_named_with_the_count_of_compare():
+    """Two tiers miss recovery, RTO and RPO."""
+    variant = three_tiers_at_one_site()
+
+    assert str(targets_label(variant)) == "6 missed"
+    assert str(the_targets_text(variant.design, variant.missed_targets)).startswith("6 targets for recovery")
+
+
+def test_an_outage_of_all_tiers_is_not_told_of_the_first():
+    assert str(tier_miss(three_tiers_at_one_site())) == "all VMs would be down until a repair"
+
+
+def test_a_shared_error_is_shown_for_a_variant_that_also_misses_a_target():
+    targets = key_rows(compared("article"))[0]
+
+    assert all("SRDF/CE on MirrorView arrays" in str(cell.note) for cell in targets.answers)
+
+
+@pytest.mark.parametrize("growth", [0, 20])
+def test_that_all_vms_run_again_holds_for_todays_load(growth):
+    design = with_settings(stretched("activecluster"), "requirements", workload_growth_percent=growth)
+
+    assert ("at today's load" in str(answers.site_then_node(Assessment(design)).note)) is bool(growth)
+
+
+@pytest.mark.slow
+def test_a_backup_tier_is_not_repeated_for_each_sequence_with_a_lost_site():
+    text = text_of(outages_chapter(two_clusters()))
+    _, several = text.split("Several failures")
+
+    assert "Recovery is from backup" not in several
+    assert "fares as under “A site”" in text
+
+
+@pytest.mark.slow
+def test_without_a_stated_wait_for_hardware_the_tables_call_the_rto_not_proven():
+    week = Tier(name="Office", site=TierTargets(rto_s=604_800, rpo_s=604_800))
+    evidence = evidence_of(backed_up(tiered(single_site(2, vms=4), (week, slice(4))), replacement_wait_s=None))
+
+    for chapter in (outages_chapter(evidence), recovery_section(evidence.chosen)):
+        assert "RTO not proven" in text_of(chapter)
+        assert "target missed" not in text_of(chapter)
+
+
+def test_the_restores_of_a_campus_include_its_loss():
+    assert "The whole campus is lost" in rows(backup_chapter(evidence_of(backed_up(on("s2d-campus")))), "Event")
+
+
+def test_beside_two_sites_a_campus_says_that_it_loses_a_rack():
+    variants = [Assessment(on("s2d-campus")), Assessment(on("activecluster"))]
+    (row,) = (row for row in rows_before_downtime(variants) if row.topic is OverviewTopic.SITE)
+
+    assert ["a rack, not the campus" in str(cell.note) for cell in row.answers] == [True, False]
+
+
+@pytest.mark.parametrize(
+    ("product", "era", "ending"),
+    [
+        ("activecluster", Era.W2025, "cloud mediator, if their software version supports it."),
+        ("vplex-metro", Era.W2025, "we know of no cloud service for VPLEX Metro."),
+        ("vplex-metro", Era.W2012R2, "needs Windows Server 2016 or later."),
+        ("storage-replica", Era.W2016, "is down or cut off."),
+    ],
+)
+def test_whether_a_cloud_witness_would_do_depends_on_windows_and_the_mediator(product, era, ending):
+    assert str(cloud_witness_conclusion(stretched(product, era))).endswith(ending)
+
+
+def test_without_a_third_site_no_cloud_witness_is_discussed():
+    assert cloud_witness_conclusion(single_site(2, vms=4)) is None
+    assert cloud_witness_conclusion(replicated(2, 1, vms=4)) is None
