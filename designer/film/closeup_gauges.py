@@ -8,7 +8,7 @@ from designer.drawing.graphics.geometry import Point, Rect, joined, polyline, ro
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, Path
-from designer.drawing.graphics.ruler import elided, wrapped
+from designer.drawing.graphics.ruler import elided
 from designer.drawing.graphics.scene import FLOW_Z, LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.link import LinkKind, cross, directed, stroke_of
@@ -92,7 +92,8 @@ def network_items(
     room = layout.gap.width - label_width(lettering, msg("{name} · {state}", name="", state=rate))
     name = elided(lettering.ruler, lettering.shown(network.name), room, size=style.size, face=style.face, is_name=True)
     words = msg("{name} · {state}", name=name, state=rate)
-    pill = list(label(lettering, words, Point(middle, y - 22), role=stroke.role).marks)
+    whole = msg("{name} · {state}", name=network.name, state=rate)
+    pill = list(label(lettering, words, Point(middle, y - 22), role=stroke.role, whole=whole).marks)
     if path and path.line:
         over = msg("over {link}", link=path.line.name)
         pill.append(lettering.line(over, Point(middle, y - 38), _SMALL, anchor="middle", room=layout.gap.width))
@@ -142,8 +143,7 @@ def _activity(migration: Migration, procedure: Procedure, volumes: Mapping[int, 
 
 
 def _centred(words: Message, at: Point, style: Style, *, layout: CloseupLayout, lettering: Lettering) -> list[Mark]:
-    shown = lettering.shown(words, style.face)
-    lines = wrapped(lettering.ruler, shown, layout.gap.width, size=style.size, face=style.face, lines=2)
+    lines = lettering.rows(words, style, layout.gap.width)
     return [
         lettering.line(text, Point(at.x, at.y + 14 * row), style, anchor="middle") for row, text in enumerate(lines)
     ]

@@ -14,6 +14,7 @@ from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene, SceneItem
+from designer.drawing.graphics.whole_names import with_shrunk_names
 from designer.engine.kernel.timeline import Timeline
 from designer.film.beat import BeatKind, Cue
 from designer.film.caption_bar import bar_rect, caption_bar
@@ -145,8 +146,9 @@ class Film:
         return self._frames.frame(cue, reduced_motion=reduced_motion)
 
     def captioned(self, cue: Cue, *, reduced_motion: bool = False) -> Scene:
-        """Return the frame with the beat's caption in a bar below it."""
+        """Return the frame with the beat's caption in a bar below it, and with no name cut."""
         if cue.beat not in self._bars:
             lettering = Lettering(self.ruler, self.translator)
             self._bars[cue.beat] = caption_bar(self.beats[cue.beat], bar_rect(self.bounds), lettering)
-        return self.frame(cue, reduced_motion=reduced_motion).with_items((self._bars[cue.beat],))
+        frame = self.frame(cue, reduced_motion=reduced_motion).with_items((self._bars[cue.beat],))
+        return with_shrunk_names(frame, self.ruler)

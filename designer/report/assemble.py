@@ -55,6 +55,7 @@ from designer.report.sections.storage_details import storage_chapter
 from designer.report.sections.summary import summary_blocks
 from designer.report.sections.variants import target_section
 from designer.report.sections.views import view_figure
+from designer.report.whole_figures import with_whole_figures
 
 PROGRAM = f"Geocluster Designer {__version__}"
 _SHOWN_DIGITS = 12
@@ -80,6 +81,7 @@ def assemble(
     design = evidence.chosen.design
     notes = (figures_note(design), *(caveat.text for caveat in caveats(design)))
     body = without_repetition(body, set(filter(None, notes)))
+    body = tuple(with_whole_figures(body, evidence.ruler))
     body = with_sources(body, evidence.translator)
     if profile is not Profile.HLD:
         body = with_appendices(body, evidence.translator.render)

@@ -32,7 +32,7 @@ _ALIGNS = {"text-align:right": Align.RIGHT, "text-align:center": Align.CENTRE}
 _LISTS = ("bullet_list", "ordered_list")
 _MAX_NESTING = 60
 _LONGEST_HEADING = 200
-_LONGEST_NAME, _LONGEST_CAPTION = 80, 300
+_LONGEST_NAME = 80
 _PLAIN = Span("")
 
 
@@ -75,14 +75,14 @@ def _bitmap(name: str, images: Sequence[StoredImage]) -> Bitmap | None:
     return next((bitmap_of(image) for image in images if image.name == name), None)
 
 
-def _shortened(text: str, most: int = _LONGEST_NAME) -> str:
-    return text if len(text) <= most else text[:most] + "…"
+def _shortened(text: str) -> str:
+    return text if len(text) <= _LONGEST_NAME else text[:_LONGEST_NAME] + "…"
 
 
 def _illustrations(parent: Node, images: Sequence[StoredImage]) -> Iterator[Block]:
     """Yield a figure for each image. Its title, or else its caption, is the alternative text."""
     for node in _image_nodes(parent):
-        name, caption = str(node.attrs["src"]), _shortened(plain_text(_spans(node)).strip(), _LONGEST_CAPTION)
+        name, caption = str(node.attrs["src"]), plain_text(_spans(node)).strip()
         if bitmap := _bitmap(name, images):
             yield Illustration(bitmap, caption, str(node.attrs.get("title", "")) or caption or msg("Image"))
 

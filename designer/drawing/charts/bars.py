@@ -13,7 +13,7 @@ from designer.base.texts import Decimal, Message, msg
 from designer.drawing.charts.axis import Axis
 from designer.drawing.graphics.geometry import Point, Rect, joined, polyline, rectangle, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role
-from designer.drawing.graphics.lettering import Lettering, Style, baseline
+from designer.drawing.graphics.lettering import STACK_LEADING, Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, Path, area, line
 from designer.drawing.graphics.scene import LABEL_Z, SITE_Z, SYMBOL_Z, Scene, SceneItem, boxed, ordered
 
@@ -31,6 +31,7 @@ _CUT_WIDTH = 4.0
 _EXACT = 1e-6
 _HALF_TICK = 8.0
 _NAME = Style(12.0)
+_MOST_NAME_LINES = 4
 _ROUNDING = 0.01
 """Tolerance that keeps floating-point error from eliding the longest name."""
 _FIGURE = Style(12.0, Face.SEMIBOLD)
@@ -93,13 +94,15 @@ def stacked_bars(lettering: Lettering, chart: BarChart, width: float) -> Scene:
     )
     names = min(wanted, _MAX_NAME_SHARE * width)
     figures = max(lettering.width(bar.figure, _FIGURE) for bar in chart.bars)
-    row_height = chart.thickness + ROW - _BAR
+    name_lines = max(len(lettering.rows(bar.name, _NAME, names + _ROUNDING)) for bar in chart.bars)
+    name_height = (min(name_lines, _MOST_NAME_LINES) * STACK_LEADING + 0.4) * lettering.size(_NAME)
+    row_height = max(chart.thickness + ROW - _BAR, name_height)
     track = Rect(names + _GAP, 0.0, max(40.0, width - names - figures - 2 * _GAP), row_height * len(chart.bars))
     items = [scale(lettering, chart.axis, chart.unit, track)]
     for number, bar in enumerate(chart.bars):
         middle = row_height * (number + 0.5)
         box = Rect(track.x, middle - chart.thickness / 2, track.width, chart.thickness)
-        items.append(_row(lettering, bar, box, width))
+        items.append(_row(lettering, bar, box, width, height=row_height))
         items += _parts(lettering, bar, chart, box)
     kinds = (*chart.kinds, CUT) if any(_is_cut(bar.parts, chart.axis.high) for bar in chart.bars) else chart.kinds
     listed = [kind for kind in kinds if kind not in chart.unlisted]
@@ -180,14 +183,14 @@ def _rising(rect: Rect) -> list[tuple[Point, Point]]:
     return segments
 
 
-def _row(lettering: Lettering, bar: Bar, box: Rect, width: float) -> SceneItem:
+def _row(lettering: Lettering, bar: Bar, box: Rect, width: float, *, height: float) -> SceneItem:
     """Draw a row's name, track and value."""
     base = baseline(box.centre.y, _NAME.size)
-    name = lettering.line(bar.name, Point(0.0, base), _NAME, room=box.x - _GAP + _ROUNDING)
+    name = lettering.name(bar.name, Rect(0.0, box.centre.y - height / 2, box.x - _GAP + _ROUNDING, height), _NAME)
     figure = lettering.line(bar.figure, Point(width, base), _FIGURE, anchor="end")
     track = Path(rounded_rectangle(box, 3.0), Role.TRACK)
-    hint = bar.name if name.text != bar.name else None
-    return boxed(f"row:{bar.element}", bar.element, (track, name, figure), SITE_Z, hint=hint)
+    hint = bar.name if name[0].text != bar.name else None
+    return boxed(f"row:{bar.element}", bar.element, (track, *name, figure), SITE_Z, hint=hint)
 
 
 def _parts(lettering: Lettering, bar: Bar, chart: BarChart, box: Rect) -> list[SceneItem]:

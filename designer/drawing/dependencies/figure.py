@@ -160,7 +160,7 @@ def _lines(resource: ResourceBox) -> Iterator[_Line]:
 
 
 def _name_lines(lettering: Lettering, resource: ResourceBox, at: Point) -> Sequence[Mark]:
-    return lettering.block(resource.name, at, _NAME, room=_TEXT_ROOM, leading=_LEADING, lines=3)
+    return lettering.block(resource.name, at, _NAME, room=_TEXT_ROOM, leading=_LEADING)
 
 
 def _box(lettering: Lettering, resource: ResourceBox, rect: Rect, *, is_marked: bool) -> tuple[Mark, ...]:

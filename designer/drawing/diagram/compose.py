@@ -336,7 +336,13 @@ class _SceneBuilder:
         """Whether the node is drawn as a front with its name, and without VMs."""
         if self.design.nodes_in(node.site)[0].id in self.groups:
             return True
-        return self.lettering.least > _COUNTED_UP_TO and self.options.vms and self.condition is AS_DESIGNED
+        return self.options.vms and self.condition is AS_DESIGNED and not self._has_room_for_counts
+
+    @cached_property
+    def _has_room_for_counts(self) -> bool:
+        """A name's second line takes the place of the count of VMs."""
+        has_long_name = any(nodes.has_two_line_name(node.name, self.lettering) for node in self.design.nodes)
+        return self.lettering.least <= _COUNTED_UP_TO and not has_long_name
 
     def _group_panel(self, members: tuple[Node, ...]) -> SceneItem:
         """Build the panel behind the fronts of a large site; a click on it selects the site."""

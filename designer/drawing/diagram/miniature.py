@@ -5,21 +5,20 @@ the parts that it needs, and may put a label beside every server, such as its na
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from math import ceil
 
-from designer.base.default_sites import has_default_name
 from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.replication_look import ReplicationLook
 from designer.drawing.graphics.geometry import Point, Rect, around, polyline
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
-from designer.drawing.graphics.lettering import Lettering, Style, baseline
+from designer.drawing.graphics.lettering import STACK_LEADING, Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, area, card, line
 from designer.drawing.symbols.display_state import AS_DESIGNED, Health
 from designer.drawing.symbols.pictograms import DRUM_ASPECT, building, drum, scales, server_front
-from designer.drawing.symbols.site import ROLE_OF
+from designer.drawing.symbols.site import ROLE_OF, name_forms
 from designer.drawing.symbols.store_sign import pool_drums, pool_frame
 from designer.model.design import Design
 from designer.model.node import Node
@@ -49,7 +48,8 @@ class ServerPlace:
 class Miniature:
     """Fills ``box``; a design with one site takes its left half.
 
-    The sites are named only if ``has_names``. Each server leaves room for a label of ``label_ems`` times the text size.
+    The sites are named only if ``has_names``, in up to ``name_lines`` lines. Each server leaves room for a label of
+    ``label_ems`` times the text size.
     """
 
     design: Design
@@ -59,6 +59,13 @@ class Miniature:
     has_names: bool = True
     label_ems: float = 0.0
     down: Down = field(default_factory=Down)
+    name_lines: int = 1
+
+    def with_room_for_names(self) -> "Miniature":
+        """Return a miniature that is taller by the further lines that its sites' names need."""
+        lines = max((len(self._name_rows(site)) for site in self.frames), default=1)
+        height = self.box.height + (lines - self.name_lines) * STACK_LEADING * self.text_size
+        return replace(self, box=replace(self.box, height=height), name_lines=lines)
 
     @cached_property
     def unit(self) -> float:
@@ -167,7 +174,7 @@ class Miniature:
 
     @property
     def _head(self) -> float:
-        return 1.4 * self.text_size if self.has_names else 0.0
+        return (1.4 + (self.name_lines - 1) * STACK_LEADING) * self.text_size if self.has_names else 0.0
 
     @cached_property
     def _receivers(self) -> frozenset[str] | None:
@@ -203,11 +210,18 @@ class Miniature:
             left += 1.25 * size
         at = Point(left, baseline(middle, style.size))
         room = frame.right - padding / 2 - left
-        # "Secondary" tells a default name from the other better than "Secon…y site" does.
-        names = (
-            (site.name, self.lettering.shown(site.name).split()[0]) if has_default_name([site.name]) else (site.name,)
-        )
-        yield self.lettering.line(self.lettering.fitting(names, style, room), at, style, room=room)
+        if self.name_lines > 1:
+            middle += (self.name_lines - 1) * STACK_LEADING * self.text_size / 2
+            yield from self.lettering.stack(self._name_rows(site), Point(left, middle), style)
+        else:
+            name = self.lettering.fitting(name_forms(site.name, self.lettering), style, room)
+            yield self.lettering.line(name, at, style, room=room)
+
+    def _name_rows(self, site: Site) -> tuple[str, ...]:
+        style = Style(self.text_size, Face.SEMIBOLD)
+        room = self.frames[site].width - 1.5 * _PADDING * self.unit
+        name = self.lettering.fitting(name_forms(site.name, self.lettering), style, room)
+        return self.lettering.rows(name, style, room)
 
     def _server_room(self, frame: Rect) -> Rect:
         padding = _PADDING * self.unit

@@ -36,9 +36,8 @@ def interval_texts(design: Design) -> tuple[Message, Message]:
 
 
 def name_lines(design: Design, style: Style, room: float, lettering: Lettering) -> list[str]:
-    """Break the product's name into at most three lines."""
-    block = lettering.block(clusters_of(design).settings.title, Point(0, 0), style, room=room, leading=0, lines=3)
-    return [line.text for line in block]
+    """Break the product's name into lines."""
+    return list(lettering.rows(clusters_of(design).settings.title, style, room))
 
 
 def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneItem]:

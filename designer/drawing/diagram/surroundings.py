@@ -69,7 +69,7 @@ def _arrows(wiring: LinkPainter, plain: LinkPainter, scene: Scene, dark: Collect
         )
         if pill:
             text, dash = _label_text(arrow, lettering), (4.0, 4.0) if is_faded else ()
-            marks = label(lettering, text, pill.centre, role=Role.DIM, dash=dash).marks
+            marks = label(lettering, text, pill.centre, role=Role.DIM, dash=dash, whole=arrow.name).marks
             key = f"{arrow.id}:label"
             yield SceneItem(key, arrow.id, LABEL_Z, marks, rectangle(pill), bounds_of(marks), hint=hint, ends=ends)
 

@@ -1,17 +1,20 @@
 """Text layout: translate, substitute missing glyphs, elide, wrap and anchor text into ``Text`` marks."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Literal
 
 from designer.base.record import record
 from designer.base.texts import Message, Translator
-from designer.drawing.graphics.geometry import Point
+from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Face, Role
-from designer.drawing.graphics.marks import CAP_HEIGHT, Text
-from designer.drawing.graphics.ruler import TextRuler, elided, printable, wrapped
+from designer.drawing.graphics.marks import CAP_HEIGHT, Cut, Text
+from designer.drawing.graphics.ruler import ELLIPSIS, TextRuler, elided, printable, wrapped
 
 Anchor = Literal["start", "middle", "end"]
 USUAL_SIZE = 11.0
+STACK_LEADING = 1.1
+"""The distance between the lines of a wrapped name, as a multiple of its size."""
 _CARDS_UP_TO = 22.0
 
 
@@ -70,22 +73,52 @@ class Lettering:
     ) -> Text:
         """One line with its baseline at ``at``; elided when ``room`` is too small. A name keeps both its ends."""
         shown, size = self.shown(text, style.face), self.size(style)
-        if room is not None:
+        alignment = {"start": 0.0, "middle": 0.5, "end": 1.0}[anchor]
+        cut = None
+        if room is not None and self.ruler.width(shown, size, style.face) > room:
             is_name = " · " not in shown if isinstance(text, str) else " " not in shown
+            cut = Cut(shown, room, alignment)
             shown = elided(self.ruler, shown, room, size=size, face=style.face, is_name=is_name)
         width = self.ruler.width(shown, size, style.face)
-        shift = {"start": 0.0, "middle": width / 2, "end": width}[anchor]
-        return Text(Point(at.x - shift, at.y), shown, width, size, style.face, style.role)
+        return Text(Point(at.x - alignment * width, at.y), shown, width, size, style.face, style.role, cut)
+
+    def rows(self, text: Message | str, style: Style, room: float, most: int | None = None) -> tuple[str, ...]:
+        """Break the text into lines no wider than ``room``. Only with ``most`` is anything cut."""
+        paragraphs = [printable(self.ruler, part, style.face) for part in self.translator.render(text).split("\n")]
+        return wrapped(self.ruler, "\n".join(paragraphs), room, size=self.size(style), face=style.face, lines=most)
+
+    def stack(self, rows: Sequence[str], middle: Point, style: Style, *, anchor: Anchor = "start") -> tuple[Text, ...]:
+        """Write the rows close below each other, centred on the height of ``middle``."""
+        size = self.size(style)
+        pitch = STACK_LEADING * size
+        first = baseline(middle.y, size) - (len(rows) - 1) * pitch / 2
+        return tuple(
+            self.line(row, Point(middle.x, first + number * pitch), style, anchor=anchor)
+            for number, row in enumerate(rows)
+        )
+
+    def name(self, text: Message | str, box: Rect, style: Style) -> tuple[Text, ...]:
+        """Write the text at the left of the box: wrapped if the box is high enough for that, else elided."""
+        rows = self.rows(text, style, box.width)
+        size = self.size(style)
+        if len(rows) * STACK_LEADING * size <= box.height:
+            return self.stack(rows, Point(box.x, box.centre.y), style)
+        return (self.line(text, Point(box.x, baseline(box.centre.y, size)), style, room=box.width),)
 
     def block(
         self, text: Message | str, at: Point, style: Style, *, room: float, leading: float, lines: int | None = None
     ) -> Sequence[Text]:
         """The text broken into lines no wider than ``room``, the first baseline at ``at``."""
-        paragraphs = [printable(self.ruler, part, style.face) for part in self.translator.render(text).split("\n")]
-        broken = wrapped(self.ruler, "\n".join(paragraphs), room, size=self.size(style), face=style.face, lines=lines)
-        return tuple(
-            self.line(part, Point(at.x, at.y + leading * number), style) for number, part in enumerate(broken) if part
+        rows = self.rows(text, style, room, lines)
+        marks = tuple(
+            self.line(row, Point(at.x, at.y + leading * number), style) for number, row in enumerate(rows) if row
         )
+        is_cut = any(row.endswith(ELLIPSIS) for row in rows) and rows != self.rows(text, style, room)
+        if not is_cut:
+            return marks
+        first, *others = marks
+        cut = Cut(self.shown(text, style.face), room, depth=marks[-1].origin.y - first.origin.y)
+        return (replace(first, cut=cut), *(replace(mark, cut=Cut("", room)) for mark in others))
 
 
 def baseline(middle: float, size: float) -> float:

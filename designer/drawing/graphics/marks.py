@@ -31,6 +31,20 @@ class Path:
 
 
 @record
+class Cut:
+    """What an elided text stands for, and the width of its room; see ``whole_names``.
+
+    ``alignment`` is 0 for the left, 0.5 for the middle and 1 for the right. Of several lines, the first has the whole
+    wording and the ``depth`` down to the last baseline, and the others have no wording.
+    """
+
+    whole: str
+    room: float
+    alignment: float = 0.0
+    depth: float = 0.0
+
+
+@record
 class Text:
     """One line of text, positioned by the left end of its baseline.
 
@@ -43,6 +57,7 @@ class Text:
     size: float
     face: Face = Face.REGULAR
     role: Role = Role.TEXT
+    cut: Cut | None = None
 
 
 @record

@@ -22,6 +22,9 @@ ELLIPSIS = "\u2026"
 SUBSTITUTE = "?"
 """Drawn in place of a missing glyph, which would otherwise vanish or appear as a box."""
 
+_WORD_PIECES = (r".+?(?:–|$)", r".+?(?:[-_./\u00a0]|$)", r".")
+"""Where a word breaks, the best first: in the middle of a range, after a separator, anywhere."""
+
 _UNITS = 1000.0
 _FIRST_GLYPH = 22
 """Offset of the glyph ids in a subset's ``cmap`` (format 6, one subtable)."""
@@ -111,14 +114,17 @@ def wrapped(
 ) -> tuple[str, ...]:
     """Word-wrap the text to ``width``, eliding the last of at most ``lines`` lines.
 
-    Newlines and no-break spaces are respected, and a word wider than a line is elided.
+    Newlines and no-break spaces are respected. A word wider than a line is elided too, but without ``lines`` nothing
+    is cut, and the word is broken.
     """
 
     def fits(line: str) -> bool:
         return ruler.width(line, size, face) <= width
 
     rows = [part for paragraph in text.split("\n") for part in _wrap_paragraph(paragraph, fits)]
-    if lines is not None and len(rows) > lines:
+    if lines is None:
+        return tuple(part for row in rows for part in _break_word(row, fits, _WORD_PIECES))
+    if len(rows) > lines:
         rest = " ".join(rows[lines - 1 :])
         rows = [*rows[: lines - 1], rest + ELLIPSIS if fits(rest) else rest]
     return tuple(elided(ruler, part, width, size=size, face=face) for part in rows)
@@ -133,6 +139,17 @@ def _wrap_paragraph(text: str, fits: Callable[[str], bool]) -> list[str]:
         else:
             lines[-1] = longer
     return lines
+
+
+def _break_word(word: str, fits: Callable[[str], bool], patterns: tuple[str, ...]) -> list[str]:
+    if fits(word) or not word or not patterns:
+        return [word]
+    lines = [""]
+    for piece in re.findall(patterns[0], word):
+        if lines[-1] and not fits(lines[-1] + piece):
+            lines.append("")
+        lines[-1] += piece
+    return [part for line in lines for part in _break_word(line, fits, patterns[1:])]
 
 
 def _unicode_table(glyphs: dict[int, int]) -> bytes:

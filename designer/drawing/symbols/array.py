@@ -64,8 +64,9 @@ def has_strip(lettering: Lettering) -> bool:
 
 def _rows(look: ArrayLook, lettering: Lettering) -> list[tuple[tuple[Message | str, ...], Style]]:
     """Return the lines beside the drum, each with its forms from the longest to the shortest."""
-    # A name too long for large text keeps its last word, by which the arrays of two sites differ.
-    names = (look.name, look.name.rpartition(" ")[2]) if lettering.is_bare else (look.name,)
+    # Beside the drum, the letter alone says as much as "Array P".
+    _, _, letter = look.name.partition(" ")
+    names = (look.name, letter) if lettering.is_bare and letter in {"P", "S"} else (look.name,)
     rows: list[tuple[tuple[Message | str, ...], Style]] = [(names, _NAME)]
     if lettering.least <= _FACTS_UP_TO:
         rows.append(((look.facts, look.brief_facts or look.facts), _FACTS))

@@ -59,9 +59,13 @@ def box_card(box: ExternalBox, lettering: Lettering, *, is_dark: bool = False) -
     if left > _INSET:
         scale, top = _ICON / icons.SIZE, (BOX_HEIGHT - _ICON) / 2
         marks.append(Group(BOX_ICONS[box.icon](Role.DIM), Transform(a=scale, d=scale, e=_INSET, f=top)))
-    rows = [(text, name) for text in broken(left, most)] + [(box.detail, _DETAIL)] * bool(box.detail)
-    rows, pitch = rows[: lines + (lettering.least <= _THREE_LINES_UP_TO)], 7 + 0.75 * lettering.size(name)
-    for number, (text, style) in enumerate(rows):
-        at = Point(left, baseline(BOX_HEIGHT / 2 + (number - (len(rows) - 1) / 2) * pitch, lettering.size(style)))
-        marks += lettering.block(text, at, style, room=right - left, leading=0, lines=1)
+    name_rows = len(broken(left, most))
+    has_detail = bool(box.detail) and name_rows < lines + (lettering.least <= _THREE_LINES_UP_TO)
+    pitch = 7 + 0.75 * lettering.size(name)
+    middle = BOX_HEIGHT / 2 - (name_rows + has_detail - 1) / 2 * pitch
+    at = Point(left, baseline(middle, lettering.size(name)))
+    marks += lettering.block(title, at, name, room=right - left, leading=pitch, lines=most)
+    if has_detail:
+        at = Point(left, baseline(middle + name_rows * pitch, lettering.size(_DETAIL)))
+        marks += lettering.block(box.detail, at, _DETAIL, room=right - left, leading=0, lines=1)
     return tuple(marks)

@@ -24,6 +24,7 @@ _ROOM = NODE_WIDTH - 2 * PADDING
 _FRONT = Rect(PADDING, 10, _ROOM, 28)
 _BARE_FRONT_HEIGHT = 54.0
 _GAP = 8.0
+_MOST_NAME_LINES = 2
 _NAME = Style(13, Face.SEMIBOLD)
 _FACTS = Style(11, role=Role.DIM)
 _FIGURES = Style(10.5, role=Role.DIM)
@@ -77,8 +78,22 @@ def node_card(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
 
 def node_front(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a node in the grid of a large site: its front and its name, in the middle of its place."""
+    if has_two_line_name(look.name, lettering):
+        front = Rect(PADDING, 0, _ROOM, min(_BARE_FRONT_HEIGHT, NODE_HEIGHT - 2.2 * lettering.least))
+        style = _front_name_style(look.health, lettering)
+        middle = Point(front.centre.x, front.bottom + 1.1 * style.size)
+        name = lettering.stack(lettering.rows(look.name, style, NODE_WIDTH), middle, style, anchor="middle")
+        return (*name, *_server(look, front, lettering))
     top = (NODE_HEIGHT - _BARE_FRONT_HEIGHT - 1.2 * lettering.least) / 2
     return _named_front(look, Rect(PADDING, top, _ROOM, _BARE_FRONT_HEIGHT), lettering)
+
+
+def has_two_line_name(name: str, lettering: Lettering) -> bool:
+    """Whether the name below a bare front needs a second line, and no third."""
+    if not lettering.is_bare:
+        return False
+    rows = lettering.rows(name, _front_name_style(Health.UP, lettering), NODE_WIDTH)
+    return len(rows) == _MOST_NAME_LINES
 
 
 def vm_area(lettering: Lettering) -> Rect:
@@ -150,9 +165,13 @@ def _bar(lettering: Lettering) -> Rect:
     return Rect(PADDING, _FRONT.bottom + 10 + size, _ROOM, 4 + size / 6)
 
 
+def _front_name_style(health: Health, lettering: Lettering) -> Style:
+    return Style(lettering.least, Face.SEMIBOLD, Role.FAILED if health is Health.DOWN else Role.TEXT)
+
+
 def _named_front(look: NodeLook, front: Rect, lettering: Lettering) -> tuple[Mark, ...]:
     size = lettering.least
-    name = Style(size, Face.SEMIBOLD, Role.FAILED if look.health is Health.DOWN else Role.TEXT)
+    name = _front_name_style(look.health, lettering)
     at = Point(front.centre.x, front.bottom + min(size, 0.6 * size + 12))
     return (lettering.line(look.name, at, name, anchor="middle", room=NODE_WIDTH), *_server(look, front, lettering))
 

@@ -1,11 +1,13 @@
 """Pills: short labels on a rounded background."""
 
+from dataclasses import replace
+
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Anchor, Lettering, Style, baseline
-from designer.drawing.graphics.marks import Mark, card
+from designer.drawing.graphics.marks import Cut, Mark, card
 
 PILL_HEIGHT = 18.0
 LABEL_HEIGHT = 22.0
@@ -47,7 +49,7 @@ def label_width(lettering: Lettering, text: Message | str) -> float:
     return lettering.width(text, label_style(Role.TEXT)) + label_height(lettering)
 
 
-def label(
+def label(  # noqa: PLR0913 - the label's options
     lettering: Lettering,
     text: Message | str,
     centre: Point,
@@ -55,10 +57,16 @@ def label(
     role: Role,
     dash: tuple[float, ...] = (),
     width: float = 0.0,
+    whole: Message | str = "",
 ) -> Pill:
-    """Draw a link label with text and outline in the link's colour, at least ``width`` wide."""
+    """Draw a link label with text and outline in the link's colour, at least ``width`` wide.
+
+    A caller that may have elided the text also gives the ``whole`` of it.
+    """
     width = max(width, label_width(lettering, text))
     height, style = label_height(lettering), label_style(role)
     rect = Rect(centre.x - width / 2, centre.y - height / 2, width, height)
     words = lettering.line(text, Point(centre.x, baseline(centre.y, lettering.size(style))), style, anchor="middle")
+    if whole and (wording := lettering.shown(whole, style.face)) != words.text:
+        words = replace(words, cut=Cut(wording, width - height / 2, alignment=0.5))
     return Pill((card(rect, height / 2, Role.PANEL, Stroke(role, 1.2 * lettering.weight, dash)), words), rect)

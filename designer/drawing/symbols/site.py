@@ -2,6 +2,7 @@
 
 from functools import lru_cache
 
+from designer.base.default_sites import has_default_name
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.geometry import Point, Rect
@@ -61,6 +62,11 @@ def title_text(name: str, place: str) -> Message | str:
     return msg("{name} · {place}", name=name, place=place) if place else name
 
 
+def name_forms(name: str, lettering: Lettering) -> tuple[str, ...]:
+    """Return the site's name, and for a default one also its first word, such as ``Secondary``."""
+    return (name, lettering.shown(name).split()[0]) if has_default_name([name]) else (name,)
+
+
 def _header(look: SiteLook, style: Style, lettering: Lettering) -> tuple[Mark, ...]:
     """Draw the building, and after it the title and the figures."""
     size = lettering.size(style)
@@ -77,7 +83,7 @@ def _title_and_figures(look: SiteLook, at: Point, style: Style, lettering: Lette
     """
     room, whole = look.width - _PADDING - at.x, title_text(look.name, look.place)
     is_down = look.health is Health.DOWN
-    titles = (whole, look.name, lettering.shown(look.name).partition(" ")[0])
+    titles = (whole, *name_forms(look.name, lettering))
     title = lettering.fitting(titles if lettering.is_brief else titles[:1], style, room)
     beside = titles if is_down or look.hardware else (title,)
     figures_style = _FAILED_STYLE if is_down else _COUNTS
@@ -86,6 +92,11 @@ def _title_and_figures(look: SiteLook, at: Point, style: Style, lettering: Lette
             if lettering.width(shown, style) + _COUNTS_GAP + lettering.width(figures, figures_style) <= room:
                 end = Point(look.width - _PADDING, at.y)
                 return lettering.line(shown, at, style), lettering.line(figures, end, figures_style, anchor="end")
+    if is_down:
+        end = Point(look.width - _PADDING, at.y)
+        state = lettering.line(_figures(look)[0], end, figures_style, anchor="end")
+        if state.width < room / 3:
+            return lettering.line(titles[-1], at, style, room=room - _COUNTS_GAP - state.width), state
     return (lettering.line(title, at, style, room=room),)
 
 

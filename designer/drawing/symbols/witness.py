@@ -76,10 +76,13 @@ def _small_card(
     rows: list[tuple[Sequence[Message | str], Style]] = [
         (names if lettering.is_brief else names[:1], Style(_NAME.size, _NAME.face, role))
     ]
-    if lettering.least <= _FACTS_UP_TO:
-        rows.append((facts, _FACTS))
     left, pitch = _SIGN.right + 6, 8 + 0.72 * lettering.size(_NAME)
     room = WITNESS_WIDTH - 5 - left
+    if lettering.is_bare and all(lettering.width(name, _NAME) > room for name in names):
+        sign = _SIGN.moved(box.centre.x - _SIGN.centre.x, 0)  # the scales alone say more than a part of the word
+        return (marks[0], *arbiter_sign(sign, role))
+    if lettering.least <= _FACTS_UP_TO and lettering.width(facts[-1], _FACTS) <= room:
+        rows.append((facts, _FACTS))
     for number, (texts, style) in enumerate(rows):
         middle = box.centre.y + (number - (len(rows) - 1) / 2) * pitch
         at = Point(left, baseline(middle, lettering.size(style)))

@@ -29,6 +29,7 @@ from designer.planning.network.fabrics import FABRICS
 _ROLES = dict(zip(FABRICS, SIDE_ROLES, strict=True))
 _NODE_HEIGHT, _NODE_GAP, _NARROWEST_NODE, _WIDEST_NODE = 72.0, 10.0, 118.0, 220.0
 _FABRIC_WIDTH, _FABRIC_HEIGHT = 108.0, 52.0
+_MOST_NAME_LINES = 2
 _FABRIC_TOP = HEAD + _NODE_HEIGHT + 40.0
 _STAGGER = 24.0
 """Fabric B lies this much lower if the fabrics span the sites, so that each has a straight line to its other half."""
@@ -152,11 +153,15 @@ class HostPathPainter:
         design, lettering, node = self.frame.design, self.frame.lettering, nodes.first
         room = rect.width - 20
         counted = lettering.width(nodes.count, DIM) + 8 if nodes.count else 0.0
-        marks: list[Mark] = [
-            *self.frame.server(nodes, Rect(10, 8, min(room, 140), 20)),
-            lettering.line(nodes.name, Point(10, 44), NAME, room=room - counted),
-            lettering.line(self._hardware(node, room), Point(10, 58), DIM, room=room),
-        ]
+        rows = lettering.rows(nodes.name, NAME, room - counted)
+        marks: list[Mark] = []
+        if len(rows) == _MOST_NAME_LINES:  # a flatter front makes room for the second line
+            marks += self.frame.server(nodes, Rect(10, 5, min(room, 98), 14))
+            marks += lettering.stack(rows, Point(10, 34), NAME)
+        else:
+            marks += self.frame.server(nodes, Rect(10, 8, min(room, 140), 20))
+            marks.append(lettering.line(nodes.name, Point(10, 44), NAME, room=room - counted))
+        marks.append(lettering.line(self._hardware(node, room), Point(10, 58), DIM, room=room))
         if nodes.count:
             marks.append(lettering.line(nodes.count, Point(rect.width - 10, 44), DIM, anchor="end"))
         yield self.frame.node_item(nodes, rect, marks)

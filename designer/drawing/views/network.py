@@ -143,7 +143,8 @@ class _Layout:
         yield SceneItem(
             link.key, link.id, LINE_Z, marks, curve, bounds_of(marks), is_line=True, hint=hint, is_alarming=is_cut
         )
-        pill = label(self.frame.lettering, text, centre, role=stroke.role)
+        whole = msg("{name} · {facts}", name=link.name, facts=self._facts(link))
+        pill = label(self.frame.lettering, text, centre, role=stroke.role, whole=whole)
         outline = rounded_rectangle(pill.rect, LABEL_HEIGHT / 2)
         yield SceneItem(f"{link.key}:label", link.id, LABEL_Z, pill.marks, outline, bounds_of(pill.marks), hint=hint)
 

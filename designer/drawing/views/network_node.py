@@ -10,7 +10,7 @@ from designer.base.texts import Message, msg
 from designer.base.units import rate_text
 from designer.drawing.graphics.geometry import Point, Rect, around, polyline, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
-from designer.drawing.graphics.lettering import Style, baseline
+from designer.drawing.graphics.lettering import STACK_LEADING, Style, baseline
 from designer.drawing.graphics.marks import Mark, card, line
 from designer.drawing.graphics.scene import SceneItem, Spot
 from designer.drawing.views.frame import DIM, NAME, PLAIN, RADIUS, Frame, NodeSet
@@ -71,7 +71,7 @@ class NodeCard:
 
     @property
     def height(self) -> float:
-        return self._dedicated_top + _ROW * len(self._dedicated) + _FOOT
+        return self._dedicated_top + _ROW * len(self._dedicated) + _FOOT + self._name_depth
 
     def tabs(self, rect: Rect) -> Iterator[tuple[Port, Rect]]:
         """Yield the ports on a card at this place, those of the team first."""
@@ -91,9 +91,10 @@ class NodeCard:
             stroke = Stroke(role, 1.2) if role else Stroke(Role.DIM, 1.0, (2.0, 2.0))
             at = Point(tab.centre.x, baseline(0, _STRONG.size))
             marks += [card(tab, 4, Role.PANEL, stroke), write(port.name, at, _STRONG, anchor="middle", room=tab.width)]
+        foot = box.bottom - _FOOT - self._name_depth
         marks += [
-            _rule(box.bottom - _FOOT + 4, box),
-            *self._named_front(Rect(_INSET, box.bottom - _FOOT + 9, room, _FRONT_HEIGHT)),
+            _rule(foot + 4, box),
+            *self._named_front(Rect(_INSET, foot + 9 + self._name_depth / 2, room, _FRONT_HEIGHT)),
             write(self._facts, Point(_INSET, box.bottom - 8), DIM, room=room),
         ]
         item = self.frame.node_item(self.nodes, rect, marks)
@@ -128,8 +129,17 @@ class NodeCard:
         spare = row.width - _FRONT_GAP - lettering.width(self.nodes.name, NAME)
         front = replace(row, width=min(max(spare, narrowest), widest))
         yield from self.frame.server(self.nodes, front)
-        at = Point(front.right + _FRONT_GAP, baseline(row.centre.y, NAME.size))
-        yield lettering.line(self.nodes.name, at, NAME, room=row.right - at.x + 1)
+        yield from lettering.stack(self._name_rows, Point(front.right + _FRONT_GAP, row.centre.y), NAME)
+
+    @cached_property
+    def _name_rows(self) -> tuple[str, ...]:
+        room = self.width - 2 * _INSET - _FRONT_WIDTHS[0] - _FRONT_GAP
+        return self.frame.lettering.rows(self.nodes.name, NAME, room + 1)
+
+    @property
+    def _name_depth(self) -> float:
+        """The height that the name's further lines add to the card."""
+        return (len(self._name_rows) - 1) * STACK_LEADING * NAME.size
 
     def _team(self, box: Rect) -> Iterator[Mark]:
         if not self.nodes.first.team:

@@ -340,7 +340,7 @@ class _StorageView:
     def _heading(self, volumes: VolumeSet, foot: Point) -> SceneItem:
         """Name what replicates, and over which link, in lines that end at ``foot``."""
         lettering, link, room = self.frame.lettering, self._link_of(volumes), self._gap - 10
-        block = lettering.block(volumes.look.replicator, Point(0, 0), _HEADING, room=room, leading=_LEADING, lines=3)
+        block = lettering.block(volumes.look.replicator, Point(0, 0), _HEADING, room=room, leading=_LEADING)
         lines: list[tuple[Message | str, Style]] = [(text.text, _HEADING) for text in block]
         if volumes.look.sender is not None:
             lines.append((volumes.look.sender, DIM))

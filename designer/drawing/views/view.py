@@ -10,6 +10,7 @@ from designer.drawing.diagram.legibility import SIMPLE_TEXT, least_text_in
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene, ordered
+from designer.drawing.graphics.whole_names import with_whole_names
 from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState
 from designer.drawing.views.frame import Frame
 from designer.drawing.views.network import network_items
@@ -51,7 +52,8 @@ def compose_view(
 def exported_view(design: Design, view: View, ruler: TextRuler, translator: Translator) -> Scene:
     """Build the scene of a picture file: the overview for a slide, the other views in full."""
     draw = partial(compose_view, design, view, ruler, translator)
-    return for_slide(lambda options: draw(options=options)) if view is View.OVERVIEW else draw()
+    scene = for_slide(lambda options: draw(options=options)) if view is View.OVERVIEW else draw()
+    return with_whole_names(scene, ruler)
 
 
 def for_slide(draw: Callable[[PictureOptions], Scene]) -> Scene:

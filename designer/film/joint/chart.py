@@ -66,8 +66,8 @@ class RunningChart:
     def axes(self) -> Iterator[Mark]:
         write = self._lettering.line
         for course, strip in self._strips:
-            name_at = Point(self._rect.x, baseline(strip.centre.y, _NAME.size))
-            yield write(course.design.label, name_at, _NAME, room=self._name_room)
+            room = Rect(self._rect.x, strip.y - 8, self._name_room, strip.height + 16)
+            yield from self._lettering.name(course.design.label, room, _NAME)
             corners = Point(strip.x, strip.y), Point(strip.x, strip.bottom), Point(strip.right, strip.bottom)
             yield line(polyline(corners), Role.DIM)
             yield from self._levels(course, strip)

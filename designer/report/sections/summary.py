@@ -12,7 +12,6 @@ from designer.assessment.conclusion import open_errors_text
 from designer.assessment.drawbacks import drawbacks
 from designer.base.texts import Message, capitalised, msg, sentences
 from designer.costs.bill import EACH_YEAR, PURCHASE, money_text
-from designer.drawing.diagram.legibility import fitting_scale
 from designer.report.chapter import Chapter
 from designer.report.content import (
     Block,
@@ -28,7 +27,6 @@ from designer.report.content import (
     Text,
 )
 from designer.report.evidence import Evidence
-from designer.report.paper import PORTRAIT
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import risks_headline
@@ -39,7 +37,7 @@ from designer.report.sections.story.variant_figures import (
     site_loss_cell,
     targets_cell,
 )
-from designer.report.sections.variants import alt_text
+from designer.report.sections.variants import overview_figure
 from designer.report.versions.history import changed_recommendation
 
 _DIAGRAM_HEIGHT = 140.0
@@ -83,9 +81,7 @@ def _argument(advice: ClientAdvice, given_reasons: tuple[Text, ...]) -> Message:
 def _diagram(evidence: Evidence) -> Iterator[Figure]:
     design = evidence.chosen.design
     if design.nodes:
-        scene = evidence.chosen.diagram_in(PORTRAIT.room_width, _DIAGRAM_HEIGHT)
-        scale = min(1.0, fitting_scale(scene.bounds, PORTRAIT.room_width, _DIAGRAM_HEIGHT))
-        yield Figure(scene, msg("Variant {label}", label=design.label), alt_text(design), scale)
+        yield overview_figure(evidence.chosen, msg("Variant {label}", label=design.label), _DIAGRAM_HEIGHT)
 
 
 def _variants(advice: ClientAdvice, *, names_errors: bool) -> Iterator[Table]:

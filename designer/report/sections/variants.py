@@ -6,6 +6,7 @@ from designer.base.texts import Message, msg, msg_n, site_text
 from designer.base.units import memory_text
 from designer.drawing.diagram.legibility import PAPER_TEXT, fitting_scale, least_text_at, least_text_in
 from designer.drawing.graphics.geometry import Rect
+from designer.drawing.graphics.whole_names import cut_texts
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.site import SiteRole
@@ -33,6 +34,7 @@ from designer.runbook.steps import is_plain_host
 _TEXT_ROOM, _BRIEF_ROOM = 205.0, 85.0
 _USUAL_TEXT, _WORTHWHILE = 11.0, 1.1
 _CHARACTERS_PER_LINE, _LINE, _MOST_LINES = 150, 13.0, 5
+_GROWTH_STEPS = (1.25, 1.5)
 _LANDSCAPE_FROM = 1.35
 """A diagram this many times wider than the text column gets a landscape page, to keep its text legible."""
 
@@ -46,6 +48,20 @@ def target_section(studied: AnalysedDesign, title: Text = "") -> Block:
         scale = min(scale, PORTRAIT.room_width / max(width, 1.0))
     section = Section(title or msg("Architecture"), _variant(studied, scale, brief=brief))
     return Landscape((section,)) if is_wide else section
+
+
+def overview_figure(variant: AnalysedDesign, caption: Text, height: float, *, legend: bool = False) -> Figure:
+    """Fit the diagram into the text column. It grows beyond ``height`` if more of its names then fit their symbols."""
+    width, room = PORTRAIT.room_width, height
+    scene = variant.diagram_in(width, room, legend=legend)
+    for growth in _GROWTH_STEPS:
+        if not cut_texts(scene):
+            break
+        taller = variant.diagram_in(width, growth * height, legend=legend)
+        if len(cut_texts(taller)) < len(cut_texts(scene)):
+            scene = taller
+            room = growth * height
+    return Figure(scene, caption, alt_text(variant.design), min(1.0, fitting_scale(scene.bounds, width, room)))
 
 
 def common_scale(designs: tuple[AnalysedDesign, ...], *, brief: bool = False) -> float:

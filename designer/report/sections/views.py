@@ -7,7 +7,7 @@ from designer.report.content import Block, Figure
 from designer.report.evidence import Evidence
 from designer.report.paper import PORTRAIT
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.sections.variants import alt_text, caption_of
+from designer.report.sections.variants import caption_of, overview_figure
 
 _CAPTION_ROOM, _OVERVIEW_HEIGHT = 50.0, 400.0
 
@@ -16,9 +16,7 @@ def view_figure(evidence: Evidence, view: View) -> Block:
     """Fit the view into the text column, in a form that is legible there."""
     chosen = evidence.chosen
     if view is View.OVERVIEW:
-        scene = chosen.diagram_in(PORTRAIT.room_width, _OVERVIEW_HEIGHT, legend=True)
-        scale = min(1.0, fitting_scale(scene.bounds, PORTRAIT.room_width, _OVERVIEW_HEIGHT))
-        return Figure(scene, caption_of(chosen.design), alt_text(chosen.design), scale)
+        return overview_figure(chosen, caption_of(chosen.design), _OVERVIEW_HEIGHT, legend=True)
     options = PictureOptions(least_text=LARGEST_TEXT)
     scene = compose_view(chosen.design, view, evidence.ruler, evidence.translator, options=options)
     largest = writer_of(chosen.design).largest_view_scale

@@ -11,7 +11,7 @@ from designer.report.evidence import Evidence
 from designer.report.sections.control import watermark
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.slides.decision import decision_slide, risks_slide
-from designer.report.slides.deck import FOOTER_BOX, FOOTER_SIZE, Deck, Slide
+from designer.report.slides.deck import Deck, Slide
 from designer.report.slides.diagrams import design_slide, title_slide
 from designer.report.slides.films import failure_slide, migration_slide
 from designer.report.slides.need import need_slide
@@ -54,5 +54,4 @@ def _footer(evidence: Evidence, typesetter: SlideTypesetter) -> str:
         details.classification,
         details.template.footer or details.template.company,
     )
-    text = " · ".join(typesetter.line(part) for part in parts if part)
-    return typesetter.area(FOOTER_BOX, (typesetter.aside(text, FOOTER_SIZE),)).paragraphs[0].text
+    return " · ".join(typesetter.line(part) for part in parts if part)

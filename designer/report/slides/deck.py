@@ -58,7 +58,7 @@ class VerticalAnchor(StrEnum):
 class SlideText:
     """One paragraph, which wraps in its box. ``space_before`` is in points, and the first paragraph has none.
 
-    An indented paragraph continues the bullet above it. An essential one is the last of its box to be cut.
+    An indented paragraph continues the bullet above it.
     """
 
     text: str
@@ -68,7 +68,6 @@ class SlideText:
     space_before: float = 0.0
     has_bullet: bool = False
     is_indented: bool = False
-    is_essential: bool = False
 
 
 @record

@@ -3,6 +3,7 @@
 from designer.base.texts import msg
 from designer.drawing.diagram.legibility import least_text_in
 from designer.drawing.graphics.geometry import Rect
+from designer.drawing.graphics.whole_names import with_whole_names
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.control import title_of
@@ -17,6 +18,8 @@ from designer.report.terms import date_text
 READABLE_TEXT = 12.0
 """The smallest text of a diagram that fills a slide, in the slide's points."""
 _COVER_TEXT = 8.0
+_LEAST_NAME = 8.0
+"""A slide cannot grow, so a long name shrinks this far before it moves into a key."""
 _COVER_TITLE_SIZE = 36.0
 _COVER_TITLE, _COVER_SUBTITLE = Rect(72, 110, 400, 180), Rect(72, 304, 400, 110)
 _COVER_PICTURE = Rect(496, 120, 416, 300)
@@ -51,5 +54,5 @@ def _diagram(
     variant: AnalysedDesign, room: Rect, readable: float, typesetter: SlideTypesetter, *, legend: bool
 ) -> SlidePicture:
     least = least_text_in(lambda size: variant.diagram(size, legend=legend).bounds, room.width, room.height, readable)
-    scene = variant.diagram(least, legend=legend)
+    scene = with_whole_names(variant.diagram(least, legend=legend), typesetter.ruler, _LEAST_NAME / readable)
     return SlidePicture(fitted_box(scene.bounds, room), scene, typesetter.line(alt_text(variant.design)))

@@ -1,12 +1,10 @@
 """Make texts and pictures fit their boxes on a slide.
 
 A name or an architect's text can have any length, and Czech is longer than English. Text that is too long for its
-box is first set smaller, down to a size that a room can still read. What then remains too long is cut with an
-ellipsis; the speaker's notes have the sentences in full. An *essential* paragraph, such as the sentence that decides
-between the variants, is cut only after all others in its box have gone.
+box is set smaller, and never cut. It goes below a size that a room can still read only if nothing else helps.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from designer.drawing.graphics.geometry import Rect
@@ -24,7 +22,7 @@ from designer.report.slides.deck import (
 )
 
 _SHRINK_STEPS = (1.0, 0.92, 0.85, 0.78, 0.7, 0.62)
-_SMALLEST_SIZE = 12
+READABLE_SIZE = 12
 _MOST_AIR = 20.0
 """The most that a table's row grows beyond its text, where the box has room."""
 _FONT_RESERVE = 0.95
@@ -56,40 +54,33 @@ def text_height(paragraphs: Sequence[SlideText], width: float, ruler: TextRuler)
 
 def fitted_text(area: SlideTextBox, ruler: TextRuler) -> SlideTextBox:
     box = text_box(area)
-    for share in _SHRINK_STEPS:
-        paragraphs = [_shrunk(paragraph, share) for paragraph in area.paragraphs]
-        has_whole_words = all(_words_fit(paragraph, box.width, ruler) for paragraph in paragraphs)
-        if has_whole_words and text_height(paragraphs, box.width, ruler) <= box.height:
+    for share, least_size in _shrink_steps():
+        paragraphs = [_shrunk(paragraph, share, least_size) for paragraph in area.paragraphs]
+        may_break_words = share <= _SHRINK_STEPS[-1]
+        words_fit = may_break_words or all(_words_fit(paragraph, box.width, ruler) for paragraph in paragraphs)
+        if words_fit and text_height(paragraphs, box.width, ruler) <= box.height:
             break
-    while text_height(paragraphs, box.width, ruler) > box.height:
-        paragraphs = _shortened(paragraphs, box.width, ruler)
     return replace(area, paragraphs=tuple(paragraphs))
 
 
 def least_text_height(paragraphs: Sequence[SlideText], width: float, ruler: TextRuler) -> float:
-    """Return the height of the paragraphs in the smallest size, with nothing cut."""
+    """Return the height of the paragraphs in the smallest readable size."""
     return text_height([_shrunk(paragraph, _SHRINK_STEPS[-1]) for paragraph in paragraphs], width, ruler)
 
 
 def fitted_table(table: SlideTable, ruler: TextRuler, most_height: float | None = None) -> SlideTable:
     """Give the rows the heights that their texts need, in a size at which they fit the table's box if any does.
 
-    In the smallest size the table may outgrow its box. Beyond ``most_height``, its cells are cut, down to one line.
+    To stay readable the table may outgrow its box, but not ``most_height``.
     """
     widths = table.column_widths
     box_height = table.box.height if most_height is None else min(table.box.height, most_height)
-    for share in _SHRINK_STEPS:
-        rows = [tuple(_shrunk(cell, share) for cell in row) for row in table.rows]
+    for share, least_size in _shrink_steps():
+        rows = [tuple(_shrunk(cell, share, least_size) for cell in row) for row in table.rows]
         heights = [_row_height(row, widths, ruler) for row in rows]
-        if sum(heights) <= box_height:
+        may_outgrow = share <= _SHRINK_STEPS[-1] and (most_height is None or sum(heights) <= most_height)
+        if may_outgrow or sum(heights) <= box_height:
             break
-    while most_height is not None and sum(heights) > most_height:
-        tallest = heights.index(max(heights))
-        shorter_row = _one_line_shorter(rows[tallest], widths, ruler)
-        if shorter_row == rows[tallest]:
-            break
-        rows[tallest] = shorter_row
-        heights[tallest] = _row_height(shorter_row, widths, ruler)
     air = min(max(box_height - sum(heights), 0.0) / len(heights), _MOST_AIR)
     row_heights = tuple(height + air for height in heights)
     return replace(table, box=replace(table.box, height=sum(row_heights)), rows=tuple(rows), row_heights=row_heights)
@@ -102,32 +93,12 @@ def fitted_box(picture: Rect, room: Rect) -> Rect:
     return Rect(room.centre.x - width / 2, room.centre.y - height / 2, width, height)
 
 
-def _shortened(paragraphs: list[SlideText], width: float, ruler: TextRuler) -> list[SlideText]:
-    """Cut the longest paragraph that may give way; if that has only one line, drop the last of them."""
-    places = [place for place, paragraph in enumerate(paragraphs) if not paragraph.is_essential]
-    if not places:
-        places = list(range(len(paragraphs)))
-    longest = max(places, key=lambda place: len(paragraphs[place].text))
-    shortened = list(paragraphs)
-    if len(lines_of(paragraphs[longest], width, ruler)) == 1:
-        del shortened[places[-1]]
-    else:
-        shortened[longest] = _cut(paragraphs[longest])
-    return shortened
-
-
-def _one_line_shorter(row: Sequence[SlideText], widths: Sequence[float], ruler: TextRuler) -> tuple[SlideText, ...]:
-    """Cut the cells that have the most lines. A row of one line stays as it is."""
-    rooms = [width - 2 * CELL_PADDING_X for width in widths]
-    line_count = max(len(lines_of(cell, room, ruler)) for cell, room in zip(row, rooms, strict=True))
-    allowed_lines = max(line_count - 1, 1)
-    cells = []
-    for cell, room in zip(row, rooms, strict=True):
-        shown = cell
-        while len(lines_of(shown, room, ruler)) > allowed_lines:
-            shown = _cut(shown)
-        cells.append(shown)
-    return tuple(cells)
+def _shrink_steps() -> Iterator[tuple[float, int]]:
+    """Yield ever smaller shares of the wanted size, each with the size that no text goes below."""
+    for share in _SHRINK_STEPS:
+        yield share, READABLE_SIZE
+    for size in range(READABLE_SIZE, 0, -1):
+        yield 0.5 * size / READABLE_SIZE, size
 
 
 def _words_fit(paragraph: SlideText, width: float, ruler: TextRuler) -> bool:
@@ -140,12 +111,6 @@ def _row_height(row: Sequence[SlideText], widths: Sequence[float], ruler: TextRu
     return max(text_height((cell,), width - 2 * CELL_PADDING_X, ruler) for cell, width in cells) + 2 * CELL_PADDING_Y
 
 
-def _shrunk(paragraph: SlideText, share: float) -> SlideText:
-    size = max(round(paragraph.size * share), min(paragraph.size, _SMALLEST_SIZE))
+def _shrunk(paragraph: SlideText, share: float, least_size: int = READABLE_SIZE) -> SlideText:
+    size = max(round(paragraph.size * share), min(paragraph.size, least_size))
     return replace(paragraph, size=size, space_before=round(paragraph.space_before * share))
-
-
-def _cut(paragraph: SlideText) -> SlideText:
-    """Drop the last tenth of the text, at a space if it has one."""
-    kept = paragraph.text[: len(paragraph.text) * 9 // 10 - 1]
-    return replace(paragraph, text=(kept.rpartition(" ")[0] or kept) + "…")

@@ -30,7 +30,7 @@ from designer.report.slides.deck import (
     SlideTextBox,
     SlideTopic,
 )
-from designer.report.slides.fitting import fitted_box, least_text_height
+from designer.report.slides.fitting import READABLE_SIZE, fitted_box, least_text_height
 from designer.report.slides.typesetter import SlideTypesetter, below, side_by_side
 
 _TITLES_WIDTH = 216.0
@@ -95,13 +95,13 @@ def _remark(advice: ClientAdvice, deciding: Message) -> _Remark:
 
 
 def _text_area(room: Rect, remark: _Remark, footnote: SlideText, typesetter: SlideTypesetter) -> SlideTextBox:
-    """Set the remark as one paragraph, unless that would cut the deciding sentence."""
-    deciding = replace(typesetter.body(remark.deciding, _TEXT_SIZE), is_essential=True)
+    """Set the remark as one paragraph, unless that would be too small to read."""
+    deciding = typesetter.body(remark.deciding, _TEXT_SIZE)
     joined = typesetter.body(sentences(*remark.before, remark.deciding, *remark.after), _TEXT_SIZE)
     area = typesetter.area(room, (joined, footnote))
-    if any(deciding.text in paragraph.text for paragraph in area.paragraphs):
+    if area.paragraphs[0].size >= READABLE_SIZE:
         return area
-    # The sentences after it go, as they would have been cut anyway. The notes have them.
+    # The sentences after the deciding one go. The notes have them.
     before = [typesetter.body(sentences(*remark.before), _TEXT_SIZE)] if remark.before else []
     return typesetter.area(room, (*before, deciding, footnote))
 

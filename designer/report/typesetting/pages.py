@@ -8,6 +8,7 @@ from reportlab.platypus import Flowable
 from designer.base.record import record
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import PRINT, Face, Role
+from designer.drawing.graphics.ruler import wrapped
 from designer.drawing.graphics.scene import Scene
 from designer.model.project_data.authoring import Template
 from designer.report.content import Cover, Facts, PageMarks, Text
@@ -24,6 +25,7 @@ from designer.report.typesetting.text import Typesetter
 _SMALL, _FOOTNOTE = 7.5, 7.0
 _FOOT = 34.0
 _HEAD = 40.0
+_MARGIN_TEXT_HEIGHT, _LEAST_TITLE_ROOM = 20.0, 60.0
 _COVER_SIDE = 60.0
 _COVER_TOP = 96.0
 _COVER_BOTTOM = 74.0
@@ -87,7 +89,7 @@ class PageDecor:
         logo = self.brand.draw_logo(canvas, (sheet.width - sheet.side, y - 2), _HEADER_LOGO)
         edge = sheet.width - sheet.side - (logo + 12 if logo else 0)
         right = self._right_text(canvas, (edge, y), self.marks.classification, Face.SEMIBOLD)
-        self._left_text(canvas, (sheet.side, y), self.marks.title, edge - sheet.side - right - 16)
+        self._left_text(canvas, (sheet.side, y), self.marks.title, edge - sheet.side - right - 16, grows_up=True)
         self._rule(canvas, sheet, y - 6, self.brand.rule)
 
     def _footer(self, canvas: Canvas, sheet: Sheet, places: Places) -> None:
@@ -104,7 +106,7 @@ class PageDecor:
         canvas.drawString(sheet.side, y, left)
         own = (self.brand.template.company, self.brand.template.footer)
         if line := " · ".join(self.setter.translator.render(part) for part in own if part):
-            self._left_text(canvas, (sheet.side, y - 11), line, sheet.room_width)
+            self._left_text(canvas, (sheet.side, y - 11), line, sheet.room_width, grows_up=False)
         canvas.setFont(Face.MONO.value, _SMALL - 0.9)
         canvas.drawCentredString(sheet.width / 2, y, self.setter.plain(self.marks.origin, Face.MONO))
 
@@ -114,10 +116,20 @@ class PageDecor:
         canvas.drawRightString(*at, shown)
         return self.setter.width(shown, _SMALL, face)
 
-    def _left_text(self, canvas: Canvas, at: tuple[float, float], text: Text, room: float) -> None:
-        shown = self.setter.plain(text)
-        canvas.setFont(Face.REGULAR.value, _SMALL)
-        canvas.drawString(*at, _elide(shown, room, self.setter))
+    def _left_text(self, canvas: Canvas, at: tuple[float, float], text: Text, room: float, *, grows_up: bool) -> None:
+        """A long text wraps towards the edge of the page. It is set smaller if the margin has too few lines."""
+        shown = " ".join(self.setter.plain(text).splitlines())
+        size = _SMALL
+        room = max(room, _LEAST_TITLE_ROOM)
+        while len(lines := wrapped(self.setter.ruler, shown, room, size=size)) * size > _MARGIN_TEXT_HEIGHT:
+            size *= 0.95
+        x, y = at
+        leading = 1.1 * size
+        if grows_up:
+            y += (len(lines) - 1) * leading
+        canvas.setFont(Face.REGULAR.value, size)
+        for number, line in enumerate(lines):
+            canvas.drawString(x, y - number * leading, line)
 
     def _rule(self, canvas: Canvas, sheet: Sheet, y: float, ink: Color) -> None:
         canvas.setStrokeColor(ink)
@@ -168,10 +180,3 @@ def _draw_picture(canvas: Canvas, scene: Scene, *, width: float, top: float, roo
     left = _COVER_SIDE + (width - box.width * scale) / 2 - box.x * scale
     draw_marks(canvas, scene.marks, PRINT, left=left, top=upper + box.y * scale, scale=scale)
     return upper - box.height * scale
-
-
-def _elide(text: str, room: float, setter: Typesetter) -> str:
-    shown = text
-    while shown and setter.width(shown + "…", _SMALL, Face.REGULAR) > room:
-        shown = shown[:-1].rstrip()
-    return text if shown == text else shown + "…"

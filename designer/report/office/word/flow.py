@@ -26,7 +26,16 @@ _SPAN_STYLES = {(True, True): "Strong Emphasis", (True, False): "Strong", (False
 class BodyWriter:
     """Collects the body as XML fragments."""
 
-    def __init__(self, styles: Stylesheet, translator: Translator, ruler: TextRuler, setup: PageSetup) -> None:
+    def __init__(
+        self,
+        styles: Stylesheet,
+        translator: Translator,
+        ruler: TextRuler,
+        setup: PageSetup,
+        *,
+        has_own_font: bool = False,
+    ) -> None:
+        self.has_own_font = has_own_font
         self.styles = styles
         self.translator = translator
         self.ruler = ruler

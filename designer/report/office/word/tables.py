@@ -30,8 +30,8 @@ _ALIGNED = {Align.LEFT: "", Align.RIGHT: " Right", Align.CENTRE: " Centre"}
 _STATUS = {Tone.FAINT: "Status Faint", Tone.GOOD: "Status Good", Tone.CAUTION: "Status Caution", Tone.BAD: "Status Bad"}
 _PADDING, _ROW_PADDING = 8.0, 4.5
 _SIZE, _MONO_SIZE = 8.5, 7.5
-_WIDER = 1.06
-"""Allowance for Word's font being wider than the one that is measured."""
+_USUAL_FONT, _WIDEST_FONT = 1.06, 1.26
+"""How much wider Word's font may be than the measured one. A company's template may name one as wide as Verdana."""
 _HEAD_IN_TWO_LINES = 0.62
 _SHORT_TABLE = 170.0
 _HIGH_ROW = 200.0
@@ -88,7 +88,7 @@ def add_plain_table(flow: BodyWriter, table: PlainTable) -> None:
 
 def add_facts(flow: BodyWriter, facts: Facts) -> None:
     rows = [[[_line(flow, name, "Fact Name")], [_line(flow, value, "Fact Value")]] for name, value in facts.items]
-    names = (flow.ruler.width(row[0][0].text, 9) * _WIDER + 2 * _PADDING for row in rows)
+    names = (flow.ruler.width(row[0][0].text, 9) * _font_allowance(flow) + 2 * _PADDING for row in rows)
     first = min(max([_FACT_NAME_WIDTH, *names]), flow.room[0] * 0.45)
     add_grid(flow, "Design Facts", [first, flow.room[0] - first], rows)
 
@@ -199,13 +199,19 @@ def _widths(flow: BodyWriter, columns: Sequence[Column], head: Row, rows: Sequen
     for at in range(len(columns)):
         word, whole = _extent(flow, head[at][0])
         lines = dict.fromkeys(row[at][0] for row in rows if len(row) == len(columns))
-        measured.append([(max(word, whole * _HEAD_IN_TWO_LINES), whole), *(_extent(flow, line) for line in lines)])
+        # In a wide font, a head takes a third line before a word below it breaks.
+        least = word if flow.has_own_font else max(word, whole * _HEAD_IN_TWO_LINES)
+        measured.append([(least, whole), *(_extent(flow, line) for line in lines)])
     return column_widths(columns, measured, flow.room[0])
+
+
+def _font_allowance(flow: BodyWriter) -> float:
+    return _WIDEST_FONT if flow.has_own_font else _USUAL_FONT
 
 
 def _extent(flow: BodyWriter, line: CellLine) -> tuple[float, float]:
     """Return the widths of the widest word and the widest line, with padding."""
-    size = (_MONO_SIZE if line.face is Face.MONO else _SIZE) * _WIDER
+    size = (_MONO_SIZE if line.face is Face.MONO else _SIZE) * _font_allowance(flow)
     word, whole = (
         max(flow.ruler.width(part, size, line.face) for part in parts)
         + _PADDING

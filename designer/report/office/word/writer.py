@@ -53,7 +53,8 @@ def word(  # noqa: PLR0913 - the document's options
     styles = Stylesheet(file, catalogue(document.template, widths), LOCALES[translator.language])
     decorator = Decorator(file, document, styles, translator)
     decorator.decorate(portrait, landscape)
-    flow = BodyWriter(styles, translator, ruler, PageSetup(decorator.cover(portrait.properties), portrait.sheet))
+    cover = PageSetup(decorator.cover(portrait.properties), portrait.sheet)
+    flow = BodyWriter(styles, translator, ruler, cover, has_own_font=template is not None)
     Body(file, document, flow, lambda share: tell(share * _SHARE_OF_BLOCKS)).write(portrait, landscape)
     content = elements("".join(flow.parts))
     for index, setup in flow.section_ends.items():

@@ -153,17 +153,19 @@ def test_a_sketch_has_a_witness_for_each_cluster():
 @pytest.mark.parametrize(
     ("names", "labels"),
     [
-        ("PRG-HV01 PRG-HV02 PRG-HV03 P4", "HV01 HV02 HV03 P4"),
-        ("HYPERVPRAGUE011 HYPERVPRAGUE012 HYPERVPRAGUE013", "011 012 013"),
+        ("PRG-HV01 PRG-HV02 PRG-HV03 P4", "PRG-HV01 PRG-HV02 PRG-HV03 P4"),
+        ("HYPERVPRAGUE011 HYPERVPRAGUE012 HYPERVPRAGUE013", ""),
         ("hv1.corp.example hv2.corp.example", "hv1 hv2"),
-        ("ANDROMEDA CASSIOPEIA", "AND CAS"),
+        ("P1 HYPERVPRAGUE012", ""),
     ],
 )
-def test_a_sketch_shortens_long_node_names(names, labels):
+def test_a_sketch_names_its_nodes_in_full_or_not_at_all(names, labels):
     design = single_site(len(names.split()))
     nodes = tuple(node.evolve(name=name) for node, name in zip(design.nodes, names.split(), strict=True))
 
-    assert set(labels.split()) <= set(words(variant_sketch(design.evolve(nodes=nodes), LETTERING)))
+    _site, *shown, _witness = words(variant_sketch(design.evolve(nodes=nodes), LETTERING))
+
+    assert shown == labels.split()
 
 
 def test_an_exported_diagram_has_both_clusters():

@@ -298,3 +298,16 @@ def test_a_table_without_a_caption_has_no_number_and_a_marked_row_is_tinted():
     assert [text for text, style in styles_by_text(file).items() if style == "Table Caption"] == ["Table 1\u2002Nodes"]
     (bill,) = (found for found in file.tables if found.cell(0, 0).text == "Item")
     assert len(bill._element.xpath("./w:tr[3]/w:tc/w:tcPr/w:shd")) == len(bill._element.xpath(".//w:shd")) == 2
+
+
+def test_a_price_fits_its_column_in_a_wide_company_font():
+    company = io.BytesIO()
+    docx.Document().save(company)
+    price = c.Cell("1,129,200\u00a0EUR", strong=True)
+    table = c.Table("Bill", (c.Column("Part"), c.Column("Price")), (("A long description. " * 20, price),))
+    ems_in_dejavu_sans_bold, size, padding = 8.24, 8.5, 8
+
+    data = word(document_of(table), ENGLISH, BundledRuler(), template=company.getvalue())
+
+    cell = docx.Document(io.BytesIO(data)).tables[-1].cell(1, 1)
+    assert cell.width.pt >= ems_in_dejavu_sans_bold * size + padding

@@ -32,13 +32,13 @@ def test_a_short_text_stays_as_it_is():
     assert fitted("Two servers") == SlideText("Two servers", 20)
 
 
-def test_a_longer_text_is_set_smaller_before_it_is_cut():
-    long, endless = fitted("server " * 12), fitted("server " * 200)
+def test_a_longer_text_is_set_smaller_and_never_cut():
+    long, endless = fitted("server " * 12), fitted("server " * 60)
 
     assert long.text == "server " * 12
     assert 12 <= long.size < 20
-    assert endless.size == 12
-    assert endless.text.endswith("server…")
+    assert endless.size < 12
+    assert endless.text == "server " * 60
 
 
 def test_a_picture_keeps_its_proportions_in_the_middle_of_its_room():

@@ -1,0 +1,49 @@
+"""Texts that a scene has cut are written out for paper."""
+
+from designer.base.texts import ENGLISH
+from designer.drawing.graphics.geometry import Point, Rect
+from designer.drawing.graphics.lettering import Lettering, Style
+from designer.drawing.graphics.marks import bounds_of
+from designer.drawing.graphics.ruler import BundledRuler, wrapped
+from designer.drawing.graphics.scene import Scene, boxed
+from designer.drawing.graphics.whole_names import with_shrunk_names, with_whole_names
+
+RULER = BundledRuler()
+LETTERING = Lettering(RULER, ENGLISH)
+NAME = "Riverside Data Centre North"
+CUT_NAME = LETTERING.line(NAME, Point(100, 20), Style(12), anchor="middle", room=70)
+
+
+def scene_of(*marks):
+    return Scene((boxed("card", "", marks, 0, area=Rect(0, 0, 200, 60)),))
+
+
+def test_a_name_that_does_not_fit_is_listed_once_below_the_picture():
+    two_lines = LETTERING.block(NAME, Point(0, 20), Style(12), room=55, leading=14, lines=2)
+
+    scene = with_whole_names(scene_of(CUT_NAME, *two_lines), RULER)
+
+    assert [text.text for text in scene.marks] == ["(1)", "(1)", f"(1)\u00a0{NAME}"]
+    assert {text.size for text in scene.marks} == {12}
+    assert bounds_of(scene.marks[-1:]).y > 60
+    assert scene.bounds.width == 200
+
+
+def test_a_name_may_shrink_to_the_smallest_text_of_its_picture():
+    small = LETTERING.line("small", Point(0, 50), Style(6))
+
+    scene = with_whole_names(scene_of(CUT_NAME, small), RULER)
+
+    assert " ".join(text.text for text in scene.marks) == f"{NAME} small"
+
+
+def test_a_name_in_a_film_stays_in_its_room():
+    scene = with_shrunk_names(scene_of(CUT_NAME), RULER)
+
+    assert " ".join(text.text for text in scene.marks) == NAME
+    assert Rect(65, 8, 70, 16).contains(bounds_of(scene.marks))
+
+
+def test_a_range_of_names_breaks_between_them_and_a_name_at_a_hyphen():
+    assert wrapped(RULER, "PRG-HV01–PRG-HV08", 90, size=11) == ("PRG-HV01–", "PRG-HV08")
+    assert wrapped(RULER, "PRG-HV01", 40, size=11) == ("PRG-", "HV01")
