@@ -17,6 +17,7 @@ from tests.support.unstretched import replicated, single_site
 
 
 def stretched(product, era):
+    return built(Blueprint(2, 2, WitnessPlace.THIRD, vms=1, era=era, storage=StorageChoice(product)))
 
 
 def told(design):
