@@ -177,8 +177,8 @@ class ArchitectureWriter(ABC):
         """Say how the VMs return to a site that was lost, as the runbook's procedures do it."""
         del assessment
         return msg(
-            "The VMs cannot fail over to another site, so there is no failback. They start again once their servers "
-            "and storage are repaired, or are restored from a backup if one is left."
+            "The VMs stay at their site, so there is no failback. After its loss, they wait for its repair, or are "
+            "restored from a backup if one is left."
         )
 
     def timings(self, design: Design, titles: dict[str, Message]) -> dict[str, Message]:
