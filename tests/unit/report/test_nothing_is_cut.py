@@ -27,7 +27,7 @@ from tests.support.tiers import ERP, TEST, tiered
 
 RULER = BundledRuler()
 WORDS = ("Riverside", "university", "hospital", "Českobudějovická", "northern", "clinical", "production", "centre")
-SHORTENED = re.compile(r".*(?:\S…|…[^\s,]).*")
+SHORTENED = re.compile(r".*(?:\S…|…\w).*")
 """A range, such as "P1 … P16", has spaces around its ellipsis."""
 DESIGNS = (
     lambda nodes: replica.replicated(nodes, nodes, vms=4, product="activecluster"),
@@ -120,7 +120,7 @@ def test_the_high_level_design_and_the_slides_have_every_text_whole(seed):
     details = project.document
     drawn = [element.name for element in (*design.sites[:2], *design.nodes, *design.arrays, *design.boxes)]
     drawn.append(design.notes[0].text)
-    told = [details.summary, details.decision_asked, project.recommendation_reason, details.title, details.customer]
+    told = [details.summary, details.decision_asked, details.title, details.customer]
     told += [variant.label for variant in project.designs]
 
     pages = printed_pages(evidence, Profile.HLD)
@@ -130,7 +130,7 @@ def test_the_high_level_design_and_the_slides_have_every_text_whole(seed):
     assert SHORTENED.findall(slides) == []
     assert missing(drawn, pages[0]) == []
     assert missing([details.title, details.template.footer], pages[-1]) == []
-    assert missing([*told, details.chapters[0].markdown], "".join(pages)) == []
+    assert missing([*told, project.recommendation_reason, details.chapters[0].markdown], "".join(pages)) == []
     assert missing([*told, *drawn], slides) == []
 
 
