@@ -17,6 +17,7 @@ from designer.model.project_data.register import DocumentDetails
 from designer.report.assemble import assemble
 from designer.report.evidence import gather
 from designer.report.profile import Profile
+from designer.report.sections.story.advice import ClientAdvice
 from designer.report.slides.compose import build_deck
 from designer.report.slides.scene import slide_marks
 from designer.report.typesetting.pdf import pdf
@@ -122,6 +123,8 @@ def test_the_high_level_design_and_the_slides_have_every_text_whole(seed):
     drawn.append(design.notes[0].text)
     told = [details.summary, details.decision_asked, details.title, details.customer]
     told += [variant.label for variant in project.designs]
+    if ClientAdvice(evidence).is_overruled:  # only a choice against the ranking needs the architect's reason
+        told.append(project.recommendation_reason)
 
     pages = printed_pages(evidence, Profile.HLD)
     slides = slide_text(evidence)
@@ -130,7 +133,7 @@ def test_the_high_level_design_and_the_slides_have_every_text_whole(seed):
     assert SHORTENED.findall(slides) == []
     assert missing(drawn, pages[0]) == []
     assert missing([details.title, details.template.footer], pages[-1]) == []
-    assert missing([*told, project.recommendation_reason, details.chapters[0].markdown], "".join(pages)) == []
+    assert missing([*told, details.chapters[0].markdown], "".join(pages)) == []
     assert missing([*told, *drawn], slides) == []
 
 
