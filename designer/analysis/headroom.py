@@ -96,6 +96,10 @@ class Headroom:
         return self.pool.grown(self.growth_percent)
 
     @property
+    def nodes(self) -> tuple[str, ...]:
+        return self.pool.nodes
+
+    @property
     def today(self) -> "Headroom":
         return replace(self, growth_percent=0)
 

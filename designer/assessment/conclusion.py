@@ -31,7 +31,7 @@ def targets_sentence(variant: Assessment) -> Message:
 
 def with_open_errors(claim: Message, variants: Iterable[Assessment]) -> Message:
     """End a claim about the targets with the errors of those variants that meet them. It stays one sentence."""
-    for clause in _error_clauses(variants):
+    for clause in _error_clauses(variants, are_all_compared=True):
         claim = with_clause(claim, clause)
     return claim
 
@@ -78,7 +78,7 @@ def errors_to_name(variants: Iterable[Assessment]) -> tuple[Message, ...]:
     return tuple(dict.fromkeys(titles))
 
 
-def _error_clauses(variants: Iterable[Assessment]) -> Iterator[Message]:
+def _error_clauses(variants: Iterable[Assessment], *, are_all_compared: bool = False) -> Iterator[Message]:
     """An error is told of every variant that has it, even of one that misses a target."""
     variants = tuple(variants)
     errors_by_labels: dict[tuple[str, ...], list[Message]] = {}
@@ -87,7 +87,10 @@ def _error_clauses(variants: Iterable[Assessment]) -> Iterator[Message]:
         errors_by_labels.setdefault(labels, []).append(title)
     for labels, errors in errors_by_labels.items():
         named = msg_n("the error {titles}", "the errors {titles}", len(errors), titles=_quoted(errors))
-        yield msg_n("{labels} has {errors}", "{labels} have {errors}", len(labels), labels=labels, errors=named)
+        if are_all_compared and len(labels) == len(variants) > 2:
+            yield msg("all variants have {errors}", errors=named)
+        else:
+            yield msg_n("{labels} has {errors}", "{labels} have {errors}", len(labels), labels=labels, errors=named)
 
 
 def _quoted(titles: Iterable[Message]) -> tuple[Message, ...]:

@@ -36,7 +36,7 @@ def test_the_compromise_of_the_article_wins_for_its_authors_reasons():
     assert str(found.deciding) == (
         "Of those compared, 2+1 is the least costly variant that meets every target, "
         "even if any estimate is a third off; "
-        "2+1, 2+2, and 1+1 have the error “SRDF/CE on MirrorView arrays”."
+        "all variants have the error “SRDF/CE on MirrorView arrays”."
     )
     assert list(map(str, found.gives_up)) == ["If a site is lost, the VMs run with less memory."]
     assert str(found.price[0]).replace("\u00a0", " ") == (

@@ -99,8 +99,8 @@ def test_what_the_replica_gives_up_is_the_automatic_failover():
 
     assert "recovery needs an administrator" in str(found.gives_up[0])
     assert "it fails over automatically when a site is lost" in str(found.step_up.text)
-    # Two tiers miss recovery, RTO and RPO.
-    assert "misses 6 targets for recovery after a lost site" in str(found.step_down.text)
+    # One site misses recovery, RTO and RPO.
+    assert "misses 3 targets for recovery after a lost site" in str(found.step_down.text)
 
 
 def test_a_new_project_demands_automatic_failover_only_if_a_variant_can_have_it():

@@ -115,7 +115,7 @@ def _what_is_left(memory: Headroom, cpu: Headroom | None) -> Message:
         left = msg("{share} of the memory stays free", share=memory.text)
     if cpu is not None:
         left = msg("{memory} and the ratio of vCPUs to cores is {ratio}", memory=left, ratio=cpu.grown.ratio_text)
-    if memory.lost and len(memory.pool.nodes) > 1:
+    if memory.lost and len(memory.nodes) > 1:
         left = msg("{figures}, averaged over the remaining servers", figures=left)
     if memory.growth_percent:
         return msg("At worst, after {growth} growth, {left}.", growth=percent_text(memory.growth_percent), left=left)
@@ -131,7 +131,7 @@ def _fullest_node(design: Design, average: Headroom) -> Message | None:
         "The VMs do not restart evenly: after the loss of {lost}, {node} is the fullest server until they are "
         "rebalanced (free memory: {figures}).",
         lost=site_text(design.name_of(fullest.lost)),
-        node=design.name_of(fullest.pool.nodes[0]),
+        node=design.name_of(fullest.nodes[0]),
         figures=today_and_grown(fullest),
     )
 
