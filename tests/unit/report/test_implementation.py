@@ -59,15 +59,15 @@ def test_tiers_move_least_critical_first_and_only_replicas_cross_the_link() -> N
     wan = design.network_links[0].evolve(rate_mbit=1000)
     design = with_adapters_of(design, 10_000).evolve(network_links=(wan,))
 
-    # 500 GiB are 4,295 Gbit: 429 s at 10 Gbit/s, and 5,369 s at 80 % of 1 Gbit/s.
+    # 500 GiB are 4,295 Gbit: 2,147 s at the assumed 2 Gbit/s, and 5,369 s at 80 % of 1 Gbit/s.
     assert wave_rows(design) == [
-        ["Pilot", "1", "1", "500 GiB", "7.2 min", "–"],
-        ["Test", "2", "1", "1,000 GiB", "14 min", "–"],
-        ["Standard", "2", "1", "1,000 GiB", "14 min", "3 h"],
-        ["ERP", "1", "1", "500 GiB", "7.2 min", "89 min"],
+        ["Pilot", "1", "1", "500 GiB", "36 min", "–"],
+        ["Test", "2", "1", "1,000 GiB", "72 min", "–"],
+        ["Standard", "2", "1", "1,000 GiB", "72 min", "3 h"],
+        ["ERP", "1", "1", "500 GiB", "36 min", "89 min"],
     ]
     text = text_of(design)
-    assert "the 10 Gbit/s of a node's management network" in text
+    assert "assumes that the old platform delivers 2 Gbit/s" in text
     assert "initial copy at up to 800 Mbit/s" in text
     assert "3 VMs rely on backup alone" in text
     assert "protected throughout" not in text
@@ -86,6 +86,7 @@ def test_a_synchronous_mirror_slows_the_copy_and_protects_throughout(link_mbit, 
     assert wave_rows(design)[1] == ["Remaining VMs", "1", "1", "200 GiB", time]
     assert "protected throughout" in text_of(design)
     assert "initial copy" not in text_of(design)
+    assert "the 1 Gbit/s of a node's management network" in text_of(design)
 
 
 def test_batches_fit_the_window_and_a_vm_that_does_not_is_named() -> None:

@@ -1,7 +1,7 @@
 """The implementation chapter: the phases with their exit criteria, the waves of the move, and the way back."""
 
 from collections.abc import Iterator, Sequence
-from math import fsum, inf
+from math import fsum
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, gib_text, microseconds, rate_text
@@ -13,6 +13,7 @@ from designer.report.sections.story.implementation import ImplementationPhase, p
 from designer.report.sections.story.waves import (
     MOST_BATCH_VMS,
     MOST_COPY_S,
+    SOURCE_MBIT,
     WINDOW_S,
     MoveWave,
     VmMove,
@@ -110,7 +111,7 @@ def _protection(design: Design, moves: Sequence[VmMove]) -> Iterator[Message]:
     rate = rate_text(round(rate_mbit))
     if any(move.mirrored_gib for move in moves):
         yield msg("Data on synchronously mirrored volumes is protected throughout.")
-        if 0 < rate_mbit < (copy_mbit(design) or inf):
+        if 0 < rate_mbit < copy_mbit(design):
             yield msg("The mirror limits its copying to {rate}.", rate=rate)
     if rate_mbit and any(move.replicated_gib for move in moves):
         yield msg(
@@ -155,7 +156,7 @@ def _waves_table(design: Design, all_waves: Sequence[MoveWave], note: Message) -
 def _times_s(wave: MoveWave, replication_rate: float) -> dict[Message, float]:
     replicated_gib = fsum(move.replicated_gib for move in wave.moves)
     return {
-        msg("Least copy time"): total_copy_s(wave.moves),
+        msg("Copy time"): total_copy_s(wave.moves),
         _LONGEST_BATCH: max(map(total_copy_s, wave.batches)),
         msg("Least replication time"): least_time_s(replicated_gib, replication_rate),
     }
@@ -167,16 +168,12 @@ def _time(time_s: float) -> Message:
 
 def _about_times(design: Design) -> Message:
     copy_rate = copy_mbit(design)
-    copying = msg(
-        "The copy time counts whole disks, one after another, at no more than the {rate} of a node's management "
-        "network.",
-        rate=rate_text(copy_rate),
-    )
-    limits = msg(
-        "The old platform, whose speed is not known, the storage, other traffic and any conversion can make the move "
-        "much slower. Time the first VMs before you fix the batches."
-    )
-    return sentences(copying if copy_rate else None, limits)
+    rate = rate_text(copy_rate)
+    if copy_rate < SOURCE_MBIT:
+        copying = msg("The copy time counts whole disks at the {rate} of a node's management network.", rate=rate)
+    else:
+        copying = msg("The copy time counts whole disks, and assumes that the old platform delivers {rate}.", rate=rate)
+    return sentences(copying, msg("Time the pilot, with any conversion, before you fix the batches."))
 
 
 def _about_data(design: Design, *, has_inventory: bool) -> Message:

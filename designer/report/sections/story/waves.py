@@ -1,11 +1,11 @@
 """The plan of the move: a pilot, then a wave for each tier, divided into batches that each fit a maintenance window.
 
-Nothing is known of the old platform's speed, so the times come from the two rates that the design does have. The disks
-enter through a node's management network, and their second copy crosses the link between the sites. For example,
-1,000 GiB are 8,590 Gbit: at least 14 minutes at 10 Gbit/s, and 2.4 hours over a link of 1 Gbit/s.
+Nothing is known of the old platform's speed, so one is assumed. The disks enter through a node's management network,
+and their second copy crosses the link between the sites; either may be slower. For example, 1,000 GiB are 8,590 Gbit:
+72 minutes at the assumed 2 Gbit/s, and 2.4 hours over a link of 1 Gbit/s.
 
 A synchronous mirror confirms no write before both copies have it, so there the copy itself takes those 2.4 hours.
-Asynchronous replication lets the VM start after 14 minutes, and sends the data while the VM runs.
+Asynchronous replication lets the VM start after 72 minutes, and sends the data while the VM runs.
 """
 
 from collections.abc import Sequence
@@ -30,6 +30,7 @@ from designer.topology.carriers import management_network, mbit_on
 WINDOW_S = 8 * 3600
 MOST_COPY_S = WINDOW_S // 2
 MOST_BATCH_VMS = 25
+SOURCE_MBIT = 2000
 _MOST_PILOT_VMS = 3
 _VMS_PER_PILOT_VM = 10
 
@@ -95,11 +96,12 @@ def total_copy_s(moves: Sequence[VmMove]) -> float:
 
 
 def copy_mbit(design: Design) -> int:
-    """Return the speed of the fastest node on the management network; 0 if no node is on it."""
+    """Return the old platform's assumed speed, or that of the fastest node on the management network if it is less."""
     network = management_network(design)
     if network is None:
-        return 0
-    return max((mbit_on(node, frozenset({network.id})) for node in design.nodes), default=0)
+        return SOURCE_MBIT
+    fastest_mbit = max((mbit_on(node, frozenset({network.id})) for node in design.nodes), default=0)
+    return min(SOURCE_MBIT, fastest_mbit or SOURCE_MBIT)
 
 
 def replication_mbit(design: Design) -> float:
