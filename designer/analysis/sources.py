@@ -332,7 +332,7 @@ SOURCES: dict[str, Source] = {
     ),
     "S141": Source(
         "Microsoft: Virtual Machine Load Balancing Deep-Dive",
-        "github.com/MicrosoftDocs/windowsserverdocs, failover-clustering/vm-load-balancing-deep-dive.md",
+        "github.com/MicrosoftDocs/windowsserverdocs failover-clustering/vm-load-balancing-deep-dive.md",
     ),
     "S142": Source(
         "Microsoft: Should I create a generation 1 or 2 virtual machine in Hyper-V?",
@@ -396,15 +396,15 @@ SOURCES: dict[str, Source] = {
     ),
     "S197": Source(
         "Microsoft: Create an Azure Stack HCI cluster using Windows PowerShell",
-        "github.com/MicrosoftDocs/azure-stack-docs, azure-stack/hci/deploy/create-cluster-powershell.md",
+        "github.com/MicrosoftDocs/azure-stack-docs azure-stack/hci/deploy/create-cluster-powershell.md",
     ),
     "S198": Source(
         "Microsoft: Create stretched cluster volumes and set up replication",
-        "github.com/MicrosoftDocs/azure-stack-docs, azure-stack/hci/manage/create-stretched-volumes.md",
+        "github.com/MicrosoftDocs/azure-stack-docs azure-stack/hci/manage/create-stretched-volumes.md",
     ),
     "S200": Source(
         "Microsoft: Azure Stack HCI, requirements of stretched clusters",
-        "github.com/MicrosoftDocs/azure-stack-docs, azure-stack/hci/concepts/system-requirements.md",
+        "github.com/MicrosoftDocs/azure-stack-docs azure-stack/hci/concepts/system-requirements.md",
     ),
     "S240": Source(
         "Microsoft: Host network requirements for Azure Local",
@@ -569,7 +569,7 @@ SOURCES: dict[str, Source] = {
     ),
     "S585": Source(
         "Microsoft: Update Azure Stack HCI clusters, offline update of all servers",
-        "github.com/MicrosoftDocs/azure-stack-docs, azure-stack/hci/manage/update-cluster.md",
+        "github.com/MicrosoftDocs/azure-stack-docs azure-stack/hci/manage/update-cluster.md",
     ),
     "S595": Source(
         "Veeam Backup & Replication 13 User Guide: the security and compliance checks",

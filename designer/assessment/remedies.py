@@ -14,6 +14,7 @@ from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_names import PartClass
 from designer.backup.restore import restore_advice
 from designer.base.errors import DesignerError
+from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.editing.quick_fixes.builder import FixBuilder
 from designer.editing.quick_fixes.storage import place_mediator_at_third_site
@@ -54,12 +55,20 @@ _NOTICEABLE_S = 300
 """A manual recovery must be this much shorter for a change to count as help. It is an assumption."""
 
 
-def remedy(design: Design, failure: FailureClass) -> Message:
+@record
+class RiskRemedy:
+    """``is_redesign`` tells a change of the design from a precaution that goes with it as it is."""
+
+    text: Message
+    is_redesign: bool = False
+
+
+def remedy(design: Design, failure: FailureClass) -> RiskRemedy:
     """Advise what helps against the risky events of the class."""
     worst = WorstCase(tuple(effect for _, effect in failure.risky) or failure.worst.effects)
     cause = failure.risk_cause or Cause.NO_STORAGE
     if worst.gravest.event.startswith(f"{LossKind.ROUTE}:"):
-        return msg("Run the links between the sites over separate routes.")
+        return RiskRemedy(msg("Run the links between the sites over separate routes."), is_redesign=True)
     if not design.is_stretched and (
         advice := _pool_remedy(design, failure) or _unstretched_remedy(design, failure, worst)
     ):
@@ -67,10 +76,12 @@ def remedy(design: Design, failure: FailureClass) -> Message:
     with suppress(DesignerError):  # a drawn design may not allow the change
         for change, changed in _changes(design, failure, cause):
             if _helps(changed, failure, worst):
-                return change
+                return RiskRemedy(change, is_redesign=True)
     if design.is_stretched and (addition := _addition(design, cause, is_single=failure.is_single)) is not None:
-        return addition
-    return _precaution(design, failure, worst, cause)
+        return RiskRemedy(addition, is_redesign=True)
+    if cause in _REHEARSED and worst.gravest.not_started:
+        return _more_room(worst.gravest)
+    return RiskRemedy(_precaution(design, failure, worst, cause))
 
 
 def with_outside_mediator(design: Design) -> Design | None:
@@ -87,8 +98,6 @@ def with_outside_mediator(design: Design) -> Design | None:
 def _precaution(design: Design, failure: FailureClass, worst: WorstCase, cause: Cause) -> Message:
     """Rehearsing is no help to VMs that wait for a repair, and backups are none where the data is intact."""
     effect = worst.gravest
-    if cause in _REHEARSED and effect.not_started:
-        return _more_room(effect)
     needs_restore = worst.rpo_s and worst.lossiest.data_loss is not DataLoss.SECONDS
     if effect.outcome is Outcome.O and needs_restore and cause in {Cause.NO_NODE, Cause.NO_STORAGE}:
         return restore_advice(worst.restore) if worst.restore else _REMEDIES[Cause.NO_STORAGE]
@@ -100,23 +109,23 @@ def _precaution(design: Design, failure: FailureClass, worst: WorstCase, cause: 
     return _REMEDIES[cause] if has_redundancy and cause in _REMEDIES else remedy_for(cause)
 
 
-def _unstretched_remedy(design: Design, failure: FailureClass, worst: WorstCase) -> Message | None:
+def _unstretched_remedy(design: Design, failure: FailureClass, worst: WorstCase) -> RiskRemedy | None:
     effect = worst.gravest
     if failure.parts == ((PartClass.SWITCHES,),):
-        return msg("Keep a spare switch, and update one switch at a time.")
+        return RiskRemedy(msg("Keep a spare switch, and update one switch at a time."))
     if effect.outcome is Outcome.O and worst.rpo_s:
         without_policy = msg("Keep backups at another location, and test the restore.")
-        return restore_advice(worst.restore) if worst.restore else without_policy
+        return RiskRemedy(restore_advice(worst.restore) if worst.restore else without_policy)
     if effect.not_started:
         return _more_room(effect)
     if effect.data_loss is DataLoss.SINCE_SUSPEND:
         resync = msg("Raise an alarm on the replication health, and resynchronize at once.")
-        return resync if replica_load(design).log_limit_percent else _REMEDIES[Cause.STALE_COPY]
+        return RiskRemedy(resync if replica_load(design).log_limit_percent else _REMEDIES[Cause.STALE_COPY])
     fails_over = effect.data_loss is DataLoss.INTERVAL and failure.risk_cause is not Cause.QUORUM
-    return _REMEDIES[Cause.MANUAL_FAILOVER] if fails_over else None
+    return RiskRemedy(_REMEDIES[Cause.MANUAL_FAILOVER]) if fails_over else None
 
 
-def _pool_remedy(design: Design, failure: FailureClass) -> Message | None:
+def _pool_remedy(design: Design, failure: FailureClass) -> RiskRemedy | None:
     """Advise on failures that stop the production cluster's pool and leave its data intact."""
     cluster = each_cluster(design)[0]
     if failure.is_single or not (cluster.pools and all(map(_OF_POOL.issuperset, failure.parts))):
@@ -130,7 +139,8 @@ def _pool_remedy(design: Design, failure: FailureClass) -> Message | None:
     cure = None
     with suppress(DesignerError):  # a drawn design may not allow the change
         cure = next((change for change, changed in _pool_changes(design, cluster) if not stops(changed)), None)
-    return sentences(cure or _REPAIR_AT_ONCE, WAITING_LOSES_NOTHING if failure.worst.gravest.changes_site else None)
+    waiting = WAITING_LOSES_NOTHING if failure.worst.gravest.changes_site else None
+    return RiskRemedy(sentences(cure or _REPAIR_AT_ONCE, waiting), is_redesign=cure is not None)
 
 
 def _pool_changes(design: Design, cluster: Design) -> Iterator[tuple[Message, Design]]:
@@ -146,9 +156,10 @@ def _pool_changes(design: Design, cluster: Design) -> Iterator[tuple[Message, De
         yield msg("Add a fourth server."), reshape(design, replace(shape_of(design), primary=4))
 
 
-def _more_room(effect: Effect) -> Message:
+def _more_room(effect: Effect) -> RiskRemedy:
     memory = msg("Add memory or a server.") if Misfit.MEMORY in effect.misfits else None
-    return sentences(memory, *map(incompatibility_remedy, sorted(set(effect.misfits) - {Misfit.MEMORY})))
+    others = map(incompatibility_remedy, sorted(set(effect.misfits) - {Misfit.MEMORY}))
+    return RiskRemedy(sentences(memory, *others), is_redesign=True)
 
 
 def _changes(design: Design, failure: FailureClass, cause: Cause) -> Iterator[tuple[Message, Design]]:

@@ -182,6 +182,8 @@ def _off_and_waiting(design: Design, worst: WorstCase) -> Message:
         counts.append(
             msg_n("{n} VM that relies on backup stays off.", "{n} VMs that rely on backup stay off.", from_backup)
         )
+    if from_backup and not protected and effect.moved_count and not effect.waiting_count:
+        counts.append(worded_for(_restart(effect.moved_count, is_on_site=False), design))
     return sentences(*counts, *_also_down(effect))
 
 

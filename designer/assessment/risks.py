@@ -45,6 +45,14 @@ class Risk:
     """It reads the same as the loss of a site or its array, which ranks higher."""
     assumption: Message | None = None
     """For a risk that is only assumed, a sentence on how the annual downtime allows for it."""
+    needs_redesign: bool = False
+
+    @property
+    def advice(self) -> Message:
+        """The remedy beside a recommendation, where a bare "Add a server" would contradict it."""
+        if self.needs_redesign:
+            return msg("Possible improvement, not included: {change}", change=self.remedy)
+        return self.remedy
 
     @property
     def statement(self) -> Message:
@@ -86,14 +94,16 @@ def _risk(design: Design, failure: FailureClass, likelihood: Likelihood) -> Risk
         (likelihood.per_year(event) or 0.0) * effect.harmed_count * _outage_s(effect) for event, effect in failure.risky
     )
     rank = 4 if failure.is_single else 1 if failure.parts == ((PartClass.ARRAYS,),) else 2
+    advice = remedy(design, failure)
     return Risk(
         failure.name,
         happening(design, events),
         risk_texts.consequence(design, worst),
-        remedy(design, failure),
+        advice.text,
         worst.gravest,
         harm,
         rank if worst.rpo_s else 0,
+        needs_redesign=advice.is_redesign,
     )
 
 

@@ -12,6 +12,7 @@ from designer.model.era import facts
 from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.project_data.considered import ConsideredOption, Rejection
+from designer.model.requirements import AcceptedStorage
 from designer.planning.labels import product_label_of
 
 CONSIDERED_TITLE = msg("Also considered")
@@ -34,10 +35,14 @@ def considered_rows(project: Project, words: DefaultNames) -> list[tuple[Message
     """Return the name and the reason of each option that still holds, and that is no variant of the project."""
     present = {(product_of(design), counts_of(design)) for design in project.designs}
     rows = []
+    name: Message | str
     for option in current_options(project):
         product = product_named(option.product)
         if (product, option.node_counts) not in present:
             name = product_label_of(*option.node_counts, product, words) if option.node_counts else product.title
+            is_on_arrays = storage_of(product) is AcceptedStorage.ARRAYS
+            if is_on_arrays and option.node_counts and not has_own_disks(product, max(option.node_counts)):
+                name = msg("{label} (arrays)", label=name)
             rows.append((name, _reason(option, project.design(option.rival).label)))
     return rows
 

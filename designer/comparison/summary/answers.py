@@ -332,7 +332,8 @@ def downtime(variant: Assessment) -> OverviewAnswer:
     note = msg("{percent} available", percent=nines_text(variant.downtime.unavailability))
     if by_tier := downtime_by_tier(variant):
         surviving, restored = (time_text(60 * own.minutes) for own in by_tier)
-        note = msg("backup-only VMs {restored}, others {surviving}", restored=restored, surviving=surviving)
+        if str(restored) != str(surviving):
+            note = msg("backup-only VMs {restored}, others {surviving}", restored=restored, surviving=surviving)
     is_missed = any(check.id == "availability" for check in variant.missed_targets)
     return OverviewAnswer(
         msg("{time} a year", time=time_text(downtime_s(variant))),

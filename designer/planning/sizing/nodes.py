@@ -97,8 +97,8 @@ def margins_of(design: Design) -> Margins:
     return Margins(wanted.planned_growth_percent, headroom or 0, wanted.vcpus_per_core or USUAL_VCPUS_PER_CORE)
 
 
-def node_needs(design: Design) -> dict[str, NodeNeed]:
-    """Return each node's need, by node id."""
+def node_needs(design: Design, *, with_local_restart: bool = True) -> dict[str, NodeNeed]:
+    """Return each node's need, by node id; optionally as if a failed node's VMs could restart at either site."""
     cluster = each_cluster(design)[0]
     margins = margins_of(design)
     confined_ids = confined_vms(design)
@@ -107,7 +107,8 @@ def node_needs(design: Design) -> dict[str, NodeNeed]:
     needs: dict[str, NodeNeed] = {}
     for nodes in group_by(cluster.nodes, lambda node: node.site if confined_ids else "").values():
         node_ids = frozenset(node.id for node in nodes)
-        needs |= dict.fromkeys(node_ids, _common_need(cluster, margins, node_ids, confined_ids))
+        need = _common_need(cluster, margins, node_ids, confined_ids, with_local_restart=with_local_restart)
+        needs |= dict.fromkeys(node_ids, need)
 
     # A standby cluster runs the replicas, and need not survive the loss of a node as well.
     standby_ids = design.node_ids - cluster.node_ids
@@ -231,7 +232,14 @@ def _with_cpus(node: Node, size: NodeSize) -> Node:
     return node.evolve(sockets=size.sockets, cores_per_socket=size.cores_per_socket, cpu_family=family)
 
 
-def _common_need(cluster: Design, margins: Margins, node_ids: frozenset[str], confined_ids: frozenset[str]) -> NodeNeed:
+def _common_need(
+    cluster: Design,
+    margins: Margins,
+    node_ids: frozenset[str],
+    confined_ids: frozenset[str],
+    *,
+    with_local_restart: bool,
+) -> NodeNeed:
     """Return the need of nodes that are sized alike: the most that any of three demands asks of them.
 
     ``confined_ids`` are the VMs that are kept at one site. If there are any, the nodes are those of a single site.
@@ -250,7 +258,7 @@ def _common_need(cluster: Design, margins: Margins, node_ids: frozenset[str], co
 
     # 3. The VMs of a failed node restart at their site, if that is a target. Confined VMs demand the same: the node's
     # other VMs start first, and must leave room for those that cannot change sites.
-    if cluster.cluster.targets.restart_on_site or confined_here:
+    if with_local_restart and (cluster.cluster.targets.restart_on_site or confined_here):
         needs += _needs_of_local_restart(cluster, margins, node_ids)
 
     return reduce(NodeNeed.joined, needs)

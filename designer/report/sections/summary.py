@@ -75,7 +75,7 @@ def _argument(advice: ClientAdvice, given_reasons: tuple[Text, ...]) -> Message:
     lacks_figures = set(reasons).isdisjoint(drawbacks(chosen))
     site_loss = writer_of(chosen.design).site_loss(chosen, with_figures=lacks_figures)
     remedy = advice.suggestion.sentence if advice.suggestion else None
-    return sentences(site_loss, *reasons, remedy)
+    return sentences(site_loss, *reasons, remedy, *advice.design_caveats)
 
 
 def _diagram(evidence: Evidence) -> Iterator[Figure]:
@@ -109,7 +109,7 @@ def _variants(advice: ClientAdvice, *, names_errors: bool) -> Iterator[Table]:
     ]
     rows[0] = tuple(replace(cell, highlighted=len(rows) > 1) for cell in rows[0])
     errors = open_errors_text(variants) if names_errors else None
-    note = sentences(*figures.notes, *advice.ranking_caveats, errors, *advice.design_caveats)
+    note = sentences(*figures.notes, *advice.ranking_caveats, errors)
     label_column = Column(msg("Variant"), least=0 if has_yearly_costs else _LABEL_WIDTH)
     yield Table(msg("Variants"), (label_column, *map(Column, titles)), tuple(rows), note)
 
@@ -129,6 +129,6 @@ def _risks(chosen: Assessment) -> Iterator[Paragraph]:
     yield Paragraph("", Look.LEAD, label=risks_headline(chosen))
     for risk in told.risks:
         cause = msg("{title}.", title=capitalised(risk.cause))
-        yield Paragraph(sentences(risk.consequence, risk.remedy), label=cause)
+        yield Paragraph(sentences(risk.consequence, risk.advice), label=cause)
     if told.other_data_losses:
         yield Paragraph(told.other_data_losses)

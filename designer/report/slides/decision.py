@@ -42,7 +42,7 @@ def risks_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | No
     paragraphs: list[SlideText] = []
     for risk in told.risks:
         cause = typesetter.heading(capitalised(risk.cause))
-        effect = typesetter.aside(sentences(risk.consequence, risk.remedy))
+        effect = typesetter.aside(sentences(risk.consequence, risk.advice))
         paragraphs.append(replace(cause, has_bullet=True, space_before=_WIDE_SPACE))
         paragraphs.append(replace(effect, is_indented=True, space_before=4))
     ransomware = _ransomware_line(chosen)

@@ -7,7 +7,7 @@ from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
 from designer.model.write_load import throughput_text, write_load
-from designer.report.sections.by_architecture.lookup import writer_of
+from designer.replica.clusters import each_cluster
 from designer.report.versions.change_rows import change_row
 from designer.requirements import table
 from designer.requirements.backup_texts import differing_settings, setting_text
@@ -80,8 +80,8 @@ def _owned(before: Design, after: Design, others: Sequence[Design]) -> Iterator[
 
 
 def _workload(before: Design, after: Design) -> Iterator[Message]:
-    old = by_name(writer_of(before).production_vms(before))
-    new = by_name(writer_of(after).production_vms(after))
+    old = by_name(each_cluster(before)[0].vms)
+    new = by_name(each_cluster(after)[0].vms)
     kept = [(old[key], vm) for key, vm in new.items() if key in old]
     changed = sum(differs(was, vm) and differs(was.with_fields_of(vm, ("tier", *_WRITES)), vm) for was, vm in kept)
     counts = counts_text(len(new) - len(kept), len(old) - len(kept), changed)

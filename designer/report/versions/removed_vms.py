@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from designer.base.texts import Message, msg_n
 from designer.model.design import Design
 from designer.model.project_data.baseline import Baseline
-from designer.report.sections.by_architecture.lookup import writer_of
+from designer.replica.clusters import each_cluster
 from designer.report.versions.history import earlier_design
 from designer.requirements.vms import by_name, differs
 
@@ -27,7 +27,7 @@ def removed_vms_text(versions: Iterable[Baseline], design: Design) -> Message | 
 
 def _removed_names(before: Design, after: Design) -> list[str]:
     """A VM that only served a standby site was never the client's, and one that was renamed is still there."""
-    old = by_name(writer_of(before).production_vms(before))
+    old = by_name(each_cluster(before)[0].vms)
     new = by_name(after.vms)
     newly_named = {vm.id: vm for key, vm in new.items() if key not in old}
     names = []

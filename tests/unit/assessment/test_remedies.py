@@ -89,7 +89,7 @@ def test_every_remedy_helps_against_its_own_risk(blueprint):
     design = built(blueprint)
     for failure in (failure for failure in failure_classes(design) if failure.risky):
         events, effects = zip(*failure.risky, strict=True)
-        advice, before = str(remedy(design, failure)), WorstCase(effects)
+        advice, before = str(remedy(design, failure).text), WorstCase(effects)
         where = advice, before.gravest.event
         if advice.startswith(PRECAUTIONS):
             assert not (advice.startswith("Rehearse") and before.gravest.outcome is Outcome.O), where
@@ -104,4 +104,4 @@ def test_a_witness_at_the_third_site_is_no_remedy_while_that_site_is_down():
     design = built(plan("snapmirror-active-sync", (2, 2), DISK, MediatorPlace.THIRD))
     failure = next(found for found in failure_classes(design) if str(found.name) == "the third site, then a site")
 
-    assert str(remedy(design, failure)) == "Rehearse forced quorum."
+    assert str(remedy(design, failure).text) == "Rehearse forced quorum."

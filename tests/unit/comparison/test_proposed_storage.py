@@ -108,7 +108,11 @@ def test_four_variants_are_added_and_each_other_product_has_a_reason():
     assert labels[:2] == ["3+3 active-active", "2+2 S2D stretch"]
     assert labels[2] in {"2+1 Storage Replica", "2+1 active-active"}
     assert labels[3:] == ["2+1 Replica S2D", "2+0 single-site S2D"]
-    assert names[1:] == ("Storage Spaces Direct campus", "2+1 Replica", "2+0 single-site")
+    assert list(map(str, names[1:])) == [
+        "Storage Spaces Direct campus",
+        "2+1 Replica (arrays)",
+        "2+0 single-site (arrays)",
+    ]
     assert str(reasons[-1]).endswith("more than 2+0 single-site S2D, by our estimate.")
 
 

@@ -28,7 +28,7 @@ def test_forced_quorum_is_no_remedy_where_the_switches_carry_the_storage():
     failure = class_of(design, (PartClass.SWITCHES,))
 
     assert str(what_happens(design, failure)) == "The VMs have no network."
-    assert "spare switch" in str(remedy(design, failure))
+    assert "spare switch" in str(remedy(design, failure).text)
 
 
 def test_memory_is_not_blamed_where_no_server_is_left():

@@ -1,5 +1,7 @@
 """A figure says what it is of, and agrees with the one beside it."""
 
+from dataclasses import replace
+
 import pytest
 
 from designer.analysis.headroom import node_loads
@@ -13,14 +15,17 @@ from designer.comparison.summary.key_rows import OverviewTopic, key_rows, rows_b
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.requirements import Tier, TierTargets
+from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.generate import generate
 from designer.planning.storage_choice import StorageChoice
 from designer.report.sections.failures import recovery_section
 from designer.report.sections.hld.backup import backup_chapter
 from designer.report.sections.hld.conclusions.cloud_witness import cloud_witness_conclusion
+from designer.report.sections.hld.conclusions.servers import servers_conclusion
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.hld.servers import servers_section
-from tests.support.designs import with_settings
+from tests.support.designs import changed_all, with_settings
 from tests.support.shipped import compared
 from tests.support.storage_findings import on
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
@@ -45,6 +50,19 @@ def test_the_fullest_node_has_all_vms_of_its_site_when_its_neighbour_fails():
 
     assert (nodes, float(needed)) == ("1", pytest.approx(needed_gib, abs=0.1))
     assert max(room.pool.vcpus for room in node_loads(design)) == sum(vm.vcpus for vm in landing)
+
+
+def test_memory_that_only_a_restart_on_site_needs_is_not_put_down_to_a_lost_site():
+    """After growth, ten VMs at one site need 576 GiB and 96 vCPUs: on one node there, or on two at the other."""
+    design = build(replace(todays_blueprint(), primary=2, secondary=2, vms=10, mix=None, spread=False))
+    memory = type(design.vms[0].memory)(startup_mib=48 * 1024)
+    design = generate(changed_all(design, "vms", memory=memory, vcpus=8))
+
+    text = str(servers_conclusion(Assessment(design))).replace("\u00a0", " ")
+
+    assert "have 768 GiB so that the VMs of a failed one can restart at their own site" in text
+    assert "384 GiB would do" in text
+    assert "exceed the target with 6 vCPUs per core" in text
 
 
 def test_at_one_site_every_tier_has_about_the_same_downtime():

@@ -52,7 +52,7 @@ def test_the_article_starts_with_why_then_its_price_and_then_the_cure():
     assert variants[0] == ["2+1", "100 %", "manual, 62 min", "Met, 1 error"]
     assert text.index("We recommend 2+1") < text.index("least costly") < text.index("needs an administrator")
     assert "The primary site is lost." in text
-    assert "Add a witness at a third site, and give both sites equal votes." in text
+    assert "not included: Add a witness at a third site, and give both sites equal votes." in text
     assert {row[0]: row[-1] for row in variants}["1+1"] == "Missed: restart on site"
     assert "the primary site is lost while replication is down" in text.lower()
 

@@ -212,7 +212,7 @@ def _protection(assessment: Assessment) -> Iterator[Message]:
             msg("A write is confirmed once both sites have it."), msg("A write is confirmed once both racks have it.")
         ).in_document(design)
     if single := _unreplicated_count(design):
-        yield msg_n("{n} LUN is not replicated.", "{n} LUNs are not replicated.", single)
+        yield msg_n("{n} volume is not replicated.", "{n} volumes are not replicated.", single)
 
 
 def _unreplicated_count(design: Design) -> int:

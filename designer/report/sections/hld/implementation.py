@@ -58,8 +58,8 @@ def _conclusion(phase_count: int, all_waves: Sequence[MoveWave]) -> Message:
     )
     after_pilot = all_waves[1:]
     in_batches = msg_n(
-        "After a small pilot, the VMs move in at least {n} batch.",
-        "After a small pilot, the VMs move in at least {n} batches, the least critical first.",
+        "After a small pilot, the VMs move in {n} batch.",
+        "After a small pilot, the VMs move in {n} batches, the least critical first.",
         sum(len(wave.batches) for wave in after_pilot),
     )
     return sentences(

@@ -100,7 +100,7 @@ def _diagrams(evidence: Evidence) -> Storyboard:
             number=0,
             scene=variant_sketch(design, lettering),
             title=_title(evidence, design),
-            time=msg("{name}", name=writer_of(design).product_names(design) or "–") if differ else "",
+            time=msg("{name}", name=writer_of(design).product_names(design) or msg("No replication")) if differ else "",
             texts=_frame_texts(evidence, design),
             why="",
         )

@@ -178,7 +178,7 @@ def left_out_text(design: Design, cost: CostFigure | None) -> Message:
 def bill_note(design: Design, cost: CostFigure | None) -> Message | None:
     remarks = (
         recovery_rights_text(design),
-        msg("Transceivers, patch leads, boot drives and out-of-band management are not included.")
+        msg("Transceivers, patch panels, boot drives and out-of-band management are not included.")
         if design.switches
         else None,
         None if cost is None else msg_n("Annual costs cover {n} year.", "Annual costs cover {n} years.", cost.years),

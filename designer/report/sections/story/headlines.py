@@ -141,8 +141,8 @@ def risks_headline(assessment: Assessment) -> Message:
         return msg("One failure can lose data; other risks remain in {label}", label=label)
     if count := max((effect.planned_off_count for effect in singles), default=0):
         return msg_n(
-            "{n} VM relies on backup, and risks remain in {label}",
-            "{n} VMs rely on backup, and risks remain in {label}",
+            "In {label}, {n} VM relies on backup; other risks remain",
+            "In {label}, {n} VMs rely on backup; other risks remain",
             count,
             label=label,
         )

@@ -6,6 +6,7 @@ the test plan. So a product that adds a step or a test changes the plan too, and
 
 from collections.abc import Sequence
 
+from designer.analysis.rules.products import fitting_product
 from designer.backup.plan import backup_plan
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
@@ -80,6 +81,8 @@ def reuses_equipment(design: Design) -> bool:
 def _order(design: Design) -> ImplementationPhase:
     work = [msg("Order the parts and licences, and prepare what you provide.")]
     exit_criteria = [msg("Everything is delivered and ready for use.")]
+    if fitting := fitting_product(design):
+        work.append(msg("Have the vendor confirm {product}, and use it in every later step.", product=fitting))
     if reuses_equipment(design):
         work.append(msg("Make room on the equipment that is reused."))
         exit_criteria.append(msg("No production VM depends on a server or volume that will be set up anew."))

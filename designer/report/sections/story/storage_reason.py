@@ -46,7 +46,6 @@ def storage_reason(evidence: Evidence) -> Message | None:
     if rivals:
         parts.append(_against_rivals(chosen, rivals))
     if not rivals and not considered:
-        parts.append(None if constraint else msg("That is our choice, and not the result of a comparison."))
         parts.append(msg("No other storage product was assessed."))
     elif len(kinds) == 1:
         parts.append(msg("No other kind of storage was assessed."))

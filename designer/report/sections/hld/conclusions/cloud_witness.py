@@ -15,7 +15,7 @@ def cloud_witness_conclusion(design: Design) -> Message | None:
     """Return None where the question of a third site does not arise."""
     era = oldest_era(design)
     place = witness_place(design)
-    if era is None:
+    if not design.nodes:
         return None
     if not facts(era).cloud_witness:
         if place is not WitnessPlace.THIRD and len(voting_sites(design)) < 2:

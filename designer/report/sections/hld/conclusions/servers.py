@@ -16,11 +16,11 @@ from designer.assessment.assess import Assessment
 from designer.assessment.memory_left import shortage
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences, site_text
-from designer.base.units import percent_text
+from designer.base.units import memory_text, percent_text
 from designer.model.design import Design
 from designer.model.set_values import is_fixed
 from designer.model.value_kind import ValueKind
-from designer.planning.sizing.nodes import size_of, with_sized_nodes
+from designer.planning.sizing.nodes import fitted_node, node_needs, size_of, with_sized_nodes
 from designer.resilience.evaluation.reasons import never_running_text
 from designer.storage.racks import SiteText
 
@@ -63,6 +63,7 @@ def servers_conclusion(assessment: Assessment) -> Message:
         _room_to_grow(tightest, is_only_limit=len(limits) == 1) if has_room else None,
         *missed,
         _fullest_node(design, memory),
+        None if missed else _busiest_node(design),
         *_memory_shortage(assessment),
     )
 
@@ -96,11 +97,35 @@ def _origin(design: Design, hardest: Headroom, *, is_enough: bool) -> Message:
             failure=failure,
         )
     if is_enough and _has_derived_sizes(design):
-        return msg(
+        return _sized_for_local_restart(design) or msg(
             "The servers are sized for the hardest case, {failure}, and rounded up to a usual configuration.",
             failure=failure,
         )
     return msg("The specified servers are checked against the hardest case, {failure}.", failure=failure)
+
+
+def _sized_for_local_restart(design: Design) -> Message | None:
+    """Return None unless the servers have more memory so that a failed one's VMs can stay at their site."""
+    needs = node_needs(design, with_local_restart=False)
+    enough_mib = max(fitted_node(node, needs[node.id]).memory_mib for node in design.nodes)
+    memory_mib = max(node.memory_mib for node in design.nodes)
+    if enough_mib >= memory_mib:
+        return None
+    sizes = {"memory": memory_text(memory_mib), "enough": memory_text(enough_mib)}
+    reason = SiteText(
+        msg(
+            "The servers have {memory} so that the VMs of a failed one can restart at their own site. For the loss of "
+            "a site, which decides the cores, {enough} would do.",
+            **sizes,
+        ),
+        msg(
+            "The servers have {memory} so that the VMs of a failed one can restart in their own rack. For the loss of "
+            "a rack, which decides the cores, {enough} would do.",
+            **sizes,
+        ),
+    )
+    one_type = msg("All are of one type, so that any can replace another.") if design.cluster.same_servers else None
+    return sentences(reason.in_document(design), one_type)
 
 
 def _has_derived_sizes(design: Design) -> bool:
@@ -133,6 +158,19 @@ def _fullest_node(design: Design, average: Headroom) -> Message | None:
         lost=site_text(design.name_of(fullest.lost)),
         node=design.name_of(fullest.nodes[0]),
         figures=today_and_grown(fullest),
+    )
+
+
+def _busiest_node(design: Design) -> Message | None:
+    """Return None unless a restart takes one node above the ratio that the nodes meet together."""
+    most = design.cluster.requirements.vcpus_per_core
+    busiest = max(node_loads(design), key=lambda room: room.grown.vcpus_per_core, default=None)
+    if most is None or busiest is None or busiest.grown.vcpus_per_core <= most:
+        return None
+    return msg(
+        "Right after a failure, one server can exceed the target with {ratio} vCPUs per core. Its VMs run, but may be "
+        "slower until some are live migrated to the other servers.",
+        ratio=busiest.grown.ratio_text,
     )
 
 
