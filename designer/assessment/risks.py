@@ -10,6 +10,7 @@ from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_names import PartClass, happening
 from designer.assessment.likelihood import Likelihood
 from designer.assessment.remedies import remedy
+from designer.assessment.targets import rpo_text, rto_text
 from designer.backup.restore import restore_advice
 from designer.base.record import evolve, record
 from designer.base.texts import Message, capitalised, msg, msg_in, sentences
@@ -73,8 +74,26 @@ def remaining_risks(
         *_campus(design),
     )
     ordered = sorted(risks, key=lambda risk: -risk.harm)
-    told = [it.consequence if it.effect and it.effect.case is FailureCase.SITE else None for it in ordered]
-    return tuple(evolve(risk, is_repetition=risk.consequence in told[:at]) for at, risk in enumerate(ordered))
+    marked: list[Risk] = []
+    for risk in ordered:
+        marked.append(evolve(risk, is_repetition=any(_repeats(risk, earlier) for earlier in marked)))
+    return tuple(marked)
+
+
+def _repeats(risk: Risk, earlier: Risk) -> bool:
+    """Whether it reads as an earlier loss of a site or its array does, or differs only in an easier restore."""
+    if risk.effect is None or earlier.effect is None or earlier.effect.case is not FailureCase.SITE:
+        return False
+    if risk.consequence == earlier.consequence:
+        return True
+    restore, earlier_restore = risk.effect.left_out_restore, earlier.effect.left_out_restore
+    if risk.effect.case is not FailureCase.SITE or restore is None or earlier_restore is None:
+        return False
+    return _figures(risk.effect) == _figures(earlier.effect) and restore.gravity <= earlier_restore.gravity
+
+
+def _figures(effect: Effect) -> tuple[object, ...]:
+    return effect.down_count, effect.left_off, effect.left_out, str(rto_text(effect)), str(rpo_text(effect))
 
 
 def main_risks(risks: Sequence[Risk], count: int) -> tuple[Risk, ...]:

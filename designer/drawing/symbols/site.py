@@ -84,6 +84,8 @@ def _title_and_figures(look: SiteLook, at: Point, style: Style, lettering: Lette
     room, whole = look.width - _PADDING - at.x, title_text(look.name, look.place)
     is_down = look.health is Health.DOWN
     titles = (whole, *name_forms(look.name, lettering))
+    if look.place and has_default_name([look.name]):  # "Kolín" says more than "Secondary site"
+        titles = (whole, look.place, *titles[1:])
     title = lettering.fitting(titles if lettering.is_brief else titles[:1], style, room)
     beside = titles if is_down or look.hardware else (title,)
     figures_style = _FAILED_STYLE if is_down else _COUNTS

@@ -3,7 +3,7 @@
 import pytest
 
 from designer.analysis.caveats import Result, caveats
-from designer.assessment.assess import assess
+from designer.assessment.assess import Assessment, assess
 from designer.assessment.downtime import downtime_of
 from designer.assessment.likelihood import Likelihood
 from designer.assessment.risks import main_risks
@@ -21,7 +21,7 @@ from designer.topology.carriers import cable_routes
 from tests.support.designs import changed_all
 from tests.support.pool_designs import campus
 from tests.support.replica import replicated
-from tests.support.shipped import sample_designs
+from tests.support.shipped import sample_designs, sample_project
 
 FAILED_FAILOVER = "an automatic failover fails (assumed: 1 in 20)"
 FAILED_RESTART = "an automatic restart fails (assumed: 1 in 20)"
@@ -151,3 +151,10 @@ def test_links_on_one_route_fail_together_as_often_as_its_cable(event):
     found = per_year(design, event, PartKind.CABLE, 8751.24, 8.76)
 
     assert found == pytest.approx(1, rel=0.01)
+
+
+@pytest.mark.slow
+def test_an_array_that_differs_from_its_site_only_by_a_fresher_backup_is_not_told_again():
+    risks = Assessment(sample_project("stretch-or-replicate").designs[1]).risks
+
+    assert [str(risk.cause) for risk in risks if risk.is_repetition] == ["an array fails"]

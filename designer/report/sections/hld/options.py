@@ -76,7 +76,6 @@ def _conclusion(evidence: Evidence) -> Message:
         as_sentence(options_headline(evidence)),
         errors_sentence(chosen),
         shortfall if short else None,
-        msg("The table compares what the variants cost, and what the same failures do to each."),
     )
 
 
