@@ -15,6 +15,7 @@ _SITES = {
     SiteRole.PRIMARY: msg_in("what fails", "the primary site"),
     SiteRole.SECONDARY: msg_in("what fails", "the secondary site"),
 }
+REPLICATION_STOPS = msg("replication stops")
 _MECHANISMS = {
     Cause.NOT_CLUSTERED: msg("Only clustered VMs are restarted."),
     Cause.NO_NODE: msg("No server is left."),
@@ -50,7 +51,7 @@ class FailureWords:
     def protection_note(self, design: Design, _verdict: Verdict) -> Message | None:
         """Say what it means that the verdict leaves the data unprotected."""
         has_replica = any(kind.has_replica for kind in kinds_of(design))
-        return msg("replication stops") if has_replica else msg("redundancy reduced")
+        return REPLICATION_STOPS if has_replica else msg("redundancy reduced")
 
 
 class _OneSite(FailureWords):

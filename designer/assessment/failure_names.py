@@ -115,6 +115,8 @@ def happening(design: Design, events: Sequence[Event]) -> Message:
         clause = msg_n("{part} fails", "{part} fail", 1 + (last[0] in _PLURAL), part=names[0])
     if not earlier:
         return clause
+    if earlier == [last] and last == (PartClass.SERVER,):
+        return msg("a server fails while another is down")
     return msg("{clause} while {part} is down", clause=clause, part=class_name(design, tuple(earlier), events))
 
 

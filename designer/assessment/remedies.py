@@ -153,7 +153,7 @@ def _pool_changes(design: Design, cluster: Design) -> Iterator[tuple[Message, De
         yield msg("Use a nested mirror, which needs twice the drive space."), with_copies(4)
     yield from _quorum_changes(design, is_single=False)
     if len(cluster.nodes) == 3:
-        yield msg("Add a fourth server."), reshape(design, replace(shape_of(design), primary=4))
+        yield msg("Give the production cluster a fourth server."), reshape(design, replace(shape_of(design), primary=4))
 
 
 def _more_room(effect: Effect) -> RiskRemedy:

@@ -10,6 +10,7 @@ from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_lines import TierLine
 from designer.assessment.failure_names import event_name
 from designer.assessment.outcome_words import left_out_note, stay_off_note
+from designer.assessment.stopped_replication import lone_replicators_text
 from designer.assessment.targets import rpo_text, rto_text
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.help.role_texts import has_only_vms
@@ -38,7 +39,7 @@ def what_happens(design: Design, failure: FailureClass) -> Message:
     if effect.stopped_count:
         is_exposed = effect.needs_resync and effect.on_site_count
         exposure = msg("They are unprotected until resynchronized.") if is_exposed else None
-        return sentences(*_recoveries(design, effect), exposure)
+        return sentences(*_recoveries(design, effect), exposure, lone_replicators_text(design, worst.effects))
     running = msg("The VMs keep running.")
     if worst.io_pause_s:
         running = msg("The VMs keep running; disks pause for {time}.", time=worst.io_pause_text)
@@ -87,7 +88,7 @@ def _harm(design: Design, failure: FailureClass) -> Message:
         if example.tier is None and example.cause not in causes:
             # The table's figure is that of the worst case.
             time = rto_text(example.effect)
-            outage = msg("Outage: {time}.", time=time) if 0 < example.effect.rto_s < worst.rto_s else None
+            outage = msg("That takes only {time}.", time=time) if 0 < example.effect.rto_s < worst.rto_s else None
             others.setdefault(
                 example.cause, _in_case(design, example.effect, sentences(mechanisms[example.cause], outage))
             )

@@ -91,7 +91,7 @@ def test_an_owned_backup_exists_and_must_have_the_capacity():
 def test_without_a_policy_backup_was_not_designed():
     evidence = evidence_of(single_site(2, vms=4))
 
-    assert "Backup was not designed here: no repository is sized, and no restore is timed." in words(
+    assert "The backup system itself was not designed: no repository is sized, and no restore is timed." in words(
         backup_chapter(evidence)
     )
     assert "encrypted" not in words(outages_chapter(evidence))

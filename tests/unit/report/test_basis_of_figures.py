@@ -25,6 +25,7 @@ from designer.report.sections.hld.conclusions.cloud_witness import cloud_witness
 from designer.report.sections.hld.conclusions.servers import servers_conclusion
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.hld.servers import servers_section
+from designer.report.sections.story.told_risks import told_risks
 from tests.support.designs import changed_all, with_settings
 from tests.support.shipped import compared
 from tests.support.storage_findings import on
@@ -139,7 +140,7 @@ def test_beside_two_sites_a_campus_says_that_it_loses_a_rack():
     [
         ("activecluster", Era.W2025, "cloud mediator, if their software version supports it."),
         ("vplex-metro", Era.W2025, "we know of no cloud service for VPLEX Metro."),
-        ("vplex-metro", Era.W2012R2, "needs Windows Server 2016 or later."),
+        ("vplex-metro", Era.W2012R2, "no cloud service can stand in for a third site."),
         ("storage-replica", Era.W2016, "is down or cut off."),
     ],
 )
@@ -150,3 +151,15 @@ def test_whether_a_cloud_witness_would_do_depends_on_windows_and_the_mediator(pr
 def test_without_a_third_site_no_cloud_witness_is_discussed():
     assert cloud_witness_conclusion(single_site(2, vms=4)) is None
     assert cloud_witness_conclusion(replicated(2, 1, vms=4)) is None
+
+
+@pytest.mark.parametrize(("product", "is_exposed"), [("storage-replica", True), ("activecluster", False)])
+def test_a_lone_node_that_carries_the_replication_is_told_with_what_it_risks(product, is_exposed):
+    """Storage Replica needs a running node at each site, and arrays mirror without any."""
+    blueprint = Blueprint(2, 1, WitnessPlace.THIRD, vms=2, era=Era.W2025, storage=StorageChoice(product_named(product)))
+    evidence = evidence_of(build(blueprint))
+    chapter = text_of(outages_chapter(evidence))
+
+    assert ("whenever S1 is down" in str(told_risks(evidence.chosen.assessment).other_data_losses)) == is_exposed
+    assert ("whenever S1 is down" in chapter) == is_exposed
+    assert ("lost if the site is destroyed" in chapter) == is_exposed

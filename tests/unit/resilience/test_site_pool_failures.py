@@ -111,7 +111,7 @@ def test_waiting_is_offered_only_while_a_copy_is_left(event, is_intact):
     ("nodes", "options", "failure", "advice"),
     [
         (2, {"copies": 2}, "a server and a drive", "Use a nested mirror"),
-        (3, {}, "two servers", "Add a fourth server."),
+        (3, {}, "two servers", "Give the production cluster a fourth server."),
         (4, {"copies": 2}, "two servers", "Keep three copies"),
         (4, {"witness": WitnessPlace.NONE}, "two servers", "Add a witness."),
         (5, {}, "three servers", "Raise an alarm on the first failure"),

@@ -14,6 +14,7 @@ from designer.assessment.failure_lines import TierLine, failure_lines
 from designer.assessment.failure_names import arbiter_note
 from designer.assessment.failure_rating import rate_worst, with_missed_rto
 from designer.assessment.risk_texts import what_happens, who_stays_off
+from designer.assessment.stopped_replication import strands_current_copy
 from designer.assessment.targets import exceeds_rpo, rpo_text, rto_text
 from designer.assessment.tier_results import downtime_by_tier
 from designer.backup.restore import Restore
@@ -207,6 +208,8 @@ def _outage(design: Design, worst: WorstCase, tone: Tone) -> Cell:
 def _data(design: Design, worst: WorstCase, tone: Tone) -> Cell:
     effect = worst.lossiest
     if not effect.rpo_s:
+        if any(strands_current_copy(design, failure) for failure in worst.effects):
+            return Cell(msg_in("data", "recent writes lost if the site is destroyed"), tone)
         return Cell(msg_in("data", "kept"))
     losses = {
         DataLoss.SECONDS: msg_in("data", "seconds lost"),

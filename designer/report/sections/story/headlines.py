@@ -138,7 +138,7 @@ def risks_headline(assessment: Assessment) -> Message:
     label, singles = assessment.design.label, assessment.singles.of()
     loses_backups = assessment.site_restore is not None and not assessment.site_restore.is_possible
     if loses_backups or any(effect.rpo_s for effect in singles):
-        return msg("One failure can lose data; other risks remain in {label}", label=label)
+        return msg("In {label}, even a single failure can lose data", label=label)
     if count := max((effect.planned_off_count for effect in singles), default=0):
         return msg_n(
             "In {label}, {n} VM relies on backup; other risks remain",

@@ -2,6 +2,7 @@
 
 from designer.assessment.assess import Assessment
 from designer.assessment.risks import Risk, main_risks
+from designer.assessment.stopped_replication import lone_replicators_text
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.report.sections.by_architecture.lookup import writer_of
@@ -21,6 +22,8 @@ def told_risks(assessment: Assessment) -> ToldRisks:
     losses = []
     if causes := [risk.cause for risk in risks if risk.data_rank and risk not in told]:
         losses.append(writer_of(assessment.design).other_data_losses(causes))
+    if exposure := lone_replicators_text(assessment.design, assessment.singles.of()):
+        losses.append(exposure)
     if assessment.encryption:
         losses += [msg("Ransomware can encrypt the data."), assessment.encryption.sentence]
     return ToldRisks(told, sentences(*losses) if losses else None)

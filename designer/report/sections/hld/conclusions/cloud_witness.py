@@ -20,7 +20,7 @@ def cloud_witness_conclusion(design: Design) -> Message | None:
     if not facts(era).cloud_witness:
         if place is not WitnessPlace.THIRD and len(voting_sites(design)) < 2:
             return None
-        return msg("A cloud witness cannot stand in for a third site, because it needs Windows Server 2016 or later.")
+        return msg("In this Windows version, no cloud service can stand in for a third site.")
     if place is not WitnessPlace.THIRD:
         return _mediator(design)
     witness = msg(

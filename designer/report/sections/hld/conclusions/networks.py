@@ -1,6 +1,7 @@
 """What the network achieves: whether the VMs notice the failure of a switch, or of a link between the sites."""
 
 from designer.assessment.assess import Assessment
+from designer.assessment.by_architecture import REPLICATION_STOPS
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
 from designer.base.texts import Message, msg
@@ -28,7 +29,14 @@ def network_conclusion(assessment: Assessment) -> Message | None:
         )
     else:
         failure = SiteText(msg("one switch fails"), msg("one switch fails"))
-    if failures.io_pause_s:
+    pausing = [effect for effect in failures.effects if effect.io_pause_s]
+    if pausing and all(effect.protection_note == REPLICATION_STOPS for effect in pausing):
+        return msg(
+            "All VMs keep running when {failure}. Only if replication is cut can their disk I/O pause, for {time}.",
+            failure=failure.in_document(design),
+            time=failures.io_pause_text,
+        )
+    if pausing:
         return msg(
             "All VMs keep running when {failure}, although their disk I/O can pause for {time}.",
             failure=failure.in_document(design),
