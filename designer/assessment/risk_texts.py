@@ -69,6 +69,8 @@ def _harm(design: Design, failure: FailureClass) -> Message:
     if worst.rpo_s and worst.lossiest.splits_brain and Cause.SPLIT_BRAIN not in causes:
         causes.append(Cause.SPLIT_BRAIN)
     told = [mechanisms[cause] for cause in causes]
+    if causes == [Cause.SUSPENDED] and worst.lossiest.data_loss is DataLoss.SECONDS:
+        told.append(msg("Forcing them online discards the last writes at the other site."))
 
     most_off = _most_off(worst)
     are_kept_local = all(design.vm(vm_id).kept_local for vm_id in most_off.left_off)
@@ -88,7 +90,9 @@ def _harm(design: Design, failure: FailureClass) -> Message:
         if example.tier is None and example.cause not in causes:
             # The table's figure is that of the worst case.
             time = rto_text(example.effect)
-            outage = msg("That takes only {time}.", time=time) if 0 < example.effect.rto_s < worst.rto_s else None
+            outage = (
+                msg("In this case the outage is {time}.", time=time) if 0 < example.effect.rto_s < worst.rto_s else None
+            )
             others.setdefault(
                 example.cause, _in_case(design, example.effect, sentences(mechanisms[example.cause], outage))
             )

@@ -205,10 +205,14 @@ def three_variants() -> Project:
     one_standby = made.waiver(
         "CL05",
         (
-            "Kolín only stands in for Praha. Replication pauses while S1 is patched, so that is done outside working "
-            "hours, right after a backup.",
-            "Kolín za Prahu jen zaskakuje. Při aktualizaci S1 replikace stojí, proto se provádí mimo pracovní dobu "
-            "hned po záloze.",
+            (
+                "Kolín only stands in for Praha. Replication pauses while S1 is patched, so that is done outside working "
+                "hours, right after a backup."
+            ),
+            (
+                "Kolín za Prahu jen zaskakuje. Při aktualizaci S1 replikace stojí, proto se provádí mimo pracovní dobu "
+                "hned po záloze."
+            ),
         ),
     )
     made.add(

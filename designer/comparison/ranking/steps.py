@@ -1,10 +1,12 @@
 """The neighbours of the recommended variant by cost: what paying less would lose, and what paying more would buy."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from itertools import islice
 
 from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import case_clause, tier_miss
+from designer.assessment.effects import FailureKind
+from designer.assessment.stopped_replication import lone_replicators_text
 from designer.assessment.target_texts import the_targets_text
 from designer.base.record import record
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
@@ -55,12 +57,25 @@ def step_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
         return None
     gains = [measure.advantage(rival, first) for measure in islice(better_outcomes(rival, first), _MOST_GAINS)]
     text = msg("It {cost}. In return, it {gain}.", cost=_cost_clause(rival, first), gain=gains[0])
-    further = [msg("It also {gain}.", gain=gain) for gain in gains[1:]]
+    further = [msg("It also {gain}.", gain=gain) for gain in (*gains[1:], *_protection_gains(rival, first))]
     if recovers_better(first, rival):  # it loses something that matters more than what it buys
         lead = next(better_outcomes(first, rival)).advantage(first, rival)
         further.append(msg("But the cheaper variant {claim}.", claim=lead))
     title = msg("One step up: {label}", label=rival.design.label)
     return CostStep(rival.design.id, title, sentences(text, *further), _about_it(gains[0]))
+
+
+def _protection_gains(rival: Assessment, first: Assessment) -> Iterator[Message]:
+    """Yield what the rival does better for the data, where no row of outcomes is won by it."""
+    theirs = rival.singles.worst_case(FailureKind.SITE)
+    ours = first.singles.worst_case(FailureKind.SITE)
+    if theirs is None or ours is None or theirs.rpo_s:
+        return
+    if ours.rpo_s and theirs.recovery < ours.recovery:
+        yield msg("keeps all replicated data if a site is lost")
+    is_first_exposed = lone_replicators_text(first.design, first.singles.of()) is not None
+    if is_first_exposed and lone_replicators_text(rival.design, rival.singles.of()) is None:
+        yield msg("keeps replicating while any one server is down")
 
 
 def runner_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:

@@ -157,7 +157,7 @@ def test_without_a_third_site_no_cloud_witness_is_discussed():
 def test_a_lone_node_that_carries_the_replication_is_told_with_what_it_risks(product, is_exposed):
     """Storage Replica needs a running node at each site, and arrays mirror without any."""
     blueprint = Blueprint(2, 1, WitnessPlace.THIRD, vms=2, era=Era.W2025, storage=StorageChoice(product_named(product)))
-    evidence = evidence_of(build(blueprint))
+    evidence = evidence_of(build(replace(blueprint, no_votes=("p2",))))
     chapter = text_of(outages_chapter(evidence))
 
     assert ("whenever S1 is down" in str(told_risks(evidence.chosen.assessment).other_data_losses)) == is_exposed

@@ -152,7 +152,7 @@ def _overview(evidence: Evidence) -> Iterator[Table]:
     note = sentences(
         msg("Each row shows the worst of the failures that it names; times are estimates."),
         basis_note([variant.design for variant in comparison.assessments]),
-        msg("The best of a row is in bold."),
+        msg("The best of a row, and whatever comes close, is in bold."),
         *key_caveats(comparison),
     )
     step = ceil(len(titles) / ceil(len(titles) / _MOST_COLUMNS))

@@ -9,6 +9,7 @@ from math import inf
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
+from designer.assessment.failure_names import happening
 from designer.assessment.targets import rpo_text, rto_text
 from designer.base.texts import Message, capitalised, msg, msg_in, msg_n
 from designer.base.units import duration_text, microseconds
@@ -20,6 +21,7 @@ from designer.model.policy import FailureCase
 from designer.model.tiers import tier_of, tier_targets
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.resilience.cluster.fault_syntax import parse_target
 from designer.runbook.steps import is_plain_host
 from designer.storage.racks import SiteText, worded_for
 
@@ -137,8 +139,13 @@ def risks_headline(assessment: Assessment) -> Message:
     """Say whether a single failure loses data, which is what a client asks first."""
     label, singles = assessment.design.label, assessment.singles.of()
     loses_backups = assessment.site_restore is not None and not assessment.site_restore.is_possible
-    if loses_backups or any(effect.rpo_s for effect in singles):
-        return msg("In {label}, even a single failure can lose data", label=label)
+    if any(effect.rpo_s for effect in assessment.singles.of(FailureKind.NODE)):
+        return msg("In {label}, even a failed server can lose data", label=label)
+    if loses_backups or any(effect.rpo_s for effect in assessment.singles.of(FailureKind.SITE)):
+        return msg("In {label}, a failed server loses no data, but a lost site can", label=label)
+    if lossy := next((effect for effect in singles if effect.rpo_s), None):
+        cause = happening(assessment.design, [parse_target(lossy.event, assessment.design)])
+        return msg("In {label}, data can be lost if {cause}", label=label, cause=cause)
     if count := max((effect.planned_off_count for effect in singles), default=0):
         return msg_n(
             "In {label}, {n} VM relies on backup; other risks remain",

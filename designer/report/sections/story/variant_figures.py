@@ -27,6 +27,7 @@ from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, is_campus_among_sites, worded_for
 
 _MOST_VARIANTS = 4
+_MOST_EXTRAS = 3
 
 
 class VariantFigures:
@@ -98,7 +99,7 @@ class VariantFigures:
 def _extras_note(chosen: Assessment) -> Message:
     if bill_may_list_more(chosen):
         return msg("Items outside the bill are extra.")
-    return msg("Items such as {item} are extra.", item=left_out_of_bill(chosen)[0])
+    return msg("Items such as {item} are extra.", item=left_out_of_bill(chosen)[:_MOST_EXTRAS])
 
 
 def server_failure_cell(variant: Assessment) -> Cell:
