@@ -206,8 +206,8 @@ def three_variants() -> Project:
         "CL05",
         (
             (
-                "Kolín only stands in for Praha. Replication pauses while S1 is patched, so that is done outside working "
-                "hours, right after a backup."
+                "Kolín only stands in for Praha. Replication pauses while S1 is patched, so that is done outside "
+                "working hours, right after a backup."
             ),
             (
                 "Kolín za Prahu jen zaskakuje. Při aktualizaci S1 replikace stojí, proto se provádí mimo pracovní dobu "
@@ -346,10 +346,10 @@ def active_active() -> Project:
     made.risk(
         "risk-01",
         (
-            "The two routes may share a duct. If both are cut, one site leaves the cluster and its VMs restart.",
+            "The two routes may share a duct. If both are cut, VMs restart, and may need an administrator.",
             (
-                "Obě trasy mohou vést společným kabelovodem. Při přerušení obou jedna lokalita opustí cluster a její "
-                "VM se restartují."
+                "Obě trasy mohou vést společným kabelovodem. Při přerušení obou se VM restartují a mohou "
+                "vyžadovat zásah správce."
             ),
         ),
         ("Have the carrier confirm that the routes are diverse.", "Nechat si od operátora potvrdit oddělení tras."),
