@@ -1,6 +1,6 @@
 """Keeps the text catalogue in step with the program: extract, merge, report.
 
-python packaging/texts.py           update resources/locale/cs/geocluster.po from the sources, and compile it
+python packaging/texts.py           update resources/locale/cs/geocluster.po from the sources
 python packaging/texts.py --check   change nothing; exit 1 when a text is missing, unused or unfinished
 """
 
@@ -13,7 +13,6 @@ from typing import IO
 
 from babel.messages.catalog import Catalog
 from babel.messages.extract import extract_from_dir
-from babel.messages.mofile import write_mo
 from babel.messages.pofile import read_po, write_po
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -63,13 +62,11 @@ def merged() -> Catalog:
 
 
 def write(catalogue: Catalog) -> None:
-    """Write the PO file and the MO file that the program reads. The fixed date in the header keeps both stable."""
+    """Write the PO file. The fixed date in the header keeps it stable."""
     written = io.BytesIO()
     write_po(written, catalogue, width=0, omit_header=True, include_lineno=False)
     CATALOGUE.parent.mkdir(parents=True, exist_ok=True)
     CATALOGUE.write_bytes(HEADER.encode() + written.getvalue())
-    with CATALOGUE.with_suffix(".mo").open("wb") as compiled:
-        write_mo(compiled, current())
 
 
 def unfinished(catalogue: Catalog) -> list[str]:

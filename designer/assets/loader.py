@@ -46,6 +46,11 @@ def manual_root() -> Path:
     return _root("docs").resolve()
 
 
+def is_checkout() -> bool:
+    """Whether the program runs from its sources, and not from an installed wheel."""
+    return _root("resources").parent != _PACKAGE
+
+
 def _root(kind: str) -> Path:
     installed = _PACKAGE / f"_{kind}"
     return installed if installed.is_dir() else _PACKAGE.parent / kind

@@ -2,7 +2,7 @@
 
 from functools import cache
 
-from designer.assets.loader import resource_bytes
+from designer.assets.compiled_catalogue import compiled_catalogue
 from designer.base.texts import ENGLISH, LANGUAGES, Language, Translator
 from designer.model.defaults.names import DefaultNames, default_names_in
 
@@ -12,7 +12,7 @@ def translator(language: Language) -> Translator:
     """The translator of ``language``. English is the catalogue's key and needs no file."""
     if language == "en":
         return ENGLISH
-    return Translator(language, resource_bytes(f"locale/{language}/geocluster.mo"))
+    return Translator(language, compiled_catalogue(language))
 
 
 def others_than(language: Language) -> tuple[Translator, ...]:

@@ -1,9 +1,11 @@
 """One translator for each language, from the catalogue that ships."""
 
+import os
 from io import BytesIO
 
 from babel.messages.pofile import read_po
 
+from designer.assets.compiled_catalogue import compiled_catalogue, up_to_date_catalogue
 from designer.assets.loader import resource_bytes
 from designer.assets.translations import translator
 from designer.base.catalogue import Catalogue
@@ -24,9 +26,8 @@ def test_a_translator_is_made_once() -> None:
 
 
 def test_the_compiled_catalogue_is_current() -> None:
-    """If this fails, run packaging/texts.py."""
     source = resource_bytes("locale/cs/geocluster.po")
-    ours = Catalogue(resource_bytes("locale/cs/geocluster.mo"))
+    ours = Catalogue(compiled_catalogue("cs"))
 
     entries = [entry for entry in read_po(BytesIO(source)) if entry.id]
 
@@ -37,3 +38,16 @@ def test_the_compiled_catalogue_is_current() -> None:
             assert shown == entry.string
         else:
             assert ours.text(entry.id, entry.context or "") == entry.string
+
+
+def test_a_checkout_compiles_a_missing_or_outdated_catalogue(tmp_path):
+    source, compiled = tmp_path / "texts.po", tmp_path / "texts.mo"
+    source.write_bytes(b'msgid "Node"\nmsgstr "Uzel"\n')
+    assert Catalogue(up_to_date_catalogue(compiled)).text("Node") == "Uzel"
+
+    os.utime(compiled, (0, 0))
+    source.write_bytes(b'msgid "Node"\nmsgstr "Nod"\n')
+    up_to_date_catalogue(compiled)
+
+    assert Catalogue(compiled.read_bytes()).text("Node") == "Nod"
+    assert sorted(tmp_path.iterdir()) == [compiled, source]
