@@ -24,14 +24,8 @@ from designer.model.set_values import (
 from designer.model.tiers import tier_groups
 from designer.model.value_kind import ValueKind
 from designer.planning.repository_boxes import with_repository_boxes
-from designer.planning.sizing.capacity import (
-    movable_volumes,
-    separable_vms,
-    with_packed_volumes,
-    with_sized_arrays,
-    with_sized_drives,
-    with_sized_volumes,
-)
+from designer.planning.sizing.capacity import with_sized_arrays, with_sized_drives, with_sized_volumes
+from designer.planning.sizing.csv_packing import movable_volumes, separable_vms, with_packed_volumes
 from designer.planning.sizing.distance import with_link_distances
 from designer.planning.sizing.links import with_sized_links
 from designer.planning.sizing.nodes import node_needs, size_of, with_sized_nodes

@@ -39,6 +39,8 @@ POOL_NODES = range(2, 17)
 """The nodes of a cluster with Storage Spaces Direct at one site."""
 POOL_RESERVE_MIB = 16_384
 """The memory that a pool is assumed to take on each node (docs/model/memory.md)."""
+LOG_PREFIX = "log-"
+"""Begins the id of a log volume that was generated, and may be removed again."""
 CAMPUS_PRODUCT = next(product for product in OFFERED if isinstance(kind_for(product), CampusPool))
 STRETCH_PRODUCT = next(product for product in OFFERED if isinstance(kind_for(product), StretchedPools))
 Drives = tuple[int, int]
@@ -168,7 +170,7 @@ class _ReplicatedByNodes(StoragePlan):
         lacking = Counter(store for store, _ in groups) - Counter(lun.r1.array for lun in possible_logs(luns, vms))
         ids, logs = set(taken), []
         for store, number in lacking.items():
-            free = free_ids(f"log-{store.removeprefix('array-').removeprefix('pool-')[:40]}-", ids)
+            free = free_ids(f"{LOG_PREFIX}{store.removeprefix('array-').removeprefix('pool-')[:40]}-", ids)
             copy = LunCopy(array=store, size_gib=limits.REPLICA_LOG_GIB.value)
             logs += [LunPair(id=(key := next(free)), name=key.upper(), r1=copy) for _ in range(number)]
         return tuple(logs)

@@ -15,7 +15,7 @@ from designer.model.project import Project
 from designer.model.set_values import SIZES, ValueKey, automatic_values, with_set
 from designer.model.value_kind import ValueKind
 from designer.planning.kept_values import values_to_keep, with_kept_values
-from designer.planning.sizing.capacity import has_generated_name
+from designer.planning.sizing.csv_packing import has_generated_name
 from designer.planning.sizing.placement import may_be_controller
 from designer.requirements.out_of_date import brought_up_to_date
 

@@ -25,7 +25,7 @@ from designer.planning.arithmetic.packing import volume_size_gib
 from designer.planning.extent import inter_site_links, main_sites, node_counts
 from designer.planning.generate import generate_values
 from designer.planning.platforms import platform_of
-from designer.planning.sizing.capacity import is_independent
+from designer.planning.sizing.csv_packing import is_independent
 from designer.planning.storage_choice import (
     USUAL_VOLUMES,
     MediatorPlace,

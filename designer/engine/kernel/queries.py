@@ -126,9 +126,13 @@ def role_changes(plan: Plan, state: ClusterState, vm_id: str, node_id: str) -> t
     reached = reachable_arrays(plan.design, case.down, plan.nodes[node_id])
     luns = moved_together(plan.design, plan.vms[vm_id])
     changes = tuple(lun for lun in luns if not any(side in reached for side in case.sides(plan.luns[lun])))
-    near = any(copy.array in reached for lun in changes for copy in plan.luns[lun].copies)
-    stays = not near or leaves_volumes_behind(plan.design, plan.vms[vm_id].luns)
-    return () if changes and stays and case.carrier_of(plan.vms[vm_id], node_id) is not None else changes
+    if not changes:
+        return ()
+    reaches_other_copy = any(copy.array in reached for lun in changes for copy in plan.luns[lun].copies)
+    if reaches_other_copy and not leaves_volumes_behind(plan.design, plan.vms[vm_id].luns):
+        return changes
+    can_redirect = case.carrier_of(plan.vms[vm_id], node_id) is not None
+    return () if can_redirect else changes
 
 
 def lacks_enabler(state: ClusterState, vm_id: str, node_id: str) -> bool:

@@ -25,7 +25,7 @@ from designer.model.value_kind import ValueKind
 from designer.model.workload import ResourceGroup, ServiceRole, VirtualMachine
 from designer.planning.arithmetic.packing import apportion, balance, local_owners, memory_need_mib, starting_at, weights
 from designer.planning.arithmetic.vm_mix import is_mix
-from designer.planning.sizing.capacity import movable_volumes, set_source_sites, usable_at_both_sites
+from designer.planning.sizing.csv_packing import movable_volumes, set_source_sites, usable_at_both_sites
 from designer.planning.sizing.primary_room import PrimaryRoom, primary_outlasts_components
 from designer.planning.structure.local_vms import confined_vms, local_vms, with_confined
 from designer.replica.clusters import each_cluster
