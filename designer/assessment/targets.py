@@ -364,24 +364,24 @@ def _latency_limits(design: Design) -> Iterator[TargetCheck]:
     for product in products_of(design):
         links = design.network_links if product.protocol is None else carried_links(design)
         limit = product.max_rtt_us
-        if links and limit is not None and any(product_of(design, lun) == product for lun in mirrored):
-            rtt_us, name = max((link.rtt_us, link.name) for link in links)
-            latency = milliseconds_text(rtt_us)
-            if all(is_latency_assumed(design, link) for link in inter_site_links(design)):
-                latency = msg("{value} ({origin})", value=latency, origin=msg("assumed"))
-            is_assumed = limit.standing not in {Standing.PUBLISHED, Standing.ENTERED}
-            yield TargetCheck(
-                "latency-limit",
-                msg("Assumed latency (RTT) limit of {product}", product=product.label)
-                if is_assumed
-                else msg("Latency (RTT) limit entered for {product}", product=product.label)
-                if limit.standing is Standing.ENTERED
-                else msg("Latency (RTT) that {product} supports", product=product.label),
-                milliseconds_text(limit.value),
-                latency,
-                None if is_assumed and rtt_us <= limit.value else rtt_us <= limit.value,
-                link_text(name),
-            )
+        is_mirroring = any(product_of(design, lun) == product for lun in mirrored)
+        if limit is None or not links or not is_mirroring:
+            continue
+        rtt_us, link_name = max((link.rtt_us, link.name) for link in links)
+        latency = milliseconds_text(rtt_us)
+        if all(is_latency_assumed(design, link) for link in inter_site_links(design)):
+            latency = msg("{value} ({origin})", value=latency, origin=msg("assumed"))
+
+        is_met: bool | None = rtt_us <= limit.value
+        if limit.standing is Standing.PUBLISHED:
+            title = msg("Latency (RTT) that {product} supports", product=product.label)
+        elif limit.standing is Standing.ENTERED:
+            title = msg("Latency (RTT) limit entered for {product}", product=product.label)
+        else:
+            title = msg("Assumed latency (RTT) limit of {product}", product=product.label)
+            if is_met:
+                is_met = None  # Staying within an assumed limit proves nothing.
+        yield TargetCheck("latency-limit", title, milliseconds_text(limit.value), latency, is_met, link_text(link_name))
 
 
 def _distance(design: Design) -> Iterator[TargetCheck]:

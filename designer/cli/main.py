@@ -17,7 +17,8 @@ from designer.cli.console import Console
 from designer.cli.encoding import set_encoding
 from designer.cli.usage import PROGRAM, Options, UsageError, shortened
 
-DONE, UNFAVOURABLE, CANNOT_BE_DONE = 0, 1, 2
+DONE = 0
+CANNOT_BE_DONE = 2
 _TRACEBACK = "GEOCLUSTER_TRACEBACK"
 
 

@@ -164,9 +164,9 @@ def unchecked_prices(figure: CostFigure | None) -> Message | None:
     return msg("The total includes prices to be checked: they were entered before the part changed.")
 
 
-def money_text(amount: float, currency: str, digits: int = 0) -> Message:
+def money_text(amount: float, currency: str) -> Message:
     """An amount with cents shows them, so that printed amounts add up."""
-    number = Decimal(amount, 2 if round(amount, 2) % 1 else digits)
+    number = Decimal(amount, 2 if round(amount, 2) % 1 else 0)
     return msg("{total}\u00a0{currency}", total=number, currency=currency) if currency else msg("{value}", value=number)
 
 

@@ -5,6 +5,7 @@ and ``box_name`` translates them.
 """
 
 from designer.backup.plan import BackupPlan, Repository, backup_plan
+from designer.base.ids import replace_by_id
 from designer.model.defaults.names import REPOSITORY_NAMES
 from designer.model.design import Design
 from designer.model.surroundings import BoxIcon, ExternalBox
@@ -27,11 +28,12 @@ def with_repository_boxes(design: Design) -> Design:
     moved = {box.id for box in wanted.values() if box.id in present and box.site != present[box.id].site}
     loose_arrows = {arrow.id for arrow in design.arrows if {arrow.a, arrow.b} & gone}
     gone |= loose_arrows
+    detached_notes = [note.evolve(about=None) for note in design.notes if note.about in gone]
     others = [box for box in design.boxes if not box.is_repository and box.id not in wanted]
     return design.evolve(
         boxes=(*others, *wanted.values()),
         arrows=tuple(arrow for arrow in design.arrows if arrow.id not in gone),
-        notes=tuple(note.evolve(about=None) if note.about in gone else note for note in design.notes),
+        notes=replace_by_id(design.notes, *detached_notes),
         layout=design.layout.without(frozenset(gone | moved)),
     )
 

@@ -301,18 +301,11 @@ class _SitePools(_AtEachSite, _Unreplicated):
         self._roles = roles
 
     def pools(self, design: Design, copies: Copies, new_id: Callable[[str], str]) -> tuple[StoragePool, ...]:
-        """The chosen copies are those of the first pool. The other follows if its size is like that, or stays."""
-        first = self.mirror_nodes(*node_counts(design))
         pools = []
         for pool in super().pools(design, copies, new_id):
             site = design.site(pool.site or "")
-            nodes = len(design.nodes_in(site.id))
-            old = [other.copies for other in design.pools if other.site == site.id]
-            usual = self.usual_copies(nodes)
-            is_chosen = usual == self.usual_copies(first) and not (old and design.pools[0].copies == copies)
-            fitting = (count for count in ([copies] if is_chosen else old) if not self.copies_misfit(count, nodes))
             if site.role in self._roles:
-                pools.append(pool.evolve(copies=next(fitting, usual)))
+                pools.append(pool.evolve(copies=self._copies_at(design, site.id, copies)))
         return tuple(pools)
 
     def can_hold_copy(self, design: Design, site_id: str) -> bool:
@@ -345,6 +338,24 @@ class _SitePools(_AtEachSite, _Unreplicated):
 
     def size_misfit(self, product: StorageProduct, label: str) -> Message:
         return msg("Storage Spaces Direct needs a cluster of 2 to {most} nodes.", most=POOL_NODES[-1])
+
+    def _copies_at(self, design: Design, site_id: str, chosen: Copies) -> Copies:
+        """Return the number of copies in the site's pool. ``chosen`` is meant for the first pool.
+
+        A new choice also reaches the other pool if both have the same usual number, as in a 4+3 but not in a 3+2.
+        Otherwise a pool keeps its number. One that does not fit the nodes gives way to the usual number.
+        """
+        nodes = len(design.nodes_in(site_id))
+        usual = self.usual_copies(nodes)
+        first_pool_nodes = self.mirror_nodes(*node_counts(design))
+        is_like_first = usual == self.usual_copies(first_pool_nodes)
+        present = [pool.copies for pool in design.pools if pool.site == site_id]
+        is_new_choice = not present or design.pools[0].copies != chosen
+        candidates = [chosen] if is_like_first and is_new_choice else present
+        for copies in candidates:
+            if not self.copies_misfit(copies, nodes):
+                return copies
+        return usual
 
     def _pool_sizes(self, primary: int, secondary: int) -> list[int]:
         """A single host has its own drives, and no pool."""

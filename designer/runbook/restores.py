@@ -42,7 +42,8 @@ def restore_step(design: Design, site_id: str, stopped: Iterable[VirtualMachine]
         yield RunbookStep(msg("Notify users that no backup is within reach"), notes=(warning,), owner=StaffRole.USERS)
         return
 
-    unplanned = [vm.name for vm in design.vms_by_id(restore.vms if restore else ()) if vm.name not in planned]
+    restored_vms = design.vms_by_id(restore.vms) if restore else ()
+    unplanned = [vm.name for vm in restored_vms if vm.name not in planned]
     points = []
     if planned:
         points.append(msg("Off as planned: {vms}.", vms=", ".join(planned)))

@@ -111,7 +111,12 @@ def _link_facts(design: Design, link: NetworkLink) -> tuple[tuple[Message, Messa
     """Return ``WAN 1 Gbit/s`` and ``needs 285 Mbit/s``, with the colour that says whether the link is enough."""
     load = replica_load(design)
     needed_mbit = load.needed_mbit + inter_site_backup_mbit(design)
-    role = Role.DIM if needed_mbit <= link.rate_mbit else Role.PENDING if load.keeps_up else Role.FAILED
+    if needed_mbit <= link.rate_mbit:
+        role = Role.DIM
+    elif load.keeps_up:
+        role = Role.PENDING
+    else:
+        role = Role.FAILED
     needed = msg("needs {rate}", rate=rate_text(needed_mbit))
     return (msg("WAN {rate}", rate=rate_text(link.rate_mbit)), needed), role
 

@@ -256,10 +256,17 @@ class AddVms(DesignCommand):
     def _edit(self, design: Design) -> Design:
         first_site = new_elements.host_node(design, None).site
         in_turn = cycle(design.nodes_in(first_site))
-        wanted = [(design.node(node_id) if node_id else next(in_turn), name) for name, node_id in self.vms]
+        wanted = []
+        for name, node_id in self.vms:
+            node = design.node(node_id) if node_id else next(in_turn)
+            wanted.append((node, name))
         after = with_new(design, new_elements.new_workloads(design, wanted))
-        added = zip(after.vms[len(design.vms) :], self.vms, strict=True)
-        on_nodes = [_with_home_site(design, as_set(vm, ValueKind.NODE)) for vm, (_, node_id) in added if node_id]
+
+        added = after.vms[len(design.vms) :]
+        on_nodes = []
+        for vm, (_, node_id) in zip(added, self.vms, strict=True):
+            if node_id:
+                on_nodes.append(_with_home_site(design, as_set(vm, ValueKind.NODE)))
         after = with_element(after, *on_nodes)
         return with_volumes_at_own_site(after, after.by_id.keys() - design.by_id.keys())
 

@@ -4,7 +4,7 @@ Obstacles are determined here too, so that a move, a copy and their previews agr
 """
 
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 from math import hypot, inf
 
@@ -156,43 +156,31 @@ def free_space_for(
     A witness outside all sites also avoids the site frames, and a note avoids their headers. With two clusters,
     a witness stays out of the frame round the nodes.
     """
-    boxes, requested = bounds.boxes(design), tuple(element_ids)
-    if not copied:
-        locked = {place.element for place in design.layout.places if place.locked}
-        requested = tuple(key for key in requested if key not in locked)
-    if site_id is not None and not copied:
-        requested = bounds.with_disk(design, requested, site_id)
+    requested = tuple(element_ids) if copied else _movable(design, element_ids, site_id)
     members = {site.id: bounds.members_of(design, site.id) for site in design.sites}
+    site_of = {member: site for site, inside in members.items() for member in inside}
+
+    # A site takes its members along, so only the other symbols look for a place. A copy vacates nothing.
     carried = {member for key in requested for member in members.get(key, ())}
-    gone = frozenset() if copied else carried | set(requested)
-    homes = {member: key for key, inside in members.items() for member in inside}
-    cards = [key for key in boxes if key not in members and key not in gone]
-    loose = [key for key in cards if key not in homes]
     moving = [key for key in requested if key not in members and key not in carried]
+    vacated = set() if copied else carried | set(requested)
+    boxes = bounds.boxes(design)
+    obstacles = _Obstacles(design, boxes, members, vacated)
+
     pairs: list[tuple[Box, Box]] = []
     targets: set[str | None] = set()
     for key in moving:
-        is_note = isinstance(design.by_id[key], Note)
-        home = site_id if site_id is not None and not is_note else homes.get(key)
+        joins_site = site_id is not None and not isinstance(design.by_id[key], Note)
+        home = site_id if joins_site else site_of.get(key)
         targets.add(home)
-        if home is not None:
-            standing = [
-                boxes[member] for member in (*loose, *(member for member in members[home] if member not in gone))
-            ]
-            nodes = [boxes[node.id] for node in design.nodes_in(home) if node.id not in gone]
-            standing += (
-                [bounds.bounding_box(nodes)]
-                if design.replica and nodes and isinstance(design.by_id[key], Witness)
-                else []
-            )
-        else:
-            standing = [boxes[card] for card in cards]
-            standing += [_site_header(boxes[site]) if is_note else boxes[site] for site in members]
-        pairs += [(boxes[key], other) for other in standing]
+        avoided = obstacles.outside_sites(key) if home is None else obstacles.in_site(key, home)
+        pairs += [(boxes[key], obstacle) for obstacle in avoided]
+
+    # A site's frame counts only if all symbols go into that site.
     target = targets.pop() if len(targets) == 1 else None
     if target is None:
         return FreeSpace(pairs)
-    frame = bounds.frame_without(design, target, tuple(gone))
+    frame = bounds.frame_without(design, target, tuple(vacated))
     neighbours = [boxes[site] for site in members if site != target]
     return FreeSpace(pairs, frame=frame, block=bounds.bounding_box(boxes[key] for key in moving), neighbours=neighbours)
 
@@ -201,6 +189,47 @@ def _in_spans(spans: Sequence[tuple[int, int]], y: int) -> bool:
     """Whether the offset is inside one of the spans, which are disjoint and sorted."""
     at = bisect_left(spans, (y, y)) - 1
     return at >= 0 and y < spans[at][1]
+
+
+def _movable(design: Design, element_ids: Iterable[str], site_id: str | None) -> tuple[str, ...]:
+    """Return the symbols that are not locked, with any witness disk that follows them into the site."""
+    locked = {place.element for place in design.layout.places if place.locked}
+    unlocked = tuple(key for key in element_ids if key not in locked)
+    if site_id is None:
+        return unlocked
+    return bounds.with_disk(design, unlocked, site_id)
+
+
+class _Obstacles:
+    """What a moved symbol must avoid. ``members`` lists each site's symbols, and ``vacated`` those that move away."""
+
+    def __init__(
+        self, design: Design, boxes: Mapping[str, Box], members: Mapping[str, Sequence[str]], vacated: set[str]
+    ) -> None:
+        self._design = design
+        self._boxes = boxes
+        self._members = members
+        self._staying = {key: box for key, box in boxes.items() if key not in members and key not in vacated}
+        enclosed = set(chain.from_iterable(members.values()))
+        self._loose = [box for key, box in self._staying.items() if key not in enclosed]
+
+    def in_site(self, element_id: str, site_id: str) -> list[Box]:
+        design = self._design
+        obstacles = self._loose + self._staying_among(self._members[site_id])
+        if design.replica and isinstance(design.by_id[element_id], Witness):
+            nodes = self._staying_among(node.id for node in design.nodes_in(site_id))
+            if nodes:
+                obstacles.append(bounds.bounding_box(nodes))
+        return obstacles
+
+    def outside_sites(self, element_id: str) -> list[Box]:
+        frames = [self._boxes[site_id] for site_id in self._members]
+        if isinstance(self._design.by_id[element_id], Note):
+            return [*self._staying.values(), *map(_site_header, frames)]
+        return [*self._staying.values(), *frames]
+
+    def _staying_among(self, element_ids: Iterable[str]) -> list[Box]:
+        return [self._staying[key] for key in element_ids if key in self._staying]
 
 
 def _site_header(site: Box) -> Box:

@@ -29,11 +29,10 @@ _RUN_OUT = 1.05
 _SMALLEST_STEP = 2.0
 
 
-def joint_chart(courses: JointCourses, lettering: Lettering, width: float, height: float | None = None) -> Scene:
-    """Draw the finished chart for a document, in points. Without a height it is as low as its strips allow."""
-    if height is None:
-        strip_count = sum(bool(course.counts) for course in courses.courses)
-        height = strip_count * _PITCH_ON_PAPER + _AXIS_HEIGHT * _ON_PAPER
+def joint_chart(courses: JointCourses, lettering: Lettering, width: float) -> Scene:
+    """Draw the finished chart for a document, in points. It is as low as its strips allow."""
+    strip_count = sum(bool(course.counts) for course in courses.courses)
+    height = strip_count * _PITCH_ON_PAPER + _AXIS_HEIGHT * _ON_PAPER
     chart = RunningChart(courses, lettering, Rect(0, 0, width / _ON_PAPER, height / _ON_PAPER))
     marks = Group((*chart.axes(), *chart.curves(courses.end_us, is_finished=True)), scaling(_ON_PAPER))
     return Scene((placed("chart", (marks,), Rect(0, 0, width, height), 0),))

@@ -83,50 +83,33 @@ def volumes_on(design: Design, choice: StorageChoice, stores: Stores) -> Volumes
 
     Roles other than VMs keep their own disks. Unreplicated LUNs stay so, unless nothing was replicated before.
     """
-    used = {lun_id for vm in design.vms for lun_id in vm.luns}
-    protected = [lun for lun in design.luns if kind_of(design, lun).is_protected]
-    local = local_csvs(design)
-    protected = protected or [lun for lun in design.luns if (lun.csv or lun.id in used) and lun.id not in local]
-    replaced = _replaced(design, choice, protected)
-    plan = plan_for(stores.product)
-    logs = plan.needless_logs(design)
-    if stores.kind.has_arrays == bool(design.pools):  # the logs go with the stores that are replaced
-        logs = log_volumes(design)
-    protected_ids, sites = {lun.id for lun in protected}, _majority_sites(design)
-    kept = [
-        lun
-        if lun.id not in protected_ids
-        and (lun.arrays <= set(stores.by_site.values()) or _stays_on_array(design, lun, stores))
-        else _converted(design, lun, stores, sites.get(lun.id, ""))
-        for lun in design.luns
-        if lun.id not in replaced and lun.id not in logs
-    ]
+    # 1. Decide which volumes go, and convert the others.
+    to_protect = _volumes_to_protect(design)
+    protected_ids = {lun.id for lun in to_protect}
+    replaced = _replaced(design, choice, to_protect)
+    dropped = replaced | _dropped_logs(design, stores)
+    kept = _kept_volumes(design, stores, protected_ids, dropped)
+
+    # 2. Find a volume for each VM that loses one, or has none.
     movers = [vm for vm in design.vms if replaced.intersection(vm.luns) or (vm.is_vm and not vm.luns)]
-    taken = design.by_id.keys() - replaced - logs
-    shared = [lun for lun in kept if lun.csv and lun.id in protected_ids]
-    packer = _Packer(design, stores, replaced, taken)
+    kept_csvs = [lun for lun in kept if lun.csv and lun.id in protected_ids]
+    taken_ids = design.by_id.keys() - dropped
+    packer = _Packer(design, stores, replaced, taken_ids)
     if not stores.product.uses_csv:
-        made, homes = packer.own_luns(movers)
-    elif shared:
-        served = {site for site, store in stores.by_site.items() if any(lun.r1.array == store for lun in shared)}
-        far = (
-            []
-            if stores.kind.is_protected
-            else [vm for vm in movers if stores.home(design.node(vm.node).site) not in served]
-        )
-        made, homes = packer.onto(shared, [vm for vm in movers if vm not in far])
-        own, far_homes = packer.new_csvs(far, 1) if far else ([], {})
-        made, homes = made + own, homes | far_homes
+        packed, homes = packer.own_luns(movers)
+    elif kept_csvs:
+        packed, homes = packer.onto_reachable(kept_csvs, movers)
     else:
-        made, homes = packer.new_csvs(movers, choice.volumes)
-    changed = {lun.id: lun for lun in made}
-    kept = [changed.pop(lun.id, lun) for lun in kept]
-    luns = (*changed.values(), *kept) if stores.product.uses_csv else (*kept, *changed.values())
-    vms = tuple(
-        vm.evolve(luns=(homes[vm.id], *(key for key in vm.luns if key not in replaced))) if vm.id in homes else vm
-        for vm in design.vms
-    )
-    return Volumes(luns + plan.missing_logs(luns, vms, taken | changed.keys()), vms, replaced | logs)
+        packed, homes = packer.new_csvs(movers, choice.volumes)
+    vms = _on_new_volumes(design.vms, homes, replaced)
+
+    # 3. A packed volume is either new, or a kept one that has grown.
+    packed_by_id = {lun.id: lun for lun in packed}
+    old = {lun.id: packed_by_id.get(lun.id, lun) for lun in kept}
+    new = {lun.id: lun for lun in packed if lun.id not in old}
+    luns = (*new.values(), *old.values()) if stores.product.uses_csv else (*old.values(), *new.values())
+    logs = plan_for(stores.product).missing_logs(luns, vms, taken_ids | new.keys())
+    return Volumes(luns + logs, vms, dropped)
 
 
 def resized(lun: LunPair, size_gib: int) -> LunPair:
@@ -136,6 +119,57 @@ def resized(lun: LunPair, size_gib: int) -> LunPair:
 def enlarged(lun: LunPair, added_gib: int) -> LunPair:
     """Make room for more data, unless the volume's size is set."""
     return lun if is_fixed(lun, ValueKind.VOLUME_SIZE) else resized(lun, lun.r1.size_gib + added_gib)
+
+
+def _volumes_to_protect(design: Design) -> list[LunPair]:
+    """Return the protected volumes. If there are none, return the CSVs and used LUNs that need not stay local."""
+    protected = [lun for lun in design.luns if kind_of(design, lun).is_protected]
+    if protected:
+        return protected
+    used = {lun_id for vm in design.vms for lun_id in vm.luns}
+    local = local_csvs(design)
+    return [lun for lun in design.luns if (lun.csv or lun.id in used) and lun.id not in local]
+
+
+def _dropped_logs(design: Design, stores: Stores) -> frozenset[str]:
+    """Return the ids of the log volumes that go: all of them if arrays replace pools, or pools arrays."""
+    are_stores_replaced = stores.kind.has_arrays == bool(design.pools)
+    if are_stores_replaced:
+        return log_volumes(design)
+    return plan_for(stores.product).needless_logs(design)
+
+
+def _kept_volumes(design: Design, stores: Stores, protected_ids: set[str], dropped: frozenset[str]) -> list[LunPair]:
+    """Return the volumes that are not dropped. Those that are protected, or lose their store, are converted."""
+    sites = _majority_sites(design)
+    store_ids = set(stores.by_site.values())
+
+    def keeps_store(lun: LunPair) -> bool:
+        return lun.arrays <= store_ids or _stays_on_array(design, lun, stores)
+
+    kept = []
+    for lun in design.luns:
+        if lun.id in dropped:
+            continue
+        if lun.id in protected_ids or not keeps_store(lun):
+            kept.append(_converted(design, lun, stores, sites.get(lun.id, "")))
+        else:
+            kept.append(lun)
+    return kept
+
+
+def _on_new_volumes(
+    vms: Iterable[VirtualMachine], homes: Mapping[str, str], replaced: frozenset[str]
+) -> tuple[VirtualMachine, ...]:
+    """Give each VM that ``homes`` names that volume in place of its replaced ones."""
+    updated = []
+    for vm in vms:
+        if vm.id in homes:
+            remaining = [lun_id for lun_id in vm.luns if lun_id not in replaced]
+            updated.append(vm.evolve(luns=(homes[vm.id], *remaining)))
+        else:
+            updated.append(vm)
+    return tuple(updated)
 
 
 def _replaced(design: Design, choice: StorageChoice, protected: Sequence[LunPair]) -> frozenset[str]:
@@ -221,7 +255,26 @@ class _Packer:
         luns = [lun.evolve(name=names[lun.id]) if lun.id in names else lun for lun in luns]
         return luns, {vm.id: lun.id for lun, group in zip(luns, members, strict=True) for vm in group}
 
-    def onto(self, csvs: Sequence[LunPair], vms: Sequence[VirtualMachine]) -> _Packed:
+    def onto_reachable(self, csvs: Sequence[LunPair], vms: Sequence[VirtualMachine]) -> _Packed:
+        """Put the VMs on these CSVs. Without replication, the VMs of a site that has none of them get a new one."""
+        stores = self._stores
+        if stores.kind.is_protected:
+            return self._onto(csvs, vms)
+        sources = {lun.r1.array for lun in csvs}
+        near, far = [], []
+        for vm in vms:
+            site_id = stores.home(self._design.node(vm.node).site)
+            if stores.by_site[site_id] in sources:
+                near.append(vm)
+            else:
+                far.append(vm)
+        grown, homes = self._onto(csvs, near)
+        if not far:
+            return grown, homes
+        new, far_homes = self.new_csvs(far, 1)
+        return grown + new, homes | far_homes
+
+    def _onto(self, csvs: Sequence[LunPair], vms: Sequence[VirtualMachine]) -> _Packed:
         """Add the VMs to existing CSVs, which grow by their size."""
         site_of = {store: site for site, store in self._stores.by_site.items()}
         sites = [self._stores.home(site_of.get(lun.writable_array, "")) for lun in csvs]

@@ -45,6 +45,7 @@ def join_verdicts(
     evaluate: _Evaluate,
 ) -> Verdict:
     """Evaluate one instant with the evaluator of a single cluster. A race within a site takes its default ending."""
+    # 1. Evaluate each cluster alone.
     clusters = clusters_of(design)
     at_primary = in_cluster(clusters.primary, instant) + lent_witness_loss(clusters, instant)
     at_standby = in_cluster(clusters.standby, instant)
@@ -52,32 +53,33 @@ def join_verdicts(
     standby = evaluate(clusters.standby, (at_standby,), before.clusters[1])
     down = before.down.plus(newly_down(design, before.down, instant))
     local = {vm.vm: vm for vm in (*primary.vms, *standby.vms)}
+
+    # 2. Fail over what stays down at the primary, except the VMs that are planned to stay off.
     off = {vm.vm for vm in local.values() if vm.stays_down or vm.never_ran}
     planned = {vm_id for vm_id in not_failed_over(clusters, down, off) if local[vm_id].stays_down}
     primary = replace(primary, vms=with_uncovered(primary.vms, planned))
     local |= {vm.vm: vm for vm in primary.vms if vm.uncovered}
     loss = DataLoss.NONE if sends_last_changes(clusters, down) else DataLoss.INTERVAL
     moved = _failed_over(clusters, before, primary, standby, loss=loss)
-    vms = tuple(local[vm.id] for vm in design.vms)
-    vms = tuple(moved.get(vm.vm, vm) for vm in (map(worst_of, earlier, vms) if earlier else vms))
+    vms = _joined_vms(clusters, earlier, local, moved)
 
-    uncovered = _uncovered(clusters, local, fails_over=any(vm.started for vm in moved.values()))
-    vms = with_uncovered(vms, uncovered)
-
+    # 3. Find the replicas that become stale: a crash spoils a VM's log, and a lost or slow link leaves it behind.
     logged = clusters.copied if replica_load(design).log_limit_percent else ()
     crashed = {vm.id for vm in logged if _restarts_after_crash(local[vm.id], before, primary.after)}
     crashed -= moved.keys()
-    after = joined_condition(design, down, (primary.after, standby.after))
     running = {vm.id for vm in clusters.copied if vm.id not in moved and primary.after.node_of(vm.id)}
+    joined = joined_condition(design, down, (primary.after, standby.after))
     link_mbit = replica_mbit(design, down)
-    is_on_backup = bool(running) and 0 < link_mbit < replica_mbit(design)
-    after = replace(after, backup_mbit=link_mbit if is_on_backup and not moved else before.backup_mbit)
-    is_outrun = is_on_backup and not replace(replica_load(design), link_mbit=link_mbit).keeps_up
-    behind = running if is_outrun else running - protected_vms(clusters, after)
+    is_on_backup_link = bool(running) and 0 < link_mbit < replica_mbit(design)
+    is_link_too_slow = is_on_backup_link and not replace(replica_load(design), link_mbit=link_mbit).keeps_up
+    behind = running if is_link_too_slow else running - protected_vms(clusters, joined)
+
+    # 4. Record the condition from which the next failure starts.
     after = replace(
-        after,
-        vms=after.places_after({vm_id: verdict.node for vm_id, verdict in moved.items()}),
+        joined,
+        vms=joined.places_after({vm_id: verdict.node for vm_id, verdict in moved.items()}),
         stale=before.stale | crashed | behind,
+        backup_mbit=link_mbit if is_on_backup_link and not moved else before.backup_mbit,
     )
     resync_due = tuple(vm.id for vm in clusters.replicated if vm.id in crashed)
 
@@ -96,6 +98,22 @@ def join_verdicts(
     quorum = primary.quorum if primary.quorum.standings else standby.quorum
     verdict = summed_up(vms, quorum, after, reason=deferred(explain), unprotected=bool(after.stale or moved))
     return replace(as_outage_if_all_off(design, verdict), resync_due=resync_due)
+
+
+def _joined_vms(
+    clusters: Clusters, earlier: tuple[VmVerdict, ...], local: Mapping[str, VmVerdict], moved: Mapping[str, VmVerdict]
+) -> tuple[VmVerdict, ...]:
+    """Return each VM's verdict: that of its failover, or else the worst that it has had in its own cluster."""
+    verdicts = []
+    for position, vm in enumerate(clusters.design.vms):
+        if vm.id in moved:
+            verdicts.append(moved[vm.id])
+        elif earlier:
+            verdicts.append(worst_of(earlier[position], local[vm.id]))
+        else:
+            verdicts.append(local[vm.id])
+    fails_over = any(verdict.started for verdict in moved.values())
+    return with_uncovered(tuple(verdicts), _uncovered(clusters, local, fails_over=fails_over))
 
 
 def _failed_over(

@@ -74,13 +74,11 @@ def evaluate_in_turn(design: Design, instants: Sequence[Instant], verdict_of: Ca
     return evaluate(design, instants) if first.branches else _evaluate_from(design, first.after, rest, first.vms)
 
 
-def evaluate_vms(
-    design: Design, before: Condition, instant: Instant, earlier: tuple[VmVerdict, ...] = ()
-) -> tuple[VmVerdict, ...]:
+def evaluate_vms(design: Design, before: Condition, instant: Instant) -> tuple[VmVerdict, ...]:
     """Return only the VMs' verdicts, without settling, path pauses, explanation or the other ending of a race."""
     if design.replica is not None:
-        return _evaluate_from(design, before, (instant,), earlier).vms
-    return recover_vms(*apply_instant(design, before, instant), earlier)
+        return _evaluate_from(design, before, (instant,), ()).vms
+    return recover_vms(*apply_instant(design, before, instant))
 
 
 def recover_vms(case: Case, quorum: Quorum, earlier: tuple[VmVerdict, ...] = ()) -> tuple[VmVerdict, ...]:

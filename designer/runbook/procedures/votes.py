@@ -7,6 +7,7 @@ back for that time, and P2 votes in place of P1 while P1 is maintained.
 
 from collections.abc import Iterable, Iterator
 
+from designer.base.ids import replace_by_id
 from designer.base.texts import Message, msg, msg_n
 from designer.model.design import Design
 from designer.model.node import Node
@@ -134,7 +135,8 @@ def _reserve_voters(design: Design, losses: Instant) -> list[Node]:
     reserve = [node for node in design.nodes if not node.votes and node.id not in lost]
     if not reserve:
         return []
-    restored = design.evolve(nodes=tuple(node.evolve(votes=1) if node in reserve else node for node in design.nodes))
+    voters = [node.evolve(votes=1) for node in reserve]
+    restored = design.evolve(nodes=replace_by_id(design.nodes, *voters))
     is_safer = len(_critical_nodes(restored, losses)) < len(_critical_nodes(design, losses))
     return reserve if is_safer else []
 
