@@ -127,7 +127,7 @@ class Design(Frozen):
     is_proposal: bool = False
     """True while it is as Propose variants made it, apart from facts, prices and layout. The next one replaces it."""
     orders_by_need: bool = False
-    """Whether arrays and switches are ordered by today's rules (docs/sizing.md). An earlier design keeps its bill."""
+    """Whether arrays and switches are ordered by need (docs/model/sizes.md). An earlier design keeps its bill."""
 
     @model_validator(mode="after")
     def _validate(self) -> Self:

@@ -1,4 +1,4 @@
-"""The CPU use and the used disk space that an inventory measured (docs/sizing.md).
+"""The CPU use and the used disk space that an inventory measured (docs/model/sizes.md).
 
 Sizing starts from what the VMs are given, and measurements never make hardware smaller. But the nodes that survive a
 failure need at least the cores that their VMs keep busy: 144 busy cores and 20 % growth ask for 172.8 cores, however

@@ -1,4 +1,4 @@
-"""The one function that generates a design's automatic values (docs/sizing.md).
+"""The one function that generates a design's automatic values (docs/model/sizes.md).
 
 A design holds three things: the client's facts, the variant's choices, and the values that the architect has set.
 ``generate`` works out the rest from those: where the VMs and their disks go, and every automatic size, link figure and

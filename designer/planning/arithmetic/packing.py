@@ -1,7 +1,7 @@
 """Distribute VMs over sites, nodes and volumes, and size nodes, volumes, drives and links for them.
 
 The functions take plain values, so they serve a generated design, a changed one and an imported inventory alike. All
-margins are assumptions (docs/sizing.md).
+margins are assumptions (docs/model/sizes.md).
 """
 
 from collections import defaultdict

@@ -6,5 +6,5 @@ memory and CPUs that it needs after growth and the worst failure, but a node wit
 
 Read ``generate`` first, for the order. The steps are in ``votes``, ``placement``, ``distance``, ``capacity`` (volumes
 and drives), ``nodes`` and ``links``. The other modules work out what is needed, and change no design. The formulas are
-in docs/sizing.md.
+in docs/model/sizes.md.
 """

@@ -1,4 +1,4 @@
-"""The memory and CPUs with which the nodes run their VMs after growth and the worst failure (docs/sizing.md).
+"""The memory and CPUs with which the nodes run their VMs after growth and the worst failure (docs/model/sizes.md).
 
 Sizing first works out a node's *need*: its share of the VMs on the nodes that survive, with the margins for growth and
 headroom. It then rounds the need up to a usual server. For example, a 3+2 cluster has two nodes left when it loses its
