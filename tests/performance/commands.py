@@ -32,7 +32,7 @@ COMMANDS = {
 """With their options."""
 PROPOSE = "import part.csv -o proposed.geocluster --nodes auto --storage activecluster,hyper-v-replica,none"
 DESIGNS = {
-    "sample": "samples --copy active-active .",
+    "sample": "samples --copy active-active . --force",
     "iscsi": "new iscsi.geocluster --nodes 3+3 --vms 120 --witness cloud --storage activecluster --san iscsi",
     "replica": "new replica.geocluster --nodes 3+3 --vms 120 --era 2022 --witness third --storage hyper-v-replica",
     "sparse": "new sparse.geocluster --nodes 16+16 --vms 100 --era 2022 --witness cloud",
@@ -40,15 +40,11 @@ DESIGNS = {
     "imported": "import inventory.csv -o imported.geocluster",
     "sized": "import inventory.csv -o sized.geocluster --nodes 10+10,14+14",
     "proposal": "",
+    "export": f"{PROPOSE} --network converged",
+    "slides": "samples --copy active-active . --force",
 }
 """The command that makes each. The earlier commit runs it, so that both programs can open the file."""
-_THOUSAND_VMS = {"failures": 0.7, "compare": 0.5, "report": 0.5}
-AIMS = {
-    "sample": {"compare": 0.5, "report": 0.65},
-    "imported": _THOUSAND_VMS,
-    "sized": _THOUSAND_VMS,
-    "proposal": {"import": 0.7},
-}
+AIMS = {"export": {"export": 0.6}, "slides": {"report": 0.6}, "imported": {"report": 0.8}}
 """Against the baseline. Everything else, and everything against another commit, must be no slower."""
 
 
@@ -124,6 +120,13 @@ def jobs(design: str, only: list[str], folder: Path, earlier: Path) -> dict[str,
     if design == "proposal":
         write_inventory(folder / "part.csv", 250)
         return {"import": PROPOSE}
+    if design == "export":
+        write_inventory(folder / "part.csv", 500)
+        generate(design, folder, earlier)
+        return {"export": "export proposed.geocluster -o handover"}
+    if design == "slides":
+        generate(design, folder, earlier)
+        return {"report": "report active-active.geocluster -o slides.pptx"}
     project = generate(design, folder, earlier)
     return {name: f"{name} {project} {COMMANDS[name]}" for name in only}
 

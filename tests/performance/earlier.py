@@ -11,8 +11,8 @@ import tarfile
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-BASELINE = "de2d0cab"
-"""Release 0.5.0, against which the aims of docs/performance.md are set."""
+BASELINE = "fc4ec5d6"
+"""Release 0.6.0, against which the benchmarks' aims are set."""
 NO_SLOWER = 1.2
 """Two runs of the same code differ by up to this factor."""
 

@@ -9,9 +9,8 @@ from pathlib import Path
 from statistics import median_low
 
 from tests.performance.commands import PAIRS, PROPOSE, measure, show, write_inventory
-from tests.performance.earlier import ROOT, unpack
+from tests.performance.earlier import BASELINE, ROOT, unpack
 
-RELEASE = "fc4ec5d6"
 ANY_STORAGE = "import part.csv -o proposed.geocluster --nodes auto --storage any"
 AIM = 3
 
@@ -20,7 +19,7 @@ def main() -> int:
     pairs = []
     with tempfile.TemporaryDirectory() as temporary:
         folder = Path(temporary)
-        earlier = unpack(RELEASE, folder)
+        earlier = unpack(BASELINE, folder)
         write_inventory(folder / "part.csv", 250)
         for _ in range(PAIRS):
             before = measure(earlier, PROPOSE, folder)

@@ -4,7 +4,7 @@ Most steps take a design and return it with one kind of value generated. They le
 architect has set, or a size of equipment that the client owns. For example, ``with_sized_nodes`` gives each node the
 memory and CPUs that it needs after growth and the worst failure, but a node with 768 GiB typed in keeps that memory.
 
-Read ``generate`` first, for the order. The steps are in ``votes``, ``placement``, ``distance``, ``capacity`` (volumes
-and drives), ``nodes`` and ``links``. The other modules work out what is needed, and change no design. The formulas are
-in docs/model/sizes.md.
+Read ``generate`` first, for the order. The steps are in ``votes``, ``placement``, ``distance``, ``csv_packing``,
+``capacity`` (volumes and drives), ``nodes`` and ``links``. The other modules work out what is needed, and change no
+design. The formulas are in docs/model/sizes.md.
 """

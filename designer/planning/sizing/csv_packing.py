@@ -1,4 +1,4 @@
-"""Put the VMs on CSVs (docs/sizing.md).
+"""Put the VMs on CSVs (docs/model/sizes.md).
 
 Generated CSVs are *interchangeable*: they are counted anew and filled evenly. Such a CSV belongs to a site if only
 that site can write to it, or if Windows moves its VMs there, and then it holds only that site's VMs. For example, with
