@@ -6,6 +6,7 @@ from enum import StrEnum
 
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.lookups import ordered_gib
+from designer.backup.connection import repository_ports_text
 from designer.backup.plan import Repository, backup_plan
 from designer.base.grouping import group_by
 from designer.base.record import record
@@ -342,7 +343,10 @@ def backup_parts(design: Design) -> Iterator[BomItem]:
 
     for spec, alike in group_by(plan.repositories, specification).items():
         # What the client owns may as well be a NAS or a cloud service.
-        title = with_details(msg("Backup repository") if owned else REPOSITORY_TITLE, *repository_details(spec))
+        if owned:
+            title = with_details(msg("Backup repository"), *repository_details(spec))
+        else:
+            title = with_details(REPOSITORY_TITLE, *repository_details(spec), repository_ports_text(plan))
         subjects = tuple(repository.id for repository in alike)
         sites = tuple(repository.site or "" for repository in alike)
         yield BomItem(_repository_kind(spec), PartGroup.BACKUP, title, len(alike), subjects, owned=owned, sites=sites)

@@ -12,6 +12,8 @@ from designer.model.workload import VirtualMachine
 from designer.runbook.steps import RunbookStep, StaffRole
 from designer.runbook.tiers import backup_names, tier_count
 
+_NOT_ASSESSED = msg("The backup, and the time and capacity for a restore, are not assessed.")
+
 
 def repository_name(design: Design, repository: Repository) -> Message:
     """The name follows "to" or "from"; both take the genitive in Czech."""
@@ -55,7 +57,7 @@ def restore_step(design: Design, site_id: str, stopped: Iterable[VirtualMachine]
     if restore:
         notes.append(_restore_text(design, restore))
     elif backup_plan(design) is None:
-        notes.append(msg("The backup, and the time and capacity for a restore, are not assessed."))
+        notes.append(_NOT_ASSESSED)
     count = len(planned) + len(unplanned)
     yield RunbookStep(
         msg_n("Restore {n} VM from backup if needed", "Restore {n} VMs from backup if needed", count),
@@ -68,6 +70,7 @@ def restore_step(design: Design, site_id: str, stopped: Iterable[VirtualMachine]
 def restore_notes(design: Design) -> Iterator[Message]:
     """Describe the restore after each single failure that needs one."""
     if backup_plan(design) is None:
+        yield _NOT_ASSESSED
         return
     for effect in single_effects(design).of():
         if effect.restore:

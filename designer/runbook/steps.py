@@ -240,6 +240,7 @@ NETWORK_DEVICES = msg("the switches, routers and firewalls")
 
 FORCE_QUORUM = msg("Force quorum")
 FORCE_STORAGE = msg("Recover storage and VMs manually")
+RESTORE = msg("Restore from backup")
 UNPLANNED, PARTIAL = msg("Unplanned failover"), msg("Partial failover")
 """Titles of the procedures that others refer to."""
 

@@ -16,6 +16,7 @@ from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
 from designer.base.grouping import group_by
+from designer.base.ids import natural_key
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.set_values import is_fixed
@@ -45,6 +46,8 @@ def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_node
 
     # 1. Choose sites. A VM that gets none here may go to any of its possible owners.
     site_by_vm = _required_sites(design, movable)
+    controller_sites = _controller_sites(design, site_by_vm)
+    site_by_vm |= controller_sites
     confined = confined_vms(design)
     if confined and primary_outlasts_components(design):
         if confined == local_vms(design):
@@ -56,7 +59,7 @@ def with_balanced_vms(design: Design, movable: Collection[str], *, on_equal_node
 
     # 2. Choose nodes, first for the VMs with the least choice. The sort is stable, so it keeps the order of the loads.
     vms = [design.vm(vm_id) for vm_id in loads]
-    vms.sort(key=lambda vm: (len(_possible_owners(design, vm)), vm.home_site is None))
+    vms.sort(key=lambda vm: (len(_possible_owners(design, vm)), vm.home_site is None, vm.id not in controller_sites))
     balancer = _NodeBalancer(design, on_equal_nodes=on_equal_nodes)
     placed = {}
     for vm in vms:
@@ -75,6 +78,7 @@ def confinable_vms(design: Design) -> set[str]:
     if not any(is_from_backup(design, vm) for vm in design.vms) or not primary_outlasts_components(design):
         return set()
     site_by_vm = _required_sites(design, movable_volumes(design))
+    site_by_vm |= _controller_sites(design, site_by_vm)
     confinable = PrimaryRoom(design, _with_owner_sites(design, site_by_vm)).confinable()
     return confinable - {group.vm for group in design.groups if _is_set_for_both_sites(design, group)}
 
@@ -201,6 +205,26 @@ def _required_sites(design: Design, movable: Collection[str]) -> dict[str, str]:
         elif not can_change_site or not design.cluster.spreads_vms:
             site_by_vm[vm.id] = design.node(vm.node).site
     return site_by_vm
+
+
+def _controller_sites(design: Design, site_by_vm: Mapping[str, str]) -> dict[str, str]:
+    """Give each site without a domain controller one of those that are free to move. Return their sites by VM id."""
+    controllers = [vm for vm in design.vms if may_be_controller(vm) and not _may_stay_local(design, vm)]
+    if len(controllers) < 2:
+        return {}
+    settled = _with_owner_sites(design, site_by_vm)
+    served_site_ids = {settled[vm.id] for vm in controllers if vm.id in settled}
+    unserved_site_ids = [
+        site.id for site in design.sites if design.nodes_in(site.id) and site.id not in served_site_ids
+    ]
+    controllers.sort(key=lambda vm: natural_key(vm.sort_name or vm.name))
+    free_ids = [vm.id for vm in controllers if vm.id not in settled]
+    return dict(zip(free_ids, unserved_site_ids, strict=False))
+
+
+def _may_stay_local(design: Design, vm: VirtualMachine) -> bool:
+    """Whether its tier, or the architect, lets the VM do without the second site."""
+    return is_from_backup(design, vm) or (vm.kept_local and is_fixed(vm, ValueKind.SECOND_COPY))
 
 
 def _with_owner_sites(design: Design, site_by_vm: Mapping[str, str]) -> dict[str, str]:

@@ -42,11 +42,13 @@ from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
 from designer.resilience.evaluation.single_failures import worse_ending
 from designer.resilience.evaluation.verdict import Verdict
+from designer.runbook.by_architecture.choice import procedures_of
+from designer.runbook.dialect import dialect_of
 from designer.runbook.recovery import recovery_procedures
+from designer.runbook.steps import RESTORE
 from designer.storage.failover_table import LOSS_RANK, DataLoss
 from designer.topology.carriers import cable_routes, runs_on_host_fabrics
-
-_RESTORE = msg("Restore from backup")
+from designer.topology.down import Down
 
 
 @record
@@ -86,7 +88,7 @@ def recovery_section(variant: AnalysedDesign, *, opening: tuple[Block, ...] = ()
                 rows.append((title, result.outcome, result.outage, result.data_lost, result.procedure))
                 title = ""
     if encryption := variant.assessment.encryption:
-        procedure = _RESTORE if encryption.survives else "–"
+        procedure = RESTORE if encryption.survives else "–"
         rows.append((Cell(ENCRYPTED, strong=True), encryption.sentence, *encryption_cells(encryption), procedure))
     columns = (
         Column(msg("Failure"), share=3),
@@ -117,7 +119,7 @@ def failure_list(variant: AnalysedDesign) -> Table:
             )
     if encryption := variant.assessment.encryption:
         outage, data_lost = encryption_cells(encryption)
-        procedure = _RESTORE if encryption.survives else "–"
+        procedure = RESTORE if encryption.survives else "–"
         title = Cell(ENCRYPTED, strong=True)
         rows.append((title, encryption.sentence, outage, "", data_lost, "0", procedure, encryption.explanation))
     columns = (
@@ -156,16 +158,27 @@ def _effects(variant: AnalysedDesign) -> Iterator[tuple[FailureGroup, FailureRow
 
 
 def _procedure(design: Design, verdict: Verdict, effect: Effect) -> Text:
-    """Name the procedures that start the VMs which wait for an administrator or a repair."""
+    """Name the procedures that start the VMs which wait for an administrator or a repair, or that end a partition."""
     is_restored = effect.covered_restore is not None and effect.covered_restore.is_possible
     if is_restored and not effect.waiting_count:
-        return _RESTORE
+        return RESTORE
     if not effect.waiting_count:
+        if partition := _partition_procedure(design, worse_ending(verdict)):
+            return partition
         return writer_of(design).repair_procedure if effect.outcome is Outcome.O else "–"
     titles = tuple(recovery_procedures(design, worse_ending(verdict)))
     return (
         reduce(lambda first, then: msg("{first}, then {second}", first=first, second=then), titles) if titles else "–"
     )
+
+
+def _partition_procedure(design: Design, verdict: Verdict) -> Message | None:
+    """Return its title if every IP link between the sites has failed, and nothing but links."""
+    down = verdict.after.down
+    is_cut = down.links.issuperset(link.id for link in design.network_links)
+    if is_cut and down == Down(links=down.links):
+        return procedures_of(design, dialect_of(design)).partition_title()
+    return None
 
 
 def _failures_table(variant: AnalysedDesign) -> Table:
@@ -176,7 +189,7 @@ def _failures_table(variant: AnalysedDesign) -> Table:
         if (row := group.rows[0]) is not None:
             rows.extend(_explained_rows(variant.design, group, row, leaves_off=leaves_off))
     if encryption := variant.assessment.encryption:
-        outcome = _RESTORE if encryption.survives else msg("Nothing is sure to survive")
+        outcome = RESTORE if encryption.survives else msg("Nothing is sure to survive")
         left_off = ("",) if leaves_off else ()
         title = Cell(ENCRYPTED, strong=True)
         rows.append((title, outcome, *encryption_cells(encryption), *left_off, encryption.explanation))
@@ -248,10 +261,10 @@ def _left_out_result(line: TierLine) -> _Result:
     effect = line.effect
     outcome = Cell(line.named(left_out_note(len(effect.left_out), effect.planned_off_count)), Tone.CAUTION)
     if restore := effect.left_out_restore:
-        return _Result(outcome, *restore_cells(restore), _RESTORE if restore.is_possible else "–")
+        return _Result(outcome, *restore_cells(restore), RESTORE if restore.is_possible else "–")
     if line.is_restored:
         lost = msg_in("loss of data", "since the last backup")
-        return _Result(outcome, Cell(msg("until restored")), Cell(lost), _RESTORE)
+        return _Result(outcome, Cell(msg("until restored")), Cell(lost), RESTORE)
     loss = DataLoss.POSSIBLE if effect.loses_only_copy else DataLoss.NONE
     return _Result(outcome, Cell(outage_text(None)), Cell(DATA_LOSS[loss]), "–")
 

@@ -7,6 +7,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.help.network_names import networks_text
 from designer.model.design import Design
 from designer.model.link import NetworkRole, ReplicationLink
+from designer.model.site import SiteRole
 from designer.model.witness import WitnessKind
 from designer.planning.network.cables import BETWEEN_SITES, Cable, CableUse, cables_of, device_names
 from designer.planning.network.fabrics import FABRICS, PortKind, san_ports
@@ -46,6 +47,8 @@ def fault_method(design: Design, losses: Instant) -> Message:
     kind = losses[0].kind
     if kind is LossKind.WITNESS and design.witness is not None:
         return _WITNESS_METHODS.get(design.witness.kind, msg("Stop sharing the witness folder."))
+    if kind is LossKind.SITE and design.site(losses[0].id).role is SiteRole.THIRD:
+        return msg("Block the traffic from this design's equipment to that site at the firewalls.")
     steps = tuple(_on_switches(design, losses)) if design.switches else ()
     if steps:
         return sentences(*steps)

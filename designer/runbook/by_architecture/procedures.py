@@ -59,6 +59,10 @@ class DesignProcedures(ABC):
     def building(self) -> Iterator[RunbookProcedure]:
         yield with_backup_step(build(self.design, self.dialect), self.design)
 
+    def partition_title(self) -> Message | None:
+        """Name the procedure for a cluster that failed links have split, if the design has one."""
+        return None
+
     @abstractmethod
     def trials(self) -> tuple[AcceptanceTest, ...]: ...
 

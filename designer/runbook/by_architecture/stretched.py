@@ -17,12 +17,19 @@ from designer.runbook.by_architecture.procedures import NO_FAILOVER, DesignProce
 from designer.runbook.procedures import maintenance, power
 from designer.runbook.procedures.building import trials_of
 from designer.runbook.procedures.forcing import WHEN_QUORUM, WHEN_STORAGE, quorum_procedure, storage_procedure
-from designer.runbook.procedures.incident import link_failure_procedure, secondary_loss_procedure, take_over
+from designer.runbook.procedures.incident import (
+    link_failure_procedure,
+    link_failure_title,
+    secondary_loss_procedure,
+    take_over,
+)
 from designer.runbook.procedures.moving import failback_procedure, planned_migration_procedure
+from designer.runbook.procedures.restoring import WHEN_RESTORE, plans_restores, restore_procedure
 from designer.runbook.procedures.votes import give_votes_back, remove_votes_again
 from designer.runbook.steps import (
     FORCE_QUORUM,
     FORCE_STORAGE,
+    RESTORE,
     AcceptanceTest,
     RunbookProcedure,
     RunbookStep,
@@ -51,6 +58,7 @@ class StretchedProcedures(DesignProcedures):
 
     def operating(self) -> Iterator[RunbookProcedure]:
         yield from self._failovers()
+        yield from restore_procedure(self.design)
         if self._is_operated:
             yield maintenance.stretched_maintenance(self.design, self.dialect)
             yield power.shutdown_procedure(self.design, self.dialect)
@@ -58,10 +66,17 @@ class StretchedProcedures(DesignProcedures):
 
     def outline(self) -> Iterator[ProcedureOutline]:
         yield from self._failover_outline()
+        if plans_restores(self.design):
+            yield ProcedureOutline(RESTORE, WHEN_RESTORE)
         if self._is_operated:
             yield ProcedureOutline(maintenance.MAINTAIN, maintenance.WHEN_MAINTAIN)
             yield ProcedureOutline(power.SHUTDOWN, power.WHEN_SHUTDOWN)
             yield ProcedureOutline(power.COLD_START, power.WHEN_COLD_START)
+
+    def partition_title(self) -> Message | None:
+        if self._ends and copies_any_data(self.design) and cut_of(self.design):
+            return link_failure_title(self._ends)
+        return None
 
     def _failovers(self) -> Iterator[RunbookProcedure]:
         design, dialect, ends = self.design, self.dialect, self._ends
@@ -104,7 +119,7 @@ class StretchedProcedures(DesignProcedures):
             yield _site_loss_outline(design, site)
         if cut := cut_of(design):
             yield ProcedureOutline(
-                msg("Link failure between {home} and {other}", home=home, other=other),
+                link_failure_title(ends),
                 worded_for(
                     SiteText(
                         msg("When both sites run but cannot reach each other."),

@@ -79,6 +79,10 @@ def secondary_loss_procedure(design: Design, ends: SitePair, dialect: Dialect, b
     return replace(procedure, word="LossSecondary", about=about, steps=(*procedure.steps, *returning))
 
 
+def link_failure_title(ends: SitePair) -> Message:
+    return msg("Link failure between {home} and {other}", home=ends.home.name, other=ends.other.name)
+
+
 def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> RunbookProcedure:
     """Build the procedure for a partition between the sites, up to the restored links."""
     loss, kinds = back.loss, storage_steps(design)
@@ -113,7 +117,7 @@ def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, bac
         *return_steps(design, dialect, stopped, back),
         health_check_step(design),
     )
-    title = msg("Link failure between {home} and {other}", home=ends.home.name, other=ends.other.name)
+    title = link_failure_title(ends)
     return RunbookProcedure("Cut", title, (loss.verdict.reason,), steps, loss.verdict.outage_us or None)
 
 

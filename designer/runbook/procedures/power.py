@@ -16,6 +16,7 @@ from designer.model.products import mediator_of
 from designer.model.reference.limits import STARTS_WITHOUT_DIRECTORY
 from designer.model.witness import WitnessKind
 from designer.model.workload import ServiceRole, VirtualMachine
+from designer.planning.sizing.placement import may_be_controller
 from designer.resilience.cluster.admission import in_start_order
 from designer.resilience.failover.options import has_enabler
 from designer.runbook import cmdlets
@@ -45,7 +46,6 @@ WHEN_COLD_START = msg("After a full shutdown.")
 
 _SOURCES = ("S585", "S60")
 _GROUPS = RunbookCommand("Get-ClusterGroup")
-_NAME_SERVICES = frozenset({ServiceRole.DOMAIN_CONTROLLER, ServiceRole.DNS, ServiceRole.DOMAIN_CONTROLLER_AND_DNS})
 
 
 def shutdown_procedure(design: Design, dialect: Dialect) -> RunbookProcedure:
@@ -85,8 +85,12 @@ def _directory_condition(design: Design) -> Iterator[Message]:
         yield msg("A domain controller runs outside the cluster; this Windows version needs it to start the cluster.")
 
 
-def _name_servers(design: Design) -> list[VirtualMachine]:
-    return [vm for vm in design.vms if vm.service_role in _NAME_SERVICES]
+def name_servers(design: Design) -> list[VirtualMachine]:
+    return [vm for vm in design.vms if _is_name_server(vm)]
+
+
+def _is_name_server(vm: VirtualMachine) -> bool:
+    return may_be_controller(vm) or vm.service_role is ServiceRole.DNS
 
 
 def _stop_roles(design: Design, dialect: Dialect) -> RunbookStep:
@@ -95,7 +99,7 @@ def _stop_roles(design: Design, dialect: Dialect) -> RunbookStep:
     points = [msg("First stop the applications that must be stopped in a certain order.")]
     if roles := [group.name for group in design.groups if not design.vm(group.vm).is_vm]:
         lines.append(cmdlets.for_each(roles, "Stop-ClusterGroup -Name $_"))
-    last = tuple(vm.name for vm in _name_servers(design))
+    last = tuple(vm.name for vm in name_servers(design))
     if dialect.knows_hyper_v_cmdlets:
         lines.append("$Guests = Get-ClusterNode | ForEach-Object { Get-VM -ComputerName $_.Name }")
         if last:
@@ -191,7 +195,7 @@ def _power_on(design: Design) -> Iterator[RunbookStep]:
             runs_on=EVERY_ARRAY,
         )
     points = []
-    if local := tuple(vm.name for vm in _name_servers(design) if design.group_of(vm.id) is None):
+    if local := tuple(vm.name for vm in name_servers(design) if design.group_of(vm.id) is None):
         points.append(msg("Start the domain controllers and DNS servers that are not clustered: {vms}.", vms=local))
     if any(has_enabler(design, group) for group in design.groups):
         points.append(msg("The Cluster Enabler service runs on every node."))
@@ -244,9 +248,9 @@ def _start_volumes(design: Design) -> Iterator[RunbookStep]:
 
 
 def _start_roles(design: Design) -> RunbookStep:
-    ordered = sorted(in_start_order(design, design.vms), key=lambda vm: vm.service_role not in _NAME_SERVICES)
+    ordered = sorted(in_start_order(design, design.vms), key=lambda vm: not _is_name_server(vm))
     groups = [group for vm in ordered if (group := design.group_of(vm.id)) is not None]
-    first = tuple(vm.name for vm in _name_servers(design))
+    first = tuple(vm.name for vm in name_servers(design))
     return RunbookStep(
         msg("Start the VMs"),
         (cmdlets.start_groups(groups),) if groups else (),

@@ -13,11 +13,12 @@ from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.forcing import START_VOLUMES, forcing_steps
 from designer.runbook.procedures.maintenance import local_maintenance
+from designer.runbook.procedures.restoring import plans_restores, restore_procedure
 from designer.runbook.products.by_kind import storage_steps
-from designer.runbook.restores import restore_notes
 from designer.runbook.steps import (
     FORCE_QUORUM,
     FORCE_STORAGE,
+    RESTORE,
     RunbookCommand,
     RunbookProcedure,
     RunbookStep,
@@ -49,6 +50,7 @@ def local_procedures(design: Design, dialect: Dialect, cautions: StandbyCautions
         yield _quorum(design, dialect, cautions)
     if clusters[0].vms:
         yield _storage(design, clusters[0], cautions)
+    yield from restore_procedure(design)
 
 
 def _repair(clusters: Sequence[Design]) -> tuple[RunbookStep, ...]:
@@ -109,16 +111,18 @@ def _storage(design: Design, cluster: Design, cautions: StandbyCautions) -> Runb
     """A role that was stopped on purpose is Offline, not Failed, and is left to the administrator."""
     failed = RunbookCommand("Get-ClusterGroup | Where-Object { $_.State -eq 'Failed' } | Start-ClusterGroup")
     volumes = (START_VOLUMES,) if any(lun.csv for lun in cluster.luns) else ()
+    if_lost = msg("If data is lost, restore the VMs from a backup.")
+    if plans_restores(design):
+        if_lost = msg("If data is lost, continue with “{procedure}”.", procedure=RESTORE)
     steps = (
         RunbookStep(
             msg("Restore the power, the storage and its paths"),
             seen=msg("Every running node sees all its disks."),
             points=(
                 *(point for kind in storage_steps(cluster) for point in kind.restart_points),
-                msg("If data is lost, restore the VMs from a backup."),
+                if_lost,
                 *cautions.before_starting,
             ),
-            notes=tuple(restore_notes(design)),
             owner=StaffRole.STORAGE,
             is_condition=True,
         ),

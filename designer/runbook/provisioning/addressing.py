@@ -76,7 +76,12 @@ def _live_routing_step(design: Design, idle: list[Network]) -> Iterator[RunbookS
             if not site_links(design)
             else msg("Every gateway answers from the other site, and with any one switch or router turned off."),
             points=points,
-            notes=(msg("Two devices share each address by VRRP or a similar protocol."),),
+            notes=(
+                msg("Two devices share each address by VRRP or a similar protocol."),
+                msg(
+                    "Each also needs an address of its own in that subnet; take one that the address plan leaves free."
+                ),
+            ),
             owner=StaffRole.NETWORK,
             runs_on=NETWORK_DEVICES,
         )

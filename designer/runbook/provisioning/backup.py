@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
+from designer.backup.connection import connection_text
 from designer.backup.plan import BackupPlan, backup_plan
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design
@@ -36,6 +37,8 @@ def _points(design: Design, plan: BackupPlan) -> Iterator[Message]:
         "Make the backups there immutable for {n} days.",
         policy.immutable_days,
     )
+    install = None if policy.owned else msg("Install and connect the repositories, and install the backup software.")
+    yield sentences(install, connection_text(design))
     for repository in plan.repositories:
         name = repository_name(design, repository)
         if repository.is_copy:

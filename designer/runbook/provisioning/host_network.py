@@ -8,6 +8,7 @@ from designer.base.units import rate_text
 from designer.help.network_names import name_service_texts
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.model.node import Node
 from designer.model.switch import Port, Teaming
 from designer.planning.network.hosts import STANDARD_MTU, HostAdapter, HostNetwork, host_networks
 from designer.planning.network.qos import QOS_SOURCE, traffic_classes
@@ -37,7 +38,7 @@ def host_network_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep
     hosts = host_networks(design)
     if not hosts:
         return
-    ports = ((host.node.name, _port(design, port)) for host in hosts for port in host.node.ports)
+    ports = ((host.node.name, _port(design, host.node, port)) for host in hosts for port in host.node.ports)
     yield RunbookStep(
         msg("Name the nodes and their ports"),
         points=(*merged(ports), *_preparation(design)),
@@ -48,10 +49,15 @@ def host_network_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep
     yield from _scripted_steps(design, hosts) if dialect.knows_hyper_v_cmdlets else _manual_steps(design, hosts)
 
 
-def _port(design: Design, port: Port) -> Message:
+def _port(design: Design, node: Node, port: Port) -> Message:
+    on_card = [other for other in node.ports if other.card == port.card]
     return sentences(
         msg(
-            "{port} is a port of {rate} on card {card}.", port=port.name, rate=rate_text(port.rate_mbit), card=port.card
+            "{port} is port {number} of card {card}, at {rate}.",
+            port=port.name,
+            number=on_card.index(port) + 1,
+            rate=rate_text(port.rate_mbit),
+            card=port.card,
         ),
         msg("It is cabled to {switch}.", switch=design.name_of(port.switch)) if port.switch else None,
     )
@@ -67,17 +73,16 @@ def _preparation(design: Design) -> Iterator[Message]:
         yield msg("If the driver has a DCBX mode, set it so that the host is in charge.")
 
 
-def _team_notes(hosts: Sequence[HostNetwork], text: str) -> Iterator[Message]:
+def _team_notes(design: Design, hosts: Sequence[HostNetwork], text: str) -> Iterator[Message]:
     yield from (_AT_CONSOLE, _AGAIN)
     if all(host.node.os is Era.W2025 for host in hosts):
         yield _NO_ATC
     if "-MinimumBandwidthWeight" in text:
         yield msg("The bandwidth weights are proposals. They apply only while the team is congested.")
     if "Set-NetAdapter " in text:
-        yield msg(
-            "If a driver refuses -VlanID, leave that port untagged and make the VLAN native on its switch port. A port "
-            "with RoCE must be tagged, because the tag carries its priority."
-        )
+        yield msg("If a driver refuses -VlanID, leave that port untagged and make the VLAN native on its switch port.")
+        if traffic_classes(design):
+            yield msg("A port with RoCE must be tagged, because the tag carries its priority.")
 
 
 def _scripted_steps(design: Design, hosts: Sequence[HostNetwork]) -> Iterator[RunbookStep]:
@@ -86,7 +91,7 @@ def _scripted_steps(design: Design, hosts: Sequence[HostNetwork]) -> Iterator[Ru
         msg("Create the team, the virtual switch and the adapters"),
         (on_each(hosts, lines.team_lines), adapters),
         msg("Get-NetAdapter lists every enabled adapter as Up."),
-        tuple(_team_notes(hosts, adapters)),
+        tuple(_team_notes(design, hosts, adapters)),
         points=merged(_driver_teams(host for host in hosts if host.teaming is Teaming.VENDOR)),
     )
     yield from _console_step(

@@ -8,7 +8,7 @@ from designer.base.texts import Message, msg, msg_n, sentences, site_text
 from designer.base.units import exact_duration_text, memory_text, milliseconds_text, rate_text
 from designer.help.choice_labels import name_of_choice
 from designer.model.addresses import Subnet
-from designer.model.array import Array, LunPair, ReplicationMode
+from designer.model.array import Array, ArrayFamily, LunPair, ReplicationMode
 from designer.model.defaults.names import link_text
 from designer.model.design import Design
 from designer.model.drives import drive_text
@@ -262,8 +262,11 @@ _WITNESS_MIB = 1024
 
 def _array(design: Design, array: Array) -> Message:
     site = design.site(array.site)
+    model: Message | str = array.model
+    if array.family is not ArrayFamily.OTHER:
+        model = msg("{value} ({origin})", value=model, origin=name_of_choice(array.family))
     return sentences(
-        msg("{model} ({family}) at {site}.", model=array.model, family=name_of_choice(array.family), site=site.name),
+        msg("{model} at {site}.", model=model, site=site.name),
         msg("Storage processors: {n}.", n=array.storage_processors)
         if design.uses_iscsi
         else msg("Storage processors: {n}. SAN fabrics: {fabrics}.", n=array.storage_processors, fabrics=site.fabrics),

@@ -19,7 +19,6 @@ from designer.planning.network.fabrics import (
 from designer.planning.network.qos import QOS_SOURCE, traffic_classes
 from designer.planning.network.routing import has_ring
 from designer.planning.network.switch_ports import SwitchPorts, switch_ports
-from designer.replica.clusters import local_pools
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.steps import NETWORK_DEVICES, DesignSchedule, RunbookStep, StaffRole
 
@@ -108,7 +107,7 @@ def _loop_prevention(design: Design, cluster: Design) -> Iterator[Message]:
         )
     elif cluster.peer_links:
         yield msg("Before you connect the uplinks, make each switch and its peer an MLAG pair.")
-    if local_pools(design) and not cluster.arrays:
+    if not cluster.arrays:
         yield msg(
             "Keep spanning tree on as a safeguard, also towards the core network. Make the ports to nodes edge ports."
         )

@@ -4,6 +4,7 @@ import pytest
 
 from designer.assets.translations import translator
 from designer.model.design import Design
+from designer.model.tiers import is_from_backup
 from designer.runbook.assemble import assemble
 from designer.runbook.writers.markdown import markdown
 from designer.runbook.writers.script import script
@@ -25,6 +26,8 @@ def test_a_sample_has_a_runbook(design: Design) -> None:
     runbook = assemble(design)
 
     expected = TWO_CLUSTERS if design.replica else ONE_SITE if design.is_single_site else STRETCHED
+    if design.cluster.requirements.backup or any(is_from_backup(design, vm) for vm in design.vms):
+        expected = expected.replace("Return", "Return Restore") if expected == STRETCHED else f"{expected} Restore"
     assert " ".join(procedure.word for procedure in runbook.procedures) == expected
     text, code = markdown(runbook, translator("cs")), code_of(script(runbook, translator("cs")))
     assert all(node.name in text for node in design.nodes)

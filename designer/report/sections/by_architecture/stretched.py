@@ -311,11 +311,18 @@ def _paths(design: Design) -> Iterator[Message]:
 
 def _records(design: Design) -> Message | None:
     """Say how long DNS delays clients, where an address changes in a failover."""
-    point, clients = design.cluster.access_point, _client_networks(design)
+    clients = _client_networks(design)
     if not clients:
         return None
     if all(network.stretched for network in clients):
         return msg("No address changes in a failover, so DNS does not delay clients.")
+    has_only_vms = all(vm.is_vm for vm in design.vms)
+    scope = msg("This affects only the cluster's management name, not the names of the VMs.") if has_only_vms else None
+    return sentences(_registration(design), scope)
+
+
+def _registration(design: Design) -> Message:
+    point = design.cluster.access_point
     ttl = exact_duration_text(point.host_record_ttl_s * US_PER_S)
     if point.register_all_addresses:
         return msg(

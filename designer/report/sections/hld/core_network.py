@@ -9,6 +9,7 @@ from designer.analysis.figures.replication_link import (
     needed_rate_text,
     rack_loads,
 )
+from designer.backup.connection import connection_text
 from designer.backup.plan import backup_need_text
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, sentences
@@ -34,7 +35,7 @@ def core_network_blocks(design: Design) -> tuple[Block, ...]:
     """Return the decisions and the table of the client's part; nothing without switches."""
     if not design.switches:
         return ()
-    needs = (*_uplinks(design), *_routing(design), *_circuits(design), *_backup_line(design), *_services(design))
+    needs = (*_uplinks(design), *_routing(design), *_circuits(design), *_backup(design), *_services(design))
     columns = (Column(msg("Item"), least=105), Column(msg("Requirement"), share=3))
     return (
         Facts((*_gateways(design), (msg("Loop prevention"), sentences(*_loop_prevention(design))))),
@@ -68,7 +69,7 @@ def client_topics(design: Design) -> Iterator[_Row]:
         source = msg("Between the sites") if is_own_fibre(design) else msg("From the carrier")
         yield SiteText(source, msg("Between the racks")).in_document(design), text
     yield from _latency(design)
-    yield from _backup_line(design)
+    yield from _backup(design)
     if design.switches:
         uplinks = Counter(cable.rate_mbit for cable in cables_of(design) if cable.use is CableUse.UPLINK)
         ports = tuple(msg("{n} × {rate}", n=count, rate=rate_text(rate)) for rate, count in uplinks.items())
@@ -94,9 +95,9 @@ def _needs(design: Design, rounded: Callable[[float], Message]) -> Iterator[Mess
             yield msg("Storage traffic needs {rate}.", rate=rounded(load.total_mbit))
 
 
-def _backup_line(design: Design) -> Iterator[_Row]:
-    if text := backup_line_text(design):
-        yield msg("Backup"), text
+def _backup(design: Design) -> Iterator[_Row]:
+    if text := connection_text(design):
+        yield msg("Backup"), sentences(text, backup_line_text(design))
 
 
 def _latency(design: Design) -> Iterator[_Row]:

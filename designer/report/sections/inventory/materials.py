@@ -176,11 +176,13 @@ def left_out_text(design: Design, cost: CostFigure | None) -> Message:
 
 
 def bill_note(design: Design, cost: CostFigure | None) -> Message | None:
+    has_carrier = any(link.switches for link in design.network_links) and not is_own_fibre(design)
     remarks = (
         recovery_rights_text(design),
         msg("Transceivers, patch panels, boot drives and out-of-band management are not included.")
         if design.switches
         else None,
+        msg("Nor are the leads from the switches to the carrier's equipment.") if has_carrier else None,
         None if cost is None else msg_n("Annual costs cover {n} year.", "Annual costs cover {n} years.", cost.years),
         None if cost is None else missing_prices(design, cost),
         unchecked_prices(cost),

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import replace
 
+from designer.backup.connection import connection_text
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import rate_text
 from designer.model.design import Design
@@ -126,8 +127,8 @@ def _schedule(design: Design, *, compact: bool) -> Table:
         Column(msg("Speed"), Align.RIGHT),
         Column(msg("Purpose"), share=2),
     )
-    note = sentences(*_array_notes(design), _SERIES if len(rows) < len(cables) else None)
-    return Table(msg("Cable schedule"), columns, tuple(rows), note if design.arrays or len(rows) < len(cables) else "")
+    notes = (*_array_notes(design), _SERIES if len(rows) < len(cables) else None, connection_text(design))
+    return Table(msg("Cable schedule"), columns, tuple(rows), sentences(*notes) if any(notes) else "")
 
 
 def _array_notes(design: Design) -> Iterator[Message]:
@@ -181,7 +182,11 @@ def _switch_ports(design: Design) -> Table:
         alike[ports.needs, ports.ranges, switches[ports.switch].mtu].append(switches[ports.switch].name)
     rows = tuple(
         (
-            Cell(msg("all switches") if len(names) == len(switches) else ", ".join(names), strong=True, capital=True),
+            Cell(
+                msg("all Ethernet switches") if len(names) == len(switches) else ", ".join(names),
+                strong=True,
+                capital=True,
+            ),
             ranges,
             _PEERS[needs.use],
             ", ".join(map(str, needs.vlans)) or "–",

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
+from designer.assessment.site_link import route_priority_text
 from designer.base.grouping import multimap
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import percent_text, rate_text
@@ -106,7 +107,9 @@ def _guests(design: Design) -> Text:
 def _qos(design: Design) -> Block:
     classes = traffic_classes(design)
     if not classes:
-        return Paragraph(_without_roce(design), label=msg("{title}.", title="QoS"))
+        return Paragraph(
+            sentences(_without_roce(design), route_priority_text(design)), label=msg("{title}.", title="QoS")
+        )
     rows = tuple(
         (
             Cell(_TRAFFIC[kind.traffic], strong=True),
@@ -128,6 +131,7 @@ def _qos(design: Design) -> Block:
             "Microsoft's guidance for Azure Local."
         ),
         *citations((QOS_SOURCE,)),
+        route_priority_text(design),
     )
     return Table(msg("Traffic classes (QoS)"), columns, rows, note)
 
@@ -136,4 +140,4 @@ def _without_roce(design: Design) -> Message:
     if any(network.rdma is Rdma.IWARP for network in design.networks):
         text = msg("Priority flow control and ETS are optional for iWARP, and this design does not use them.")
         return sentences(text, *citations((QOS_SOURCE,)))
-    return msg("No network uses RDMA, so the design needs no priority flow control or ETS.")
+    return msg("No network uses RDMA, so the ports to the nodes need no priority flow control or ETS.")

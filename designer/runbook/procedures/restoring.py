@@ -1,0 +1,97 @@
+"""The restore from backup, which is the same in every architecture. It names no product, and so has no commands."""
+
+from collections.abc import Iterator
+
+from designer.backup.encryption import encryption_of
+from designer.backup.plan import backup_plan
+from designer.base.texts import Message, msg, sentences
+from designer.model.design import Design
+from designer.model.tiers import is_from_backup
+from designer.runbook.procedures.power import name_servers
+from designer.runbook.restores import repository_name, restore_notes
+from designer.runbook.steps import RESTORE, RunbookProcedure, RunbookStep, StaffRole
+from designer.runbook.tiers import order_note
+
+WHEN_RESTORE = msg("When no usable copy of a VM's disks is left, or the data is encrypted.")
+
+
+def plans_restores(design: Design) -> bool:
+    """Whether the design has a backup policy, or a tier that relies on a backup."""
+    return backup_plan(design) is not None or any(is_from_backup(design, vm) for vm in design.vms)
+
+
+def restore_procedure(design: Design) -> Iterator[RunbookProcedure]:
+    if not plans_restores(design):
+        return
+    decide = RunbookStep(
+        msg("Decide to restore"),
+        points=(
+            msg("The data cannot be recovered soon enough by a repair or a failover."),
+            msg("The owners of the VMs accept the loss of all changes since the chosen restore point."),
+            msg("Backup jobs are paused, so that no restore point expires."),
+        ),
+        notes=(*restore_notes(design), _encryption_note(design)),
+        owner=StaffRole.LEAD,
+        is_condition=True,
+    )
+    rebuild = RunbookStep(
+        msg("Rebuild the volumes"),
+        seen=msg("The nodes that will run the VMs have enough free memory and disk space."),
+        points=(
+            msg("Repair or replace the lost hardware, unless the rest has room."),
+            msg("Repeat the build steps for the lost nodes and volumes only. Never format a volume that has survived."),
+        ),
+        owner=StaffRole.STORAGE,
+        is_condition=True,
+    )
+    restore = RunbookStep(
+        msg("Restore and start the VMs"),
+        seen=msg("Every VM is running."),
+        points=(
+            *_source_points(design),
+            *_order_points(design),
+            msg("If a VM was restored from backup, keep its original off and away from the network."),
+        ),
+        owner=StaffRole.STORAGE,
+        runs_on=msg("the backup server"),
+    )
+    protect = RunbookStep(
+        msg("Protect the restored VMs"),
+        seen=msg("The first backup has completed without errors."),
+        points=(
+            msg("Repeat the build steps that configure and protect these VMs."),
+            msg("Have their owners check the data, and resume the backup jobs."),
+        ),
+    )
+    yield RunbookProcedure("Restore", RESTORE, (WHEN_RESTORE,), (decide, rebuild, restore, protect))
+
+
+def _encryption_note(design: Design) -> Message:
+    advice = msg(
+        "If the data is encrypted, first isolate the nodes and the backups, clean or reinstall the nodes, and change "
+        "the passwords. Choose a restore point from before the attack, and check it off the network."
+    )
+    encryption = encryption_of(design)
+    return sentences(advice, encryption.sentence if encryption else None)
+
+
+def _source_points(design: Design) -> Iterator[Message]:
+    plan = backup_plan(design)
+    if plan is None:
+        return
+    yield msg(
+        "Unless the first step names another source, restore from {repository}.",
+        repository=repository_name(design, plan.repository),
+    )
+    for fallback in filter(None, (plan.copy, plan.offline_media)):
+        yield msg("If that backup is lost, restore from {repository}.", repository=repository_name(design, fallback))
+    encryption = encryption_of(design)
+    if encryption and encryption.restore and encryption.restore.source:
+        protected = repository_name(design, encryption.restore.source)
+        yield msg("After an attack, restore from {repository}.", repository=protected)
+
+
+def _order_points(design: Design) -> Iterator[Message]:
+    if first := tuple(vm.name for vm in name_servers(design)):
+        yield msg("If no domain controller or DNS server is running, begin with {vms}.", vms=first)
+    yield from order_note(design, design.vms)

@@ -1,0 +1,96 @@
+"""The low-level design gives a builder what it refers to, and speaks of nothing that the design lacks."""
+
+from functools import cache
+
+import pytest
+
+from designer.backup.connection import repository_ports_text
+from designer.backup.plan import backup_plan
+from designer.base.texts import ENGLISH
+from designer.costs.parts import backup_parts
+from designer.model.backup import CopyPlace
+from designer.report.sections.failures import failure_list
+from designer.report.sections.hld.core_network import client_topics, core_network_blocks
+from designer.report.sections.lld.cabling import cabling_section
+from designer.runbook.assemble import assemble
+from designer.runbook.outline import outline
+from designer.runbook.writers.markdown import markdown
+from tests.support.tiers import STANDARD, TEST, tiered
+from tests.support.unstretched import replicated, single_site
+from tests.unit.report.test_backup_documents import backed_up, evidence_of, plain, words
+from tests.unit.report.test_low_level import switched
+
+RESTORE = "Restore from backup"
+
+
+@cache
+def on_arrays():
+    return assemble(backed_up(switched(), copy_place=CopyPlace.SECONDARY))
+
+
+@cache
+def on_pools():
+    return assemble(switched("s2d-stretch"))
+
+
+def one_site():
+    return assemble(backed_up(single_site(2, vms=2)))
+
+
+def two_clusters_without_a_policy():
+    design = tiered(replicated(2, 2, vms=2), (STANDARD, slice(1)), (TEST, slice(1, 2)))
+    return assemble(design.evolve(vms=tuple(vm.evolve(replicated=vm.tier != "Test") for vm in design.vms)))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("make", "expected"),
+    [
+        (on_arrays, RESTORE),
+        (on_pools, "Link failure between the primary site and the secondary site"),
+        (one_site, RESTORE),
+        (two_clusters_without_a_policy, RESTORE),
+    ],
+)
+def test_every_procedure_of_the_failure_table_exists(make, expected):
+    runbook = make()
+    named = set()
+    for *_, procedures, _ in failure_list(evidence_of(runbook.design).chosen).rows:
+        named.update(title.removesuffix(" (HVSTANDBY)") for title in plain(procedures).split(", then "))
+    named.discard("–")
+
+    assert expected in named
+    assert named <= {plain(procedure.title) for procedure in runbook.procedures if procedure.steps}
+    assert named <= {plain(procedure.title) for procedure in outline(runbook.design)}
+
+
+@pytest.mark.parametrize(("mb_s", "count", "gbit"), [(100, 2, 1), (1000, 2, 10), (1001, 2, 25), (15_000, 3, 100)])
+def test_a_repository_has_ports_for_the_restore_rate_and_a_spare(mb_s, count, gbit):
+    """At 80 % load, each Gbit/s carries 100 MB/s."""
+    plan = backup_plan(backed_up(single_site(2, vms=2), restore_mb_s=mb_s))
+
+    assert plain(repository_ports_text(plan)) == f"{count} × Ethernet at {gbit} Gbit/s"
+
+
+@pytest.mark.slow
+def test_every_output_connects_the_repositories():
+    design = on_arrays().design
+    duties = plain(*(text for _, text in client_topics(design)))
+    step = plain(*on_arrays().procedures[0].steps[-1].points)
+
+    assert all("2 × Ethernet at 10 Gbit/s" in plain(part.title) for part in backup_parts(design))
+    for text in (duties, step, words(core_network_blocks(design)[-1]), words(cabling_section(design))):
+        assert "2 × Ethernet at 10 Gbit/s" in text
+        assert "management network at 5 Gbit/s. The copy must be routed over" in text
+
+
+@pytest.mark.slow
+def test_encrypted_data_is_restored_from_the_immutable_copy():
+    assert "After an attack, restore from the repository at the secondary site." in markdown(on_arrays(), ENGLISH)
+
+
+@pytest.mark.slow
+def test_the_runbook_names_only_what_the_design_has():
+    assert "nodes and arrays" not in markdown(on_pools(), ENGLISH)
+    for absent in ("RoCE", "(Other)", "Third site. Cut the power"):
+        assert absent not in markdown(on_arrays(), ENGLISH)
