@@ -34,7 +34,7 @@ def run(design: Design, scenario: Scenario, *, checks_invariants: bool = True) -
     broken: list[Violation] = []
     state = start
     for step in simulation.steps():
-        _shorten_interrupted(steps, state, step)
+        shorten_interrupted(steps, state, step)
         if checks_invariants:
             broken += simulation.violations(state, step)
         steps.append(step)
@@ -86,6 +86,42 @@ def iterate(design: Design, scenario: Scenario) -> Iterator[Step]:
     yield from _simulation(design, scenario).steps()
 
 
+class EventLoop:
+    """Handles the events of a single cluster in order. A further scenario goes on where the last one ended."""
+
+    def __init__(self, plan: Plan, start: ClusterState) -> None:
+        self.now_us = 0
+        self._plan = plan
+        self._state = start
+        self._next_n = 1
+        self._agenda = EventQueue(due_at_start(start))
+
+    def steps(self, scenario: Scenario) -> Iterator[Step]:
+        agenda = self._agenda
+        schedule = Schedule(self._plan, scenario, agenda)
+        if scenario.movement and scenario.movement.kind is MovementKind.PLANNED_FAILOVER:
+            raise replica_needed(self._plan.design)
+        idle: set[tuple[int, Event]] = set()  # evaluations that found nothing to do in this state
+        while self._next_n <= STEP_LIMIT:
+            schedule.enter_due(self._state, self.now_us)
+            if not agenda:
+                return
+            entry = agenda.take()
+            self.now_us = entry.time_us
+            if (self.now_us, entry.event) in idle:
+                continue
+            effect = react(self._plan, self._state, entry, self._next_n)
+            if effect.state is not self._state:
+                idle.clear()
+            elif isinstance(entry.event, EvaluateStorage | EvaluateGroups) and not (effect.steps or effect.calls):
+                idle.add((self.now_us, entry.event))
+            self._state = effect.state
+            for call in effect.calls:
+                agenda.enter(call.time_us, call.priority, call.event, call.cause)
+            self._next_n += len(effect.steps)
+            yield from effect.steps
+
+
 class _OneCluster:
     """One run of a design that is a single cluster."""
 
@@ -94,7 +130,7 @@ class _OneCluster:
         self._scenario = scenario
 
     def steps(self) -> Iterator[Step]:
-        return _steps(self.plan, self.start, self._scenario)
+        return EventLoop(self.plan, self.start).steps(self._scenario)
 
     def planned_off(self, end: ClusterState) -> set[str]:
         return off_as_planned(self.plan.design, self.plan.down(end), beyond_recovery(self.plan, end))
@@ -168,34 +204,7 @@ def _was_interrupted(vm: VmState, result: RunOutcome) -> bool:
     return paused or vm.restarted or vm.condition is not VmCondition.RUNNING
 
 
-def _steps(plan: Plan, start: ClusterState, scenario: Scenario) -> Iterator[Step]:
-    agenda = EventQueue(due_at_start(start))
-    schedule = Schedule(plan, scenario, agenda)
-    if scenario.movement and scenario.movement.kind is MovementKind.PLANNED_FAILOVER:
-        raise replica_needed(plan.design)
-    state, next_n, now = start, 1, 0
-    idle: set[tuple[int, Event]] = set()  # evaluations that found nothing to do in this state
-    while next_n <= STEP_LIMIT:
-        schedule.enter_due(state, now)
-        if not agenda:
-            return
-        entry = agenda.take()
-        now = entry.time_us
-        if (now, entry.event) in idle:
-            continue
-        effect = react(plan, state, entry, next_n)
-        if effect.state is not state:
-            idle.clear()
-        elif isinstance(entry.event, EvaluateStorage | EvaluateGroups) and not (effect.steps or effect.calls):
-            idle.add((now, entry.event))
-        state = effect.state
-        for call in effect.calls:
-            agenda.enter(call.time_us, call.priority, call.event, call.cause)
-        next_n += len(effect.steps)
-        yield from effect.steps
-
-
-def _shorten_interrupted(steps: list[Step], before: ClusterState, latest: Step) -> None:
+def shorten_interrupted(steps: list[Step], before: ClusterState, latest: Step) -> None:
     """Correct the durations of the earlier ``steps`` whose stages the ``latest`` step has cut short.
 
     A step is recorded when its stage begins, with the planned duration. If a memory round of 60 s is aborted after

@@ -23,6 +23,7 @@ from designer.report.subject import DocumentSubject, find_subject
 from designer.report.terms import date_text
 from designer.report.typesetting.pdf import pdf
 from designer.report.versions.history import current_version, printed_details
+from designer.runbook.steps import Runbook
 
 if TYPE_CHECKING:
     from designer.inventory.as_built.collected import CollectedCluster
@@ -153,6 +154,10 @@ class DocumentWriter:
         deck = self.deck(scaled_progress(progress, 0.0, _SLIDES_COMPOSED))
         later = scaled_progress(progress, _SLIDES_COMPOSED, 1.0)
         return powerpoint(deck, self.translator, reproducible=self.reproducible, progress=later)
+
+    def runbook(self, on: str) -> Runbook:
+        """Return the runbook that the documents print, with waivers evaluated ``on`` a date."""
+        return self._evidence.chosen.runbook(on)
 
     def warnings(self) -> tuple[Message, ...]:
         """Name the unprintable characters and the replaced Word fields in all that was written."""

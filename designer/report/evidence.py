@@ -1,7 +1,7 @@
 """Compute the results that the document reports: findings, failure verdicts, a migration run and diagrams."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 
 from designer.analysis.finding import Finding
@@ -24,6 +24,9 @@ from designer.report.subject import DocumentSubject, find_subject
 from designer.resilience.evaluation.matrix import Row, events_of
 from designer.resilience.evaluation.verdict import Verdict
 from designer.runbook.acceptance.migration import simulate_migration
+from designer.runbook.acceptance.plan import PlannedTest, whole_plan
+from designer.runbook.assemble import assemble
+from designer.runbook.steps import Runbook
 
 if TYPE_CHECKING:
     from designer.inventory.as_built.collected import CollectedCluster
@@ -41,6 +44,7 @@ class AnalysedDesign:
     assessment: Assessment
     lettering: Lettering
     on: str = ""
+    _runbooks: dict[str, Runbook] = field(default_factory=dict, init=False, repr=False, compare=False)
 
     @property
     def design(self) -> Design:
@@ -65,6 +69,16 @@ class AnalysedDesign:
     @cached_property
     def _simulated_migration(self) -> tuple[Timeline | None, Message | None]:
         return simulate_migration(self.design)
+
+    @cached_property
+    def planned_tests(self) -> tuple[PlannedTest, ...]:
+        return whole_plan(self.design, self.failures, self.migration)
+
+    def runbook(self, on: str) -> Runbook:
+        """Return the runbook with waivers evaluated ``on`` a date. Its chapter and its files share one assembly."""
+        if on not in self._runbooks:
+            self._runbooks[on] = assemble(self.design, on=on)
+        return self._runbooks[on]
 
     @cached_property
     def scene(self) -> Scene:

@@ -212,7 +212,10 @@ def remembered(design: Design, down: Down) -> Down:
     """Add what the arrays know once they have settled, which decides how they react to the next failure."""
     if design.mediator is None and not design.cluster.metro_witness and witness_mirror(design) is None:
         return down
-    agreeing = (lun for lun in design.luns if is_active_active(lun) and not arbitration_of(design, lun).needs_mediator)
+    representatives = map(design.lun, design.classes.luns.members)
+    agreeing = (
+        lun for lun in representatives if is_active_active(lun) and not arbitration_of(design, lun).needs_mediator
+    )
     joined = next((lun for lun in agreeing if arrays_connected(design, down, lun)), None)
     missed = down.mediator_missed
     if joined is not None:

@@ -26,7 +26,7 @@ from designer.resilience.cluster.shared_volumes import on_shared_volumes
 from designer.resilience.cluster.votes import Votes
 from designer.resilience.failover.options import keeps_storage
 from designer.resilience.failover.storage_plan import moved_together
-from designer.storage.access import is_pool_split, reachable_arrays, replication_up
+from designer.storage.access import is_pool_split, replication_up
 from designer.storage.copies import is_never_copied
 from designer.storage.failover_table import FailoverRequest, RoleAction, RoleDecision, Situation, decide
 from designer.storage.volumes import leaves_volumes_behind
@@ -123,7 +123,7 @@ def role_changes(plan: Plan, state: ClusterState, vm_id: str, node_id: str) -> t
     Shared Volumes through redirected access, and either reaches no copy at all or Storage Replica replicates them.
     """
     case = storage_case(plan, state)
-    reached = reachable_arrays(plan.design, case.down, plan.nodes[node_id])
+    reached = plan.arrays_reached(case.down, node_id)
     luns = moved_together(plan.design, plan.vms[vm_id])
     changes = tuple(lun for lun in luns if not any(side in reached for side in case.sides(plan.luns[lun])))
     if not changes:
@@ -176,7 +176,7 @@ def planned_obstacle(
     if held is not None:
         return held
     down = plan.down(state)
-    reached = reachable_arrays(plan.design, down, plan.nodes[node_id])
+    reached = plan.arrays_reached(down, node_id)
     changes = role_changes(plan, state, vm_id, node_id)
     replicated = tuple(lun for lun in changes if plan.luns[lun].r2 is not None)
     unable = _swap_obstacle(plan, state, vm_id, replicated, target=node_id)

@@ -21,7 +21,7 @@ from designer.report.handover.order import Deliverable, HandoverOrder, offered_f
 from designer.report.picture import KINDS as PICTURE_KINDS
 from designer.report.picture import PictureKind, picture, variant_caption
 from designer.report.profile import Profile
-from designer.runbook.writers.document import runbook
+from designer.runbook.writers.document import runbook_file
 
 _PALETTE = PALETTES["light"]
 
@@ -34,7 +34,7 @@ def planned_files(
     ticks = {item: [it for it in offered_formats(item) if it in order.ticks.get(item, ())] for item in Deliverable}
 
     def procedures(kind: str, _progress: Progress) -> bytes:
-        return runbook(design, kind, translator, on=project.document.date)
+        return runbook_file(documents.runbook(project.document.date), kind, translator)
 
     def drawn(view: View, kind: PictureKind, _progress: Progress) -> bytes:
         scene = exported_view(design, view, documents.ruler, translator)

@@ -6,14 +6,10 @@ from dataclasses import replace
 from designer.base.texts import msg
 from designer.report.content import Cell, Column, Landscape, Paragraph, Row, Section, Table
 from designer.report.evidence import AnalysedDesign
-from designer.runbook.acceptance.plan import PlannedTest, rules_of, whole_plan
+from designer.runbook.acceptance.plan import PlannedTest, rules_of
 
 _BLANK = "\u00a0"
 _RESULT = Column(msg("Result"), share=0.2, least=60)
-
-
-def planned_tests(variant: AnalysedDesign) -> tuple[PlannedTest, ...]:
-    return whole_plan(variant.design, variant.failures, variant.migration)
 
 
 def plan_section(studied: AnalysedDesign) -> Landscape:
@@ -22,7 +18,7 @@ def plan_section(studied: AnalysedDesign) -> Landscape:
 
 
 def plan_table(variant: AnalysedDesign) -> Table:
-    rows: tuple[Row, ...] = tuple((*_cells(test), _BLANK, _BLANK) for test in planned_tests(variant))
+    rows: tuple[Row, ...] = tuple((*_cells(test), _BLANK, _BLANK) for test in variant.planned_tests)
     columns = (*_columns(), _RESULT, Column(msg("Tester, date"), share=0.2, least=70))
     return Table(msg("Acceptance tests"), columns, rows)
 
@@ -30,7 +26,7 @@ def plan_table(variant: AnalysedDesign) -> Table:
 def merged_plan_section(variant: AnalysedDesign) -> Section:
     """All tests; those of nodes, or of switches, that differ only in the device share a row."""
     alike: defaultdict[object, list[PlannedTest]] = defaultdict(list)
-    for test in planned_tests(variant):
+    for test in variant.planned_tests:
         is_shared = test.event.startswith(("node:", "switch:"))
         alike[(test.method, test.expected, test.limit) if is_shared else test.id].append(test)
     rows: tuple[Row, ...] = tuple((*_cells(_joined(variant, tests)), _BLANK) for tests in alike.values())
@@ -49,7 +45,7 @@ def _joined(variant: AnalysedDesign, tests: list[PlannedTest]) -> PlannedTest:
 
 def brief_plan_section(variant: AnalysedDesign) -> Section | None:
     """The tests without repetitions or cells for the result; None if there is nothing to test."""
-    tests = planned_tests(variant)
+    tests = variant.planned_tests
     if not tests:
         return None
     rows: tuple[Row, ...] = tuple(_cells(test) for test in tests if not test.repeats)

@@ -9,7 +9,6 @@ from designer.base.texts import Message, msg, msg_in, msg_n, sentences, site_tex
 from designer.model.policy import FailureCase
 from designer.report.content import Align, Cell, Column, GroupRow, Row, Table, Tone
 from designer.report.evidence import Evidence
-from designer.report.sections.planned_tests import planned_tests
 from designer.report.sections.tier_texts import members_note
 from designer.runbook.acceptance.plan import MIGRATION
 from designer.runbook.acceptance.timed_restore import restore_event
@@ -39,7 +38,7 @@ def requirements_table(evidence: Evidence, *, with_tests: bool = True) -> Table 
         *(Column(msg_in("requirement", "Test"), share=0.2, least=34),) * with_tests,
         Column(msg_in("requirement", "Status"), least=52),
     )
-    tests = {test.event: test.id for test in planned_tests(variant)} if with_tests else None
+    tests = {test.event: test.id for test in variant.planned_tests} if with_tests else None
     rows = tuple(_row(it, tests) for it in variant.assessment.targets if it.target is not None and it.tier is None)
     return Table(msg("Targets and results"), columns, rows, _averages_note(variant.assessment)) if rows else None
 

@@ -35,7 +35,6 @@ from designer.report.outline import listed_title
 from designer.report.profile import Profile
 from designer.report.row_grouping import with_numbered_ranges
 from designer.report.sections.assumptions import assumed_writes
-from designer.runbook.assemble import assemble
 from designer.runbook.outline import outline
 from designer.runbook.procedures.branch import Branch
 from designer.runbook.steps import (
@@ -83,7 +82,7 @@ def runbook_section(evidence: Evidence, *, briefly: bool = False, printed: Colle
         )
         return Section(msg("Runbook"), (Paragraph(text),))
     try:
-        runbook = assemble(design, on=evidence.project.document.date)
+        runbook = evidence.chosen.runbook(evidence.project.document.date)
     except SimulationRefused as refused:
         return Section(
             msg("Runbook"), (Callout(msg("The procedures cannot be simulated"), refused.message, Tone.CAUTION),)

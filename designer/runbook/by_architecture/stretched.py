@@ -42,8 +42,8 @@ from designer.runbook.timing.rehearsal import (
     cut_of,
     ends_of,
     simulate_evacuation,
-    simulate_failback,
     simulate_failure,
+    simulate_failure_and_failback,
     with_serial_migrations,
 )
 from designer.storage.racks import SiteText, worded_for
@@ -83,20 +83,22 @@ class StretchedProcedures(DesignProcedures):
         if ends is None:
             yield _nothing_to_move(design)
             return
-        loss = simulate_failure(self._serial, f"site:{ends.home.id}", ends.other)
+        home_lost = f"site:{ends.home.id}"
         if not copies_any_data(design):
+            loss = simulate_failure(self._serial, home_lost, ends.other)
             yield from (NO_FAILOVER, take_over(design, ends, dialect, loss), quorum_procedure(design, dialect))
             return
+        back_home = self._failback(home_lost, ends.other)
         more_votes = tuple(give_votes_back(design, ends.home))
         yield _followed_by(planned_migration_procedure(design, ends, dialect, self._moves), more_votes)
-        yield _followed_by(take_over(design, ends, dialect, loss), more_votes)
-        back = self._failback(f"site:{ends.other.id}", ends)
+        yield _followed_by(take_over(design, ends, dialect, back_home.loss), more_votes)
+        back = self._failback(f"site:{ends.other.id}", ends.home)
         yield secondary_loss_procedure(design, SitePair(ends.other, ends.home), dialect, back)
         if cut := cut_of(design):
-            yield link_failure_procedure(design, ends, dialect, self._failback(cut, ends))
+            yield link_failure_procedure(design, ends, dialect, self._failback(cut, ends.home))
         yield quorum_procedure(design, dialect)
         yield storage_procedure(design, ends, dialect)
-        failback = failback_procedure(design, ends, dialect, simulate_failback(self._serial, loss))
+        failback = failback_procedure(design, ends, dialect, back_home)
         yield _followed_by(failback, remove_votes_again(design, ends.home))
 
     def _failover_outline(self) -> Iterator[ProcedureOutline]:
@@ -153,8 +155,8 @@ class StretchedProcedures(DesignProcedures):
     def _moves(self) -> RehearsedMoves:
         return simulate_evacuation(self._serial, self._ends) if self._ends else RehearsedMoves()
 
-    def _failback(self, event: str, ends: SitePair) -> Return:
-        return simulate_failback(self._serial, simulate_failure(self._serial, event, ends.home))
+    def _failback(self, event: str, surviving: Site) -> Return:
+        return simulate_failure_and_failback(self._serial, event, surviving)
 
 
 def _followed_by(procedure: RunbookProcedure, steps: Iterable[RunbookStep]) -> RunbookProcedure:

@@ -3,12 +3,13 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
+from designer.analysis.single_verdicts import rows_of
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text
 from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
 from designer.model.policy import EnablerProduct, QuorumMode
-from designer.resilience.evaluation.matrix import events_of, row
+from designer.resilience.evaluation.matrix import events_of
 from designer.resilience.failover.options import has_enabler
 from designer.runbook import cmdlets
 from designer.runbook.acceptance.migration import simulate_migration
@@ -89,7 +90,8 @@ def build(design: Design, dialect: Dialect, whole: Design | None = None) -> Runb
 
 def trials_of(design: Design, ends: SitePair | None, moves: RehearsedMoves) -> tuple[AcceptanceTest, ...]:  # noqa: ARG001 - released
     """Return the tests of the design's plan, then a move of every role that is not a VM."""
-    rows = [row(design, event) for event in tested_events(design, events_of(design))]
+    row_of = rows_of(design)
+    rows = [row_of(event) for event in tested_events(design, events_of(design))]
     planned = whole_plan(design, rows, simulate_migration(design)[0])
     return (*(AcceptanceTest(test.step, test.expected, test.id, test.limit) for test in planned), *_role_moves(moves))
 

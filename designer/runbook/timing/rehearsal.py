@@ -8,9 +8,10 @@ from collections.abc import Iterable, Mapping
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.base.units import US_PER_MS
+from designer.engine.continued_run import ContinuedRun
 from designer.engine.kernel.state import Waiting
 from designer.engine.kernel.timeline import RunOutcome
-from designer.engine.run import iterate, run
+from designer.engine.run import iterate
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.node import Node
@@ -124,7 +125,8 @@ def simulate_evacuation(design: Design, ends: SitePair) -> RehearsedMoves:
     )
     vms = tuple(in_start_order(design, design.vms))
     # Failback is the only request that moves many VMs to individual targets, so the targets become preferred owners.
-    steps = iterate(design.evolve(groups=groups, vms=vms), _scenario((), MovementKind.FAILBACK))
+    failback = Scenario(id="runbook", name="runbook", movement=Movement(kind=MovementKind.FAILBACK))
+    steps = iterate(design.evolve(groups=groups, vms=vms), failback)
     return _moves(design, Stopwatch(steps), targets)
 
 
@@ -136,46 +138,56 @@ def cut_of(design: Design) -> str:
     return "+".join(f"link:{link_id}" for link_id in links)
 
 
-def simulate_failure(design: Design, event: str, site: Site) -> RehearsedFailure:
+def simulate_failure_and_failback(design: Design, event: str, site: Site) -> Return:
+    """Simulate a failure, its recovery at ``site`` and the failback, all in one run."""
+    run = ContinuedRun(design)
+    loss = simulate_failure(design, event, site, run)
+    return simulate_failback(design, loss, run)
+
+
+def simulate_failure(design: Design, event: str, site: Site, run: ContinuedRun | None = None) -> RehearsedFailure:
     """Simulate a failure and the manual recovery; if quorum is lost, it is forced at ``site``."""
     verdict = row(design, event).verdict
     living = verdict.quorum.living
     site = design.site(design.node(living[0]).site) if living else site
     forced = None if living else _first_start(design, site, verdict)
-    timeline = run(design, _scenario(_failure_actions(design, event, site, forced=forced, promoted=())))
-    waiting = [vm.id for vm in timeline.end.vms if vm.waits_for is Waiting.PERSON]
+    run = run or ContinuedRun(design)
+    run.play(_failure_actions(design, event, site, forced=forced, promoted=()))
+    waiting = [vm.id for vm in run.end.vms if vm.waits_for is Waiting.PERSON]
     needed = dict.fromkeys(lun_id for vm_id in waiting for lun_id in design.vm(vm_id).luns)
-    usable = {pair.id: pair.arrays_writable for pair in timeline.end.pairs}
+    usable = {pair.id: pair.arrays_writable for pair in run.end.pairs}
     promoted = tuple(
         lun_id for lun_id in needed if (copy := _array_at(design, lun_id, site)) and copy not in usable[lun_id]
     )
     if promoted:
-        timeline = run(design, _scenario(_failure_actions(design, event, site, forced=forced, promoted=promoted)))
-    down = tuple(design.vm(vm_id) for vm_id in timeline.still_down)
+        run.play(_failure_actions(design, event, site, forced=forced, promoted=promoted))
+    down = tuple(design.vm(vm.id) for vm in run.end.vms if vm.down_since_us is not None)
     acted_us = _last_action_ms(design, forced, promoted) * US_PER_MS
-    return RehearsedFailure(event, site, verdict, forced, promoted, max(0, timeline.total_us - acted_us), down)
+    return RehearsedFailure(event, site, verdict, forced, promoted, max(0, run.total_us - acted_us), down)
 
 
-def simulate_failback(design: Design, loss: RehearsedFailure) -> Return:
+def simulate_failback(design: Design, loss: RehearsedFailure, run: ContinuedRun | None = None) -> Return:
     """Simulate the repair after :data:`AWAY_MS`, the resync, and the failback of every VM."""
     repaired_ms = _last_action_ms(design, loss.forced_on, loss.promoted) + AWAY_MS
     actions = (
         *_failure_actions(design, loss.event, loss.site, forced=loss.forced_on, promoted=loss.promoted),
         Action(kind=ActionKind.REPAIR, target=loss.event, at_ms=repaired_ms),
     )
-    before = run(design, _scenario(actions))
+    run = run or ContinuedRun(design)
+    run.play(actions)
     behind = tuple(
         _stale_pair(design, design.lun(pair.id), pair.state, pair.writable or pair.source)
-        for pair in before.end.pairs
+        for pair in run.end.pairs
         if design.lun(pair.id).r2 is not None and pair.state not in {PairState.SYNCHRONIZED, PairState.CONSISTENT}
     )
-    resumed_ms = max(repaired_ms, before.total_us // US_PER_MS) + 1
+    resumed_ms = max(repaired_ms, run.total_us // US_PER_MS) + 1
     # Diverged copies resync only after one has been chosen: the runbook keeps the one that the VMs write to.
     if kept := [f"promote:{pair.lun}/{pair.writable}" for pair in behind if pair.state is PairState.SPLIT]:
         actions += tuple(Action(kind=ActionKind.REPAIR, target=target, at_ms=resumed_ms) for target in kept)
-        resumed_ms = max(resumed_ms, run(design, _scenario(actions)).total_us // US_PER_MS) + 1
+        run.play(actions)
+        resumed_ms = max(resumed_ms, run.total_us // US_PER_MS) + 1
     actions += tuple(Action(kind=ActionKind.REPAIR, target=f"pair:{pair.lun}", at_ms=resumed_ms) for pair in behind)
-    steps = iterate(design, _scenario(actions, MovementKind.FAILBACK))
+    steps = run.finish_with_failback(actions)
     watch = Stopwatch(steps, frozenset(pair.lun for pair in behind), resumed_ms * US_PER_MS)
     homes = {group.vm: home_node(design, group) for group in design.groups}
     return Return(loss, behind, watch.resync_us, _moves(design, watch, homes))
@@ -190,11 +202,6 @@ def _stale_pair(design: Design, lun: LunPair, state: PairState, writable: str) -
     rules = product_of(design, lun).arbitration
     has_failed_over = kind_of(design, lun).has_mediator and writable != lun.writable_array
     return StalePair(lun.id, state, writable, has_failed_over and not (rules is None or rules.resumes_after_failover))
-
-
-def _scenario(actions: tuple[Action, ...], kind: MovementKind | None = None) -> Scenario:
-    movement = None if kind is None else Movement(kind=kind)
-    return Scenario(id="runbook", name="runbook", movement=movement, actions=actions)
 
 
 def _failure_actions(

@@ -1,10 +1,11 @@
 """Time the migrations and the resync of a run as its steps pass, without keeping their states in memory."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from designer.base.texts import Message
-from designer.engine.kernel.state import MOVEMENTS, Moved
+from designer.engine.kernel.state import MOVEMENTS, Moved, Procedure, VmState
 from designer.engine.kernel.timeline import Step
+from designer.engine.kernel.tracking.differences import changed_places, exchanged
 from designer.model.array import PairState
 
 
@@ -20,6 +21,8 @@ class Stopwatch:
         self.ended: list[tuple[Moved, int, Message]] = []
         self.resync_us = 0
         self._stopped_us: dict[str, int] = {}
+        self._vms: Sequence[VmState] = ()
+        self._procedures: Sequence[Procedure] = ()
         for step in steps:
             self._time_migrations(step)
             if (
@@ -31,10 +34,18 @@ class Stopwatch:
 
     def _time_migrations(self, step: Step) -> None:
         state, begun, stopped = step.state, self.begun_us, self._stopped_us
-        for procedure in state.procedures:
+        begun_before = len(begun)
+        _, advanced = exchanged(self._procedures, state.procedures)
+        self._procedures = state.procedures
+        for procedure in advanced:
             if procedure.kind in MOVEMENTS:
                 begun.setdefault(procedure.subject, step.time_us)
-        for vm in state.vms if begun else ():
+        if len(begun) > begun_before:
+            vms = state.vms  # a VM may be down already when its move begins
+        else:
+            vms = [state.vms[place] for place in changed_places(self._vms, state.vms)]
+        self._vms = state.vms
+        for vm in vms:
             if vm.down_since_us is not None and vm.id in begun:
                 stopped[vm.id] = vm.down_since_us
             elif vm.id in stopped:

@@ -4,6 +4,7 @@ from designer.base.texts import Translator
 from designer.model.design import Design
 from designer.runbook.assemble import assemble
 from designer.runbook.dialect import Dialect
+from designer.runbook.steps import Runbook
 from designer.runbook.writers.markdown import markdown
 from designer.runbook.writers.script import script
 
@@ -18,7 +19,10 @@ def runbook(
     design: Design, kind: str, translator: Translator, *, dialect: Dialect | None = None, on: str = ""
 ) -> bytes:
     """Return the reproducible runbook file of this kind. Raises :class:`ReportFailed`."""
-    assembled = assemble(design, dialect, on=on)
+    return runbook_file(assemble(design, dialect, on=on), kind, translator)
+
+
+def runbook_file(assembled: Runbook, kind: str, translator: Translator) -> bytes:
     if kind == "ps1":
         return (_BOM + script(assembled, translator)).encode()
     return markdown(assembled, translator).encode()

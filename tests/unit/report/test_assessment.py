@@ -12,7 +12,6 @@ from designer.report.content import Block, Cell, Table, texts_in, walk
 from designer.report.evidence import Evidence, gather
 from designer.report.sections.failures import failures_section
 from designer.report.sections.hld.outages import outages_chapter
-from designer.report.sections.planned_tests import planned_tests
 from designer.report.sections.registers import registers_section
 from designer.report.sections.summary import summary_section
 from tests.support.designs import changed_all
@@ -51,7 +50,7 @@ def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidenc
     (_, targets, *_) = registers_section(replica).blocks
     (rpo,) = (list(map(plain, row)) for row in targets.rows if plain(row[0]) == "Data loss (RPO): a failed component")
     (cut,) = (row for row in rows_of(failures_section(replica.chosen), "Failure modes") if row[0] == "LAN link")
-    (test,) = (test for test in planned_tests(replica.chosen) if test.event == "link:link-lan")
+    (test,) = (test for test in replica.chosen.planned_tests if test.event == "link:link-lan")
 
     assert "If a link or switch fails, data can be lost." in text_of(summary_section(replica, ()))
     assert "seconds lost (assumed), target missed" in text_of(outages_chapter(replica))
@@ -87,7 +86,7 @@ def test_a_test_passes_within_the_target_or_else_one_and_a_half_estimates(target
     """A neighbour takes a server over in about 75 s."""
     design = build(Blueprint(2, 1, vms=2))
     design = design.evolve(cluster=design.cluster.evolve(targets=Targets(recovery_s=target_s)))
-    test = next(test for test in planned_tests(gathered(Project(designs=(design,))).chosen) if test.event == "node:p1")
+    test = next(test for test in gathered(Project(designs=(design,))).chosen.planned_tests if test.event == "node:p1")
 
     assert "Power the server off" in plain(test.step)
     assert limit in plain(test.limit)
@@ -97,7 +96,7 @@ def test_a_test_passes_within_the_target_or_else_one_and_a_half_estimates(target
 def test_the_loss_of_several_nodes_is_not_held_to_less_than_that_of_one():
     design = switched()
     design = design.evolve(cluster=design.cluster.evolve(targets=Targets(recovery_s=900)))
-    limits = {test.event: plain(test.limit) for test in planned_tests(gathered(Project(designs=(design,))).chosen)}
+    limits = {test.event: plain(test.limit) for test in gathered(Project(designs=(design,))).chosen.planned_tests}
 
     assert limits["nodes:site-p"] == limits["node:p1"] == "All VMs run within 15 min. No write is lost."
 
@@ -105,7 +104,7 @@ def test_the_loss_of_several_nodes_is_not_held_to_less_than_that_of_one():
 @pytest.mark.sweep
 @pytest.mark.parametrize(("product", "pools"), [("s2d-stretch", 2), ("s2d-campus", 1)])
 def test_one_drive_of_each_pool_is_pulled(product, pools):
-    tests = planned_tests(gathered(Project(designs=(switched(product, nodes=(3, 3)),))).chosen)
+    tests = gathered(Project(designs=(switched(product, nodes=(3, 3)),))).chosen.planned_tests
 
     assert sum(test.event.startswith("drive:") for test in tests) == pools
 

@@ -21,7 +21,6 @@ from designer.report.sections.hld.backup import backup_chapter
 from designer.report.sections.hld.implementation import implementation_chapter
 from designer.report.sections.hld.operations import security_section
 from designer.report.sections.hld.outages import outages_chapter
-from designer.report.sections.planned_tests import planned_tests
 from designer.report.sections.requirements import tiers_table
 from designer.report.sections.summary import summary_section
 from designer.report.slides.compose import build_deck
@@ -95,7 +94,7 @@ def test_without_a_policy_backup_was_not_designed():
         backup_chapter(evidence)
     )
     assert "encrypted" not in words(outages_chapter(evidence))
-    assert not any(test.event.startswith("restore") for test in planned_tests(evidence.chosen))
+    assert not any(test.event.startswith("restore") for test in evidence.chosen.planned_tests)
 
 
 @pytest.mark.parametrize(("make", "time"), [(one_site, "54 h"), (two_clusters, "replacement + 3.5 h")])
@@ -159,4 +158,4 @@ def test_a_restore_rate_that_would_break_the_rto_does_not_pass():
 def test_the_implementation_counts_the_restores_among_the_tests():
     evidence = one_site()
 
-    assert f"Run the {len(planned_tests(evidence.chosen))} tests" in words(implementation_chapter(evidence))
+    assert f"Run the {len(evidence.chosen.planned_tests)} tests" in words(implementation_chapter(evidence))

@@ -12,7 +12,7 @@ from designer.report.content import Table, texts_in, walk
 from designer.report.profile import Profile
 from designer.report.row_grouping import rows_of_equals
 from designer.report.sections.inventory.vms import vm_tables
-from designer.report.sections.planned_tests import merged_plan_section, planned_tests
+from designer.report.sections.planned_tests import merged_plan_section
 from designer.report.sections.runbook import runbook_section
 from tests.support.shipped import gathered
 
@@ -50,7 +50,7 @@ def test_equal_vms_share_a_row_whatever_their_number(count):
 
 
 def test_merged_tests_keep_every_id(evidence):
-    section, tests = merged_plan_section(evidence.chosen), planned_tests(evidence.chosen)
+    section, tests = merged_plan_section(evidence.chosen), evidence.chosen.planned_tests
 
     assert set(re.findall(r"T-\d+", text_of(section))) == {test.id for test in tests}
     assert len(section.blocks[-1].rows) == len(tests) - (6 - 1) - (4 - 1)  # six nodes, four switches

@@ -27,7 +27,6 @@ from designer.report.sections.hld.operations import (
     security_section,
 )
 from designer.report.sections.hld.scope import current_state_section
-from designer.report.sections.planned_tests import planned_tests
 from designer.report.sections.requirements import requirements_table
 from designer.report.sections.summary import summary_section
 from designer.runbook.acceptance.plan import MIGRATION
@@ -72,7 +71,7 @@ def test_no_document_prints_an_outcome_code(overruled: Evidence, profile: Profil
 
 def test_the_test_plan_begins_with_a_live_migration_and_requirements_name_their_tests():
     evidence = gathered(with_cluster(SMALL, targets=Targets(recovery_s=600, blackout_ms=30_000)))
-    tests = {test.id: test for test in planned_tests(evidence.chosen)}
+    tests = {test.id: test for test in evidence.chosen.planned_tests}
     table = requirements_table(evidence)
     traced = {ENGLISH.render(row[0]): tests[row[-2].text].event for row in table.rows if row[-2] != "–"}
 

@@ -16,7 +16,6 @@ from designer.report.evidence import analysed
 from designer.report.outline import arranged, printed_chapters
 from designer.report.profile import Profile
 from designer.report.sections.hld.implementation import implementation_section
-from designer.report.sections.planned_tests import planned_tests
 from designer.report.sections.story.implementation import phases
 from designer.report.sections.story.waves import waves
 from designer.requirements.table import BACKUP
@@ -168,7 +167,7 @@ def test_a_single_host_builds_no_cluster() -> None:
 @pytest.mark.parametrize("sample", ["article", "stretch-or-replicate"])
 def test_it_counts_the_tests_of_the_test_plan(sample: str) -> None:
     for variant in gathered(sample).designs:
-        assert f"Run the {len(planned_tests(variant))} tests" in text_of(variant.design)
+        assert f"Run the {len(variant.planned_tests)} tests" in text_of(variant.design)
 
 
 def test_owned_servers_and_a_missing_inventory_are_said() -> None:

@@ -26,7 +26,6 @@ from designer.report.sections.lld.cabling import cable_list, cabling_section
 from designer.report.sections.lld.hosts import host_networking_section
 from designer.report.sections.lld.san import san_sections
 from designer.report.sections.lld.volumes import volume_layout
-from designer.report.sections.planned_tests import planned_tests
 from designer.runbook.assemble import assemble as assemble_runbook
 from tests.support.product_designs import design_on
 from tests.support.switched import on_iscsi, switched
@@ -241,7 +240,7 @@ def test_the_bill_names_what_can_be_ordered():
 @pytest.mark.parametrize("product", ["activecluster", "storage-replica", "s2d-stretch"])
 def test_the_runbook_has_the_tests_of_the_document(product):
     design = switched(product)
-    planned = planned_tests(analysed(Assessment(design), ENGLISH, BundledRuler()))
+    planned = analysed(Assessment(design), ENGLISH, BundledRuler()).planned_tests
 
     trials = assemble_runbook(design).trials
 
