@@ -185,12 +185,17 @@ def todays_load_note(design: Design) -> Message | None:
 def node_loads(design: Design) -> tuple[Headroom, ...]:
     """Return each surviving node's own load after each loss, with the VMs where they restart."""
     production = each_cluster(design)[0]
+    # A loss leaves most nodes with the VMs that they had.
+    pools: dict[tuple[str, tuple[str, ...]], Pool | None] = {}
     rooms = []
     for placement in after_losses(design):
         if placement.lost is None or placement.lost not in production.by_id:
             continue
         for node, vms in placement.loads:
-            if pool := tightest_pool(design, (node.id,), vms):
+            load = node.id, ids(vms)
+            if load not in pools:
+                pools[load] = tightest_pool(design, (node.id,), vms)
+            if pool := pools[load]:
                 rooms.append(Headroom(placement.lost, pool, (), _growth(design)))
     return tuple(rooms)
 

@@ -9,6 +9,7 @@ from designer.assessment.conclusion import with_remaining_errors
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, SingleEffects, evaluated
 from designer.assessment.remedies import with_outside_mediator
+from designer.assessment.shortages import link_shortage
 from designer.assessment.targets import recovery_checks
 from designer.base.errors import DesignerError
 from designer.base.record import record
@@ -32,7 +33,7 @@ from designer.planning.reshape import Shape, shape_of, with_quorum, witness_plac
 from designer.planning.sizing.nodes import with_set_size
 from designer.planning.sizing.votes import with_fewest_votes_set
 from designer.replica.clusters import clusters_of
-from designer.requirements.out_of_date import brought_up_to_date
+from designer.requirements.out_of_date import brought_up_to_date, can_be_sized
 from designer.requirements.upgrade import upgrade
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.name_lists import named
@@ -156,9 +157,10 @@ def _interval_drafts(variant: Assessment) -> list[_Draft]:
 
 def _tried(variant: Assessment, draft: _Draft) -> Suggestion | None:
     suggestion = _described(variant, draft)
-    if not _survives_known_failures(variant, suggestion.design):
-        return None
     mended = suggestion.assessment
+    # A slow link misses a target whatever the failures do, and is found much sooner.
+    if link_shortage(mended.design, mended.demand) or not _survives_known_failures(variant, mended.design):
+        return None
     return suggestion if mended.meets_targets and set(mended.errors) <= set(variant.errors) else None
 
 
@@ -191,7 +193,12 @@ def _followed(variant: Assessment, draft: _Draft) -> Design:
 
 def _stale_values(variant: Assessment) -> tuple[ValueKey, ...]:
     design = _upgraded(variant.design)
-    return () if brought_up_to_date(design) is design else tuple(values_to_keep(design))
+    if not can_be_sized(design):
+        return ()
+    try:
+        return tuple(values_to_keep(design))
+    except DesignerError:  # nothing will follow the change either
+        return ()
 
 
 def _upgraded(design: Design) -> Design:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import lru_cache
 
 from designer.base.texts import Translator, msg
 from designer.drawing.diagram.compose import DEFAULT_OPTIONS, PictureOptions
@@ -73,6 +74,9 @@ class CloseUp:
         self._legend = legend_item(migration, layout, lettering, has_luns=bool(self._storage.luns) and not pooled)
         self._previous: dict[str, SceneItem] = {}
         self.bounds: Rect = layout.bounds
+        # A step lasts many frames, in which these stand still.
+        self._surroundings = lru_cache(maxsize=1)(self._compose_surroundings)
+        self._resources = lru_cache(maxsize=1)(self._compose_resources)
 
     def frame(self, cue: Cue, *, reduced_motion: bool = False) -> Scene:
         """Return the frame at a cue. Items that equal those of the previous call are the same objects."""
@@ -88,17 +92,15 @@ class CloseUp:
         design, migration, layout, lettering = self._design, self._migration, self._layout, self._lettering
         state, before = self._state(cue.step), self._state(cue.step - 1)
         progress = 1.0 if reduced_motion else cue.progress
-        yield from surroundings(design, layout, state, lettering)
+        yield from self._surroundings(cue.step)
         maps = memory_maps(migration, state, cue.time_us, self._volumes)
         for node_id, box in layout.nodes:
             note, condition = msg("memory of {vm}", vm=design.name_of(migration.vm)), state.node(node_id).condition
             yield item(node_id, node_id, host_card(box, design.name_of(node_id), note, lettering, condition=condition))
             yield from map_items(node_id, box, maps[node_id], lettering)
         group, came_from = self._group(state), self._group(before).owner
-        upwards = cue.step >= 0 and self._upwards[cue.step]
-        is_paused = state.vm(migration.vm).condition in _FROZEN
-        yield from self._stack.items(group, came_from, progress, upwards=upwards, is_paused=is_paused)
-        yield from self._storage.items(state, before, progress)
+        resources_move = group.owner != came_from or state.pairs != before.pairs
+        yield from self._resources(cue.step, progress if resources_move else 1.0)
         if migration.network:
             yield from network_items(
                 design, migration, layout, state, lettering=lettering, flow=None if reduced_motion else progress
@@ -108,6 +110,18 @@ class CloseUp:
         opacity = 1.0 if group.owner == came_from else round(max(abs(progress - 0.5) * 8 - 3, 0.0), 2)
         yield from clock_items(migration, layout, state, cue.time_us, lettering=lettering, opacity=opacity)
         yield self._legend
+
+    def _compose_surroundings(self, step: int) -> tuple[SceneItem, ...]:
+        return tuple(surroundings(self._design, self._layout, self._state(step), self._lettering))
+
+    def _compose_resources(self, step: int, progress: float) -> tuple[SceneItem, ...]:
+        """Return the stack of the VM's resources, and its storage."""
+        state, before = self._state(step), self._state(step - 1)
+        came_from = self._group(before).owner
+        upwards = step >= 0 and self._upwards[step]
+        is_paused = state.vm(self._migration.vm).condition in _FROZEN
+        stack = self._stack.items(self._group(state), came_from, progress, upwards=upwards, is_paused=is_paused)
+        return *stack, *self._storage.items(state, before, progress)
 
     def _state(self, step: int) -> ClusterState:
         return self._timeline.steps[step].state if step >= 0 else self._timeline.start

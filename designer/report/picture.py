@@ -1,7 +1,7 @@
 """Export a scene as SVG, PDF or PNG, without a display or Qt."""
 
 import io
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Literal, get_args
 
 from designer.base.texts import Translator, msg
@@ -53,15 +53,18 @@ def variant_caption(project: Project, design: Design, translator: Translator) ->
     return translator.render(caption) if len(project.designs) > 1 else ""
 
 
-def images(pages: Sequence[tuple[Scene, Rect]], palette: Palette, scale: float) -> "list[Image]":
+def images(pages: Sequence[tuple[Scene, Rect]], palette: Palette, scale: float) -> "Iterator[Image]":
     """Render each scene, cropped to its view, as an RGB image; ``scale`` is pixels per point."""
     import pypdfium2  # noqa: PLC0415 - keeps start-up fast
 
     if not pages:
-        return []
+        return
     with pypdfium2.PdfDocument(_pdf(pages, palette, title="", reproducible=True, compress=False)) as document:
-        # The size is rounded up: without the reduction, a rounding error would stretch the image by a pixel.
-        return [page.render(scale=scale * (1 - 1e-5)).to_pil().convert("RGB") for page in document]
+        for page in document:
+            # The size is rounded up: without the reduction, a rounding error would stretch the image by a pixel.
+            image = page.render(scale=scale * (1 - 1e-5)).to_pil()
+            page.close()
+            yield image
 
 
 def _pdf(

@@ -1,5 +1,7 @@
 """Films for the tests of the exports."""
 
+from PIL.Image import Image
+
 from designer.assets.translations import translator
 from designer.base.texts import Language
 from designer.drawing.graphics.ruler import BundledRuler
@@ -8,6 +10,7 @@ from designer.film.beat import Cue
 from designer.film.film import Film
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.planning.blueprint import Blueprint, build
+from designer.report.animation.raster import Raster
 from tests.support.designs import changed
 
 
@@ -25,3 +28,9 @@ def migration_film(name: str = "sql-01", language: Language = "en", *, beats: in
         film.beats = film.beats[:beats]
         film.length_s = film.beats[-1].start_s + film.beats[-1].length_s
     return film
+
+
+def whole_frame(raster: Raster, cue: Cue) -> Image:
+    (patches,) = raster.patches([cue])
+    ((image, _corner),) = patches
+    return image

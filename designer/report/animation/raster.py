@@ -1,26 +1,25 @@
 """The captioned frames of a film as images, for GIF and MP4."""
 
-from collections.abc import Iterable, Iterator
-from itertools import islice
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain, islice
 from math import ceil, floor
 
 from PIL import Image
 
-from designer.drawing.graphics.geometry import Rect, around
+from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Palette
 from designer.drawing.graphics.scene import Scene
 from designer.film.beat import Cue
 from designer.film.playable import Playable
+from designer.report.animation.changes import changed_areas, cropped
 from designer.report.picture import images
 
 Patch = tuple[Image.Image, tuple[int, int]]
-"""An RGB image, and the position of its top left corner in the frame."""
+"""An image, and the position of its top left corner in the frame."""
 
 _MARGIN = 12.0
-_BLEED = 6.0
-"""Points by which antialiasing, accents and mitres may reach beyond the bounds of an item."""
 _WIDEST_GLYPH = 32.0
-_BATCH = 8
+_BATCH = 64
 """Frames that are drawn together, which saves embedding the fonts for each."""
 _MAX_SCALE = 2.0
 
@@ -38,28 +37,18 @@ class Raster:
         width, height = (2 * ceil(round(side * self._scale) / 2) for side in (self.view.width, self.view.height))
         self.size = width, height
 
-    def frames(self, cues: Iterable[Cue]) -> Iterator[Image.Image]:
-        """Yield an RGB image for each cue; an unchanged frame is the same object as the one before it."""
-        image = Image.new("RGB", self.size)
-        for patch in self.patches(cues):
-            if patch is not None:
-                image = image.copy()
-                image.paste(*patch)
-            yield image
+    def patches(self, cues: Iterable[Cue]) -> Iterator[list[Patch]]:
+        """For each cue, the RGB images to paste over the frame before; for the first, the whole frame.
 
-    def patches(self, cues: Iterable[Cue]) -> Iterator[Patch | None]:
-        """For each cue, what to paste over the frame before, if anything. Position and size are even."""
+        Positions and sizes are even, and within the frame.
+        """
         changes = self._changes(cues)
         while batch := list(islice(changes, _BATCH)):
-            drawn = self._draw([change for change in batch if change])
-            for change in batch:
-                if change is None:
-                    yield None
-                else:
-                    left, top = self._pixels(change[1].x, change[1].y)
-                    yield next(drawn), (round(left), round(top))
+            drawn = self._draw(list(chain.from_iterable(batch)))
+            for of_frame in batch:
+                yield list(islice(drawn, len(of_frame)))
 
-    def _draw(self, changes: Iterable[tuple[Scene, Rect]]) -> Iterator[Image.Image]:
+    def _draw(self, changes: Sequence[tuple[Scene, Rect]]) -> Iterator[Patch]:
         """Draw each area with a strip to its left, and cut that off again.
 
         PDFium places a glyph that begins left of the image a part of a pixel aside, which would show as a seam.
@@ -67,38 +56,32 @@ class Raster:
         strip_px = ceil(_WIDEST_GLYPH * self._scale)
         strip = strip_px / self._scale
         pages = [(scene, Rect(area.x - strip, area.y, area.width + strip, area.height)) for scene, area in changes]
-        for image in images(pages, self._palette, self._scale):
-            yield image.crop((strip_px, 0, image.width, image.height))
+        for image, (_, area) in zip(images(pages, self._palette, self._scale), changes, strict=True):
+            left, top = self._pixels(area.x, area.y)
+            yield image.crop((strip_px, 0, image.width, image.height)), (round(left), round(top))
 
-    def _changes(self, cues: Iterable[Cue]) -> Iterator[tuple[Scene, Rect] | None]:
-        """For each cue, the area that differs from the frame before, and the items in it."""
+    def _changes(self, cues: Iterable[Cue]) -> Iterator[list[tuple[Scene, Rect]]]:
+        """For each cue, the areas that differ from the frame before, each with the marks in it."""
         before: Scene | None = None
         for cue in cues:
             scene = self._film.captioned(cue)
-            area = self._aligned(self.view.grown(_BLEED) if before is None else _difference(before, scene))
+            areas = [self.view] if before is None else changed_areas(before, scene)
             before = scene
-            if area is None:
-                yield None
-            else:
-                yield Scene(tuple(item for item in scene.items if item.bounds.overlaps(area, _BLEED))), area
+            yield [(cropped(scene, area), area) for area in map(self._aligned, areas) if area is not None]
 
     def _pixels(self, x: float, y: float) -> tuple[float, float]:
         return (x - self.view.x) * self._scale, (y - self.view.y) * self._scale
 
-    def _aligned(self, area: Rect | None) -> Rect | None:
-        """Round an area outwards to even pixels, because a video has one colour for two by two of them."""
-        if area is None:
+    def _aligned(self, area: Rect) -> Rect | None:
+        """Round an area outwards to even pixels, because a video has one colour for two by two of them.
+
+        What lies outside the frame is cut off; None if that is all of it.
+        """
+        left, top = (max(2 * floor(value / 2), 0) for value in self._pixels(area.x, area.y))
+        right, bottom = (2 * ceil(value / 2) for value in self._pixels(area.right, area.bottom))
+        width = min(right, self.size[0]) - left
+        height = min(bottom, self.size[1]) - top
+        if width <= 0 or height <= 0:
             return None
-        left, top = (2 * floor(value / 2) / self._scale for value in self._pixels(area.x, area.y))
-        right, bottom = (2 * ceil(value / 2) / self._scale for value in self._pixels(area.right, area.bottom))
-        return Rect(self.view.x + left, self.view.y + top, right - left, bottom - top)
-
-
-def _difference(before: Scene, after: Scene) -> Rect | None:
-    """Return the area in which two scenes can look different."""
-    old, new = before.by_key, after.by_key
-    if [key for key in old if key in new] != [key for key in new if key in old]:
-        return before.bounds.united(after.bounds).grown(_BLEED)
-    same = {key for key, item in new.items() if key in old and old[key].marks == item.marks}
-    changed = [item.bounds for item in (*before.items, *after.items) if item.key not in same]
-    return around(changed).grown(_BLEED) if changed else None
+        scale = self._scale
+        return Rect(self.view.x + left / scale, self.view.y + top / scale, width / scale, height / scale)

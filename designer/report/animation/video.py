@@ -55,10 +55,10 @@ def video(
     program = find_ffmpeg()
     raster, count = Raster(film, palette, _LIMIT), ceil(film.length_s * _PER_SECOND)
 
-    def patches() -> Iterator[Patch | None]:
-        for number, patch in enumerate(raster.patches(film.cue_at((at + 1) / _PER_SECOND) for at in range(count))):
+    def patches() -> Iterator[list[Patch]]:
+        for number, of_frame in enumerate(raster.patches(film.cue_at((at + 1) / _PER_SECOND) for at in range(count))):
             progress(number / count)
-            yield patch
+            yield of_frame
 
     frames = yuv_stream(patches(), raster.size, _PER_SECOND, count)
     try:

@@ -20,17 +20,17 @@ _SUBSAMPLING = (1, 2, 2)
 _HEADER, _FRAME = struct.Struct("<4sHH4sHHIII4x"), struct.Struct("<IQ")
 
 
-def yuv_stream(patches: Iterable[Patch | None], size: tuple[int, int], per_second: int, count: int) -> Iterator[bytes]:
+def yuv_stream(patches: Iterable[list[Patch]], size: tuple[int, int], per_second: int, count: int) -> Iterator[bytes]:
     """Yield the stream of ``count`` frames in pieces. Only the patches are converted."""
     width, height = size
     yield _HEADER.pack(b"DKIF", 0, _HEADER.size, b"I420", width, height, per_second, 1, count)
     planes = [Image.new("L", (width // step, height // step)) for step in _SUBSAMPLING]
-    for number, patch in enumerate(patches):
-        if patch is not None:
-            image, (left, top) = patch
+    for number, of_frame in enumerate(patches):
+        for image, (left, top) in of_frame:
             for plane, band, step in zip(planes, image.convert("RGB", _BT709).split(), _SUBSAMPLING, strict=True):
                 plane.paste(band.reduce(step), (left // step, top // step))
-        elif number < count - 2:  # the last two frames give the video its length, and the last one its duration
+        # The last two frames give the video its length, and the last one its duration.
+        if not of_frame and number < count - 2:
             continue
         yield _FRAME.pack(width * height * 3 // 2, number)
         yield from (plane.tobytes() for plane in planes)

@@ -111,4 +111,5 @@ class _Pen:
 
 def _outline(curve: Curve) -> PDFPathObject:
     """Write the path operators directly: ReportLab's formatting of each number takes a third of a video's drawing."""
-    return PDFPathObject(["n", *(_OPERATORS[verb] % numbers for verb, numbers in curve.segments())])
+    operators = " ".join(["n", *(_OPERATORS[verb] for verb in curve.verbs)])
+    return PDFPathObject([operators % curve.coordinates])

@@ -20,7 +20,7 @@ from designer.report.animation.gif import gif
 from designer.report.animation.parts import Parts
 from designer.report.animation.raster import Raster
 from designer.report.animation.sampling import samples
-from tests.support.exported_films import migration_film
+from tests.support.exported_films import migration_film, whole_frame
 
 needs_ffmpeg = pytest.mark.skipif(not shutil.which("ffmpeg"), reason="needs ffmpeg: apt-get install ffmpeg")
 SMALL = (500, 400)
@@ -94,9 +94,12 @@ def test_progress_can_cancel(film: Film, kind: str) -> None:
 def test_redrawing_only_what_changed_gives_the_whole_frame() -> None:
     film = migration_film()
     raster, cues = Raster(film, LIGHT, SMALL), [sample.cue for sample in samples(film, 2, most=100)]
+    patched = Image.new("RGB", raster.size)
 
-    for cue, patched in zip(cues, raster.frames(cues), strict=True):
-        (whole,) = raster.frames([cue])
+    for cue, patches in zip(cues, raster.patches(cues), strict=True):
+        for patch in patches:
+            patched.paste(*patch)
+        whole = whole_frame(raster, cue)
         assert ImageChops.difference(patched, whole).convert("L").getextrema()[1] < 80, cue
 
 
@@ -109,7 +112,7 @@ def test_the_gif_loops_lasts_as_long_as_the_film_and_repeats_no_frame(film: Film
     assert sum(duration for _, duration in frames) == pytest.approx(1000 * film.length_s, abs=10)
     assert all(before != after for (before, _), (after, _) in pairwise(frames))
     last = frames[-1][0]
-    (drawn,) = Raster(film, LIGHT, SMALL).frames([film.cue_at(film.length_s - 1e-6)])
+    drawn = whole_frame(Raster(film, LIGHT, SMALL), film.cue_at(film.length_s - 1e-6))
     assert max(ImageStat.Stat(ImageChops.difference(last, drawn)).mean) < 2
     colours = {bytes(colour).hex().upper() for _, colour in last.getcolors()}
     assert {LIGHT[Role.CANVAS], LIGHT[Role.PANEL]} <= colours

@@ -31,7 +31,7 @@ from designer.report.slides.deck import (
     SlideTopic,
 )
 from designer.report.slides.fitting import fitted_box
-from tests.support.exported_films import migration_film
+from tests.support.exported_films import migration_film, whole_frame
 
 POINT = 12700
 SQUARE = Rect(0, 0, 50, 50)
@@ -193,7 +193,7 @@ def test_a_film_begins_with_two_seconds_of_its_poster():
     with Image.open(io.BytesIO(picture.image.blob)) as gif:
         first = gif.convert("RGB")
         durations_ms = [frame.info["duration"] for frame in ImageSequence.Iterator(gif)]
-    (poster,) = Raster(part.film, PRINT, (400, round(2 * part.box.height)), margin=2).frames([part.poster])
+    poster = whole_frame(Raster(part.film, PRINT, (400, round(2 * part.box.height)), margin=2), part.poster)
     assert max(ImageStat.Stat(ImageChops.difference(first, poster)).mean) < 2
     assert durations_ms[0] == 2000
     assert sum(durations_ms) == pytest.approx(2000 + 1000 * part.film.length_s, abs=20)
