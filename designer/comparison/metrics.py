@@ -24,7 +24,6 @@ from designer.base.units import MIB_PER_GIB, exact_duration_text, microseconds
 from designer.comparison.automatic_failover import failover_advice
 from designer.comparison.criterion import CriterionValue
 from designer.costs.bill import cost_reason, costs, money_text
-from designer.costs.categories import currency_of
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
@@ -321,7 +320,7 @@ def estimated_cost(variant: Assessment) -> CriterionValue:
         "Typed prices, and estimates for the other parts, over {n} years.",
         total.years,
     )
-    told = money_text(round(total.amount), currency_of(total))
+    told = money_text(round(total.amount), total.currency)
     if total.is_estimated:
         told = msg("{value} ({origin})", value=told, origin=msg("estimated"))
     return CriterionValue(total.amount, period, told=told)

@@ -21,6 +21,7 @@ from designer.costs.parts import (
     parts_of,
 )
 from designer.costs.pricing import PartCost, cost_terms, is_outside_bill, part_costs, unit_price
+from designer.costs.rates import RATES_CURRENCY
 from designer.costs.specifications import product_word
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, Price, PriceColumn, PriceList
@@ -164,10 +165,15 @@ def unchecked_prices(figure: CostFigure | None) -> Message | None:
     return msg("The total includes prices to be checked: they were entered before the part changed.")
 
 
-def money_text(amount: float, currency: str) -> Message:
-    """An amount with cents shows them, so that printed amounts add up."""
+def money_text(amount: float, currency: str | None) -> Message:
+    """An amount with cents shows them, so that printed amounts add up.
+
+    A project that names no currency counts in euros. None gives the number alone.
+    """
     number = Decimal(amount, 2 if round(amount, 2) % 1 else 0)
-    return msg("{total}\u00a0{currency}", total=number, currency=currency) if currency else msg("{value}", value=number)
+    if currency is None:
+        return msg("{value}", value=number)
+    return msg("{total}\u00a0{currency}", total=number, currency=currency or RATES_CURRENCY)
 
 
 def price_text(price: Price, currency: str) -> Message:
@@ -185,7 +191,7 @@ def cost_reason(design: Design, figure: CostFigure | None) -> Message:
     if figure is None:
         names = tuple(box.name for box in design.shown_boxes if box.price.is_entered)
         return msg("Nothing is priced except {names}.", names=names) if names else msg("The design is not priced.")
-    lines = tuple(msg("{what} {amount}", what=item.what, amount=money_text(item.amount, "")) for item in figure.lines)
+    lines = tuple(msg("{what} {amount}", what=item.what, amount=money_text(item.amount, None)) for item in figure.lines)
     breakdown = msg_n("Costs over {n} year: {lines}.", "Costs over {n} years: {lines}.", figure.years, lines=lines)
     return sentences(breakdown, split_text(figure), missing_prices(design, figure), unchecked_prices(figure))
 

@@ -14,7 +14,7 @@ from designer.costs.bill import money_text
 from designer.costs.estimates import drives_shares
 from designer.costs.parts import BACKUP_LINE, FABRIC, WITNESS_LINK, BomItem, PartGroup
 from designer.costs.pricing import PartCost
-from designer.costs.rates import RATES_CURRENCY, Rates, rates_of
+from designer.costs.rates import Rates, rates_of
 from designer.costs.specifications import product_word
 from designer.costs.total import TotalCost
 from designer.model.prices import PriceList
@@ -78,18 +78,11 @@ def category_of(part: BomItem) -> CostCategory:
     return _BY_PRODUCT.get(product_word(part.kind), _BY_GROUP[part.group])
 
 
-def currency_of(total: TotalCost) -> str:
-    """Estimates are in euros while the project names no currency."""
-    if total.is_estimated and not total.currency:
-        return RATES_CURRENCY
-    return total.currency
-
-
 def amount_text(amount: float, total: TotalCost, *, is_estimated: bool) -> Message:
     """Word a part of the total for the architect: ``≈ 21,040 EUR`` if it is estimated."""
     if not is_estimated:
-        return money_text(amount, currency_of(total))
-    return msg("≈\u00a0{amount}", amount=money_text(round(amount), currency_of(total)))
+        return money_text(amount, total.currency)
+    return msg("≈\u00a0{amount}", amount=money_text(round(amount), total.currency))
 
 
 def _shares(cost: PartCost, rates: Rates) -> Iterator[tuple[CostCategory, CategoryCost]]:

@@ -41,7 +41,7 @@ PAIRINGS: tuple[Pairing, ...] = (
         EnablerProduct.MIRRORVIEW_CE,
         MIRRORVIEW_FAMILIES,
         ArrayFamily.CLARIION,
-        "CX4-240",
+        "CX4",
         msg("CLARiiON CX4 or VNX arrays, replicated by MirrorView/S, with MirrorView/CE"),
         ("S24", "S33", "S37"),
     ),

@@ -25,9 +25,10 @@ from designer.model.policy import (
 )
 from designer.model.products import without_replication
 from designer.model.reference.limits import STRETCHED_PERIOD_S
-from designer.model.requirements import USUAL_VCPUS_PER_CORE, Requirements
+from designer.model.requirements import USUAL_DISTANCE_KM, USUAL_VCPUS_PER_CORE, Requirements
 from designer.model.set_values import as_set
 from designer.model.site import Site, SiteRole
+from designer.model.storage.catalogue import CLASSIC_ARRAY
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.model.value_kind import ValueKind
@@ -137,6 +138,8 @@ class Blueprint:
     migration_is_typed: bool = False
     one_location: bool = False
     """Whether a ``distance_km`` of 0 is stated. Otherwise it means that the distance is not known."""
+    distance_is_typed: bool = False
+    """Whether the distance is stated even if it equals the default."""
 
     @property
     def label(self) -> str:
@@ -201,6 +204,10 @@ def _sets_latency(blueprint: Blueprint) -> bool:
     """A blueprint always holds a latency. It is the automatic one unless it was given another."""
     product = None if blueprint.storage is None else blueprint.storage.product
     return blueprint.rtt_us != automatic_rtt_us(blueprint.distance_km, product, one_location=blueprint.one_location)
+
+
+def _confirms_usual_distance(blueprint: Blueprint) -> bool:
+    return blueprint.distance_is_typed and blueprint.distance_km == USUAL_DISTANCE_KM
 
 
 def _is_classic(blueprint: Blueprint) -> bool:
@@ -274,6 +281,7 @@ def _on_own_luns(blueprint: Blueprint) -> Design:
                 vcpus_per_core=None if _is_classic(blueprint) else USUAL_VCPUS_PER_CORE,
                 distance_km=blueprint.distance_km,
                 one_location=blueprint.one_location,
+                confirmed=("distance",) if _confirms_usual_distance(blueprint) else (),
             ),
             spreads_vms=blueprint.spread,
         ),
@@ -456,7 +464,8 @@ def _arrays(blueprint: Blueprint) -> tuple[Array, Array]:
     if _is_modern(era):
         family, model, licence = ArrayFamily.POWERMAX, "PowerMax", ReplicationLicence.SRDF_S
     else:
-        family, model, licence = ArrayFamily.CLARIION, "CX4-240", ReplicationLicence.MIRRORVIEW_S
+        family, model = CLASSIC_ARRAY
+        licence = ReplicationLicence.MIRRORVIEW_S
     if blueprint.storage is not None and blueprint.storage.product.array is not None:
         family, model = blueprint.storage.product.array
     return (

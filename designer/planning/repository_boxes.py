@@ -39,7 +39,9 @@ def with_repository_boxes(design: Design) -> Design:
 
 
 def _box(plan: BackupPlan, repository: Repository) -> ExternalBox:
-    first_name, copy_name = REPOSITORY_NAMES
+    first_name, copy_name, off_site_name = REPOSITORY_NAMES
+    if repository.site is None:
+        copy_name = off_site_name
     return ExternalBox(
         id=repository.id,
         name=copy_name if repository.is_copy else first_name,

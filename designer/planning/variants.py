@@ -6,7 +6,7 @@ from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.products import product_named
 from designer.model.set_values import PLACEMENT, with_automatic
-from designer.model.storage.catalogue import CHOICES
+from designer.model.storage.catalogue import CHOICES, CLASSIC_ARRAY
 from designer.model.storage.product import StorageProduct
 from designer.model.value_kind import ValueKind
 from designer.planning.blueprint import with_advised_settings
@@ -66,7 +66,7 @@ def _with_defaults_of(before: Design, design: Design, product: StorageProduct) -
     """Give it the settings of another product, and its arrays in place of those that came with a product."""
     if (old := storage_choice_of(before)) and old.product == product:
         return design
-    examples = {other.array for other in CHOICES}
+    examples = {other.array for other in CHOICES} | {CLASSIC_ARRAY}
     arrays = tuple(
         array.evolve(family=product.array[0], model=product.array[1])
         if product.array

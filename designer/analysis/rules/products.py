@@ -223,7 +223,8 @@ def replication_prerequisites(design: Design) -> Iterator[Observation]:
 def array_limits_exceeded(design: Design) -> Iterator[Observation]:
     """ST26: counts above what the array model holds; the catalogue's figures are to be verified."""
     for array in design.arrays:
-        most = limits.ARRAY_LIMITS.get(array.model)
+        model = limits.LARGEST_MODELS.get(array.model, array.model)
+        most = limits.ARRAY_LIMITS.get(model)
         if most is None:
             continue
         luns = design.luns_on(array.id)

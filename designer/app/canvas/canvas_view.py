@@ -11,6 +11,7 @@ from PySide6.QtGui import (
     QDropEvent,
     QFocusEvent,
     QHelpEvent,
+    QHideEvent,
     QInputMethodEvent,
     QKeyEvent,
     QKeySequence,
@@ -66,6 +67,8 @@ class CanvasView(PictureView):
         """Whether the minimap has captured the pointer, from the press on it until the release."""
         self._second_press: QPoint | None = None
         """Position of the second press of a possible double click; a release at the same place completes it."""
+        self._was_pressed = False
+        """Whether the view has had a press since it was shown."""
         self.leads = False
         """Whether the mouse was used after the last navigation key; if not, its position is ignored."""
         self._space_held = False
@@ -102,10 +105,15 @@ class CanvasView(PictureView):
         self._show_cursor()
         return True
 
+    def hideEvent(self, event: QHideEvent) -> None:
+        self._was_pressed = False
+        super().hideEvent(event)
+
     # Mouse and keyboard
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         """Start a pan or a minimap drag, or forward the press to the tool."""
+        self._was_pressed = True
         self.leads = True
         position = event.position().toPoint()
         self.tip_ended.emit()
@@ -180,7 +188,8 @@ class CanvasView(PictureView):
 
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
         """Treat it as a normal press, since a drag may follow a click; the release decides if it is a double click."""
-        if self._tool is not None:
+        # The first click may have gone to the page that this view has replaced, such as to a recent project.
+        if self._tool is not None and self._was_pressed:
             self.mousePressEvent(event)
             is_left = (
                 event.button() is Qt.MouseButton.LeftButton and self._pan_from is None and not self._is_minimap_drag

@@ -58,6 +58,7 @@ class NewClusterDialog(PreviewDialog):
         super().__init__(context, msg("New cluster wizard"), msg_in("action", "Create"), parent)
         self.setObjectName("generateDialog")
         self._is_filling = False
+        self._is_distance_typed = False
         self._controller = controller
         designs = (controller.design, *controller.project.designs) if controller and controller.design else ()
         self._known_vms = next((len(design.vms) for design in designs if design.vms), 0)
@@ -124,6 +125,7 @@ class NewClusterDialog(PreviewDialog):
         self.node_size = form.choice(msg("Node size"))
         self.distance = form.number(msg("Distance"), NOT_SET, _MAX_KM, "km")
         explain_distance(self._context, self.distance)
+        self.distance.lineEdit().textEdited.connect(self._mark_distance_typed)
         self.witness = form.choice(msg("Witness"))
         self.network = LayoutField(self._context, form)
         form.heading(msg("Virtual machines"))
@@ -140,6 +142,9 @@ class NewClusterDialog(PreviewDialog):
         self.spread = form.flag(msg("Run VMs at both sites"))
         form.changed.connect(self._update)
         extend(self.left, form, STRETCH)
+
+    def _mark_distance_typed(self) -> None:
+        self._is_distance_typed = True
 
     def _build_overrides(self) -> None:
         memory, links = (Form(self._context, label_width=0, field_width=176) for _ in range(2))
@@ -234,6 +239,7 @@ class NewClusterDialog(PreviewDialog):
                 spread=self.spread.isChecked(),
                 distance_km=max(self.distance.value(), 0),
                 one_location=self.distance.value() == 0,
+                distance_is_typed=self._is_distance_typed,
                 node_size=node_sizes(usual_hardware_era(era))[size_at - 1] if size_at else None,
                 mix=next((mix for mix in VM_MIXES if mix.id == self.mix.currentData()), None),
             )

@@ -46,7 +46,7 @@ def yearly_reading(text: str, currency: str = "") -> Message | None:
     """Say how a recurring price was understood."""
     if not is_recurring(text):
         return None
-    amount = money_text(parse_amount(text, currency) or 0, currency)
+    amount = money_text(parse_amount(text, currency) or 0, currency or None)
     return msg("“{text}” counts as {amount} a year.", text=text.strip(), amount=amount)
 
 

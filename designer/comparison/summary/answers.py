@@ -52,7 +52,8 @@ class OverviewAnswer:
 
     ``tone`` is None where there is nothing to rate. ``event`` is the failure that the cell describes, if any.
     ``loss`` is the clause of the note that says which data is lost. ``doubt`` says why a recovery that reads well is
-    rated as doubtful, for a reader who cannot open the explanation.
+    rated as doubtful, for a reader who cannot open the explanation. ``restore`` is the part of the note that says
+    how long a restore from backup takes.
     """
 
     text: Message
@@ -63,6 +64,7 @@ class OverviewAnswer:
     is_best: bool = False
     loss: Message | None = None
     doubt: Message | None = None
+    restore: Message | None = None
 
 
 def failure_answer(
@@ -113,8 +115,16 @@ def _recovery_answer(design: Design, kind: FailureKind, worst: WorstCase, *, wit
     )
     lost = loss if worst.rpo_s or worst.lossiest.is_loss_assumed else None
     rating = rate_worst(design, worst.effects)
+    restore = left_out if worst.most_left_out.left_out_restore else None
     return OverviewAnswer(
-        text, effect.explanation, note, rating.tone, effect.event, loss=lost, doubt=_doubt(rating, worst)
+        text,
+        effect.explanation,
+        note,
+        rating.tone,
+        effect.event,
+        loss=lost,
+        doubt=_doubt(rating, worst),
+        restore=restore,
     )
 
 
@@ -125,12 +135,12 @@ def _restore_answer(design: Design, worst: WorstCase, restore: Restore) -> Overv
     are_all_off = len(restore.vms) == len(design.vms)
     count = None if are_all_off else msg_n("{n} VM", "{n} VMs", len(restore.vms))
     if restore.is_possible:
+        time = restore.last.time_text
         text = msg_in("outcome", "Restore from backup")
-        note = joined(count, restore.last.time_text, loss, rating.remark)
-    else:
-        text = effect.impact.label
-        note = joined(count, loss)
-    return OverviewAnswer(text, effect.explanation, note, rating.tone, effect.event, loss=loss)
+        note = joined(count, time, loss, rating.remark)
+        return OverviewAnswer(text, effect.explanation, note, rating.tone, effect.event, loss=loss, restore=time)
+    note = joined(count, loss)
+    return OverviewAnswer(effect.impact.label, effect.explanation, note, rating.tone, effect.event, loss=loss)
 
 
 def encryption_answer(encryption: Encryption | None) -> OverviewAnswer:

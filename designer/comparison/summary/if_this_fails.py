@@ -41,7 +41,7 @@ def if_this_fails(design: Design) -> tuple[OverviewAnswer, ...]:
         return *answers.values(), *attack
     note = msg("to do: {step}", step=missing.title)
     unrated = (
-        replace(answer, note=note, tone=None, loss=None) if answer.tone is Judgement.BAD else answer
+        replace(answer, note=note, tone=None, loss=None, restore=None) if answer.tone is Judgement.BAD else answer
         for answer in answers.values()
     )
     return *unrated, *attack

@@ -5,7 +5,8 @@ from collections.abc import Sequence
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, capitalised, msg
 from designer.base.units import percent_text
-from designer.costs.categories import CATEGORY_NAMES, CostCategory, amount_text, cost_by_category, currency_of
+from designer.costs.categories import CATEGORY_NAMES, CostCategory, amount_text, cost_by_category
+from designer.costs.rates import RATES_CURRENCY
 from designer.drawing.charts.axis import linear_axis
 from designer.drawing.charts.bars import Bar, BarChart, BarSeries, Hatch, stacked_bars
 from designer.drawing.graphics.ink import Role
@@ -35,7 +36,7 @@ def amount_bars(lettering: Lettering, variants: Sequence[Assessment], width: flo
         texts = [amount_text(cost.amount, total, is_estimated=cost.is_estimated) for cost in costs]
         figure = amount_text(total.amount, total, is_estimated=total.is_estimated)
         bars.append(_bar(variant, [cost.amount for cost in costs], texts, figure))
-    currencies = {currency_of(variant.total) for variant in variants}
+    currencies = {variant.total.currency or RATES_CURRENCY for variant in variants}
     unit = currencies.pop() if len(currencies) == 1 else ""
     return _chart(lettering, bars, unit, width)
 

@@ -219,7 +219,7 @@ class _SceneBuilder:
 
     def cards(self) -> Iterator[SceneItem]:
         """Yield nodes with their VMs, the storage, the witness and notes."""
-        tenants = self._vms_by_node()
+        tenants = self._vms_by_node
         yield from map(self._group_panel, self.groups.values())
         for node in self.design.nodes:
             yield from self._node(node, tenants.get(node.id, []))
@@ -361,14 +361,24 @@ class _SceneBuilder:
         vms = [vm for node in members for vm in self.design.vms_on(node.id)]
         return (msg("{name} · {facts}", name=hardware, facts=vms_text(vms)), hardware) if vms else (hardware,)
 
-    def _chips(self, node: Node, card: Rect, tenants: list[_HostedVm]) -> Iterator[SceneItem]:
+    def _chip_slots(self, tenants: list[_HostedVm]) -> tuple[Rect, ...]:
         widest = widest_chip(
             tuple(vm.name for vm, _ in tenants), self.lettering, tuple(vm.name for vm, _ in tenants if not vm.is_vm)
         )
-        slots = [slot.moved(card.x, card.y) for slot in nodes.chip_slots(len(tenants), widest, self.lettering)]
-        if self.lettering.is_brief and len(slots) < len(tenants):
+        return nodes.chip_slots(len(tenants), widest, self.lettering)
+
+    @cached_property
+    def _counts_vms(self) -> bool:
+        """If one brief card cannot name its VMs, all count them, so that a VM looks the same throughout."""
+        if not self.lettering.is_brief:
+            return False
+        return any(len(self._chip_slots(tenants)) < len(tenants) for tenants in self._vms_by_node.values())
+
+    def _chips(self, node: Node, card: Rect, tenants: list[_HostedVm]) -> Iterator[SceneItem]:
+        if self._counts_vms:
             yield self._vm_count(node, card, tenants)
             return
+        slots = [slot.moved(card.x, card.y) for slot in self._chip_slots(tenants)]
         shown, hidden = (tenants, []) if len(tenants) == len(slots) else _split_visible(tenants, len(slots) - 1)
         for (vm, look), slot in zip(shown, slots, strict=False):
             yield chip_item(vm, look, slot, node.id, lettering=self.lettering)
@@ -412,6 +422,7 @@ class _SceneBuilder:
         at_home = {node.id: VmDisplayState(node.id) for node in self.design.nodes}
         return [(vm, self.condition.vms.get(vm.id) or at_home[vm.node]) for vm in self.design.vms]
 
+    @cached_property
     def _vms_by_node(self) -> dict[str, list[_HostedVm]]:
         """Return each node's VMs with their chip looks; a migrating VM also appears as a ghost at its target.
 

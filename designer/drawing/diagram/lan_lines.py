@@ -75,7 +75,9 @@ def _wire_line(wiring: LinkPainter, links: Sequence[NetworkLink], lane: int) -> 
     wiring.items.append(replace(item, to_nodes=to_nodes, members=members))
     texts = _label_texts(links)
     is_cut = wiring.is_down(link.id) and not wiring.is_down(link.a, link.b)
-    wiring.add_label(link.id, down_texts(texts[-1]) if is_cut else texts, crossing, role=stroke.role, cut=is_cut)
+    rate = rate_text(sum(route.rate_mbit for route in links))  # for a name that is wider than the gap
+    texts = down_texts(texts[-1]) if is_cut else (*texts, rate)
+    wiring.add_label(link.id, texts, crossing, role=stroke.role, cut=is_cut)
 
 
 def _label_texts(links: Sequence[NetworkLink]) -> tuple[Message | str, ...]:

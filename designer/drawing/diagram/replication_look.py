@@ -14,6 +14,7 @@ from designer.model.products import product_of, words_of
 from designer.model.storage.product import StorageProduct
 
 _IN_SYNC = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
+_COPYING = frozenset({PairState.SYNC_IN_PROGRESS, PairState.R1_UPDATING})
 
 
 @dataclass(frozen=True)
@@ -90,12 +91,16 @@ class ReplicationLook:
         states = {words_of(self.design, lun).state(self.condition.pair_of(lun).state) for lun in moved}
         state = states.pop() if len(states) == 1 else PairState.MIXED.value
         short: Message | str = state
+        # A product's own word, such as "Waiting for Destination", can be wider than the gap between two stores.
+        is_copying = any(self.condition.pair_of(lun).state in _COPYING for lun in moved)
+        shortest = msg_in("state of a line", "resync") if is_copying else msg_in("state of an element", "stopped")
         if len(moved) < len(self.luns):
+            shortest = msg("{n} of {total} {state}", n=len(moved), total=len(self.luns), state=shortest)
             name = moved[0].name if len(moved) == 1 else msg_n("{n} LUN", "{n} LUNs", len(moved))
             short = msg("{n} of {total} {state}", n=len(moved), total=len(self.luns), state=state)
         done = self.condition.progress.get(self.link.id)
         if done is None:
-            return (msg("{name} · {state}", name=name, state=state), short)
+            return (msg("{name} · {state}", name=name, state=state), short, shortest)
         share = percent_text(done * 100)
         whole = msg("{name} · {state} {share}", name=name, state=state, share=share)
-        return (whole, msg("{state} {share}", state=short, share=share), short)
+        return (whole, msg("{state} {share}", state=short, share=share), short, shortest)

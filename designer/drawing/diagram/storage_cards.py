@@ -226,7 +226,9 @@ def role_label(design: Design, array_id: str, condition: DisplayState) -> Messag
         return words.source if leading else words.target
     if isinstance(words.source, str):
         return f"{leading} {words.source} · {len(luns) - leading} {words.target}"
-    return msg("{role} {n}/{total}", role=words.source, n=leading, total=len(luns))
+    if isinstance(design.by_id[array_id], StoragePool):
+        return msg_n("{n} source volume", "{n} source volumes", leading)
+    return msg_n("{role} for {n} LUN", "{role} for {n} LUNs", leading, role=words.source)
 
 
 def _size(gib: int) -> Message:

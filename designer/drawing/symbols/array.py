@@ -80,9 +80,11 @@ def _role_texts(look: ArrayLook) -> tuple[Message | str, ...]:
     """``R1 · read/write`` and its shorter form, or what is wrong with the array."""
     if look.health is Health.DOWN:
         return (msg_in("state of an element", "failed"),)
-    if look.role and (look.is_mixed or look.health is not Health.UP):
+    if look.role and look.health is not Health.UP:
         return (look.role,)
     access = access_name(is_writable=look.is_writable)
+    if look.role and look.is_mixed:
+        return look.role, access
     return (msg("{name} · {facts}", name=look.role, facts=access), access) if look.role else (access,)
 
 

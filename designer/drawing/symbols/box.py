@@ -16,7 +16,10 @@ RADIUS = 8.0
 _INSET, _ICON = 10.0, 28.0
 _THREE_LINES_UP_TO, _TWO_LINES_UP_TO = 18.0, 34.0
 _DETAIL = Style(11, role=Role.FAINT)
-_SHORT_NAMES = {"Backup copy": msg_in("short for backup copy", "Copy")}
+_SHORT_NAMES = {
+    "Backup copy": msg_in("short for backup copy", "Copy"),
+    "Off-site copy": msg_in("short for backup copy", "Off site"),
+}
 BOX_ICONS = {
     BoxIcon.SERVER: small_server,
     BoxIcon.BACKUP: icons.archive_icon,

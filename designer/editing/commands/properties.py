@@ -28,7 +28,7 @@ from designer.model.project import Project
 from designer.model.project_data.register import Translation
 from designer.model.set_values import Generated, as_set, is_fixed, kind_at
 from designer.model.site import Site, SiteRole
-from designer.model.storage.catalogue import OFFERED
+from designer.model.storage.catalogue import CLASSIC_ARRAY, OFFERED
 from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.switch import Switch
 from designer.model.value_kind import ValueKind
@@ -297,7 +297,8 @@ def _with_value(owner: Frozen, path: str, value: Value, what: Message | str) -> 
         return owner.running(after.os)
     if isinstance(owner, Array) and isinstance(after, Array) and after.family is not owner.family:
         usual = dict(product.array for product in reversed(OFFERED) if product.array)
-        is_outdated = owner.model == usual.get(owner.family) or owner.family.value in owner.model.casefold()
+        is_usual = owner.model == usual.get(owner.family) or (owner.family, owner.model) == CLASSIC_ARRAY
+        is_outdated = is_usual or owner.family.value in owner.model.casefold()
         return after.evolve(model=usual.get(after.family, ""), preset="") if is_outdated else after
     is_recabled = (path.startswith("ports") or path.endswith(".port")) and after != owner
     return _at_port_speeds(after) if is_recabled and isinstance(after, Node) else after

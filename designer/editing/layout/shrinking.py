@@ -18,7 +18,7 @@ from designer.editing.layout.shifting import shifted, with_places
 from designer.editing.layout.slots import kept_over_gap
 from designer.model.design import Design
 from designer.model.site import SiteRole
-from designer.planning.auto_layout import BOX_HEIGHT, MARGIN, SITE_GAP, SITE_PADDING, arrange
+from designer.planning.auto_layout import BOX_HEIGHT, MARGIN, SITE_GAP, SITE_PADDING, arrange, witness_site
 from designer.planning.footprints import NEW_SITE, footprint, pool_room
 
 _Boxes = Mapping[str, Box]
@@ -70,7 +70,7 @@ def shrunk(before: Design, after: Design) -> Design:
     places = []
     for site_id, change in changes.items():
         place = after.layout.place_of(site_id)
-        if place is None or place.locked or place.sized_by_hand:
+        if place is None or place.locked or place.sized_by_hand or _awaits_witness(before, after, site_id):
             continue
         width, height = _least_size(after, site_id, new, usual)
         left, right = change.across(width)
@@ -117,6 +117,12 @@ def _may_shrink(design: Design, site_id: str, change: _Change) -> bool:
     is_small = frame.width <= NEW_SITE.width and frame.height <= NEW_SITE.height
     has_drawn_back = change.needed.around(change.old_needed) != change.needed
     return has_drawn_back and (not is_small or design.site(site_id).role is SiteRole.THIRD)
+
+
+def _awaits_witness(before: Design, after: Design, site_id: str) -> bool:
+    """Whether this is a third site whose witness was deleted. It keeps the place below its mediator for the next."""
+    is_third = after.site(site_id).role is SiteRole.THIRD
+    return is_third and witness_site(before) == site_id and after.witness is None
 
 
 def _needed(design: Design, site_id: str, boxes: _Boxes) -> Box:

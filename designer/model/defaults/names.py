@@ -16,7 +16,11 @@ BOX_NAMES = {
     BoxIcon.CLOUD: msg_in("name", "Cloud"),
     BoxIcon.PLAIN: msg_in("name", "Box"),
 }
-REPOSITORY_NAMES = {"Backups": msg_in("name", "Backups"), "Backup copy": msg_in("name", "Backup copy")}
+REPOSITORY_NAMES = {
+    "Backups": msg_in("name", "Backups"),
+    "Backup copy": msg_in("name", "Backup copy"),
+    "Off-site copy": msg_in("name", "Off-site copy"),
+}
 """The boxes of the backup repository and of its copy, by their stored names."""
 
 

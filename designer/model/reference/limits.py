@@ -292,6 +292,8 @@ class ArrayLimits:
     mirrors_per_group: int
 
 
+LARGEST_MODELS = {"CX4": "CX4-960"}
+"""While no model of a series is chosen, the limits of its largest apply."""
 ARRAY_LIMITS: dict[str, ArrayLimits] = {
     "CX4-120": ArrayLimits(luns=1024, hosts=128, mirrors=128, consistency_groups=64, mirrors_per_group=32),
     "CX4-240": ArrayLimits(luns=2048, hosts=256, mirrors=256, consistency_groups=64, mirrors_per_group=32),

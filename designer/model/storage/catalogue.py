@@ -44,6 +44,9 @@ def _states(synchronized: str, copying: str, stopped: str) -> tuple[tuple[PairSt
     return tuple((state, named.get(state, stopped)) for state in PairState)
 
 
+CLASSIC_ARRAY = (ArrayFamily.CLARIION, "CX4-240")
+"""The array of the classic 2008 R2 cluster. A product names only a family."""
+
 MIRRORVIEW_CE = StorageProduct(
     id="mirrorview-ce",
     label="MirrorView/CE",
@@ -52,7 +55,7 @@ MIRRORVIEW_CE = StorageProduct(
     words=_PAIR,
     sources=("S33", "S37"),
     families=MIRRORVIEW_FAMILIES,
-    array=(ArrayFamily.CLARIION, "CX4-240"),
+    array=(ArrayFamily.CLARIION, "CX4"),
     enabler=EnablerProduct.MIRRORVIEW_CE,
     max_rtt_us=limits.MIRRORVIEW_SYNC_RTT_US,
     max_async_rtt_us=limits.MIRRORVIEW_ASYNC_RTT_US,

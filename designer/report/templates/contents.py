@@ -69,7 +69,7 @@ def template_entries(project: Project) -> Iterator[TemplateEntry]:
         yield TemplateEntry(f"price:{kind}", title, price_text(price, _currency(project)), doubt)
     for edited in project.prices.rates:
         title = msg("Rate for estimates: {title}", title=rate_title(edited.rate))
-        amount = sentences(money_text(edited.amount, ""), rate_unit(edited.rate))
+        amount = sentences(money_text(edited.amount, None), rate_unit(edited.rate))
         yield TemplateEntry(f"rate:{edited.rate}", title, amount)
 
 

@@ -434,6 +434,7 @@ def test_quick_insert_comes_up_at_the_pointer_or_in_the_middle(window: MainWindo
     window.canvas.insert_offered.disconnect()
     window.canvas.insert_offered.connect(lambda point, _: offered.append(point))
 
+    QTest.mouseClick(window.canvas.view.viewport(), LEFT, NO, QPoint(20, 30))
     QTest.mouseDClick(window.canvas.view.viewport(), LEFT, NO, QPoint(20, 30))
     QTest.mouseRelease(window.canvas.view.viewport(), LEFT, NO, QPoint(20, 30))
 

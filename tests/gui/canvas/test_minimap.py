@@ -50,6 +50,7 @@ def test_a_double_click_on_the_minimap_does_not_reach_the_picture(canvas) -> Non
     canvas.insert_offered.connect(lambda *place: offered.append(place))
     corner = canvas.view.minimap_frame().topLeft() + QPoint(4, 4)
 
+    QTest.mouseClick(canvas.view.viewport(), LEFT, NO, corner)
     QTest.mouseDClick(canvas.view.viewport(), LEFT, NO, corner)
     QTest.mouseRelease(canvas.view.viewport(), LEFT, NO, corner)
 

@@ -212,6 +212,7 @@ def test_the_keys_of_the_zoom_serve_the_picture_of_a_run_too(window: MainWindow)
 
 def test_a_name_that_was_only_looked_at_is_left_with_a_click_elsewhere(window: MainWindow) -> None:
     viewport, none = window.canvas.view.viewport(), Qt.KeyboardModifier.NoModifier
+    QTest.mouseClick(viewport, Qt.MouseButton.LeftButton, none, _at(window, "p1"))
     QTest.mouseDClick(viewport, Qt.MouseButton.LeftButton, none, _at(window, "p1"))
     QTest.mouseRelease(viewport, Qt.MouseButton.LeftButton, none, _at(window, "p1"))
     field = viewport.findChild(NameEditor)
@@ -237,3 +238,17 @@ def test_a_site_that_is_cut_and_pasted_brings_its_machines_back_once(window: Mai
     window.actions_set.trigger("edit.paste")
 
     assert homes() == before
+
+
+def test_a_double_click_that_began_on_the_welcome_page_renames_nothing(window: MainWindow) -> None:
+    viewport, controller = window.canvas.view.viewport(), window._controller
+    project = controller.project
+    QTest.mouseClick(viewport, Button.LeftButton, pos=_at(window, "p1"))
+    controller.close()
+    controller.adopt(project, None)
+
+    QTest.mouseDClick(viewport, Button.LeftButton, pos=_at(window, "p1"))
+    QTest.mouseRelease(viewport, Button.LeftButton, pos=_at(window, "p1"))
+
+    assert controller.selection == ()
+    assert not any(field.isVisible() for field in viewport.findChildren(NameEditor))

@@ -541,6 +541,7 @@ def test_a_preset_sets_its_facts_in_one_step(hand: Hand, controller: RecordingCo
 def test_renaming_in_place_is_one_command(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas, qtbot: QtBot
 ) -> None:
+    QTest.mouseClick(hand.viewport, LEFT, Qt.KeyboardModifier.NoModifier, hand.at(hand.middle("s1")))
     QTest.mouseDClick(hand.viewport, LEFT, Qt.KeyboardModifier.NoModifier, hand.at(hand.middle("s1")))
     QTest.mouseRelease(hand.viewport, LEFT, Qt.KeyboardModifier.NoModifier, hand.at(hand.middle("s1")))
     editor = canvas.findChild(object, "name-editor")
@@ -774,6 +775,7 @@ def test_a_double_click_on_a_waypoint_takes_it_away(
     bend, *others = controller.project.design(DESIGN).layout.route_of("san-p1").waypoints
     controller.commands.clear()
 
+    QTest.mouseClick(hand.viewport, LEFT, Qt.KeyboardModifier.NoModifier, hand.at(Point(bend.x, bend.y)))
     QTest.mouseDClick(hand.viewport, LEFT, Qt.KeyboardModifier.NoModifier, hand.at(Point(bend.x, bend.y)))
     QTest.mouseRelease(hand.viewport, LEFT, Qt.KeyboardModifier.NoModifier, hand.at(Point(bend.x, bend.y)))
 

@@ -321,3 +321,16 @@ def test_the_variants_have_the_chosen_product_protocol_and_interval(open_wizard,
 
     design = wizard.command().design
     assert (design.san, design.label, design.replica.interval_s) == ("iscsi", "2+1 DR", 3600)
+
+
+def test_a_variant_stays_unticked_on_another_product(open_wizard, tmp_path):
+    wizard = open_wizard(inventory(tmp_path, 5))
+    for _ in range(2):
+        click(wizard.next)
+    tick(wizard.target.variants, labels(wizard.target.variants).index("2+2"))
+
+    set_up(wizard.target.button, "powerstore-metro")
+
+    command = wizard.command()
+    assert "2+2" in labels(wizard.target.variants)
+    assert "2+2" not in [design.label for design in (command.design, *command.others)]

@@ -11,7 +11,9 @@ from pytestqt.qtbot import QtBot
 
 from designer.analysis.finding import Severity
 from designer.analysis.run import analyse
+from designer.app.dialogs.new_cluster import NewClusterDialog
 from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.panels.guide.distance_field import DistanceField
 from designer.app.panels.guide.failure_cards import FailureCards
 from designer.app.runtime.background import TaskRunner
 from designer.app.services.context import build_context
@@ -27,7 +29,12 @@ from designer.model.era import Era
 from designer.model.project import Project
 from designer.model.scenario import MovementKind
 from designer.model.site import SiteRole
+from designer.planning.generate import generate
+from designer.planning.sizing.distance import stated_distance_km
+from tests.support.pool_designs import on_site_pools
+from tests.support.restores import two_tiers, with_policy
 from tests.support.setups import set_up
+from tests.support.tiers import TEST, tiered
 
 Show = Callable[[Project], MainWindow]
 PRIMARY, SECONDARY = SiteRole.PRIMARY, SiteRole.SECONDARY
@@ -299,3 +306,52 @@ def test_the_empty_canvas_changes_the_platform_of_what_is_drawn_next(mouse: Mous
     mouse.take_step("nodes")
 
     assert {node.os for node in mouse.design.nodes} == {Era.W2012R2}
+
+
+@pytest.mark.parametrize(
+    ("typed", "key", "expected"),
+    [("20", Qt.Key.Key_Return, [20]), ("", Qt.Key.Key_Return, []), ("20", Qt.Key.Key_Escape, [])],
+)
+def test_typing_the_default_distance_states_it(qtbot, typed, key, expected):
+    field = DistanceField("Distance")
+    qtbot.addWidget(field)
+    entered = []
+    field.entered.connect(entered.append)
+    field.open_at(20)
+
+    QTest.keyClicks(field, typed)
+    QTest.keyClick(field, key)
+
+    assert entered == expected
+
+
+@pytest.mark.slow
+def test_typing_the_default_distance_in_the_wizard_states_it(qtbot, context):
+    dialog = NewClusterDialog(context)
+    qtbot.addWidget(dialog)
+    assert stated_distance_km(dialog.project().designs[0]) is None
+
+    dialog.distance.selectAll()
+    QTest.keyClicks(dialog.distance, "20")
+
+    assert stated_distance_km(dialog.project().designs[0]) == 20
+
+
+def _with_one_vm_from_backup():
+    design = tiered(on_site_pools(2, 2), (TEST, slice(1)))
+    return generate(with_policy(design))
+
+
+@pytest.mark.parametrize("make", [_with_one_vm_from_backup, two_tiers])
+def test_a_narrow_site_card_keeps_the_time_of_the_restore(qtbot, context, make):
+    cards = FailureCards(context)
+    qtbot.addWidget(cards)
+    cards.setFixedWidth(248)
+    cards.show()
+
+    with qtbot.waitSignal(cards.answered):
+        cards.evaluate(make())
+
+    restore = cards.cards[1].restore
+    assert restore.text().endswith(("\u00a0min", "\u00a0h", "days"))
+    qtbot.waitUntil(lambda: restore.heightForWidth(restore.width()) <= restore.height())

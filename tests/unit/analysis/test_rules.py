@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 import pytest
 
-from designer.analysis.rules.products import figures_note
+from designer.analysis.rules.products import array_limits_exceeded, figures_note
 from designer.analysis.run import RULES, analyse
 from designer.base.errors import IntegrityBroken
 from designer.model.array import (
@@ -1025,3 +1025,13 @@ def test_witness_that_does_not_count_is_not_judged():
 
 def test_line_whose_networks_nobody_entered_carries_all():
     assert not found(lan(networks=()), "MG03")
+
+
+def test_a_cx4_without_a_model_has_the_limits_of_the_largest():
+    """A consistency group holds 32 mirrors on a CX4-240, and 64 on a CX4-960."""
+    for mirrors, is_exceeded in ((64, False), (65, True)):
+        design = changed_all(built(Blueprint(1, 1, vms=mirrors, vm_memory_mib=512)), "arrays", model="CX4")
+        group = ConsistencyGroup(id="all", name="All")
+        luns = tuple(lun.evolve(consistency_group=group.id) for lun in design.luns)
+
+        assert any(array_limits_exceeded(design.evolve(consistency_groups=(group,), luns=luns))) is is_exceeded

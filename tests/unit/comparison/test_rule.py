@@ -107,7 +107,7 @@ def test_typed_prices_give_the_difference_as_an_amount_although_the_shared_parts
     assert plain(found.deciding) == "Of those compared, 3+3 is the least costly variant that meets every target."
     assert (
         plain(found.runner_up.text)
-        == "It costs 12,000 more, mainly for servers, yet does not recover noticeably better."
+        == "It costs 12,000 EUR more, mainly for servers, yet does not recover noticeably better."
     )
     assert found.step_up is None
     assert (found.tied_with, found.price_request, found.step_down) == ((), None, None)
@@ -123,7 +123,7 @@ def test_totals_within_three_per_cent_of_the_differing_parts_are_tied_and_fewer_
     )
     assert (
         plain(found.price_request)
-        == "3+3 costs 3,000 less, mainly for servers. A final offer could change the ranking."
+        == "3+3 costs 3,000 EUR less, mainly for servers. A final offer could change the ranking."
     )
     assert (found.tied_with, found.close_call, found.steps) == ((small.id,), (small.id,), ())
 
@@ -283,7 +283,7 @@ def test_another_choice_is_set_beside_the_first():
     choice = architects_choice(project, comparison)
 
     assert (choice.design, choice.reason) == (large.id, "Full racks.")
-    assert plain(*choice.worse).startswith("Compared with “2+2”, “3+3” costs 12,000 less")
+    assert plain(*choice.worse).startswith("Compared with “2+2”, “3+3” costs 12,000 EUR less")
     assert plain(*choice.better) == "Compared with “3+3”, “2+2” has fewer servers (4 against 6)."
     assert architects_choice(project.evolve(recommended=small.id), comparison) is None
 

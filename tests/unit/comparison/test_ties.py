@@ -113,5 +113,5 @@ def test_a_variant_that_is_slightly_cheaper_and_better_is_called_that():
     found = recommendation_of((quoted(10_100, minutes=100), quoted(10_000, minutes=50)))
 
     assert "is cheaper and better: it has less annual downtime" in str(found.deciding)
-    assert str(found.runner_up.text) == "It costs 200 more, mainly for servers, yet recovers less well."
+    assert str(found.runner_up.text) == "It costs 200\u00a0EUR more, mainly for servers, yet recovers less well."
     assert (found.tied_with, found.price_request, found.step_up) == ((), None, None)

@@ -48,13 +48,18 @@ def test_criteria_and_bills_give_the_same_sums():
     assert [criterion.cells[0].value for criterion in criteria] == [4700, 460, 7000]
 
     for bill in (purchase_section(variant), bill_list(variant.design, variant.prices)):
-        assert {"Migration", "Rack", "1,000", "4,700", "460", "7,000"} <= set(map(str, texts_in((bill,))))
+        texts = set(map(str, texts_in((bill,))))
+        assert "7,000\u00a0EUR" in texts
+        assert {"Migration", "Rack", "1,000", "4,700", "460"} <= {text.removesuffix("\u00a0EUR") for text in texts}
 
 
 def test_cents_are_shown_so_that_the_sums_add_up():
     figure = costs(SMALL, enter(BARE, "server", 100, 10.2).prices)
 
-    assert (str(split_text(figure)), str(figure.text)) == ("Purchase 200, each year 20.40.", "302 (prices missing)")
+    assert (str(split_text(figure)), str(figure.text)) == (
+        "Purchase 200\u00a0EUR, each year 20.40\u00a0EUR.",
+        "302\u00a0EUR (prices missing)",
+    )
 
 
 def test_a_new_variant_does_not_take_the_costs_of_its_original():

@@ -2,7 +2,7 @@
 
 from designer.base.texts import ENGLISH
 from designer.comparison.sweep import evaluate_shape, sweep_of
-from designer.costs.bill import costs, missing_prices
+from designer.costs.bill import costs, missing_prices, money_text
 from designer.costs.parts import PartGroup, parts_of
 from designer.costs.price_rows import price_rows
 from designer.editing.commands.network import SetNetworkLayout
@@ -188,3 +188,7 @@ def test_the_price_of_a_fabric_is_that_of_its_switch_and_iscsi_has_none():
 
     assert costs(project.designs[0], project.prices).total == 2 * 2 * 900
     assert costs(on_iscsi(), project.prices) is None
+
+
+def test_amounts_are_in_euros_while_the_project_names_no_currency():
+    assert [str(money_text(900, currency)) for currency in ("", "CZK", None)] == ["900\u00a0EUR", "900\u00a0CZK", "900"]

@@ -105,7 +105,7 @@ def test_another_platform_refits_the_arrays_and_keeps_servers_and_entered_settin
     wanted = Platform(era=Era.W2012R2, storage="mirrorview-ce")
     design = SetPlatform(DESIGN, wanted).apply(project).design(DESIGN)
     assert platform_of(design) == wanted
-    assert (design.nodes[0].cpu_family, design.arrays[0].model) == ("Xeon Gold 6500", "CX4-240")
+    assert (design.nodes[0].cpu_family, design.arrays[0].model) == ("Xeon Gold 6500", "CX4")
     assert [lun.csv for lun in design.luns] == [False]
     assert design.cluster.targets.recovery_s == 600
 

@@ -155,7 +155,7 @@ class TargetPage(QWidget):
             self._listed = _listed_variants(estate, options, target, typed)
         finally:
             self._show_rows()
-        ticked = tuple(variant for variant in self._listed if _key(variant) not in self._unticked)
+        ticked = tuple(variant for variant in self._listed if _key(variant, target) not in self._unticked)
         if not ticked:
             raise DesignerError("node-counts", msg("Tick at least one variant."))
         return replace(target, nodes=ticked)
@@ -234,7 +234,7 @@ class TargetPage(QWidget):
             label = product_label_of(variant.primary, variant.secondary, product, self._context.wording)
         if sized is None:
             blanks = [FactCell("") for _ in _COLUMNS[1:]]
-            return FactRow((FactCell(label), *blanks), _key(variant))
+            return FactRow((FactCell(label), *blanks), _key(variant, target))
 
         # Each load is a share of what its target allows, and the highest one limits the variant.
         memory_load = sized.memory_percent / (100 - target.headroom_percent)
@@ -253,7 +253,7 @@ class TargetPage(QWidget):
             *map(self._context.text, (sized.size_text, percent_text(sized.memory_percent), ratio, limit)),
         )
         role = {True: Role.TEXT, False: Role.FAILED, None: Role.PENDING}[sized.meets_targets]
-        return FactRow(tuple(FactCell(text, role, hint=text) for text in texts), _key(variant))
+        return FactRow(tuple(FactCell(text, role, hint=text) for text in texts), _key(variant, target))
 
 
 def _for_each_architecture(target: Target, era: Era) -> Target:
@@ -288,9 +288,12 @@ def _with_two_plus_one(smallest: tuple[Variant, ...]) -> tuple[Variant, ...]:
     return smallest
 
 
-def _key(variant: Variant) -> str:
-    """Tell variants apart whose labels are equal."""
-    return f"{label_of(*variant)} {variant.product and variant.product.id}"
+def _key(variant: Variant, target: Target) -> str:
+    """A variant on the form's product is known by its node counts, so that it stays unticked on another product."""
+    counts = f"{variant.primary}+{variant.secondary}"
+    if variant.product is None or variant.product == target.storage:
+        return counts
+    return f"{counts} {variant.product.id}"
 
 
 def _storage_text(draft: Draft) -> Message:

@@ -18,6 +18,8 @@ class DistanceField(QSpinBox):
     def __init__(self, name: str) -> None:
         super().__init__()
         self._before_km = 0
+        self._is_typed = False
+        self.lineEdit().textEdited.connect(self._mark_typed)
         self.setRange(NOT_SET, _MOST_KM)
         self.setSuffix("\u00a0km")
         self.setAccessibleName(name)
@@ -33,14 +35,21 @@ class DistanceField(QSpinBox):
         self.setFocus(Qt.FocusReason.OtherFocusReason)
         self.selectAll()
 
+    def _mark_typed(self) -> None:
+        """Typing the default distance states it, although the value stays."""
+        self._is_typed = True
+
     def _abandon(self) -> None:
+        self._is_typed = False
         self.setValue(self._before_km)
         self._finish()
 
     def _finish(self) -> None:
         self.interpretText()
-        before_km, self._before_km = self._before_km, self.value()
+        is_entered = self._is_typed or self.value() != self._before_km
+        self._is_typed = False
+        self._before_km = self.value()
         self.closed.emit()
         self.hide()
-        if self.value() != before_km:
+        if is_entered:
             self.entered.emit(None if self.value() == NOT_SET else self.value())

@@ -12,7 +12,7 @@ from designer.app.layouts import column, grows, row
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
-from designer.app.widgets.parts import ICON, RADIUS, UNIT, section_head, show_or_hide
+from designer.app.widgets.parts import ICON, RADIUS, UNIT, plain_label, section_head, show_or_hide
 from designer.app.widgets.theme import mixed
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
@@ -25,6 +25,7 @@ if TYPE_CHECKING:
 
 _CHANNEL = "if this fails"
 _HEIGHT = 60
+_HEIGHT_WITH_RESTORE = 90
 _TITLES: tuple[Message | SiteText, ...] = (
     msg("A node"),
     SiteText(msg("A site"), msg("A rack")),
@@ -41,7 +42,7 @@ SIGNS = {
 
 
 class FailureCards(QWidget):
-    """The cards keep their text until the next answers arrive, and their height always."""
+    """The cards keep their text and their height until the next answers arrive."""
 
     play_asked = Signal(str, str)
     """The variant's id and the event."""
@@ -111,21 +112,28 @@ class FailureCard(QPushButton):
         self._play.setPixmap(context.icons.pixmap("player-play", Role.DIM, 14))
         self.title, self.outcome, self.note = ElidedLabel(context.text(title)), ElidedLabel(), ElidedLabel()
         self.note.setProperty("role", "dim")
+        self.restore = plain_label(context, "", role=Role.DIM, wrap=True)
         lines = column(spacing=0)
         lines.setAlignment(Qt.AlignmentFlag.AlignVCenter)
-        for label, points in ((self.title, 9.75), (self.outcome, 9.0), (self.note, 8.5)):
+        for label, points in ((self.title, 9.75), (self.outcome, 9.0), (self.note, 8.5), (self.restore, 8.5)):
             label.setFont(interface_font(points, Face.SEMIBOLD if label is self.title else Face.REGULAR))
             lines.addWidget(label)
         self.setLayout(row(self._sign, grows(lines), self._play, margins=(2 * UNIT, 0, UNIT, 0), spacing=RADIUS))
         self._play.hide()
+        self.restore.hide()
         self._show_tone("")
 
     def show_answer(self, title: Message, answer: "OverviewAnswer") -> None:
         lines = [self._context.text(line) for line in (title, answer.text, answer.note or "")]
-        for label, line in zip((self.title, self.outcome, self.note), lines, strict=True):
+        # A restore takes far longer than a failover, so it has lines of its own and is never shortened away.
+        restore = self._context.text(answer.restore or "")
+        clauses = [clause for clause in lines[-1].split("; ") if clause not in restore.split("; ")]
+        lines[-1:] = "; ".join(clauses), restore
+        self.setFixedHeight(_HEIGHT_WITH_RESTORE if restore else _HEIGHT)
+        for label, line in zip((self.title, self.outcome, self.note, self.restore), lines, strict=True):
             show_or_hide(label, line)
             label.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)  # the card's tooltip says more
-        loss, clauses = self._context.text(answer.loss or ""), lines[-1].split("; ")
+        loss = self._context.text(answer.loss or "")
         heads = (clauses[:count] for count in reversed(range(len(clauses))))
         self.note.shorter = tuple("; ".join(dict.fromkeys((*head, loss))) for head in heads if loss)
         reason = self._context.text(answer.reason)
@@ -147,8 +155,9 @@ class FailureCard(QPushButton):
         (icon, role), ink = SIGNS[tone], self._context.ink
         self._sign.setPixmap(self._context.icons.pixmap(icon, role, ICON))
         tint = mixed(ink, role, Role.PANEL, 0.1)
+        height = self.maximumHeight() - 2
         sheet = (
-            f"QPushButton {{ background: {tint}; border-color: {tint}; padding: 0; min-height: {_HEIGHT - 2}px; }}"
+            f"QPushButton {{ background: {tint}; border-color: {tint}; padding: 0; min-height: {height}px; }}"
             f"QPushButton:hover {{ border-color: #{ink[role]}; }}"
             f"QPushButton:focus {{ border-color: #{ink[Role.TEXT]}; }}"
         )

@@ -160,4 +160,4 @@ def _priced(first: tuple[Column, ...], items: _Items, cost: CostFigure) -> tuple
 
 
 def _amount(price: float | None) -> Text:
-    return "–" if price is None else money_text(price, "")
+    return "–" if price is None else money_text(price, None)

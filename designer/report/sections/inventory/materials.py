@@ -47,6 +47,7 @@ from designer.costs.parts import (
     witness_text,
 )
 from designer.costs.pricing import PartCost, cost_terms
+from designer.costs.rates import RATES_CURRENCY
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink, WitnessPath
 from designer.model.prices import NO_PRICES, PriceList
@@ -109,8 +110,9 @@ def materials_section(studied: AnalysedDesign, prices: PriceList = NO_PRICES) ->
 def bill_list(design: Design, prices: PriceList) -> Table:
     """The bill with unit costs, whose amounts and total a workbook calculates. A missing price is left to fill in."""
     cost = billed_costs(design, prices)
-    entered = "" if cost is None else cost.currency
-    currency = entered if entered.isalpha() or entered in "$€£" else ""  # other text does not fit a number format
+    entered = None if cost is None else cost.currency or RATES_CURRENCY
+    fits_number_format = entered is None or entered.isalpha() or entered in "$€£"
+    currency = entered if fits_number_format else None
     heading = msg("Cost") if currency == entered else msg("{value} ({origin})", value=msg("Cost"), origin=entered)
     rows: list[Row] = []
     years = str(cost_terms(design, prices)[1])
@@ -204,7 +206,7 @@ def _shares(item: _Item, priced: PartCost | None) -> tuple[float, ...]:
 
 
 def _amounts(cost: CostFigure, once: float, yearly: float, total: float) -> tuple[Text, ...]:
-    split = (money_text(amount, "") if amount else "–" for amount in (once, yearly) if cost.yearly)
+    split = (money_text(amount, None) if amount else "–" for amount in (once, yearly) if cost.yearly)
     return (*split, money_text(total, cost.currency))
 
 

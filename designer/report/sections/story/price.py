@@ -10,7 +10,6 @@ from math import ceil, floor, log10
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.costs.bill import marked_as_example, money_text
-from designer.costs.categories import currency_of
 from designer.costs.difference import ESTIMATE_ERROR
 from designer.report.evidence import Evidence
 
@@ -31,8 +30,8 @@ def indicative_budget(evidence: Evidence) -> Message | None:
     low, high = budget_range(total.amount, total.estimated_amount)
     budget = msg(
         "The indicative budget is {low} to {high} {period}; this is an estimate, not a quotation.",
-        low=money_text(low, ""),
-        high=money_text(high, currency_of(total)),
+        low=money_text(low, None),
+        high=money_text(high, total.currency),
         period=_period(total.years, is_example=total.is_example and total.typed_amount > 0),
     )
     if total.lacks_exchange_rate and chosen.cost is not None:

@@ -175,3 +175,10 @@ def test_on_a_laptop_nothing_is_cut_and_nothing_scrolls(qtbot, preferences, task
     assert [text for text, _, _ in painted_lines(page) if text.endswith("…")] == []
     assert page.overview.table.verticalScrollBar().maximum() == 0
     assert page.card.findChild(QScrollArea).verticalScrollBar().maximum() == 0
+
+
+def test_a_table_without_height_to_spare_scrolls_rather_than_cut_its_notes(page):
+    page.overview.table.setFixedSize(800, 420)
+    QApplication.processEvents()
+
+    assert [text for text, _, _ in painted_lines(page) if text.endswith("…")] == []

@@ -91,24 +91,24 @@ def test_other_text_is_not_guessed_at(text):
 
 def test_totals_follow_the_typing_and_escape_takes_them_back(qtbot, dialog, controller):
     editor = start_typing(qtbot, dialog, "1000")
-    assert totals(dialog) == ["2,000", "4,000", "3,000"]
+    assert totals(dialog) == ["2,000\u00a0EUR", "4,000\u00a0EUR", "3,000\u00a0EUR"]
 
     qtbot.keyClick(editor, Qt.Key.Key_Escape)
 
-    assert totals(dialog) == ["0"] * 3
+    assert totals(dialog) == ["0\u00a0EUR"] * 3
     assert not controller.project.prices.items
 
 
 def test_the_start_of_a_text_that_is_no_price_is_not_counted(qtbot, dialog):
     editor = start_typing(qtbot, dialog, "80")
-    assert totals(dialog) == ["160", "320", "240"]
+    assert totals(dialog) == ["160\u00a0EUR", "320\u00a0EUR", "240\u00a0EUR"]
 
     qtbot.keyClicks(editor, "k")
-    assert totals(dialog) == ["0"] * 3
+    assert totals(dialog) == ["0\u00a0EUR"] * 3
 
     qtbot.keyClick(editor, Qt.Key.Key_Return)
     qtbot.waitUntil(dialog.error_label.isVisible)
-    assert totals(dialog) == ["0"] * 3
+    assert totals(dialog) == ["0\u00a0EUR"] * 3
 
 
 @pytest.mark.slow
@@ -121,7 +121,7 @@ def test_enter_sets_the_price_moves_down_and_can_be_undone(qtbot, dialog, contro
 
     dialog.undo_button.click()
 
-    assert totals(dialog) == ["0"] * 3
+    assert totals(dialog) == ["0\u00a0EUR"] * 3
 
 
 @pytest.mark.slow
@@ -141,7 +141,7 @@ def test_a_pasted_block_is_one_undo_step(qtbot, dialog, controller):
     """Servers at 1,000 and 100 a year for 5 years, and two arrays at 20,000."""
     QApplication.clipboard().setText("1,000\t100\r\n20 000\t\r\n")
     qtbot.keyClick(dialog.table, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
-    assert totals(dialog) == ["43,000", "46,000", "44,500"]
+    assert totals(dialog) == ["43,000\u00a0EUR", "46,000\u00a0EUR", "44,500\u00a0EUR"]
 
     controller.undo()
 
@@ -239,7 +239,7 @@ def test_the_marks_of_an_older_file_are_confirmed_one_or_all(dialog, controller)
     dialog.confirm.click()
     assert len(dialog.table.kinds_to_check()) == 1
     dialog.confirm_all.click()
-    assert (dialog.table.kinds_to_check(), totals(dialog)) == ((), ["400", "600", "500"])
+    assert (dialog.table.kinds_to_check(), totals(dialog)) == ((), ["400\u00a0EUR", "600\u00a0EUR", "500\u00a0EUR"])
 
 
 def test_a_typed_price_replaces_the_marked_estimate_until_it_is_cleared(dialog, controller):
@@ -258,7 +258,7 @@ def test_a_typed_price_replaces_the_marked_estimate_until_it_is_cleared(dialog, 
 def test_estimates_stay_in_euros_until_the_exchange_rate_is_entered(qtbot, dialog, controller, typed):
     assert not dialog.exchange_rate.isVisible()
     reopen(dialog, controller, two_servers(currency="CZK"))
-    assert (server_cells(dialog)[0], totals(dialog)[0][-3:]) == ("≈ 21,040 EUR", "EUR")
+    assert (server_cells(dialog)[0], totals(dialog)[0][-3:]) == ("≈ 21,040\u00a0EUR", "EUR")
     assert dialog.rate_request.isVisible()
 
     qtbot.keyClicks(dialog.exchange_rate, typed)
@@ -340,7 +340,7 @@ def test_only_a_box_with_a_price_is_listed_and_one_entry_changes_it_in_all_varia
 
     dialog.table.enter(title.row(), FIRST_PRICE, [["700"]])
 
-    assert totals(dialog) == ["700"] * 3
+    assert totals(dialog) == ["700\u00a0EUR"] * 3
     dialog.undo_button.click()
     assert controller.project == before
 
@@ -350,7 +350,7 @@ def test_only_a_box_with_a_price_is_listed_and_one_entry_changes_it_in_all_varia
 def test_a_monthly_price_counts_twelve_times_a_year_in_either_column(dialog, column, cells):
     dialog.table.enter(0, FIRST_PRICE + column, [cells])
 
-    assert totals(dialog)[0] == "108,000"
+    assert totals(dialog)[0] == "108,000\u00a0EUR"
     assert dialog.reading.isVisible()
     assert dialog.reading.text() == "“900/month” counts as 10,800 a year."
 
@@ -363,7 +363,7 @@ def test_a_cost_of_one_variant_is_added_named_priced_deleted_and_restored(dialog
     assert dialog.table.item(dialog.table.currentRow(), 0).text() == "rack"
 
     dialog.delete_cost.click()
-    assert totals(dialog) == ["0"] * 3
+    assert totals(dialog) == ["0\u00a0EUR"] * 3
 
     dialog.undo_button.click()
-    assert totals(dialog) == ["0", "50", "0"]
+    assert totals(dialog) == ["0\u00a0EUR", "50\u00a0EUR", "0\u00a0EUR"]

@@ -14,6 +14,7 @@ from designer.model.node import Node
 from designer.model.witness import WitnessKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.builders import project_of
+from tests.support.shipped import sample_project
 
 ID = "design"
 
@@ -124,3 +125,13 @@ def test_a_locked_site_does_not_shrink():
     grown = edited(built(2, 1), added(ElementKind.BOX, "site-p"))
     after = edited(grown, SetLocked(ID, ("site-p",), locked=True), RemoveElements(ID, ("box-1",)))
     assert bounds.boxes(after)["site-p"] == bounds.boxes(grown)["site-p"]
+
+
+@pytest.mark.parametrize("sample", ["active-active", "three-variants"])
+def test_a_redrawn_witness_takes_the_place_of_the_deleted_one(sample):
+    design = sample_project(sample).designs[0].evolve(id=ID)
+    witness = design.witness
+
+    redrawn = edited(design, RemoveElements(ID, (witness.id,)), added(ElementKind.WITNESS, witness.site))
+
+    assert bounds.boxes(redrawn) == bounds.boxes(design)

@@ -18,6 +18,8 @@ from designer.drawing.graphics.ink import Face, Role
 
 _LOWEST_ROW, _USUAL_ROW = 33, 50
 """The usual row holds three lines; the thumbnails grow only into the height that such rows leave."""
+_LINE = 14
+_HIGHEST_ROW = _LOWEST_ROW + 3 * _LINE
 _HEADS_SHARE = 0.3
 """The most of the table's height that the names and thumbnails take."""
 _LARGER_TYPE = ((2.25, 62, 340), (1.0, 56, 280))
@@ -66,21 +68,27 @@ class KeyTable(ComparedTable):
         self.heads.place_buttons()
 
     def _set_heights(self, even_height: int, room: int) -> None:
-        """Give a third line to the rows that need it, if the others can spare the height."""
+        """Give further lines to the rows that need them. If the others cannot spare the height, the table scrolls."""
         rows = range(len(self.facts.rows))
-        is_tight = even_height < _USUAL_ROW and any(self._is_cut(row, even_height) for row in rows)
-        tall = [row for row in rows if is_tight and self._is_cut(row, _LOWEST_ROW)]
-        other_height = (room - len(tall) * _USUAL_ROW) // max(len(rows) - len(tall), 1)
-        if other_height < _LOWEST_ROW:
-            tall = []
-            other_height = even_height
-        for row in rows:
-            self.setRowHeight(row, _USUAL_ROW if row in tall else other_height)
+        heights = [even_height] * len(rows)
+        if any(self._is_cut(row, even_height) for row in rows):
+            needed = [self._needed_height(row) for row in rows]
+            spare = max(room - sum(needed), 0) // len(rows)
+            heights = [height + spare for height in needed]
+        for row, height in enumerate(heights):
+            self.setRowHeight(row, height)
+
+    def _needed_height(self, row: int) -> int:
+        height = _LOWEST_ROW
+        while height < _HIGHEST_ROW and self._is_cut(row, height):
+            height += _LINE
+        return height
 
     def _is_cut(self, row: int, height: int) -> bool:
         for column in range(1, self.facts.columnCount()):
-            lines = self.cells.lines(self.facts.index(row, column), QRect(0, 0, self.columnWidth(column), height))
-            if any(is_note and text.endswith("…") for text, _, is_note in lines):
+            index = self.facts.index(row, column)
+            lines = self.cells.lines(index, QRect(0, 0, self.columnWidth(column), height))
+            if _is_elided(index.data(CELL_ROLE), lines):
                 return True
         return False
 
@@ -141,8 +149,7 @@ class _CellDelegate(FactDelegate):
         points = self.points
         while True:
             lines = _wrapped(cell, area, points)
-            is_cut = any(text.endswith("…") and not cell.text.endswith(text) for text, _, _ in lines)
-            if points <= _SMALLEST_POINTS or not is_cut:
+            if points <= _SMALLEST_POINTS or not _is_elided(cell, lines):
                 return lines
             points -= 0.75
 
@@ -165,6 +172,10 @@ class _CellDelegate(FactDelegate):
         painter.setFont(interface_font(9.0, Face.BOLD))
         painter.setPen(self._context.colour(Role.ON_SOLID))
         painter.drawText(disc, Qt.AlignmentFlag.AlignCenter, sign)
+
+
+def _is_elided(cell: FactCell, lines: list[Line]) -> bool:
+    return any(text.endswith("…") and not cell.text.endswith(text) for text, _, _ in lines)
 
 
 def _text_area(index: Index, rect: QRect) -> QRectF:

@@ -18,7 +18,7 @@ from designer.app.widgets.parts import hint_label, label_for, pad_spin_box, plai
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
 from designer.costs.pricing import cost_terms
-from designer.costs.rates import is_rates_currency
+from designer.costs.rates import RATES_CURRENCY, is_rates_currency
 from designer.costs.total import needs_exchange_rate
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.prices import (
@@ -52,6 +52,7 @@ class PriceDialog(Dialog):
         self.table = PriceTable(context)
         self.currency = QLineEdit()
         self.currency.setMaxLength(MOST_CURRENCY_LENGTH)
+        self.currency.setPlaceholderText(RATES_CURRENCY)
         self.currency.setFixedWidth(90)
         self.exchange_rate = QLineEdit()
         self.exchange_rate.setFixedWidth(90)

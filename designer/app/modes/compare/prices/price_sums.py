@@ -18,7 +18,7 @@ class PriceSums:
     remark: Message | None
 
 
-def estimated_text(amount: float, currency: str = "") -> Message:
+def estimated_text(amount: float, currency: str | None) -> Message:
     return msg("≈\u00a0{amount}", amount=money_text(round(amount), currency))
 
 

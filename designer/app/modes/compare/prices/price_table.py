@@ -209,7 +209,7 @@ class PriceTable(QTableWidget):
         if row.estimate is None or not row.estimate.cell(field):
             return self._number(amounts.pop()), Role.PENDING if row.to_check else Role.TEXT, row.to_check or ""
         hint = msg("An estimate. Type a price to replace it; delete the price to restore it.")
-        return estimated_text(row.estimate.cell(field), self._estimates_currency), Role.DIM, hint
+        return estimated_text(row.estimate.cell(field), self._estimates_currency or None), Role.DIM, hint
 
     def _show_totals(self, project: Project) -> None:
         if not project.designs:
