@@ -25,6 +25,7 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.project import Project
 from designer.model.set_values import ValueKey, with_set
+from designer.model.tiers import tier_groups
 from designer.model.value_kind import ValueKind
 from designer.planning.arithmetic.packing import memory_step_mib
 from designer.planning.blueprint import WitnessPlace
@@ -132,6 +133,8 @@ class _Cure:
 
 
 def _drafts(variant: Assessment) -> list[_Draft]:
+    if _stays_short_of_bandwidth(variant):
+        return []
     design = _upgraded(variant.design)
     drafts = (
         sized
@@ -141,6 +144,11 @@ def _drafts(variant: Assessment) -> list[_Draft]:
         if sized.changes
     )
     return sorted((*_interval_drafts(variant), *drafts), key=lambda draft: len(draft.changes))
+
+
+def _stays_short_of_bandwidth(variant: Assessment) -> bool:
+    """No change adds bandwidth. Only where there are tiers can other votes mean that fewer VMs are mirrored."""
+    return any(load.is_short for load in variant.demand.links) and not tier_groups(variant.design)
 
 
 def _interval_drafts(variant: Assessment) -> list[_Draft]:

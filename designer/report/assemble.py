@@ -77,6 +77,9 @@ def assemble(
     """
     project = evidence.project
     details = project.document
+    is_named = details.template.names_program
+    # Encoding a large project takes much memory for a moment, so it comes before the results of the chapters.
+    shown = fingerprint(project)[:_SHOWN_DIGITS] if is_named else ""
     body = _body(evidence, profile, printed_chapters(details, profile, without, also), progress)
     design = evidence.chosen.design
     notes = (figures_note(design), *(caveat.text for caveat in caveats(design)))
@@ -85,8 +88,6 @@ def assemble(
     body = with_sources(body, evidence.translator)
     if profile is not Profile.HLD:
         body = with_appendices(body, evidence.translator.render)
-    is_named = details.template.names_program
-    shown = fingerprint(project)[:_SHOWN_DIGITS] if is_named else ""
     front: tuple[Block, ...] = (
         control.control_section(evidence, profile, date, shown),
         control.contents_section(profile),

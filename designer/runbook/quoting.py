@@ -16,9 +16,9 @@ def quoted(text: str) -> str:
 
     Control characters are written as ``[char]`` codes, so a name never breaks a line.
     """
-    parts = [part for part in _CONTROL.split(text) if part]
-    if len(parts) < 2 and not _CONTROL.search(text):
+    if not _CONTROL.search(text):
         return _single_quoted(text)
+    parts = [part for part in _CONTROL.split(text) if part]
     return "(" + " + ".join(_expression(part) for part in ("", *parts)) + ")"
 
 

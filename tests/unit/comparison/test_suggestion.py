@@ -5,6 +5,7 @@ from designer.comparison.suggestion import suggestion_for, worth_mending
 from designer.model.storage.catalogue import OFFERED
 from designer.model.value_kind import ValueKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.sizing.links import with_set_rate
 from designer.planning.storage_choice import MediatorPlace
 from designer.requirements.commands import SetFact
 from tests.support.client_facts import edited, unnamed
@@ -49,6 +50,14 @@ def test_nothing_is_suggested_if_no_small_change_helps():
 
     assert suggested(build(Blueprint(1, 1))) is None
     assert suggested(with_settings(sound, "targets", recovery_s=1)) is None
+
+
+def test_a_witness_is_not_suggested_while_the_link_is_too_slow_for_the_writes():
+    design = build(Blueprint(2, 2))
+    slow = with_set_rate(design, [link.id for link in design.replication_links], 2)
+
+    assert suggested(design) is not None
+    assert suggested(slow) is None
 
 
 def test_a_vote_alone_is_enough_where_there_is_a_witness():
