@@ -29,6 +29,7 @@ hypothesis.settings.register_profile("thorough", max_examples=2000, **_COMMON)
 hypothesis.settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE", "fast"))
 
 _QT_SETTINGS = ("qt_api", "qt_log_level_fail", "qt_log_ignore")
+_WORKER = os.environ.get("PYTEST_XDIST_WORKER")
 
 
 def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginManager) -> None:
@@ -60,13 +61,17 @@ def pytest_make_parametrize_id(val: object, argname: str) -> str | None:
 
 
 def pytest_collection(session: pytest.Session) -> None:
-    """Collects garbage less often: the tests allocate millions of immutable records, and hardly any cycles."""
-    gc.set_threshold(50_000)
+    """Shortens the import of the test files."""
+    gc.disable()  # imports allocate much and free nothing
+    if _WORKER in {"gw1", "gw3"}:
+        session.config.pluginmanager.register(_Backwards())
 
 
 @pytest.hookimpl(tryfirst=True)  # before -m reads the markers
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Leaves out the slow tests, unless ``--all`` or ``-m`` is given or the command line names their file."""
+    if _WORKER:
+        items.sort(key=lambda item: item.path.parts)  # all workers must list the tests in the same order
     _mark_slow(items)
     _leave_further_cases_to_release(items)
     if config.getoption("--all") or config.getoption("-m"):
@@ -80,6 +85,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 def pytest_collection_finish(session: pytest.Session) -> None:
     """Spares the garbage collector the modules and test items, which live to the end anyway."""
     gc.freeze()
+    gc.set_threshold(50_000, 100)  # as in the program: millions of immutable records, and hardly any cycles
+    gc.enable()
 
 
 def pytest_ignore_collect(collection_path: Any) -> bool | None:
@@ -135,6 +142,22 @@ def pytest_runtest_teardown(item: pytest.Item) -> Generator[None, None, None]:
     left = _shown_windows()
     if left:
         pytest.fail(f"left on the screen by {item.name}: " + ", ".join(left))
+
+
+class _Backwards:
+    """Lets a worker import the files from the last one: in a fresh clone, two workers then compile half each.
+
+    It is a plugin because pytest does not call this hook of a conftest file for the folders below it.
+    """
+
+    @pytest.hookimpl(wrapper=True)
+    def pytest_make_collect_report(
+        self, collector: pytest.Collector
+    ) -> Generator[None, pytest.CollectReport, pytest.CollectReport]:
+        report = yield
+        if isinstance(collector, pytest.Directory):
+            report.result.reverse()
+        return report
 
 
 class _Heard(logging.Handler):

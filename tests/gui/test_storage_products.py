@@ -35,8 +35,9 @@ from designer.model.storage.catalogue import (
     SNAPMIRROR_ACTIVE_SYNC,
     STORAGE_REPLICA,
 )
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
+from tests.support.blueprints import built
 from tests.support.setups import set_up
 from tests.support.unstretched import replicated, single_site
 
@@ -47,7 +48,7 @@ TODAY = pytest.mark.parametrize(
 
 def project_on(product) -> Project:
     blueprint = Blueprint(2, 2, vms=4, era=Era.W2025, witness=WitnessPlace.CLOUD, storage=StorageChoice(product))
-    return Project(designs=(build(blueprint),))
+    return Project(designs=(built(blueprint),))
 
 
 @pytest.fixture
@@ -74,7 +75,7 @@ def test_the_wizard_opens_on_todays_values(wizard):
 def test_the_classic_cluster_is_one_click_away(wizard):
     QTest.mouseClick(wizard.classic, Qt.MouseButton.LeftButton)
 
-    assert [build(blueprint) for blueprint in wizard.blueprints()] == [build(Blueprint(2, 1))]
+    assert [built(blueprint) for blueprint in wizard.blueprints()] == [built(Blueprint(2, 1))]
 
 
 @pytest.mark.slow
@@ -82,7 +83,7 @@ def test_every_product_and_version_in_the_wizard_makes_a_design(wizard):
     wizard.vms.setValue(4)
     for product in OFFERED:
         set_up(wizard.storage.button, product.id)
-        assert products_of(build(wizard.blueprints()[0])) == (product,)
+        assert products_of(built(wizard.blueprints()[0])) == (product,)
     set_up(wizard.storage.button, ACTIVECLUSTER.id)
     for era in reversed(Era):
         choose(wizard.era, era.value)
@@ -322,7 +323,7 @@ def test_a_single_site_gets_variants_with_a_second_site(qtbot, controller, conte
 
 
 def test_new_variants_of_a_classic_cluster_get_the_witness_that_their_votes_need(qtbot, controller, context):
-    controller.adopt(Project(designs=(build(Blueprint(2, 1, vms=2)),)), None)
+    controller.adopt(Project(designs=(built(Blueprint(2, 1, vms=2)),)), None)
     dialog = NewVariantDialog(controller, context, controller.design)
     qtbot.addWidget(dialog)
 

@@ -5,14 +5,15 @@ from designer.editing.commands.properties import SetProperty
 from designer.editing.support.new_elements import ElementKind
 from designer.model.project import Project
 from designer.model.workload import WorkloadKind
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint
+from tests.support.blueprints import built
 
 FILE_SERVER, SQL_SERVER, SERVICE = "vm-03", "vm-04", "vm-05"
 
 
 def project_with_roles() -> Project:
     """Two VMs, then FS-01 with an address on P1, and SQL-01 and SVC-01 on P2."""
-    design = build(Blueprint(2, 1, vms=2))
+    design = built(Blueprint(2, 1, vms=2))
     project = Project(title="Roles", designs=(design,))
     kinds = (WorkloadKind.FILE_SERVER, WorkloadKind.SQL_SERVER, WorkloadKind.GENERIC_SERVICE)
     for kind, node in zip(kinds, ("p1", "p2", "p2"), strict=True):

@@ -6,7 +6,7 @@ from designer.model.design import Design
 from designer.model.link import SanProtocol
 from designer.model.storage.catalogue import CHOICES
 from designer.planning.advice import advised, todays_blueprint, usual_choice
-from designer.planning.blueprint import build
+from tests.support.blueprints import built
 
 
 def between_sites(product_id: str, nodes: int = 2, **changes) -> Design:
@@ -14,4 +14,4 @@ def between_sites(product_id: str, nodes: int = 2, **changes) -> Design:
     product = next(product for product in CHOICES if product.id == product_id)
     usual = {"vms": 4, "mix": None, "san": SanProtocol.FC, "growth_percent": 0, "era": product.usual_era}
     blueprint = replace(todays_blueprint(), primary=nodes, secondary=nodes, storage=usual_choice(product, nodes, nodes))
-    return build(advised(replace(blueprint, **usual | changes)))
+    return built(advised(replace(blueprint, **usual | changes)))

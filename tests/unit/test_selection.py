@@ -73,3 +73,22 @@ def test_the_command_line_selects_the_tests(tmp_path: Path, words: list[str], ex
     listed = subprocess.run(command, cwd=tmp_path, capture_output=True, encoding="utf-8", check=True).stdout
 
     assert {line.rpartition("::")[2] for line in listed.splitlines() if "::" in line} == expected
+
+
+@pytest.mark.slow
+def test_the_second_worker_imports_backwards_and_lists_the_tests_forwards(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "tests" / "inner").mkdir(parents=True)
+    for name in ("pyproject.toml", "tests/conftest.py"):
+        shutil.copyfile(ROOT / name, tmp_path / name)
+    files = ["tests/inner/test_a.py", "tests/inner/test_b.py", "tests/test_c.py"]
+    for name in files:
+        (tmp_path / name).write_text(f"print({name!r})\ndef test_z(): ...\ndef test_y(): ...\n", encoding="utf-8")
+    monkeypatch.setenv("PYTEST_XDIST_WORKER", "gw1")
+
+    command = [sys.executable, "-m", "pytest", "--collect-only", "-qs", "-p", "no:pytest-qt"]
+    lines = subprocess.run(command, cwd=tmp_path, capture_output=True, encoding="utf-8", check=True).stdout.splitlines()
+
+    assert lines[:3] == files[::-1]
+    assert lines[3:9] == [f"{name}::{test}" for name in files for test in ("test_z", "test_y")]

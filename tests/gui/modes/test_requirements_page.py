@@ -25,14 +25,15 @@ from designer.model.requirements import Tier, TierTargets
 from designer.model.site import SiteRole
 from designer.model.write_load import write_load
 from designer.persistence.files import load
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint
 from designer.planning.owned_equipment import LotKey
 from designer.requirements.differences import differences
+from tests.support.blueprints import built
 
 
 def pair(**second) -> Project:
     usual = {"vms": 2, "distance_km": 30}
-    return Project(designs=(build(Blueprint(1, 1, **usual)), build(Blueprint(2, 1, **usual | second))))
+    return Project(designs=(built(Blueprint(1, 1, **usual)), built(Blueprint(2, 1, **usual | second))))
 
 
 @pytest.fixture

@@ -27,14 +27,15 @@ from designer.model.link import NetworkRole, Rdma, SanProtocol
 from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.switch import NetworkLayout
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint
 from designer.planning.storage_choice import StorageChoice
+from tests.support.blueprints import built
 from tests.support.setups import set_up
 
 
 def _project(product="storage-replica", network=NetworkLayout.CONVERGED, era=Era.W2022) -> Project:
     storage = StorageChoice(product_named(product))
-    return Project(designs=(build(Blueprint(2, 2, era=era, storage=storage, network=network)),))
+    return Project(designs=(built(Blueprint(2, 2, era=era, storage=storage, network=network)),))
 
 
 @pytest.fixture

@@ -3,6 +3,8 @@
 See docs/model/quorum.md, docs/model/failures.md.
 """
 
+from functools import cache
+
 import pytest
 
 from designer.base.errors import UnknownElement
@@ -10,17 +12,20 @@ from designer.comparison.compare import compare
 from designer.model.policy import FailoverPolicy, Targets
 from designer.model.project import Project
 from designer.model.workload import MemoryKind, VmMemory
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from tests.support.blueprints import built
 
-ARTICLE = Project(designs=(build(Blueprint(1, 1)), build(Blueprint(2, 2)), build(Blueprint(2, 1))))
+ARTICLE = Project(designs=(built(Blueprint(1, 1)), built(Blueprint(2, 2)), built(Blueprint(2, 1))))
 SHARED = Project(
     designs=(
-        build(Blueprint(1, 1, witness=WitnessPlace.THIRD)).evolve(id="one"),
-        build(Blueprint(2, 1, witness=WitnessPlace.THIRD)).evolve(id="default"),
-        build(Blueprint(2, 1, witness=WitnessPlace.THIRD, no_votes=("p2",))).evolve(id="adjusted"),
-        build(Blueprint(2, 2, witness=WitnessPlace.THIRD)).evolve(id="two"),
+        built(Blueprint(1, 1, witness=WitnessPlace.THIRD)).evolve(id="one"),
+        built(Blueprint(2, 1, witness=WitnessPlace.THIRD)).evolve(id="default"),
+        built(Blueprint(2, 1, witness=WitnessPlace.THIRD, no_votes=("p2",))).evolve(id="adjusted"),
+        built(Blueprint(2, 2, witness=WitnessPlace.THIRD)).evolve(id="two"),
     )
 )
+
+compared = cache(compare)
 
 
 def values(comparison, criterion):
@@ -29,7 +34,7 @@ def values(comparison, criterion):
 
 @pytest.mark.slow
 def test_without_a_witness_no_variant_survives_the_primary_site():
-    comparison = compare(ARTICLE)
+    comparison = compared(ARTICLE)
 
     assert values(comparison, "site-loss") == ["QT", "QT", "QT"]
     assert values(comparison, "node-loss") == ["QX", "L", "L"]
@@ -40,7 +45,7 @@ def test_without_a_witness_no_variant_survives_the_primary_site():
 
 @pytest.mark.slow
 def test_with_a_share_default_votes_make_two_plus_one_the_worst():
-    comparison = compare(SHARED)
+    comparison = compared(SHARED)
 
     assert values(comparison, "node-loss") == ["X", "L", "L", "L"]
     assert values(comparison, "site-loss") == ["T", "QT", "T", "T"]
@@ -49,7 +54,7 @@ def test_with_a_share_default_votes_make_two_plus_one_the_worst():
 
 
 def test_the_compromise_is_recommended_with_reasons_and_its_price():
-    first, second = compare(ARTICLE).recommendation, compare(SHARED).recommendation
+    first, second = compared(ARTICLE).recommendation, compared(SHARED).recommendation
 
     assert first is not None
     assert second is not None
@@ -60,13 +65,13 @@ def test_the_compromise_is_recommended_with_reasons_and_its_price():
 
 
 def test_an_event_that_a_design_cannot_have_is_empty_in_its_column():
-    lines = {line.event: line for line in compare(ARTICLE).failures}
+    lines = {line.event: line for line in compared(ARTICLE).failures}
 
     assert [verdict and verdict.outcome.value for verdict in lines["node:p2"].verdicts] == [None, "L", "L"]
 
 
 def test_events_of_all_designs_keep_the_order_of_the_contract():
-    events = [line.event for line in compare(ARTICLE).failures]
+    events = [line.event for line in compared(ARTICLE).failures]
 
     assert events[:4] == ["node:p1", "node:p2", "node:s1", "node:s2"]
     assert events[-1] == "link:link-replication>site:site-p"
@@ -74,7 +79,7 @@ def test_events_of_all_designs_keep_the_order_of_the_contract():
 
 def test_blackout_is_seconds_and_not_tens_of_seconds():
     """0.3 final state + 1 disk off + 5 role change + 2 disk on + 0.5 resume, and less than 0.1 s of last pages."""
-    for value in values(compare(ARTICLE), "blackout-s"):
+    for value in values(compared(ARTICLE), "blackout-s"):
         assert 8.8 <= value < 8.9
 
 
@@ -84,7 +89,7 @@ def test_single_points_of_one_plus_one_without_witness():
 
 
 def test_a_restricted_policy_makes_a_lost_array_a_single_point():
-    design = build(Blueprint(2, 2, witness=WitnessPlace.THIRD, policy=FailoverPolicy.RESTRICT))
+    design = built(Blueprint(2, 2, witness=WitnessPlace.THIRD, policy=FailoverPolicy.RESTRICT))
     comparison = compare(Project(designs=(design,)))
 
     # Array P, the primary site, and the LAN if the secondary site wins the witness; two fabrics do not fail as one.
@@ -93,21 +98,21 @@ def test_a_restricted_policy_makes_a_lost_array_a_single_point():
 
 def test_with_a_share_default_votes_make_two_plus_one_stand_still_longest():
     """And the adjusted 2+1 does nearly as well as 2+2: far nearer to it than to the default one."""
-    one, default, adjusted, two = values(compare(SHARED), "minutes-per-year")
+    one, default, adjusted, two = values(compared(SHARED), "minutes-per-year")
 
     assert two < adjusted < one < default
     assert adjusted - two < (default - two) / 10
 
 
 def test_half_built_designs_have_no_figures_but_do_not_fail():
-    empty = build(Blueprint(1, 1)).evolve(
+    empty = built(Blueprint(1, 1)).evolve(
         id="empty",
         nodes=(),
         vms=(),
         groups=(),
         san_links=(),
         luns=(),
-        layout=build(Blueprint(1, 1)).layout.evolve(places=()),
+        layout=built(Blueprint(1, 1)).layout.evolve(places=()),
     )
 
     comparison = compare(Project(designs=(empty,)))
@@ -122,14 +127,14 @@ def test_an_unknown_design_is_named():
 
 
 def test_the_reason_of_a_lost_site_says_what_would_make_it_automatic():
-    reasons = [str(cell.reason) for cell in compare(ARTICLE).criterion("site-loss").cells]
+    reasons = [str(cell.reason) for cell in compared(ARTICLE).criterion("site-loss").cells]
 
     assert all("would be automatic with a file share witness at a third site" in reason for reason in reasons)
 
 
 def test_a_node_that_gives_less_memory_than_wanted_is_told_to_live_by_dynamic_memory():
     memory = VmMemory(kind=MemoryKind.DYNAMIC, startup_mib=1024, demand_mib=8192, maximum_mib=16_384)
-    design = build(Blueprint(2, 1, vms=4, node_memory_mib=65_536, secondary_memory_mib=32_768))
+    design = built(Blueprint(2, 1, vms=4, node_memory_mib=65_536, secondary_memory_mib=32_768))
     squeezed = design.evolve(vms=tuple(vm.evolve(memory=memory) for vm in design.vms))
 
     reason = str(compare(Project(designs=(squeezed,))).criterion("memory-after-site-loss").cells[0].reason)
@@ -138,8 +143,8 @@ def test_a_node_that_gives_less_memory_than_wanted_is_told_to_live_by_dynamic_me
 
 def test_a_variant_whose_vms_cannot_even_start_is_not_recommended():
     """Without the LAN no side has a majority from the start: then no loss makes anything worse."""
-    broken = build(Blueprint(2, 2)).evolve(id="broken", network_links=())
-    found = compare(Project(designs=(broken, build(Blueprint(1, 1))))).recommendation
+    broken = built(Blueprint(2, 2)).evolve(id="broken", network_links=())
+    found = compare(Project(designs=(broken, built(Blueprint(1, 1))))).recommendation
 
     assert found.design == "one-plus-one"
     assert str(found.deciding) == "1+1 ranks first because VMs of the other variants cannot run."
@@ -149,7 +154,7 @@ def test_a_variant_whose_vms_cannot_even_start_is_not_recommended():
 def test_a_promise_comes_before_everything_else():
     """With a share the loss of a site takes 100 s in 1+1 and needs a person in the default 2+1."""
     targets = Targets(recovery_s=600, restart_on_site=False)
-    one, default = (build(Blueprint(nodes, 1, witness=WitnessPlace.THIRD)) for nodes in (1, 2))
+    one, default = (built(Blueprint(nodes, 1, witness=WitnessPlace.THIRD)) for nodes in (1, 2))
     promising = tuple(one.evolve(cluster=one.cluster.evolve(targets=targets)) for one in (default, one))
     found = compare(Project(designs=promising)).recommendation
 
@@ -164,7 +169,7 @@ def test_both_parts_of_the_work_tell_how_far_they_are():
     judged, counted = [], []
 
     compare(
-        Project(designs=(build(Blueprint(1, 1)), build(Blueprint(2, 1)))),
+        Project(designs=(built(Blueprint(1, 1)), built(Blueprint(2, 1)))),
         progress=judged.append,
         counting=counted.append,
     )

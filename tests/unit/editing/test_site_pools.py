@@ -1,6 +1,7 @@
 """Draw and edit Storage Spaces Direct as a site's storage. Two nodes keep two copies, and more keep three."""
 
 import random
+from functools import cache
 from itertools import permutations
 
 import pytest
@@ -29,14 +30,15 @@ POOLED = ("none-s2d", "hyper-v-replica-s2d", "hyper-v-replica-s2d-primary", "oth
 ADD_NODE = AddElement(DESIGN, ElementKind.NODE, inside="site-p", wired=True)
 
 
-def stages(storage: str, primary: int = 2, secondary: int = 2, seed: int = 0) -> list[Project]:
+@cache
+def stages(storage: str, primary: int = 2, secondary: int = 2, seed: int = 0) -> tuple[Project, ...]:
     product = product_named(storage)
     drops = [
         drop
         for drop in parts(primary, 0 if product.is_for_one_site else secondary)
         if drop.kind is not ElementKind.ARRAY or SITES[drop.inside] not in product.pooled_sites
     ]
-    return list(drawing(empty(Era.W2025, product), drops, random.Random(seed)))
+    return tuple(drawing(empty(Era.W2025, product), drops, random.Random(seed)))
 
 
 def copies(project: Project) -> dict[str, int]:

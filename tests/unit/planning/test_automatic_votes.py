@@ -25,12 +25,13 @@ from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.value_kind import ValueKind
 from designer.planning.advice import advised, usual_choice
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.generate import generate
 from designer.planning.reshape import Shape, witness_place
 from designer.planning.sizing.votes import with_votes
 from designer.planning.variants import with_product
 from designer.requirements.upgrade import upgrade
+from tests.support.blueprints import built
 from tests.support.client_facts import edited
 
 THIRD, NONE = WitnessPlace.THIRD, WitnessPlace.NONE
@@ -40,7 +41,7 @@ ID = "two-plus-one"
 def cluster(primary=2, secondary=1, witness=THIRD, storage="storage-replica", era=Era.W2025, **options) -> Design:
     choice = usual_choice(product_named(storage), primary, secondary)
     blueprint = Blueprint(primary, secondary, witness, vms=2, era=era, storage=choice, automatic_votes=True)
-    return build(advised(replace(blueprint, **options)))
+    return built(advised(replace(blueprint, **options)))
 
 
 def silent(design: Design) -> list[str]:
@@ -217,7 +218,7 @@ def test_a_new_variant_has_automatic_votes():
 
 
 def test_a_new_variant_gets_the_witness_that_odd_static_votes_did_without():
-    classic = build(Blueprint(2, 1, vms=2))
+    classic = built(Blueprint(2, 1, vms=2))
 
     assert witness_place(after(classic, AddVariant(ID, 2, 2))) is THIRD
     assert witness_place(after(classic, AddVariant(ID, 3, 2))) is NONE

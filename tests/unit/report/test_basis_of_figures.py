@@ -1,6 +1,7 @@
 """A figure says what it is of, and agrees with the one beside it."""
 
 from dataclasses import replace
+from functools import cache
 
 import pytest
 
@@ -39,6 +40,7 @@ def stretched(product, era=Era.W2025):
     return build(Blueprint(2, 2, WitnessPlace.THIRD, vms=4, era=era, storage=StorageChoice(product_named(product))))
 
 
+@cache
 def three_tiers_at_one_site():
     return Assessment(tiered(single_site(2, vms=6), (ERP, slice(2)), (STANDARD, slice(2, 4)), (TEST, slice(4, 6))))
 

@@ -14,7 +14,7 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.project import Project
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
 from designer.report.content import Figure, Paragraph, Table
 from designer.report.evidence import Evidence, analysed, gather
@@ -24,13 +24,14 @@ from designer.report.sections.inventory.storage import storage_section
 from designer.report.sections.quorum import quorum_section
 from designer.report.sections.requirements import requirements_table
 from designer.runbook.outline import outline
+from tests.support.blueprints import built
 from tests.support.designs import changed, with_settings
 from tests.support.sample_projects import article
 
 
 def active_active() -> Design:
     storage = StorageChoice(product_named("activecluster"))
-    return build(Blueprint(2, 2, era=Era.W2025, witness=WitnessPlace.THIRD, vms=4, storage=storage))
+    return built(Blueprint(2, 2, era=Era.W2025, witness=WitnessPlace.THIRD, vms=4, storage=storage))
 
 
 @cache
@@ -111,7 +112,7 @@ def test_a_write_budget_that_nobody_entered_is_marked_as_assumed(target, words):
 
 
 def test_a_long_quorum_table_merges_equal_rows_and_counts_every_pair_of_nodes():
-    studied = evidence_of(build(Blueprint(8, 8, era=Era.W2025, witness=WitnessPlace.THIRD, vms=1))).chosen
+    studied = evidence_of(built(Blueprint(8, 8, era=Era.W2025, witness=WitnessPlace.THIRD, vms=1))).chosen
 
     rows = of_type(Table, quorum_section(studied).blocks)[-1].rows
     titles = [str(row[0].text) for row in rows]

@@ -20,7 +20,7 @@ from designer.report.evidence import gather
 from designer.report.open_points import open_points
 from designer.report.profile import Profile
 from designer.report.subject import find_subject
-from tests.support.shipped import sample_project
+from tests.support.shipped import gathered
 
 PROJECT = Project(designs=tuple(build(Blueprint(*shape, vms=2)) for shape in ((1, 1), (2, 1))))
 """Without a witness, only 2+1 keeps quorum when a node fails."""
@@ -113,6 +113,6 @@ def test_variants_without_nodes_have_a_short_overview_that_can_be_set():
 @pytest.mark.slow
 def test_options_name_the_item_that_exceeds_the_whole_saving():
     """The stretched variant costs less to buy, but its circuits cost 220,000 EUR against 30,000."""
-    document = assemble(gather(sample_project("stretch-or-replicate"), ENGLISH, BundledRuler()), Profile.HLD, "")
+    document = assemble(gathered("stretch-or-replicate"), Profile.HLD, "")
 
     assert "EUR more (example prices), mainly for circuits" in " ".join(text_of(document.blocks).split())

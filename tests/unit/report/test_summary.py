@@ -1,5 +1,7 @@
 """The summary has a fixed content, is labelled with its variant, and hides nothing."""
 
+from functools import cache
+
 import pypdfium2
 import pytest
 
@@ -26,6 +28,7 @@ from tests.support.shipped import gathered, sample_project
 SMALL = build(Blueprint(2, 1, vms=2))
 
 
+@cache
 def of(*designs, **fields):
     return gather(Project(designs=designs, **fields), ENGLISH, BundledRuler())
 

@@ -24,7 +24,7 @@ from designer.report.evidence import gather
 from designer.report.office.worksheets import worksheets
 from designer.report.profile import Profile
 from designer.report.sections.control import title_of
-from tests.support.shipped import sample_project
+from tests.support.shipped import gathered
 from tests.support.unstretched import replicated, single_site
 
 SECOND_SITE = re.compile(
@@ -202,7 +202,7 @@ def test_a_mixed_project_has_a_summary_of_one_page_whichever_is_the_subject(subj
 
 @pytest.mark.slow
 def test_the_summary_of_the_sample_says_that_failover_is_manual():
-    evidence = gather(sample_project("stretch-or-replicate"), ENGLISH, BundledRuler())
+    evidence = gathered("stretch-or-replicate")
     text = rendered(texts_of(assemble(evidence, Profile.HLD, "")))
 
     assert "Failover to the standby is manual: it takes about 49" in text

@@ -54,6 +54,7 @@ def edited(project, *commands):
     return project
 
 
+@cache
 def stale():
     return revise(start(), DOUBLING, follows=False).project
 

@@ -8,7 +8,8 @@ from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.editing.commands.properties import SetVote
 from designer.model.project import Project
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint
+from tests.support.blueprints import built
 
 pytestmark = pytest.mark.mostly_slow
 
@@ -17,7 +18,7 @@ LEFT = Qt.MouseButton.LeftButton
 
 @pytest.fixture
 def controller(qapp) -> DocumentController:
-    return DocumentController(Project(designs=(build(Blueprint(1, 1)), build(Blueprint(2, 1)))))
+    return DocumentController(Project(designs=(built(Blueprint(1, 1)), built(Blueprint(2, 1)))))
 
 
 @pytest.fixture

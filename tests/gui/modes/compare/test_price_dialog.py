@@ -14,7 +14,8 @@ from designer.editing.commands.elements import RenameElement
 from designer.editing.commands.properties import SetProperty
 from designer.model.prices import EditedRate, ListedPrice, Price, PriceList, Rate
 from designer.model.project import Project
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint
+from tests.support.blueprints import built
 from tests.support.designs import changed_all
 from tests.support.keys import type_ahead
 from tests.support.surroundings import USERS
@@ -25,7 +26,7 @@ def dialog(qtbot, context, controller) -> PriceDialog:
     """Variants with 2, 4 and 3 equal servers. All rates are zero, so the totals are those of the typed prices."""
     shapes = ((1, 1), (2, 2), (2, 1))
     prices = PriceList(rates=tuple(EditedRate(rate=rate, amount=0) for rate in Rate))
-    controller.adopt(Project(designs=tuple(build(Blueprint(*shape)) for shape in shapes), prices=prices), None)
+    controller.adopt(Project(designs=tuple(built(Blueprint(*shape)) for shape in shapes), prices=prices), None)
     dialog = PriceDialog(controller, context)
     qtbot.addWidget(dialog)
     with qtbot.waitExposed(dialog):
@@ -225,7 +226,7 @@ def server_cells(dialog: PriceDialog) -> list[str]:
 
 def two_servers(**terms: object) -> Project:
     """Each is estimated at 6,000 + 32 × 150 + 512 × 20 = 21,040, and 2,104 + 1,200 a year."""
-    design = changed_all(build(Blueprint(1, 1, vms=2)), "nodes", sockets=2, cores_per_socket=16, memory_mib=512 * 1024)
+    design = changed_all(built(Blueprint(1, 1, vms=2)), "nodes", sockets=2, cores_per_socket=16, memory_mib=512 * 1024)
     return Project(designs=(design,), prices=PriceList(**terms))
 
 

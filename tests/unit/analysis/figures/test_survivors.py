@@ -16,9 +16,10 @@ from designer.analysis.figures.survivors import (
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.workload import MemoryKind, StartPriority, VmMemory
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.resilience.cluster.fault_syntax import Instant, parse_target
 from designer.resilience.evaluation.verdict import evaluate
+from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all, never_seen
 from tests.support.otherwise import otherwise
 
@@ -28,7 +29,7 @@ GIB = 1024
 
 
 def two_plus_one(**changes: object) -> Design:
-    return build(Blueprint(2, 1, vms=3, **changes))
+    return built(Blueprint(2, 1, vms=3, **changes))
 
 
 def by_node(placement: Placement) -> dict[str, list[str]]:
@@ -49,7 +50,7 @@ def test_losses_are_each_node_and_each_site_of_several():
 
 
 def test_single_node_has_no_survivor():
-    design = build(Blueprint(1, 1, vms=0))
+    design = built(Blueprint(1, 1, vms=0))
     design = design.evolve(
         nodes=design.nodes[:1], san_links=design.san_links[:1], layout=design.layout.without(frozenset({"s1"}))
     )
@@ -111,7 +112,7 @@ def test_vm_outside_the_cluster_stays_where_it_was():
 
 def test_a_vm_that_never_ran_takes_no_room_from_one_that_a_person_starts():
     """vm-01 is drawn away from its storage. 8 GiB carry one VM, and without quorum nothing starts by itself."""
-    design = changed(build(Blueprint(1, 1, vms=2, secondary_memory_mib=8 * GIB)), "vms", "vm-01", node="s1")
+    design = changed(built(Blueprint(1, 1, vms=2, secondary_memory_mib=8 * GIB)), "vms", "vm-01", node="s1")
 
     assert by_node(after(design, "p1")) == {"s1": ["vm-02"]}
     assert evaluate(design, parse_target("node:p1", design)).not_started == ()
@@ -119,7 +120,7 @@ def test_a_vm_that_never_ran_takes_no_room_from_one_that_a_person_starts():
 
 def test_a_node_with_memory_for_all_takes_no_more_vms_than_its_windows_runs():
     """384 in Windows Server 2008 R2 (S55)."""
-    design = build(Blueprint(2, 1, vms=390, node_memory_mib=4096 * GIB))
+    design = built(Blueprint(2, 1, vms=390, node_memory_mib=4096 * GIB))
 
     assert len(after(design, "site-p").left_out) == 6
     assert len(next(drain for drain in after_drains(design) if drain.lost == "site-p").left_out) == 6
@@ -139,7 +140,7 @@ def test_emptying_by_migration_needs_what_the_vms_hold():
 @pytest.mark.parametrize("secondary_gib", [8, 12, 16, 24, 64])
 @pytest.mark.parametrize(("primary", "secondary"), [(1, 1), (2, 1), (2, 2), (3, 2)])
 def test_who_stays_off_is_the_same_as_in_the_verdict_of_the_failure(primary, secondary, secondary_gib):
-    design = build(
+    design = built(
         Blueprint(primary, secondary, vms=6, node_memory_mib=24 * GIB, secondary_memory_mib=secondary_gib * GIB)
     )
 
@@ -166,7 +167,7 @@ def test_where_quorum_holds_every_vm_finds_the_place_of_the_verdict(primary, sec
         node_memory_mib=32 * GIB,
         secondary_memory_mib=secondary_gib * GIB,
     )
-    design = build(blueprint)
+    design = built(blueprint)
     mixed = (vm.evolve(priority=PRIORITIES[number % 4]) for number, vm in enumerate(design.vms))
     design = design.evolve(vms=tuple(mixed))
 
