@@ -215,7 +215,7 @@ def _in_normal_operation(design: Design) -> Iterator[Headroom]:
 
 def _after_losses(design: Design) -> tuple[Headroom, ...]:
     """Of two clusters, only losses at the primary count: the standby need not survive a node."""
-    everything, rooms = _demands(design, design.vms), list[Headroom]()
+    everything, rooms = _all_demands(design), list[Headroom]()
     for placement in after_losses(design):
         if design.replica and placement.lost not in clusters_of(design).primary.by_id:
             continue
@@ -256,7 +256,9 @@ def _pools_of(design: Design, survivors: Iterable[str], vms: Iterable[VirtualMac
         clusters, survivors = clusters_of(design), frozenset(survivors)
         design = clusters.primary if survivors & clusters.primary.node_ids else clusters.failed_over
         vms = design.vms_by_id(vm.id for vm in vms if vm.id in design.by_id)
-    return _pools(design, survivors, _demands(design, vms))
+    vms = tuple(vms)
+    are_all_vms = len(vms) == len(set(ids(vms))) == len(design.vms)
+    return _pools(design, survivors, _all_demands(design) if are_all_vms else _demands(design, vms))
 
 
 def headroom_text(design: Design, room: Headroom) -> Message:
@@ -320,6 +322,11 @@ def verdict_text(design: Design, room: Headroom) -> Message:
 
 _Demands = Mapping[frozenset[str], tuple[int, int, int, int]]
 """MiB needed and wanted, vCPUs and busy millicores, summed over the VMs that have the same possible owners."""
+
+
+@memoize(same=is_same_to_rules)
+def _all_demands(design: Design) -> _Demands:
+    return _demands(design, design.vms)
 
 
 def _demands(design: Design, vms: Iterable[VirtualMachine]) -> _Demands:

@@ -50,4 +50,4 @@ def _expression(part: str) -> str:
 
 
 def _single_quoted(text: str) -> str:
-    return "'" + _QUOTES.sub(r"\1\1", text) + "'"
+    return "'" + _QUOTES.sub(lambda quote: 2 * quote[0], text) + "'"

@@ -58,8 +58,9 @@ def _properties(settings: ResourceSettings) -> dict[str, str]:
 def _owners(design: Design, group: ResourceGroup, settings: ResourceSettings) -> list[str]:
     """Windows keeps possible owners on resources only, so the group's list restricts each of its resources."""
     lists = [owners for owners in (settings.possible_owners, group.possible_owners) if owners]
-    both = [node.id for node in design.nodes if all(node.id in owners for owners in lists)]
-    return [design.name_of(node_id) for node_id in both or lists[0]]
+    in_both = design.node_ids.intersection(*lists)
+    names = [node.name for node in design.nodes if node.id in in_both]
+    return names or [design.name_of(node_id) for node_id in lists[0]]
 
 
 def _row(design: Design, group: ResourceGroup, settings: ResourceSettings) -> Row:
