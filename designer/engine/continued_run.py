@@ -23,6 +23,9 @@ _EMPTY = Scenario(id="continued", name="continued")
 class ContinuedRun:
     """A run of a single cluster that can be given further actions. It checks no invariants."""
 
+    _played: tuple[Action, ...]
+    _steps: list[Step]
+
     def __init__(self, design: Design) -> None:
         self._plan, self._start = compile_design(design, _EMPTY.begins_at_min)
         self._rewind()
@@ -68,5 +71,5 @@ class ContinuedRun:
 
     def _rewind(self) -> None:
         self._loop = EventLoop(self._plan, self._start)
-        self._played: tuple[Action, ...] = ()
-        self._steps: list[Step] = []
+        self._played = ()
+        self._steps = []

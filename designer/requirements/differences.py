@@ -95,6 +95,7 @@ def _of_fact(fact: ClientFact, designs: Sequence[Design]) -> Iterator[FactDiffer
         subject = having[0].node(key).site if fact is HOST_NAME else key
         if len(set(values)) > 1 and subject not in listed_subjects:
             listed_subjects.add(subject)
+            texts: list[Message | str]
             if fact is BACKUP:
                 # A policy has many settings, so each text names only those that differ.
                 texts = [policy_contrast(policy, values) for policy in values]

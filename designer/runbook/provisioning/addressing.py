@@ -9,6 +9,7 @@ from designer.model.link import Network
 from designer.planning.network.addresses import AddressPlan, DeviceAddress, address_plan
 from designer.planning.network.hosts import host_networks
 from designer.planning.network.routing import TRANSIT, Router, planned_networks, routed_by, transits_of
+from designer.planning.network.vm_networks import guest_vlans
 from designer.replica.clusters import clusters_of
 from designer.replica.links import site_links
 from designer.runbook.provisioning.checklists import merged
@@ -75,7 +76,7 @@ def _live_routing_step(design: Design, idle: list[Network]) -> Iterator[RunbookS
             seen=msg("Every gateway answers, also with any one switch or router turned off.")
             if not site_links(design)
             else msg("Every gateway answers from the other site, and with any one switch or router turned off."),
-            points=points,
+            points=(*points, *(() if idle else _guest_gateways(design))),
             notes=(
                 msg("Two devices share each address by VRRP or a similar protocol."),
                 msg(
@@ -84,6 +85,16 @@ def _live_routing_step(design: Design, idle: list[Network]) -> Iterator[RunbookS
             ),
             owner=StaffRole.NETWORK,
             runs_on=NETWORK_DEVICES,
+        )
+
+
+def _guest_gateways(design: Design) -> Iterator[Message]:
+    """The VLANs that the VMs bring along have no subnet in the address plan."""
+    unplanned = guest_vlans(design) - {network.vlan for network in design.networks}
+    if unplanned:
+        yield msg(
+            "Core routers: the present gateways of the VMs' own VLANs ({vlans}), wherever this cluster has nodes.",
+            vlans=", ".join(map(str, sorted(unplanned))),
         )
 
 

@@ -113,7 +113,9 @@ def bill_list(design: Design, prices: PriceList) -> Table:
     entered = None if cost is None else cost.currency or RATES_CURRENCY
     fits_number_format = entered is None or entered.isalpha() or entered in "$€£"
     currency = entered if fits_number_format else None
-    heading = msg("Cost") if currency == entered else msg("{value} ({origin})", value=msg("Cost"), origin=entered)
+    heading = msg("Cost")
+    if entered and not fits_number_format:
+        heading = msg("{value} ({origin})", value=heading, origin=entered)
     rows: list[Row] = []
     years = str(cost_terms(design, prices)[1])
 
