@@ -26,6 +26,7 @@ from designer.report.content import Cell, GroupRow, Table, walk
 from designer.report.sections.inventory.materials import materials_section
 from designer.report.sections.lld.cabling import cable_list, cabling_section
 from designer.resilience.evaluation.matrix import matrix
+from designer.runbook.acceptance.plan import whole_plan
 from tests.support.designs import changed_all
 from tests.support.switched import in_one_duct, on_own_circuits
 
@@ -132,7 +133,7 @@ def test_the_acceptance_tests_name_ports_cables_and_vlans_that_exist(case):
     cable_on = {(row[at], row[at + 1]): int(row[0]) for row in schedule for at in (1, 3)}
     trunks = rows(design, "Switch port configuration")
     cuts = []
-    for test in studied.planned_tests:
+    for test in whole_plan(design, studied.failures, None):
         step = said(test.step).partition("\n")[2]
         if test.event.startswith(("link:", "route:", "array:", "path:", "fabric:")):
             assert PORTS.search(step) or "VLAN interfaces" in step, step

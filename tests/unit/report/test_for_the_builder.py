@@ -7,6 +7,7 @@ import pytest
 from designer.backup.connection import repository_ports_text
 from designer.backup.plan import backup_plan
 from designer.base.texts import ENGLISH
+from designer.costs.equipment_titles import array_text
 from designer.costs.parts import backup_parts
 from designer.model.backup import CopyPlace
 from designer.report.sections.failures import failure_list
@@ -14,7 +15,9 @@ from designer.report.sections.hld.core_network import client_topics, core_networ
 from designer.report.sections.lld.cabling import cabling_section
 from designer.runbook.assemble import assemble
 from designer.runbook.outline import outline
+from designer.runbook.provisioning.addressing import routing_step
 from designer.runbook.writers.markdown import markdown
+from tests.support.designs import changed_all
 from tests.support.tiers import STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site
 from tests.unit.report.test_backup_documents import backed_up, evidence_of, plain, words
@@ -94,3 +97,16 @@ def test_the_runbook_names_only_what_the_design_has():
     assert "nodes and arrays" not in markdown(on_pools(), ENGLISH)
     for absent in ("RoCE", "(Other)", "Third site. Cut the power"):
         assert absent not in markdown(on_arrays(), ENGLISH)
+
+
+def test_the_vlans_that_the_vms_bring_along_get_gateways_too():
+    (step,) = routing_step(changed_all(switched(), "vms", networks="Staff=110, Pupils=120"))
+
+    assert "own VLANs (110, 120)" in str(step.points[-1])
+
+
+@pytest.mark.parametrize(("product", "is_mirrored_by_arrays"), [("active-active", True), ("storage-replica", False)])
+def test_a_vendor_neutral_array_is_ordered_with_the_replication_that_it_needs(product, is_mirrored_by_arrays):
+    design = switched(product)
+
+    assert ("active-active" in str(array_text(design, design.arrays[0]))) == is_mirrored_by_arrays

@@ -109,7 +109,7 @@ def test_a_backup_policy_is_set_up_once_in_build(make) -> None:
 
     (step,) = (step for procedure in building for step in procedure.steps if str(step.title) == "Set up the backup")
 
-    assert "immutable for 14 days" in str(step.points[1])
+    assert "immutable for 14 days" in str(step.points[2])
     assert "Set up the backup." in str(phases(design, None)[1].work)
     assert "backup" not in str(phases(make(), None)[1].work)
 

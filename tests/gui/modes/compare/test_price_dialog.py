@@ -259,7 +259,7 @@ def test_a_typed_price_replaces_the_marked_estimate_until_it_is_cleared(dialog, 
 def test_estimates_stay_in_euros_until_the_exchange_rate_is_entered(qtbot, dialog, controller, typed):
     assert not dialog.exchange_rate.isVisible()
     reopen(dialog, controller, two_servers(currency="CZK"))
-    assert (server_cells(dialog)[0], totals(dialog)[0][-3:]) == ("≈ 21,040\u00a0EUR", "EUR")
+    assert (server_cells(dialog)[0], totals(dialog)[0][-3:]) == ("≈ 21,040 EUR", "EUR")
     assert dialog.rate_request.isVisible()
 
     qtbot.keyClicks(dialog.exchange_rate, typed)
