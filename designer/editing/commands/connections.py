@@ -1,5 +1,7 @@
 """Commands that connect elements, and move the ends of their links."""
 
+from collections.abc import Sequence
+
 from designer.base.ids import next_id
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -30,6 +32,8 @@ from designer.model.surroundings import Arrow
 from designer.model.witness import WitnessKind
 from designer.planning.generate import generate_values
 from designer.planning.platforms import platform_of
+from designer.planning.storage_choice import HostPaths, host_paths, storage_choice_of
+from designer.planning.structure.storage_change import remote_paths
 
 _ENDS: dict[type, tuple[str, ...]] = {
     ReplicationLink: ("a", "b"),
@@ -62,6 +66,8 @@ class Connect(DesignCommand):
         link_id = self.new_id(project)
         # The link's figures depend on its cabling, which follows the edit.
         cabled = in_design(project, self.design_id, self._edit)
+        if not project.design(self.design_id).replication_links:
+            cabled = in_design(cabled, self.design_id, lambda design: _with_remote_paths(design, project.designs))
         return in_design(cabled, self.design_id, lambda design: generate_values(design, values_of(design, [link_id])))
 
     def _arrow(self, project: Project) -> "AddArrow | None":
@@ -76,7 +82,11 @@ class Connect(DesignCommand):
         note = self._note(design)
         if note is not None:
             return with_element(design, note.evolve(about=self.b if note.id == self.a else self.a))
-        return with_new(design, [self._link(design)])
+        link = self._link(design)
+        linked = with_new(design, [link])
+        if isinstance(link, NetworkLink) and link.route == "A":  # every variant lists route A first
+            return linked.evolve(network_links=(link, *design.network_links))
+        return linked
 
     def new_id(self, project: Project) -> str:
         """Return the id that the link will get; for a callout, the note's id."""
@@ -212,6 +222,23 @@ def _replication(design: Design, a: str, b: str) -> ReplicationLink:
     return link.evolve(protocol=platform_of(design).product.protocol or link.protocol)
 
 
+def _with_remote_paths(design: Design, variants: Sequence[Design]) -> Design:
+    """Let a first replication link carry the hosts' paths to the other array, if the product's other variants do.
+
+    Without such a variant, the product's usual choice applies.
+    """
+    choice = storage_choice_of(design)
+    if choice is None or not host_paths(choice.product) or choice.paths is HostPaths.UNIFORM:
+        return design
+    others = [storage_choice_of(variant) for variant in variants if variant.replication_links]
+    chosen = [other.paths for other in others if other and other.product == choice.product]
+    wanted, *_ = (*chosen, *host_paths(choice.product))
+    if wanted is not HostPaths.UNIFORM:
+        return design
+    paths = remote_paths(design.san_links, design.replication_links, lambda key: free_id(key, design.by_id))
+    return with_new(design, paths) if paths else design
+
+
 def _inherited(design: Design, twin: NetworkLink | ReplicationLink) -> dict[str, object]:
     """Return what a further link takes from the first one between the same ends."""
     figures = twin.model_dump(include={"rate_mbit", "rtt_us", "distance_km", "set_values"})
@@ -232,5 +259,13 @@ def _lan(design: Design, a: str, b: str) -> NetworkLink:
     name = free_name("LAN", names_in(design))
     link = NetworkLink(id=free_id("link-lan", design.by_id), name=name, a=a, b=b, networks=networks)
     if twin := next((other for other in design.network_links if {other.a, other.b} == {a, b}), None):
-        return link.evolve(**_inherited(design, twin), networks=editing_of(design).networks_beside(twin))
+        # Routes between switches stand in for each other, so they carry the same networks.
+        carried = twin.networks if twin.switches else editing_of(design).networks_beside(twin)
+        return link.evolve(**_inherited(design, twin), networks=carried, route=_free_route(design))
     return link
+
+
+def _free_route(design: Design) -> str:
+    """Return the one of the routes A and B that has no link while the other has; otherwise no route."""
+    free = {"A", "B"} - {link.route for link in design.network_links}
+    return free.pop() if len(free) == 1 else ""

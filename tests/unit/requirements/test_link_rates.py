@@ -65,5 +65,5 @@ def test_a_redrawn_route_gets_its_name_and_rate_back():
 
     for old in project.design(OWN).network_links:
         redrawn = edited(project, RemoveElements(OWN, (old.id,)), Connect(OWN, "site-p", "site-s"))
-        new = redrawn.design(OWN).network_links[-1]
+        new = redrawn.design(OWN).network_links[0]
         assert (new.name, new.switches, new.rate_mbit) == (old.name, old.switches, 5000)
