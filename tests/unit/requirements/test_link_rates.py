@@ -63,7 +63,7 @@ def test_keeping_or_releasing_a_whole_variant_leaves_the_others():
 def test_a_redrawn_route_gets_its_name_and_rate_back():
     project = typed(start(), OWN, 5000).project
 
-    for old in project.design(OWN).network_links:
+    for place, old in enumerate(project.design(OWN).network_links):
         redrawn = edited(project, RemoveElements(OWN, (old.id,)), Connect(OWN, "site-p", "site-s"))
-        new = redrawn.design(OWN).network_links[0]
+        new = redrawn.design(OWN).network_links[place]
         assert (new.name, new.switches, new.rate_mbit) == (old.name, old.switches, 5000)
