@@ -28,11 +28,12 @@ from designer.model.pool import StoragePool
 from designer.model.project import Project
 from designer.model.set_values import values_of
 from designer.model.site import Site
+from designer.model.storage.product import HostPaths
 from designer.model.surroundings import Arrow
 from designer.model.witness import WitnessKind
 from designer.planning.generate import generate_values
 from designer.planning.platforms import platform_of
-from designer.planning.storage_choice import HostPaths, host_paths, storage_choice_of
+from designer.planning.storage_choice import host_paths, storage_choice_of
 from designer.planning.structure.storage_change import remote_paths
 
 _ENDS: dict[type, tuple[str, ...]] = {

@@ -7,8 +7,9 @@ from designer.editing.commands.elements import RemoveElements
 from designer.model.link import SanProtocol
 from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVE_ACTIVE
+from designer.model.storage.product import HostPaths
 from designer.planning.blueprint import LAN, REPLICATION
-from designer.planning.storage_choice import HostPaths, StorageChoice
+from designer.planning.storage_choice import StorageChoice
 from tests.support.client_facts import edited
 from tests.support.routes import between_sites
 
