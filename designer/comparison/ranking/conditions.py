@@ -97,6 +97,8 @@ def _deciding_defaults(first: Assessment, rivals: Sequence[Assessment]) -> Messa
             label = rival.design.label
             if len(missed) < len(rival.missed_targets):
                 return msg("{label} additionally misses {targets}, which we assumed.", label=label, targets=targets)
+            if len(missed) > 1:  # "only 6 targets" would play down having no second site
+                return msg("{label} is ruled out by {targets}, which we assumed.", label=label, targets=targets)
             return msg("{label} misses only {targets}, which we assumed.", label=label, targets=targets)
     return None
 

@@ -95,6 +95,12 @@ def test_a_client_who_accepts_no_array_is_offered_single_hosts_on_their_own_disk
     assert EstimateKind.ARRAYS not in {cost.kind for cost in parts}
 
 
+def test_having_no_second_site_is_not_played_down_as_only_some_targets():
+    winner, one_site = Assessment(proposed().design(WINNER)), Assessment(proposed().designs[-1])
+
+    assert "2+0 single-site S2D is ruled out by" in str(conditions_text(winner, [one_site]))
+
+
 def test_s2d_alone_is_refused_before_windows_server_2016():
     with pytest.raises(DesignerError, match="accept arrays"):
         propose(Project(designs=(ACCEPTED_STORAGE.write(own(era=Era.W2012R2), {"": "s2d"}),)))
