@@ -61,7 +61,7 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
     in_json = [[squeezed(row["text"][id_]) + squeezed(row["note"][id_]) for id_ in ids] for row in printed["overview"]]
     assert in_json == in_compare
     greatest = next(risk for risk in assessment.risks if not risk.is_repetition)  # the summary always has room for it
-    expected = [capitalised(greatest.cause) + squeezed(greatest.consequence) + squeezed(greatest.remedy)]
+    expected = [capitalised(greatest.cause) + "." + squeezed(greatest.consequence) + squeezed(greatest.advice)]
     expected += [compliance_row(check) for check in assessment.targets if check.target is not None]
     if len(ids) > 1:
         expected += ["".join(cells) for cells in in_json]
