@@ -74,7 +74,7 @@ class CloseUp:
         self._legend = legend_item(migration, layout, lettering, has_luns=bool(self._storage.luns) and not pooled)
         self._previous: dict[str, SceneItem] = {}
         self.bounds: Rect = layout.bounds
-        # A step lasts many frames, in which these stand still.
+        # A step lasts many frames, in which these do not change.
         self._surroundings = lru_cache(maxsize=1)(self._compose_surroundings)
         self._resources = lru_cache(maxsize=1)(self._compose_resources)
 

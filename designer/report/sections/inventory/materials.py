@@ -208,7 +208,9 @@ def _shares(item: _Item, priced: PartCost | None) -> tuple[float, ...]:
 
 
 def _amounts(cost: CostFigure, once: float, yearly: float, total: float) -> tuple[Text, ...]:
-    split = (money_text(amount, None) if amount else "–" for amount in (once, yearly) if cost.yearly)
+    if not cost.yearly:
+        return (money_text(total, cost.currency),)
+    split = [money_text(amount, None) if amount else "–" for amount in (once, yearly)]
     return (*split, money_text(total, cost.currency))
 
 
