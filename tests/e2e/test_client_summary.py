@@ -1,5 +1,6 @@
 """From an inventory with tiers to the director's page, with four proposed variants, backup and the budget."""
 
+import shutil
 import zipfile
 
 import pypdfium2
@@ -10,23 +11,44 @@ from designer.cli.main import main
 pytestmark = pytest.mark.slow
 
 
-def test_the_fullest_summary_fits_one_page_in_czech_and_the_options_say_what_else_was_tried(tmp_path):
-    inventory = tmp_path / "vms.csv"
+@pytest.fixture(scope="module")
+def proposed(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("summary")
+    inventory = folder / "vms.csv"
     rows = [f"{tier}{number},4,32,400,{tier}" for tier in ("Gold", "Silver", "Test") for number in (1, 2)]
     inventory.write_text("\n".join(["Name,vCPU,RAM (GiB),Disk (GiB),Tier", *rows]), encoding="utf-8")
-    imported, proposed, output = (str(tmp_path / name) for name in ("a.geocluster", "b.geocluster", "hld.pdf"))
+    project = str(folder / "a.geocluster")
     tiers = ["--tier", "Gold=900,0", "--tier", "Silver=14400,900", "--tier", "Test=backup"]
-    main(["import", str(inventory), "-o", imported, "--nodes", "auto", "--storage", "any", "--era", "2025"])
-    main(["update", imported, "-o", proposed, *tiers, "--backup", "days=30", "--propose"])
+    main(["import", str(inventory), "-o", project, "--nodes", "auto", "--storage", "any", "--era", "2025"])
+    main(["update", project, "-o", project, *tiers, "--backup", "days=30", "--propose"])
+    return project
 
-    assert main(["report", proposed, "-o", output, "--budget", "--language", "cs"]) == 0
 
+def pages_with_budget(project, output, language):
+    assert main(["report", project, "-o", str(output), "--budget", "--language", language]) == 0
     with pypdfium2.PdfDocument(output) as pdf:
-        pages = [" ".join(page.get_textpage().get_text_range().split()) for page in pdf]
+        return [" ".join(page.get_textpage().get_text_range().split()) for page in pdf]
+
+
+def test_a_full_summary_fits_one_page_in_czech_and_the_options_say_what_else_was_tried(proposed, tmp_path):
+    pages = pages_with_budget(proposed, tmp_path / "hld.pdf", "cs")
+
     for expected in ("1 Shrnutí", "Orientační rozpočet", "Ransomware", "Požadované rozhodnutí"):
         assert expected in pages[2]
     for expected in ("Kam jdou peníze", "Proč toto úložiště", "Další zvažované možnosti", "Plan volumes"):
         assert expected in " ".join(pages[3:])
+
+
+def test_the_summary_of_a_changed_recommendation_that_misses_a_target_fits_one_page(proposed, tmp_path):
+    project = shutil.copy(proposed, str(tmp_path / "b.geocluster"))
+    main(["export", project, "-o", str(tmp_path / "issued"), "--issue", "1.0"])
+    eased = ["--tier", "Gold=7200,900", "--tier", "Silver=28800,3600"]
+    main(["update", project, "-o", project, *eased, "--max-link-mbit", "20", "--follow"])
+
+    summary = pages_with_budget(project, tmp_path / "hld.pdf", "en")[2]
+
+    for expected in ("1 Summary", "The recommendation has changed", "Decision requested", "Accept that it misses"):
+        assert expected in summary
 
 
 def test_export_adds_the_slides_with_the_budget_and_leaves_the_project_alone(tmp_path):

@@ -1,6 +1,6 @@
 """The summary for the director: the need, the recommendation with its diagram, the variants, risks and the decision.
 
-Its content is fixed, and chosen so that the generated text fits one page; the chapter on the options has the rest.
+Its content is fixed, and the generated text is set to fit one page; the chapter on the options has the rest.
 The architect's own texts are printed whole, and may run on to the next page.
 """
 
@@ -48,10 +48,11 @@ _LABEL_WIDTH = 96.0
 def summary_section(evidence: Evidence, reasons: tuple[Text, ...] = ()) -> Section:
     """``reasons`` replace the comparison's arguments for the chosen design."""
     advice = ClientAdvice(evidence)
-    opening = (advice.need, advice.sizing_caveat, changed_recommendation(evidence))
+    notices = tuple(filter(None, (advice.sizing_caveat, changed_recommendation(evidence))))
     budget = indicative_budget(evidence)
     blocks = (
-        *(Paragraph(text) for text in opening if text),
+        Paragraph(advice.need),
+        *((Paragraph(sentences(*notices)),) if notices else ()),
         Paragraph("", Look.LEAD, label=advice.headline),
         Paragraph(_argument(advice, reasons)),
         *_diagram(evidence),

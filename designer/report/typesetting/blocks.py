@@ -14,6 +14,7 @@ from reportlab.platypus import PageBreak as PdfPageBreak
 
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face
+from designer.report.chapter import Chapter
 from designer.report.content import (
     Block,
     Bullets,
@@ -55,6 +56,7 @@ from designer.report.typesetting.flowables import (
     story_frame,
     story_row,
 )
+from designer.report.typesetting.one_page import fitted_to_page
 from designer.report.typesetting.page_breaks import (
     HEADING_HEIGHT,
     TURNED,
@@ -154,7 +156,11 @@ class BlockSetter:
     def _section(self, section: Section, level: int) -> list[Flowable]:
         heading_level = min(level, _DEEPEST_HEADING)
         heading = self._heading(section, heading_level)
-        body = self._convert_blocks(section.blocks, level + 1)
+        if section.chapter == Chapter.SUMMARY:
+            converted = [(block, self._convert_block(block, level + 1)) for block in section.blocks]
+            body = fitted_to_page(heading, converted, self._setter, self._sheet)
+        else:
+            body = self._convert_blocks(section.blocks, level + 1)
         return section_flowables(section, heading, body, level=heading_level, sheet=self._sheet)
 
     def _heading(self, section: Section, level: int) -> Anchored:

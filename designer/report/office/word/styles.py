@@ -108,9 +108,9 @@ def _text(palette: Palette, accent: str, widths: tuple[float, float]) -> list[Wo
     styles = [
         WordStyle("Lead", "Body Text", 11, 10, 6, 15),
         WordStyle("Note", "Body Text", 8, 3, 6, 10.5, colour=dim),
-        WordStyle("Summary Text", "Body Text", 9.5, 0, 7, 12.5),
-        WordStyle("Summary Bullet", "List Bullet", 9.5, 0, 4, 12.5),
-        WordStyle("Summary Number", "List Number", 9.5, 0, 4, 12.5),
+        WordStyle("Summary Text", "Body Text", 9, 0, 4, 11),
+        WordStyle("Summary Bullet", "List Bullet", 9, 0, 3, 11),
+        WordStyle("Summary Number", "List Number", 9, 0, 3, 11),
         WordStyle("Footer Identity", "Normal", 7.5, 0, 0, 9, colour=dim, place=_FLUSH_LEFT),
         WordStyle("Checklist", after=4, leading=12.5),
         WordStyle("Commands", "Normal", 7.5, 2, 8, 10.5, mono=True, flow=shading("F3F5F8"), place=_FLUSH_LEFT),
