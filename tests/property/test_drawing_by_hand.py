@@ -23,6 +23,7 @@ from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
 from designer.planning.advice import advised, products_for, todays_blueprint
 from designer.planning.blueprint import WitnessPlace, build
+from designer.planning.network.san import usual_san
 from designer.planning.storage_choice import runs_on, usual_choice
 from designer.planning.storage_plans import plan_for
 from designer.requirements.revision import revise
@@ -98,6 +99,7 @@ def test_any_order_fails_like_the_wizards_design(product: StorageProduct, seed: 
     chance, era = random.Random(f"{product.id}{seed}"), product.usual_era
     shape = chance.choice([shape for shape in ((1, 1), (2, 2), (2, 1)) if plan_for(product).allows(*shape)])
     usual = replace(todays_blueprint(), primary=shape[0], secondary=shape[1], vms=4, era=era, mix=None)
+    usual = replace(usual, san=usual_san(product))
     storage, spread = usual_choice(product, *shape), chance.random() < 0.5
     wizards = build(advised(replace(usual, storage=storage, spread=spread, witness=WitnessPlace.THIRD)))
 

@@ -66,8 +66,13 @@ class RouteNeed:
         return min(LEAST_ROUTE_MBIT, self.port_mbit)
 
     @property
+    def calculated_mbit(self) -> float:
+        """The need without the advised least rate."""
+        return max(self.sum_mbit, self.array_lost_mbit, self.vendor_mbit)
+
+    @property
     def mbit(self) -> float:
-        return max(self.sum_mbit, self.array_lost_mbit, self.vendor_mbit, self.least_mbit)
+        return max(self.calculated_mbit, self.least_mbit)
 
     def copy_s(self, rate_mbit: int) -> float | None:
         """Return the time to copy the memory over a route of this rate; None if the other traffic fills it."""

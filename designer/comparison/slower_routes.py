@@ -1,0 +1,44 @@
+"""What the advised least rate of the routes costs, where the calculated load needs far less.
+
+Twelve VMs need about 300 Mbit/s for replication and live migration, but get two routes of 10 Gbit/s, because their own
+traffic is not modelled. That margin can be a third of the total. Whether it is worth its rent is the architect's
+decision, so Compare names the rate that would carry the load, and the saving.
+"""
+
+from designer.assessment.assess import Assessment
+from designer.base.texts import Message, msg
+from designer.base.units import rate_text
+from designer.comparison.ranking.order import difference_of
+from designer.model.set_values import is_fixed
+from designer.model.value_kind import ValueKind
+from designer.planning.sizing.links import sufficient_route_mbit, with_set_rate
+from designer.replica.links import site_links
+
+SLOWER_ROUTES_TITLE = msg("Slower routes would cost less")
+_NOTABLE_PERCENT = 10
+
+
+def slower_routes_text(variant: Assessment) -> Message | None:
+    """None unless automatic routes of a lower rate would save a notable share of the total."""
+    design = variant.design
+    routes = site_links(design)
+    sufficient_mbit = sufficient_route_mbit(design)
+    if sufficient_mbit is None or any(is_fixed(route, ValueKind.BANDWIDTH) for route in routes):
+        return None
+    advised_mbit = min(route.rate_mbit for route in routes)
+    if advised_mbit <= sufficient_mbit:
+        return None
+
+    slower_design = with_set_rate(design, [route.id for route in routes], sufficient_mbit)
+    slower = Assessment(slower_design, variant.reliability, variant.prices, today=variant.today)
+    difference = difference_of(slower, variant)
+    if -difference.percent < _NOTABLE_PERCENT:
+        return None
+    return msg(
+        "The routes have {advised}, which we advise for the VMs' own traffic and a quick resync. Storage and live"
+        " migration need only {sufficient}, at which the variant would cost {difference}. If that is enough for the"
+        " client, type it on the routes.",
+        advised=rate_text(advised_mbit),
+        sufficient=rate_text(sufficient_mbit),
+        difference=difference.text,
+    )
