@@ -1,7 +1,7 @@
 """The arrow between two clusters. It stands for the link that carries the replication."""
 
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from itertools import pairwise, takewhile
 
 from designer.backup.plan import inter_site_backup_mbit
 from designer.base.texts import Message, msg, msg_in, msg_n
@@ -24,8 +24,8 @@ from designer.replica.clusters import clusters_of
 from designer.replica.sizing import replica_load, vms_by_interval
 
 _LEADING, _CLEARANCE, _NARROWEST = 1.3, 12.0, 160.0
-_LEAST_NAME_EMS = 8
-"""A name this short is never broken, however large the text."""
+_LEAST_NAME_EMS = 5
+"""A word this short is never broken, however large the text."""
 
 
 def interval_texts(design: Design) -> tuple[Message, Message]:
@@ -73,7 +73,9 @@ def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneI
     facts, role = _link_facts(design, link)
     name = name_lines(design, title, max(room, _LEAST_NAME_EMS * lettering.size(title)), lettering)
     above = tuple(_lines((*name, vms), title, pill.rect.moved(0, middle.y - at.y), -room, lettering=lettering))
-    below = tuple(_lines(facts, Style(11, role=role), pill.rect, room, lettering=lettering))
+    facts_style = Style(11, role=role)
+    facts_between_sites = tuple(takewhile(lambda fact: lettering.width(fact, facts_style) <= room, facts))
+    below = tuple(_lines(facts_between_sites, facts_style, pill.rect, room, lettering=lettering))
     marks = _fitting_parts(wiring, (pill.marks, above, below))
     if is_cut:
         marks += cross(Point(pill.rect.x - _CLEARANCE, at.y) if at == middle else middle)
@@ -125,8 +127,12 @@ def _lines(
     parts: Sequence[Message | str], style: Style, pill: Rect, room: float, *, lettering: Lettering
 ) -> Iterator[Mark]:
     """Write two parts in one line if they fit, else a line each: below the pill; above it if ``room`` is negative."""
-    whole, size = msg("{name} · {facts}", name=parts[0], facts=parts[1]), lettering.size(style)
-    texts = (whole,) if not parts[2:] and lettering.width(whole, style) <= abs(room) else parts
+    texts = parts
+    if len(parts) == 2:
+        joined = msg("{name} · {facts}", name=parts[0], facts=parts[1])
+        if lettering.width(joined, style) <= abs(room):
+            texts = (joined,)
+    size = lettering.size(style)
     top = pill.bottom + 4 if room > 0 else pill.y - 4 - len(texts) * _LEADING * size
     for row, text in enumerate(texts):
         at = Point(pill.centre.x, baseline(top + (row + 0.5) * _LEADING * size, size))
