@@ -358,6 +358,7 @@ _LABELS: dict[str, Message] = {
     "recommendation_reason": msg("Reason for the recommendation"),
     "recommended": msg("Recommended design"),
     "is_proposal": msg("Unedited proposal"),
+    "had_local_paths": msg_in("host paths", "Local: to the site's array"),
     "orders_by_need": msg("Arrays and switches are ordered by need"),
     "records_set_values": msg("Set values are recorded"),
     "recovery_s": msg("RTO target"),

@@ -128,6 +128,8 @@ class Design(Frozen):
     """True while it is as Propose variants made it, apart from facts, prices and layout. The next one replaces it."""
     orders_by_need: bool = False
     """Whether arrays and switches are ordered by need (docs/model/sizes.md). An earlier design keeps its bill."""
+    had_local_paths: bool = False
+    """Whether the hosts reached only their own site's array when the last replication link was deleted."""
 
     @model_validator(mode="after")
     def _validate(self) -> Self:

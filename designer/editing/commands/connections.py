@@ -1,7 +1,5 @@
 """Commands that connect elements, and move the ends of their links."""
 
-from collections.abc import Sequence
-
 from designer.base.ids import next_id
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -68,7 +66,7 @@ class Connect(DesignCommand):
         # The link's figures depend on its cabling, which follows the edit.
         cabled = in_design(project, self.design_id, self._edit)
         if not project.design(self.design_id).replication_links:
-            cabled = in_design(cabled, self.design_id, lambda design: _with_remote_paths(design, project.designs))
+            cabled = in_design(cabled, self.design_id, _with_remote_paths)
         return in_design(cabled, self.design_id, lambda design: generate_values(design, values_of(design, [link_id])))
 
     def _arrow(self, project: Project) -> "AddArrow | None":
@@ -223,18 +221,12 @@ def _replication(design: Design, a: str, b: str) -> ReplicationLink:
     return link.evolve(protocol=platform_of(design).product.protocol or link.protocol)
 
 
-def _with_remote_paths(design: Design, variants: Sequence[Design]) -> Design:
-    """Let a first replication link carry the hosts' paths to the other array, if the product's other variants do.
-
-    Without such a variant, the product's usual choice applies.
-    """
+def _with_remote_paths(design: Design) -> Design:
+    """Let a first replication link carry the hosts' paths to the other array, unless a deleted one carried none."""
+    if design.had_local_paths and design.replication_links:
+        return design.evolve(had_local_paths=False)
     choice = storage_choice_of(design)
     if choice is None or not host_paths(choice.product) or choice.paths is HostPaths.UNIFORM:
-        return design
-    others = [storage_choice_of(variant) for variant in variants if variant.replication_links]
-    chosen = [other.paths for other in others if other and other.product == choice.product]
-    wanted, *_ = (*chosen, *host_paths(choice.product))
-    if wanted is not HostPaths.UNIFORM:
         return design
     paths = remote_paths(design.san_links, design.replication_links, lambda key: free_id(key, design.by_id))
     return with_new(design, paths) if paths else design

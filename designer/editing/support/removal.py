@@ -9,7 +9,8 @@
 - A VM takes its resource group and the LUNs that no other VM uses; a CSV stays.
 - A witness takes its paths unless the mediator uses them, and the quorum mode becomes node majority.
 - A mediator goes with its site, takes the paths unless a witness uses them, and clears ``metro_witness``.
-- A pool takes its volumes. A replication link takes the host paths that it carries.
+- A pool takes its volumes. A replication link takes the host paths that it carries. If the last one carried
+  none, the design records that, so that a new link adds none.
 - A replication link whose carrier link is removed becomes a dedicated link. In a design with switches, one that is
   only traffic on the routes goes with the last of them.
 - A note that points to a removed element loses its callout.
@@ -30,9 +31,11 @@ from designer.model.node import Node
 from designer.model.note import Waiver
 from designer.model.policy import ClusterSettings, QuorumMode
 from designer.model.set_values import as_automatic
+from designer.model.storage.product import HostPaths
 from designer.model.value_kind import ValueKind
 from designer.model.witness import Witness
 from designer.model.workload import ResourceGroup, VirtualMachine, change_by_class
+from designer.planning.storage_choice import storage_choice_of
 from designer.topology.carriers import carriers_of, is_on_routes
 
 _Owner = TypeVar("_Owner", bound=Frozen)
@@ -56,8 +59,10 @@ def without(design: Design, element_ids: tuple[str, ...]) -> Design:
     kept["replication_links"] = tuple(_cleared(link, "carried_by", gone) for link in kept["replication_links"])
     kept["network_links"] = tuple(_link_without(design, link, gone) for link in kept["network_links"])
     kept["switches"] = tuple(_cleared(switch, "peer", gone) for switch in kept["switches"])
+    loses_replication = bool(design.replication_links) and not kept["replication_links"]
     return design.evolve(
         **kept,
+        had_local_paths=_has_local_paths(design) if loses_replication else design.had_local_paths,
         witness=_witness_without(design.witness, gone),
         cluster=_cluster_without(cluster, gone, witness_goes=_witness_goes(design, gone)),
         waivers=tuple(narrowed(design.waivers, gone).values()),
@@ -77,6 +82,11 @@ def narrowed(waivers: Sequence[Waiver], gone: set[str]) -> dict[Waiver, Waiver]:
             remaining[waiver] = waiver.evolve(subjects=left)
             taken.add((waiver.rule, left))
     return remaining
+
+
+def _has_local_paths(design: Design) -> bool:
+    choice = storage_choice_of(design)
+    return choice is not None and choice.paths is HostPaths.LOCAL and bool(design.san_links)
 
 
 def _closure(design: Design, element_ids: tuple[str, ...]) -> set[str]:

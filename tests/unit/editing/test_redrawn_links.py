@@ -6,8 +6,9 @@ from designer.editing.commands.connections import Connect
 from designer.editing.commands.elements import RemoveElements
 from designer.model.link import SanProtocol
 from designer.model.project import Project
-from designer.model.storage.catalogue import ACTIVE_ACTIVE
+from designer.model.storage.catalogue import ACTIVE_ACTIVE, ACTIVECLUSTER
 from designer.model.storage.product import HostPaths
+from designer.persistence.codec import decode, encode
 from designer.planning.blueprint import LAN, REPLICATION
 from designer.planning.storage_choice import StorageChoice
 from tests.support.client_facts import edited
@@ -43,3 +44,19 @@ def test_a_redrawn_link_is_wired_as_before(product, options, link_id):
     project = edited(project, RemoveElements(design.id, (link_id,)), Connect(design.id, link.a, link.b))
 
     assert wiring(project.design(design.id)) == wiring(design)
+
+
+@pytest.mark.parametrize("sibling_paths", [None, *HostPaths])
+@pytest.mark.parametrize(("paths", "arrays_per_node"), [(HostPaths.LOCAL, 1), (HostPaths.UNIFORM, 2)])
+def test_a_variant_gets_its_own_host_paths_back_also_after_saving(paths, arrays_per_node, sibling_paths):
+    def on(host_paths):
+        return between_sites("activecluster", storage=StorageChoice(ACTIVECLUSTER, paths=host_paths))
+
+    design = on(paths)
+    siblings = [on(sibling_paths).evolve(id="other", label="Other")] if sibling_paths else []
+    link = design.by_id[REPLICATION]
+    project = edited(Project(designs=(design, *siblings)), RemoveElements(design.id, (link.id,)))
+
+    project = edited(decode(encode(project), name="saved"), Connect(design.id, link.a, link.b))
+
+    assert len(project.design(design.id).san_links) == len(design.nodes) * arrays_per_node
