@@ -11,7 +11,7 @@ from designer.assessment.effects import effect_of
 from designer.assessment.failure_lines import TierLine, failure_lines
 from designer.assessment.failure_rating import rate_failure, rate_verdict, with_missed_rto
 from designer.assessment.outcome_words import Judgement, impact_of, left_out_note
-from designer.assessment.targets import exceeds_rpo, exceeds_rto, rpo_text, rto_text
+from designer.assessment.targets import exceeds_rpo, exceeds_rto, lacks_only_wait, rpo_text, rto_text
 from designer.base.record import evolve, record
 from designer.base.texts import Decimal, Message, msg, msg_in, sentences
 from designer.base.units import duration_text
@@ -143,7 +143,10 @@ def _outage_in_figures(design: Design, result: _Result) -> tuple[Cell, Text, Tex
     outage_s = effect.final_rto_s if effect.deciding_restore else effect.outage_s
     seconds = msg("{value}\u00a0s", value=Decimal(outage_s, 1))
     outage = replace(result.outage, text=rto_text(effect) if outage_s == inf else seconds)
-    return outage, msg("missed") if exceeds_rto(design, effect) else "", str(len(effect.not_started))
+    against_rto: Text = ""
+    if exceeds_rto(design, effect):
+        against_rto = msg("RTO not proven") if lacks_only_wait(design, effect) else msg("missed")
+    return outage, against_rto, str(len(effect.not_started))
 
 
 def _effects(variant: AnalysedDesign) -> Iterator[tuple[FailureGroup, FailureRow, Effect]]:

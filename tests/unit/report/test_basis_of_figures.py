@@ -20,7 +20,7 @@ from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.generate import generate
 from designer.planning.storage_choice import StorageChoice
-from designer.report.sections.failures import recovery_section
+from designer.report.sections.failures import failure_list, recovery_section
 from designer.report.sections.hld.backup import backup_chapter
 from designer.report.sections.hld.conclusions.cloud_witness import cloud_witness_conclusion
 from designer.report.sections.hld.conclusions.servers import servers_conclusion
@@ -124,6 +124,17 @@ def test_without_a_stated_wait_for_hardware_the_tables_call_the_rto_not_proven()
     for chapter in (outages_chapter(evidence), recovery_section(evidence.chosen)):
         assert "RTO not proven" in text_of(chapter)
         assert "target missed" not in text_of(chapter)
+
+
+@pytest.mark.parametrize(("rto_s", "expected"), [(604_800, "RTO not proven"), (3600, "missed")])
+def test_the_workbook_calls_an_rto_missed_only_if_the_restore_alone_takes_longer(rto_s, expected):
+    """4,000 GiB in an hour would need 1,193 MB/s; a week needs 7."""
+    tier = Tier(name="Office", site=TierTargets(rto_s=rto_s, rpo_s=604_800))
+    evidence = evidence_of(backed_up(tiered(single_site(2, vms=4), (tier, slice(4))), replacement_wait_s=None))
+
+    against_rto = [str(row[3]) for row in failure_list(evidence.chosen).rows if row[3]]
+
+    assert against_rto == [expected, expected]  # the site and its array
 
 
 def test_the_restores_of_a_campus_include_its_loss():
