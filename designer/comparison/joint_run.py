@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from designer.assessment.run_pause import paused_outcome
 from designer.base.errors import DesignerError, UnknownElement
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -88,6 +89,8 @@ def _name_elsewhere(element: str, designs: Sequence[Design]) -> str:
 
 
 def _ending(timeline: Timeline, runs_again_us: int | None, *, only_vms: bool) -> Message:
+    if paused := paused_outcome(timeline):
+        return paused
     match timeline.outcome:
         case RunOutcome.COMPLETED if timeline.is_idle:
             return msg("There was nothing to move.")

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 
+from designer.assessment.run_pause import pause_ending
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text, memory_text
 from designer.engine.kernel.compile import down_of
@@ -104,6 +105,8 @@ def _why_down(timeline: Timeline) -> Iterator[Message]:
 
 
 def _downtime(timeline: Timeline, *, roles: bool) -> Message:
+    if pause := pause_ending(timeline):
+        return pause
     if not timeline.blackout_us:
         return msg("No role was interrupted.") if roles else msg("No VM was interrupted.")
     time = duration_text(timeline.blackout_us)

@@ -194,4 +194,7 @@ def _first_chapter(episode: Sequence[Passage]) -> FilmChapter | None:
         return FilmChapter.DETECTION
     is_calm = topics.isdisjoint({*_CHAPTERS, Topic.VMS_DOWN, Topic.VMS_FROZEN, Topic.MOVE_ENDS, Topic.ROLL_BACK})
     is_running = all(vm.condition is VmCondition.RUNNING or vm.down_since_us is None for vm in first.after.vms)
-    return FilmChapter.HARMLESS if is_calm and is_running else FilmChapter.FAILURE
+    if not (is_calm and is_running):
+        return FilmChapter.FAILURE
+    changes_path = any(step.kind is StepKind.PATH_FAILOVER for passage in episode for step in passage.steps)
+    return FilmChapter.IO_PAUSE if changes_path else FilmChapter.HARMLESS

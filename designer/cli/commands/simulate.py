@@ -5,6 +5,7 @@ from argparse import Namespace
 
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
+from designer.assessment.run_pause import paused_outcome
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import seconds_text
 from designer.cli.console import Console
@@ -68,7 +69,7 @@ def _print_timeline(design: Design, timeline: Timeline, console: Console) -> Non
     console.line("")
     roles = {vm.id for vm in design.vms if not vm.is_vm}
     has_roles = any(step.subject in roles for step in timeline.steps)
-    console.say(msg("{design}: {outcome}.", design=design.label, outcome=RUN_OUTCOME[timeline.outcome]))
+    console.say(_outcome(design, timeline))
     if not timeline.is_idle:
         console.say(_totals(timeline, has_roles=has_roles))
     for note in (*protection_texts(timeline.end), *_notes(design, timeline)):
@@ -95,6 +96,12 @@ def _print_timeline(design: Design, timeline: Timeline, console: Console) -> Non
                 step=violation.step,
             )
         )
+
+
+def _outcome(design: Design, timeline: Timeline) -> Message:
+    if paused := paused_outcome(timeline):
+        return msg("{design}: {ending}", design=design.label, ending=paused)
+    return msg("{design}: {outcome}.", design=design.label, outcome=RUN_OUTCOME[timeline.outcome])
 
 
 def _suggest_move(design: Design, movement: Movement | None, console: Console) -> None:

@@ -11,6 +11,7 @@ from designer.analysis.rules.products import figures_note
 from designer.app.modes.simulate.playback import Track
 from designer.app.modes.simulate.views.number_strip import StripMetric
 from designer.app.modes.simulate.views.storage_facts import ObjectState, StorageFacts, health_words
+from designer.assessment.run_pause import paused_outcome
 from designer.base.lazy import cached_property
 from designer.base.record import evolve
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
@@ -277,6 +278,8 @@ def outcome_text(timeline: Timeline, *, only_vms: bool = True) -> Message:
             if only_vms
             else msg("All roles run again after manual intervention or a repair.")
         )
+    if paused := paused_outcome(timeline):
+        return paused
     if not only_vms:
         return {
             RunOutcome.COMPLETED: msg("Completed: all roles are running at their destination."),

@@ -1,0 +1,37 @@
+"""A run in which I/O pauses ends with that pause, wherever it is told."""
+
+import pytest
+
+from designer.base.texts import ENGLISH
+from designer.comparison.joint_run import run_jointly
+from designer.engine.kernel.timeline import RunOutcome
+from designer.film.captions import closing_caption
+from designer.film.chapters import FilmChapter, told_phases
+from designer.model.link import SanProtocol
+from designer.model.scenario import Action, ActionKind, Scenario
+from tests.support.routes import between_sites
+
+
+def plain(text):
+    return ENGLISH.render(text).replace("\u00a0", " ")
+
+
+@pytest.mark.parametrize(
+    ("product", "san", "target", "time"),
+    [
+        ("storage-replica", SanProtocol.ISCSI, "switch:switch-p-a", "an assumed 15 s"),
+        ("activecluster", SanProtocol.FC, "array:array-s", "30 s"),
+    ],
+)
+def test_the_ending_names_the_pause(product, san, target, time):
+    """The initiator's LinkDownTime is 15 s, and ActiveCluster arbitrates for 30 s."""
+    design = between_sites(product, san=san)
+    scenario = Scenario(id="fault", name="Fault", actions=(Action(kind=ActionKind.FAIL, target=target),))
+    expected = f"No restart; I/O pauses for {time}."
+
+    (joint,) = run_jointly((design,), scenario)
+
+    assert joint.timeline.outcome is RunOutcome.UNAFFECTED
+    assert plain(joint.ending) == expected
+    assert plain(closing_caption(design, joint.timeline)[1]).endswith(expected)
+    assert FilmChapter.HARMLESS not in told_phases(joint.timeline)
