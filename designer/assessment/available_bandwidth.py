@@ -3,6 +3,8 @@
 The client states the most bandwidth that can be had between the sites, say 1 Gbit/s. A variant whose replication needs
 1.6 misses the target, however many circuits it has. So does one with a circuit that is set to 10 Gbit/s, since that
 cannot be ordered. An automatic circuit is never to blame: it is generated within the limit.
+
+A backup between the sites counts on the link that carries it, as it does when that link is sized.
 """
 
 from math import inf
@@ -11,6 +13,7 @@ from designer.analysis.figures.replication_link import estimated_rate_text
 from designer.assessment.demand import Demand
 from designer.assessment.risks import HIGHEST_DATA_RANK, Risk
 from designer.assessment.targets import TargetCheck
+from designer.backup.plan import inter_site_backup_mbit
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import rate_text
@@ -19,6 +22,8 @@ from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.value_kind import ValueKind
 from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import circuit_mbit
+from designer.planning.sizing.links import wan_need_mbit
+from designer.planning.sizing.route_need import route_needs
 from designer.replica.sizing import replica_load, replica_writes
 from designer.topology.carriers import carriers_of
 
@@ -31,13 +36,14 @@ class BandwidthLimit:
     """What a design needs between the sites, also after an array failure, beside the most that can be had.
 
     ``is_assumed`` if the need rests on assumed writes. ``oversized`` are the links to be ordered whose circuits are set
-    to more than can be had.
+    to more than can be had. ``includes_backup`` if part of the need is that of a backup between the sites.
     """
 
     needed_mbit: float
     most_mbit: int
     is_assumed: bool
     oversized: tuple[NetworkLink | ReplicationLink, ...]
+    includes_backup: bool = False
 
     @property
     def is_exceeded(self) -> bool:
@@ -74,7 +80,9 @@ class BandwidthLimit:
         if not self.needed_mbit:
             return msg("nothing is replicated")
         rate = estimated_rate_text(self.needed_mbit)
-        return msg("needs {rate}", rate=msg("about {rate}", rate=rate) if self.is_assumed else rate)
+        if self.is_assumed:
+            rate = msg("about {rate}", rate=rate)
+        return msg("needs {rate} with backup", rate=rate) if self.includes_backup else msg("needs {rate}", rate=rate)
 
     @property
     def _gap(self) -> Message:
@@ -87,10 +95,19 @@ def bandwidth_limit(design: Design, demand: Demand) -> BandwidthLimit | None:
     if most_mbit is None:
         return None
     oversized = tuple(link for link in _set_circuits(design) if circuit_mbit(link) > most_mbit)
-    if replicas_mbit := replica_load(design).needed_mbit:
-        return BandwidthLimit(replicas_mbit, most_mbit, replica_writes(design).is_assumed, oversized)
+    has_backup = inter_site_backup_mbit(design) > 0
+    if replica_load(design).needed_mbit:
+        is_assumed = replica_writes(design).is_assumed
+        return BandwidthLimit(wan_need_mbit(design), most_mbit, is_assumed, oversized, includes_backup=has_backup)
+
+    is_assumed = demand.writes.is_assumed
     mirrors_mbit = sum(load.total_mbit for load in demand.links)
-    return BandwidthLimit(mirrors_mbit, most_mbit, demand.writes.is_assumed, oversized)
+    if has_backup:
+        # The backup crosses a route. Mirrors on links of their own do not compete with it.
+        routes_mbit = max((need.storage_mbit + need.backup_mbit for need in route_needs(design).values()), default=0)
+        if routes_mbit > mirrors_mbit:
+            return BandwidthLimit(routes_mbit, most_mbit, is_assumed, oversized, includes_backup=True)
+    return BandwidthLimit(mirrors_mbit, most_mbit, is_assumed, oversized)
 
 
 def link_limit_mbit(design: Design) -> int | None:

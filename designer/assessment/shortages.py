@@ -16,6 +16,7 @@ from designer.assessment.available_bandwidth import bandwidth_limit
 from designer.assessment.demand import Demand
 from designer.assessment.risks import HIGHEST_DATA_RANK, Risk
 from designer.assessment.targets import TargetCheck
+from designer.backup.plan import backup_share_text
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import rate_text
@@ -24,6 +25,7 @@ from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.tiers import is_from_backup
 from designer.model.workload import VirtualMachine
+from designer.planning.sizing.links import is_wan_short, wan_need_mbit
 from designer.planning.structure.by_architecture import structure_of
 from designer.replica.sizing import replica_load, replica_writes
 from designer.resilience.evaluation.name_lists import abbreviated_list
@@ -90,11 +92,12 @@ def link_risk(design: Design, demand: Demand) -> Risk | None:
 
 def link_shortage(design: Design, demand: Demand) -> LinkShortage | None:
     """Return the worst shortage while all paths work. The rules ST16, HR02 and HR03 judge the same figures."""
-    wan = replica_load(design)
-    if wan.is_short:
+    if is_wan_short(design):
+        wan = replica_load(design)
         is_assumed = replica_writes(design).is_assumed
         remedy = _usual_remedy(is_assumed=is_assumed)
-        return LinkShortage(wan.needed_mbit, int(wan.link_mbit), is_assumed, msg("The replicas fall behind."), remedy)
+        consequence = sentences(msg("The replicas fall behind."), backup_share_text(design))
+        return LinkShortage(wan_need_mbit(design), int(wan.link_mbit), is_assumed, consequence, remedy)
     shortages = []
     for load in demand.links:
         if load.is_short:

@@ -190,6 +190,12 @@ def backup_need_text(design: Design) -> Message | None:
     return msg("Backup needs another {rate}.", rate=rate_text(mbit)) if mbit else None
 
 
+def backup_share_text(design: Design) -> Message | None:
+    """Follows a need that includes the backup."""
+    mbit = inter_site_backup_mbit(design)
+    return msg("The need includes {rate} for backup.", rate=rate_text(mbit)) if mbit else None
+
+
 def _with_copy_at(design: Design, plan: BackupPlan, site_id: str) -> BackupPlan:
     """Send the copy over the fastest route. A typed rate limits the copy, and replication uses the rest first."""
     typed_mbit = plan.policy.copy_mbit

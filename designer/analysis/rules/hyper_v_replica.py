@@ -12,6 +12,7 @@ from designer.analysis.lookups import ids, needed_gib
 from designer.analysis.product_labels import RIGHTS_CONDITION
 from designer.analysis.rule import CAPACITY, VOTES, Check, Observation, Rule, eras_before
 from designer.analysis.tier_findings import group_targets, judged_groups, of_group
+from designer.backup.plan import backup_need_text
 from designer.base.grouping import multimap
 from designer.base.record import evolve
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -26,6 +27,7 @@ from designer.model.tiers import is_from_backup, tier_groups
 from designer.model.workload import ServiceRole, VirtualMachine
 from designer.model.write_load import DAY_S
 from designer.planning.network.routing import carried_roles
+from designer.planning.sizing.links import is_wan_short, wan_need_mbit
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
 from designer.replica.links import replica_links, site_links
 from designer.replica.sizing import (
@@ -87,28 +89,28 @@ def never_catches_up(design: Design, clusters: Clusters) -> Iterator[Observation
                 mean=rate_text(ceil(load.mean_mbit)),
                 link=rate_text(int(load.link_mbit)),
             ),
-            _more_bandwidth(design, load.needed_mbit),
+            _more_bandwidth(design),
         )
 
 
 @_with_clusters
 def link_below_need(design: Design, _clusters: Clusters) -> Iterator[Observation]:
-    """HR03: the link should carry the peak change rate after growth. Both are the program's assumptions."""
+    """HR03: the link should carry the assumed peak change rate after growth, and any backup between the sites."""
     load = replica_load(design)
-    if load.keeps_up and load.is_short:
-        yield Observation(
-            ids(replica_links(design)),
-            msg(
-                "The link has {link}; the assumed peak and growth need {needed}. The first copy takes at least {copy}.",
-                link=rate_text(int(load.link_mbit)),
-                needed=rate_text(load.needed_mbit),
-                copy=duration_text(microseconds(load.first_copy_s)),
-            ),
-            _more_bandwidth(design, load.needed_mbit),
+    if load.keeps_up and is_wan_short(design):
+        text = msg(
+            "The link has {link}; the assumed peak and growth need {needed}. The first copy takes at least {copy}.",
+            link=rate_text(int(load.link_mbit)),
+            needed=rate_text(load.needed_mbit),
+            copy=duration_text(microseconds(load.first_copy_s)),
         )
+        if backup := backup_need_text(design):
+            text = sentences(text, backup)
+        yield Observation(ids(replica_links(design)), text, _more_bandwidth(design))
 
 
-def _more_bandwidth(design: Design, needed_mbit: int) -> Message:
+def _more_bandwidth(design: Design) -> Message:
+    needed_mbit = wan_need_mbit(design)
     needed = rate_text(needed_mbit)
     usual = msg("Provide {needed}, replicate fewer VMs, or enter a measured change rate.", needed=needed)
     otherwise = msg("Replicate fewer VMs, or enter a measured change rate.")

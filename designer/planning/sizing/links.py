@@ -79,6 +79,13 @@ def wan_need_mbit(design: Design) -> int:
     return replica_load(design).needed_mbit + inter_site_backup_mbit(design)
 
 
+def is_wan_short(design: Design) -> bool:
+    """Whether two clusters replicate over a link that is too slow for that, or for that and the backup together."""
+    load = replica_load(design)
+    is_in_use = bool(load.link_mbit and load.needed_mbit)
+    return load.is_short or (is_in_use and load.link_mbit < wan_need_mbit(design))
+
+
 def _route_ports(design: Design) -> list[int]:
     return [bundled_circuits(route.rate_mbit) for route in design.routes]
 

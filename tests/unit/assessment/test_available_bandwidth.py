@@ -15,6 +15,7 @@ from designer.comparison.recommend import recommendation_of
 from designer.comparison.summary import answers
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.editing.fixes import fix_for
+from designer.model.backup import SOUND_POLICY
 from designer.model.policy import FailureCase
 from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, STORAGE_REPLICA
@@ -207,3 +208,35 @@ def test_no_recovery_is_claimed_as_unique_that_a_variant_without_the_bandwidth_h
     assert deciding.startswith("The available bandwidth rules out Mirrored.")
     assert "alone" not in deciding
     assert "but only" not in deciding
+
+
+def with_backup_copy(design, copy_mbit):
+    requirements = design.cluster.requirements.evolve(backup=SOUND_POLICY.evolve(copy_mbit=copy_mbit))
+    return generate(design.evolve(cluster=design.cluster.evolve(requirements=requirements)))
+
+
+@pytest.mark.parametrize(("form", "needed_mbit"), [(REPLICA, 205), (FORMS[2], 226)], ids=["replica", "mirror"])
+def test_the_backup_copy_counts_on_the_line_that_it_shares(form, needed_mbit):
+    """10 MiB/s need 104.9 Mbit/s, or 125.8 with a mirror's margin of 20 %. The copy adds 100."""
+    enough = with_backup_copy(limited(form, needed_mbit), 100)
+    too_little = with_backup_copy(limited(form, needed_mbit - 1), 100)
+
+    assert missed(enough) == []
+    assert missed(too_little) == [TARGET]
+    assert "with backup" in plain(Assessment(too_little).target(TARGET).gap)
+
+
+def test_the_backup_copy_does_not_add_to_a_dedicated_replication_link():
+    """The mirror needs less than 1,000 Mbit/s of Fibre Channel, and the copy all 1,000 of a route."""
+    assert missed(with_backup_copy(limited(MIRRORED, 1000), 1000)) == []
+
+
+def test_a_wan_that_carries_only_the_replicas_is_too_slow_for_the_backup_copy_too():
+    """105 + 100 Mbit/s."""
+    design = with_backup_copy(limited(REPLICA, 1000), 100)
+    too_slow = with_link_rate(design, 204)
+
+    assert missed(with_link_rate(design, 205)) == []
+    assert missed(too_slow) == ["bandwidth"]
+    (finding,) = (finding for finding in analyse(too_slow) if finding.rule == "HR03")
+    assert plain(finding.remedy).startswith("Provide 205 Mbit/s")
