@@ -61,6 +61,8 @@ class JointRun:
         """A short summary of the result with its time, or the reason the run did not start."""
         if self.timeline is None:
             return self.refusal or msg("This event does not apply to this variant.")
+        if paused := paused_outcome(self.timeline):
+            return paused
         return _ending(self.timeline, self.runs_again_us, only_vms=has_only_vms(self.design))
 
 
@@ -89,8 +91,6 @@ def _name_elsewhere(element: str, designs: Sequence[Design]) -> str:
 
 
 def _ending(timeline: Timeline, runs_again_us: int | None, *, only_vms: bool) -> Message:
-    if paused := paused_outcome(timeline):
-        return paused
     match timeline.outcome:
         case RunOutcome.COMPLETED if timeline.is_idle:
             return msg("There was nothing to move.")
