@@ -9,7 +9,7 @@ from designer.base.units import gib_text, rate_text
 from designer.model.array import Array, model_name
 from designer.model.design import Design
 from designer.model.link import NetworkRole
-from designer.model.products import is_generic
+from designer.model.products import includes_mirroring
 from designer.model.switch import Switch
 from designer.planning.network.array_ports import array_ports
 from designer.planning.network.cables import ethernet_cables
@@ -39,13 +39,12 @@ def model_text(array: Array) -> Message | str:
 def array_text(design: Design, array: Array) -> Message:
     size = gib_text(ordered_gib(design, array))
     is_automatic = array.usable_gib is None
-    is_neutral_mirror = any(lun.r2 and is_generic(lun) for lun in design.luns_on(array.id))
     return with_details(
         msg("Array {model}", model=model_text(array)),
         msg_n("{n} storage processor", "{n} storage processors", array.storage_processors),
         msg("at least {size} usable", size=size) if is_automatic else msg("{size} usable", size=size),
         *_array_interfaces(design, array),
-        msg("licensed for active-active replication") if is_neutral_mirror else None,
+        msg("licensed for active-active replication") if includes_mirroring(design, array.id) else None,
     )
 
 

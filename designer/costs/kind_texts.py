@@ -149,4 +149,6 @@ def _array_details(array: ArraySpec) -> list[Message | str]:
         details.append(FOR_SURVIVORS)
     if array.capacity_gib is not None:
         details.append(memory_text(array.capacity_gib * MIB_PER_GIB))
+    if array.includes_mirroring:
+        details.append(msg("licensed for active-active replication"))
     return details

@@ -13,6 +13,7 @@ from designer.model.defaults.names import at_site_text
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
+from designer.model.products import includes_mirroring
 from designer.model.project_data.part_kinds import ethernet_rates
 from designer.model.site import Site, SiteRole
 from designer.model.switch import Switch
@@ -99,6 +100,7 @@ def arrays(design: Design) -> tuple[Lot[Array], ...]:
             array.preset,
             array.cost,
             holds_only_survivors(design, array),
+            includes_mirroring(design, array.id),
         ),
     )
 

@@ -33,7 +33,15 @@ from designer.model.drives import drives_text
 from designer.model.link import NetworkLink, Rdma, ReplicationLink
 from designer.model.node import Node
 from designer.model.prices import NO_PRICE, Price
-from designer.model.project_data.part_kinds import SURVIVORS, box_kind, server_kind, spelled_kind, switch_kind
+from designer.model.products import includes_mirroring
+from designer.model.project_data.part_kinds import (
+    MIRRORING,
+    SURVIVORS,
+    box_kind,
+    server_kind,
+    spelled_kind,
+    switch_kind,
+)
 from designer.model.site import SiteRole
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.extent import inter_site_links
@@ -199,8 +207,11 @@ def array_parts(design: Design) -> Iterator[BomItem]:
         if holds_only_survivors(design, array):
             title = with_details(title, FOR_SURVIVORS)
             unsized_kind = _array_kind(array, SURVIVORS)
+        kind = _array_kind(array, ordered_gib(design, array))
+        if includes_mirroring(design, array.id):
+            kind = spelled_kind(kind, MIRRORING)
         yield BomItem(
-            _array_kind(array, ordered_gib(design, array)),
+            kind,
             PartGroup.ARRAYS,
             title,
             len(lot.parts),

@@ -6,12 +6,13 @@ the others its size: ``switch/48/pfc`` is a switch with 48 ports and PFC. ``spec
 so it takes the words that the figures leave. The kinds are spelled in ``parts`` and ``model.project_data.part_kinds``.
 """
 
+from dataclasses import replace
 from enum import StrEnum
 from functools import lru_cache
 
 from designer.base.record import record
 from designer.costs.licences import Metric
-from designer.model.project_data.part_kinds import SURVIVORS
+from designer.model.project_data.part_kinds import MIRRORING, SURVIVORS
 from designer.model.witness import WitnessKind
 
 _MOST_DIGITS = 15
@@ -43,6 +44,7 @@ class ArraySpec:
     storage_processors: int
     capacity_gib: int | None
     is_for_survivors: bool = False
+    includes_mirroring: bool = False
 
 
 @record
@@ -187,6 +189,9 @@ def _read(words: list[str]) -> PartSpec | None:  # noqa: C901, PLR0911, PLR0912 
                 nic_rates_mbit=tuple(map(_number, nics.split("+"))) if nics else (),
                 drives=_equal_units(drives) if drives else None,
             )
+        case ["array", *size, last_word] if last_word == MIRRORING:
+            array = _read(["array", *size])
+            return replace(array, includes_mirroring=True) if isinstance(array, ArraySpec) else None
         case ["array", *model, processors, capacity]:
             is_for_survivors = capacity == SURVIVORS
             capacity_gib = _number(capacity) if capacity and not is_for_survivors else None

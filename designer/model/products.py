@@ -83,6 +83,15 @@ def needed_licences(design: Design, array_id: str) -> tuple[ReplicationLicence, 
     return tuple(licence for licence in ReplicationLicence if licence in needed)
 
 
+def includes_mirroring(design: Design, array_id: str) -> bool:
+    """Whether the array replicates active-active, with a product that has no licence of its own in the bill."""
+    for lun in design.luns_on(array_id):
+        product = product_of(design, lun)
+        if lun.r2 is not None and product.arbitration is not None and not product.licences:
+            return True
+    return False
+
+
 def switching_of(lun: LunPair) -> Switching:
     return _BY_TECHNOLOGY[lun.technology].switching
 

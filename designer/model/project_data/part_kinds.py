@@ -8,6 +8,9 @@ from designer.model.switch import Switch
 SURVIVORS = "survivors"
 """Before format 11, this stood for the capacity of an array that holds only the VMs that must survive."""
 
+MIRRORING = "mirroring"
+"""The last word in the kind of an array whose price includes its active-active replication."""
+
 
 def spelled_kind(*specification: object) -> str:
     return "/".join("" if value is None else str(value) for value in specification)

@@ -10,11 +10,13 @@ from designer.assessment.outcome_words import joined
 from designer.base.texts import Message, msg
 from designer.comparison.summary import answers
 from designer.model.design import Design
+from designer.model.prices import ListedPrice, PriceList
 from designer.model.products import products_of
 from designer.model.project import Project
 from designer.model.project_data.authoring import Paper
 from designer.model.project_data.baseline import Baseline, IssuedDocument, PrintedCost
 from designer.model.project_data.last_import import ImportAnswers
+from designer.model.project_data.part_kinds import MIRRORING
 from designer.model.project_data.register import DocumentDetails, DocumentStatus
 from designer.report.subject import DocumentSubject, draft_date
 from designer.storage.racks import SiteText, worded_for
@@ -32,6 +34,7 @@ _WHO_SET = {"__all__": {"set_values"}}
 _NOT_PRINTED: dict[str, Any] = {
     "records_set_values": True,
     "is_proposal": True,
+    "had_local_paths": True,
     "nodes": _WHO_SET,
     "vms": _WHO_SET,
     "groups": _WHO_SET,
@@ -78,6 +81,9 @@ def is_as_issued(project: Project, issued: IssuedDocument) -> bool:
     """Whether the project's content is that of the version. What a migration has added since is no edit."""
     if issued.fingerprint == content_fingerprint(project):
         return True
+    project = project.evolve(prices=_with_shared_array_prices(project.prices))
+    if issued.fingerprint == content_fingerprint(project):
+        return True
     estate = project.estate
     if estate is None or estate.last_import is None or not estate.last_import.answers.tier_column:
         return False
@@ -85,6 +91,17 @@ def is_as_issued(project: Project, issued: IssuedDocument) -> bool:
     answers = estate.last_import.answers.evolve(tier_column=ImportAnswers().tier_column)
     estate = estate.evolve(last_import=estate.last_import.evolve(answers=answers))
     return issued.fingerprint == content_fingerprint(project.evolve(estate=estate))
+
+
+def _with_shared_array_prices(prices: PriceList) -> PriceList:
+    """List the prices as format 11 did, with one for an array with and without replication, unless those differ."""
+    items: dict[str, ListedPrice] = {}
+    for item in prices.items:
+        shared = item.evolve(kind=item.kind.removesuffix(f"/{MIRRORING}"))
+        if shared.kind in items and items[shared.kind] != shared:
+            return prices
+        items[shared.kind] = shared
+    return prices.evolve(items=tuple(items[kind] for kind in sorted(items)))
 
 
 def unedited_version(project: Project) -> Baseline | None:

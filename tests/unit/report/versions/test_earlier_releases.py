@@ -147,7 +147,8 @@ def test_resizing_keeps_a_quoted_array(tmp_path):
 @pytest.mark.slow
 def test_resizing_enlarges_a_full_array_and_names_the_lost_prices(tmp_path):
     project = with_arrays_of(1024)
-    project = project.evolve(prices=project.prices.with_price("array/FlashArray//X50 R4/2/1024", Price(once=77_000)))
+    prices = project.prices.with_price("array/FlashArray//X50 R4/2/1024/mirroring", Price(once=77_000))
+    project = project.evolve(prices=prices)
 
     project, variant = updated(tmp_path, project, "--growth", "200")
 
