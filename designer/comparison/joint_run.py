@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from designer.assessment.run_pause import paused_outcome
 from designer.base.errors import DesignerError, UnknownElement
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -60,6 +61,8 @@ class JointRun:
         """A short summary of the result with its time, or the reason the run did not start."""
         if self.timeline is None:
             return self.refusal or msg("This event does not apply to this variant.")
+        if paused := paused_outcome(self.timeline):
+            return paused
         return _ending(self.timeline, self.runs_again_us, only_vms=has_only_vms(self.design))
 
 
