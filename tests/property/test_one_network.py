@@ -109,7 +109,8 @@ def test_the_bill_and_the_cable_schedule_have_the_same_links_cables_and_switches
         else:
             ends = re.split(r", and |, | and ", where)
             assert len(ends) == int(count)
-            circuits += [(end, item.rpartition(", ")[2]) for end in ends]
+            rate = item.removesuffix(", own fibre with optics").rpartition(", ")[2]
+            circuits += [(end, rate) for end in ends]
     cables = Counter()
     for count, item, _ in bill["Cables"]:
         cables["Fibre Channel" in item, item.rpartition(", ")[2]] += int(count)
