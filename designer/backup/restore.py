@@ -48,7 +48,7 @@ class TierRestore:
     @property
     def time_text(self) -> Message:
         if self.wait_s == inf and self.work_s < inf:
-            return msg("replacement + {time}", time=estimate_text(self.work_s))
+            return msg("hardware delivery + {time}", time=estimate_text(self.work_s))
         return estimate_text(self.rto_s)
 
     @property
@@ -107,7 +107,7 @@ class Restore:
 
     @property
     def clause(self) -> Message:
-        """``12 VMs are restored from backup (replacement + 6 h; 25 h of data lost)``."""
+        """``12 VMs are restored from backup (hardware delivery + 6 h; 25 h of data lost)``."""
         count = len(self.vms)
         if not self.is_possible:
             return msg_n("{n} VM is lost with every backup", "{n} VMs are lost with every backup", count)

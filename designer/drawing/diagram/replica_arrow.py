@@ -70,12 +70,9 @@ def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneI
     pill = label(lettering, state.note or (interval if state.is_flowing and is_up else halt), at, role=colour)
     vms = msg_n("{n} VM", "{n} VMs", state.vms or len(clusters_of(design).replicated))
     title = Style(12, Face.SEMIBOLD, colour)
-    facts, role = _link_facts(design, link)
     name = name_lines(design, title, max(room, _LEAST_NAME_EMS * lettering.size(title)), lettering)
     above = tuple(_lines((*name, vms), title, pill.rect.moved(0, middle.y - at.y), -room, lettering=lettering))
-    facts_style = Style(11, role=role)
-    facts_between_sites = tuple(takewhile(lambda fact: lettering.width(fact, facts_style) <= room, facts))
-    below = tuple(_lines(facts_between_sites, facts_style, pill.rect, room, lettering=lettering))
+    below = _link_lines(design, link, pill.rect, room, lettering=lettering)
     marks = _fitting_parts(wiring, (pill.marks, above, below))
     if is_cut:
         marks += cross(Point(pill.rect.x - _CLEARANCE, at.y) if at == middle else middle)
@@ -107,6 +104,16 @@ def _fitting_parts(wiring: LinkPainter, parts: Sequence[tuple[Mark, ...]]) -> tu
         if wiring.has_room_for(bounds_of((*marks, *part))):
             marks += part
     return marks
+
+
+def _link_lines(
+    design: Design, link: NetworkLink, pill: Rect, room: float, *, lettering: Lettering
+) -> tuple[Mark, ...]:
+    """Write below the pill as many of the link's facts as fit between the sites."""
+    facts, role = _link_facts(design, link)
+    style = Style(11, role=role)
+    fitting = tuple(takewhile(lambda fact: lettering.width(fact, style) <= room, facts))
+    return tuple(_lines(fitting, style, pill, room, lettering=lettering))
 
 
 def _link_facts(design: Design, link: NetworkLink) -> tuple[tuple[Message, Message], Role]:

@@ -74,14 +74,14 @@ def test_tiers_are_restored_in_order_from_the_best_surviving_repository(event, h
 def test_without_a_stated_wait_the_time_is_open():
     effect = after(two_tiers(), "array:array-p")
 
-    assert (plain(effect.restore.last.time_text), effect.final_rto_s) == ("replacement + 6.1 h", inf)
+    assert (plain(effect.restore.last.time_text), effect.final_rto_s) == ("hardware delivery + 6.1 h", inf)
 
 
 @pytest.mark.parametrize(("rto_s", "remark"), [(7 * DAY, "RTO not proven"), (DAY, "misses the RTO")])
 def test_an_open_time_misses_the_rto_for_certain_only_if_the_transfer_does(rto_s, remark):
     site = if_this_fails(accepting(two_tiers(), rto_s))[1]
 
-    assert plain(site.note) == f"replacement + 47 h; 27 h of data lost; {remark}"
+    assert plain(site.note) == f"hardware delivery + 47 h; 27 h of data lost; {remark}"
 
 
 def test_a_deleted_vm_is_timed_by_the_largest():

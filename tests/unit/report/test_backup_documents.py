@@ -97,7 +97,7 @@ def test_without_a_policy_backup_was_not_designed():
     assert not any(test.event.startswith("restore") for test in evidence.chosen.planned_tests)
 
 
-@pytest.mark.parametrize(("make", "time"), [(one_site, "54 h"), (two_clusters, "replacement + 3.5 h")])
+@pytest.mark.parametrize(("make", "time"), [(one_site, "54 h"), (two_clusters, "hardware delivery + 3.5 h")])
 def test_every_output_gives_the_same_restore_after_the_loss_of_the_site(make, time):
     evidence = make()
     chosen = evidence.chosen
