@@ -14,14 +14,13 @@ from designer.model.era import Era
 from designer.model.node import Node
 from designer.model.policy import FailureCase
 from designer.model.products import on_pools, unstretched_product, without_replication
-from designer.model.replica import INTERVALS_S, ReplicaProduct
+from designer.model.replica import ReplicaProduct
 from designer.model.site import SiteRole
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
 from designer.planning.advice import products_for, usual_witness_of
 from designer.planning.arithmetic.packing import memory_for_vms_mib, memory_need_mib
 from designer.planning.blueprint import Blueprint, WitnessPlace
-from designer.planning.extent import oldest_era
 from designer.planning.storage_plans import pooled_sites
 from designer.replica.clusters import clusters_of, each_cluster
 from designer.resilience.cluster.second_site import copies_any_data
@@ -96,10 +95,6 @@ class Contender:
         """Whether no number of nodes would meet this missed target."""
         return check.id == "write-latency"
 
-    def with_shorter_intervals(self, _design: Design) -> list[Design]:
-        """Return the design at each shorter replication interval that it is known to offer, the longest first."""
-        return []
-
     def _vms_for(self, design: Design, _node: Node) -> Sequence[VirtualMachine]:
         return design.vms
 
@@ -171,14 +166,6 @@ class _TwoClusters(Contender):
 
     def is_beyond_nodes(self, check: TargetCheck) -> bool:
         return check.case is FailureCase.SITE and check.id != "rto"
-
-    def with_shorter_intervals(self, design: Design) -> list[Design]:
-        settings = clusters_of(design).settings
-        has_choice = settings.product is ReplicaProduct.HYPER_V and oldest_era(design) is not Era.W2012
-        shorter = (each for each in reversed(INTERVALS_S) if has_choice and each < settings.interval_s)
-        return [
-            design.evolve(cluster=design.cluster.evolve(replica=settings.evolve(interval_s=each))) for each in shorter
-        ]
 
     def _vms_for(self, design: Design, node: Node) -> Sequence[VirtualMachine]:
         standby = clusters_of(design).failed_over

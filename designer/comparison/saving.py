@@ -50,6 +50,7 @@ _CHANGES = {
     ValueKind.DRIVES: msg_in("variant with", "automatic drives"),
     ValueKind.VOLUME_SIZE: msg_in("variant with", "automatic volume sizes"),
     ValueKind.BANDWIDTH: msg_in("variant with", "automatic bandwidth"),
+    ValueKind.INTERVAL: msg_in("variant with", "an automatic replication interval"),
     **dict.fromkeys(PLACEMENT, msg_in("variant with", "automatic VM placement")),
 }
 
@@ -89,9 +90,9 @@ def search_saving(
 
 
 def _without_set_values(assessor: Assessor, order: Sequence[Assessment], step: Callable[[], None]) -> Suggestion | None:
-    """Release the placement, then the sizes, then both. To be fair, the winner's are released too."""
+    """Release the placement, the sizes, both, and the interval. To be fair, the winner's are released too."""
     first, *losers = order
-    for kinds in (PLACEMENT, SIZES, (*PLACEMENT, *SIZES)):
+    for kinds in (PLACEMENT, SIZES, (*PLACEMENT, *SIZES), (ValueKind.INTERVAL,)):
         step()
         releases = list(filter(None, (_released(assessor, variant, kinds) for variant in losers)))
         if not releases:

@@ -24,11 +24,12 @@ from designer.editing.support.naming import free_id
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.project import Project
-from designer.model.set_values import ValueKey, with_set
+from designer.model.set_values import REPLICA_INTERVAL, ValueKey, with_automatic, with_set
 from designer.model.tiers import tier_groups
 from designer.model.value_kind import ValueKind
 from designer.planning.arithmetic.packing import memory_step_mib
 from designer.planning.blueprint import WitnessPlace
+from designer.planning.generate import generate_values
 from designer.planning.kept_values import values_to_keep
 from designer.planning.reshape import Shape, shape_of, with_quorum, witness_place
 from designer.planning.sizing.nodes import with_set_size
@@ -152,15 +153,16 @@ def _stays_short_of_bandwidth(variant: Assessment) -> bool:
 
 
 def _interval_drafts(variant: Assessment) -> list[_Draft]:
-    """Return the variant at each shorter replication interval, the longest first, if it misses an RPO."""
+    """Return the variant at the automatic interval, if it misses an RPO at a longer one that is set or out of date."""
     if not any(check.id == "rpo" for check in variant.missed_targets):
         return []
-    drafts = []
-    for design in contender_of(variant.design).with_shorter_intervals(_upgraded(variant.design)):
-        interval = duration_text(microseconds(clusters_of(design).settings.interval_s))
-        description = msg("replication every {interval}", interval=interval)
-        drafts.append(_Draft(design, ((msg_in("variant with", "a shorter interval"), description),)))
-    return drafts
+    released = with_automatic(_upgraded(variant.design), [ValueKind.INTERVAL])
+    design = generate_values(released, [REPLICA_INTERVAL])
+    interval_s = clusters_of(design).settings.interval_s
+    if interval_s >= clusters_of(variant.design).settings.interval_s:
+        return []
+    description = msg("replication every {interval}", interval=duration_text(microseconds(interval_s)))
+    return [_Draft(design, ((msg_in("variant with", "a shorter interval"), description),))]
 
 
 def _tried(variant: Assessment, draft: _Draft) -> Suggestion | None:

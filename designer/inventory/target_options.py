@@ -5,7 +5,6 @@ from designer.base.texts import Message, msg
 from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.pool import Copies
-from designer.model.replica import USUAL_INTERVAL_S
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.planning.arithmetic.hardware import NodeSize
@@ -44,7 +43,7 @@ class Target:
     confirmed: tuple[str, ...] = ()
     """The ids of the facts that the user gave: ``growth``, ``vcpu-ratio``, ``headroom``."""
     copies: Copies | None = None
-    interval_s: int = USUAL_INTERVAL_S
+    interval_s: int | None = None
     product_name: str = ""
     others: tuple["Target", ...] = ()
     """The SAN and the product's options for variants on another ``storage``."""

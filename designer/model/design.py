@@ -25,7 +25,7 @@ from designer.model.node import Node
 from designer.model.note import Note, Waiver
 from designer.model.policy import ClusterSettings
 from designer.model.pool import StoragePool
-from designer.model.replica import ReplicaSettings
+from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.model.site import Site, SiteRole
 from designer.model.storage.catalogue import BETWEEN_POOLS
 from designer.model.surroundings import Arrow, ExternalBox
@@ -179,6 +179,11 @@ class Design(Frozen):
     def replica(self) -> ReplicaSettings | None:
         """How VMs are replicated, if each site is a cluster of its own."""
         return self.cluster.replica
+
+    @property
+    def generated_settings(self) -> tuple[ReplicaSettings, ...]:
+        """The settings with a value that can be automatic. Another product's interval is a fact of that product."""
+        return (self.replica,) if self.replica and self.replica.product is ReplicaProduct.HYPER_V else ()
 
     @property
     def architecture(self) -> Architecture:

@@ -2,13 +2,14 @@
 
 from enum import StrEnum
 from math import ceil
-from typing import Self
+from typing import ClassVar, Self
 
 from pydantic import Field, model_validator
 
 from designer.base.frozen import Frozen
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS, exact_duration_text
+from designer.model.value_kind import SetValues, ValueKind
 
 INTERVALS_S = (30, 300, 900)
 MOST_HOURLY_POINTS = 24
@@ -47,7 +48,8 @@ class ReplicaAuthentication(StrEnum):
 class ReplicaSettings(Frozen):
     """How the VMs of the primary site are replicated to the standby site.
 
-    Each VM says whether it takes part, and may have an interval and a history of its own.
+    Each VM says whether it takes part, and may have an interval and a history of its own. Hyper-V Replica's
+    ``interval_s`` follows the RPOs, unless it is among the ``set_values``.
 
     ``history_h`` is the number of hours for which recovery points are kept. ``change_percent``, from files before
     format 10, overrides that of ``ClusterSettings``. ``changes_addresses`` means that the guests get other IP addresses
@@ -60,6 +62,9 @@ class ReplicaSettings(Frozen):
     Another product has a ``product_name``. It fails the VMs over in waves, unless ``product_failover_ms`` gives one
     time for all. With ``by_arrays`` it copies whole volumes, if both sites have an array.
     """
+
+    id: ClassVar[str] = "cluster.replica"
+    """Stands for these settings where values are listed by element. No element can have this id."""
 
     product: ReplicaProduct = ReplicaProduct.HYPER_V
     product_name: str = Field(default="", max_length=MOST_NAME_LENGTH)
@@ -75,6 +80,7 @@ class ReplicaSettings(Frozen):
     failover_ms: int = Field(default=10_000, ge=1000, le=3_600_000)
     readdress_ms: int = Field(default=300_000, ge=0, le=86_400_000)
     move_subnet_ms: int = Field(default=900_000, ge=0, le=86_400_000)
+    set_values: SetValues = ()
 
     @model_validator(mode="after")
     def _check_schedule(self) -> Self:
@@ -84,6 +90,12 @@ class ReplicaSettings(Frozen):
 
     def offers(self, interval_s: int) -> bool:
         return self.product is ReplicaProduct.OTHER or interval_s in INTERVALS_S
+
+    @property
+    def chosen_interval_s(self) -> int | None:
+        """The interval that the architect gave; None if it is automatic, or another product's default."""
+        is_stated = self.product is ReplicaProduct.OTHER and self.interval_s != USUAL_INTERVAL_S
+        return self.interval_s if is_stated or ValueKind.INTERVAL in self.set_values else None
 
     @property
     def most_history_h(self) -> int:

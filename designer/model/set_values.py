@@ -4,7 +4,8 @@ Nodes, arrays, links and volumes list their ``set_values``. Typing 768 GiB into 
 list, and from then on generating leaves the memory alone. The node's cores are not in the list, so they still follow
 the workload. The sizes of equipment that the client owns stay too: a value is *fixed* if it is set or owned.
 
-VMs and their groups have such a list too. A VM that is moved by hand gets ``NODE``, and stays on that node.
+VMs and their groups have such a list too. A VM that is moved by hand gets ``NODE``, and stays on that node. So do
+the settings of Hyper-V Replica, for their interval.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
@@ -17,10 +18,11 @@ from designer.model.array import Array, LunPair
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
+from designer.model.replica import ReplicaSettings
 from designer.model.value_kind import ValueKind
 from designer.model.workload import ResourceGroup, VirtualMachine
 
-Generated = Node | Array | LunPair | NetworkLink | ReplicationLink | VirtualMachine | ResourceGroup
+Generated = Node | Array | LunPair | NetworkLink | ReplicationLink | VirtualMachine | ResourceGroup | ReplicaSettings
 """An element with values that can be automatic."""
 ValueKey = tuple[str, ValueKind]
 """One value of a design: the id of its element, and its kind."""
@@ -32,6 +34,9 @@ PLACEMENT = (ValueKind.NODE, ValueKind.VOLUMES, ValueKind.SECOND_COPY, ValueKind
 """The kinds that say where a VM runs, is stored and fails over."""
 SETTINGS = (ValueKind.POSSIBLE_OWNERS, ValueKind.CPU_FAMILY, ValueKind.COMPATIBILITY, ValueKind.DIRECTION)
 """The kinds that generating writes only in some designs, such as compatibility mode beside an owned server."""
+REPLICA_INTERVAL: ValueKey = (ReplicaSettings.id, ValueKind.INTERVAL)
+REPLICA_INTERVAL_PATH = "replica.interval_s"
+"""The replication interval of two clusters, and its field among the cluster's settings."""
 
 _OF_LINKS: dict[ValueKind, tuple[str, ...]] = {
     ValueKind.BANDWIDTH: ("rate_mbit",),
@@ -57,6 +62,7 @@ _PATHS: dict[type, dict[ValueKind, tuple[str, ...]]] = {
         ValueKind.SECOND_COPY: ("replicated", "kept_local"),
     },
     ResourceGroup: {ValueKind.PREFERRED_OWNERS: ("preferred_owners",), ValueKind.POSSIBLE_OWNERS: ("possible_owners",)},
+    ReplicaSettings: {ValueKind.INTERVAL: ("interval_s",)},
 }
 """The fields that hold each value, as dotted paths."""
 _COLLECTIONS = ("nodes", "arrays", "luns", "network_links", "replication_links", "vms", "groups")
@@ -129,6 +135,7 @@ def set_in_all(nodes: Sequence[Node]) -> tuple[ValueKind, ...]:
 def generated_elements(design: Design) -> Iterator[Generated]:
     for name in _COLLECTIONS:
         yield from getattr(design, name)
+    yield from design.generated_settings
 
 
 def values_of(design: Design, element_ids: Iterable[str]) -> list[ValueKey]:
@@ -138,11 +145,15 @@ def values_of(design: Design, element_ids: Iterable[str]) -> list[ValueKey]:
 
 def with_each(design: Design, change: Callable[[Generated], Generated]) -> Design:
     """Apply a change to every such element. If it changes none, the result is the very same design."""
-    changes = {}
+    changes: dict[str, object] = {}
     for name in _COLLECTIONS:
         elements = tuple(map(change, getattr(design, name)))
         if elements != getattr(design, name):
             changes[name] = elements
+    for settings in design.generated_settings:
+        replica = change(settings)
+        if replica != settings:
+            changes["cluster"] = design.cluster.evolve(replica=replica)
     return design.evolve(**changes) if changes else design
 
 

@@ -25,6 +25,7 @@ class ValueKind(StrEnum):
     CPU_FAMILY = "cpu-family"
     COMPATIBILITY = "processor-compatibility"
     DIRECTION = "direction"
+    INTERVAL = "interval"
 
 
 SetValues = Annotated[tuple[ValueKind, ...], INDIVIDUAL]

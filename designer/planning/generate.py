@@ -1,8 +1,9 @@
 """The one function that generates a design's automatic values (docs/model/sizes.md).
 
 A design holds three things: the client's facts, the variant's choices, and the values that the architect has set.
-``generate`` works out the rest from those: where the VMs and their disks go, and every automatic size, link figure and
-vote. It never reads the present number of an automatic value, so the order of earlier edits cannot matter.
+``generate`` works out the rest from those: where the VMs and their disks go, and every automatic size, link figure,
+vote and replication interval. It never reads the present number of an automatic value, so the order of earlier edits
+cannot matter.
 
 Every edit calls it, and so do the wizard, the import, New variant, Propose and a sweep.
 """
@@ -30,6 +31,7 @@ from designer.planning.sizing.distance import with_link_distances
 from designer.planning.sizing.links import with_sized_links
 from designer.planning.sizing.nodes import node_needs, size_of, with_sized_nodes
 from designer.planning.sizing.placement import confinable_vms, with_balanced_vms
+from designer.planning.sizing.replica_interval import with_replica_interval
 from designer.planning.sizing.votes import with_votes
 from designer.planning.structure.by_architecture import structure_of
 from designer.planning.structure.local_vms import local_vms
@@ -50,6 +52,7 @@ _STEPS = (
     _Step(with_sized_arrays, (ValueKind.VOLUME_SIZE,)),
     _Step(with_sized_drives, (ValueKind.DRIVES,)),
     _Step(with_sized_nodes, (ValueKind.MEMORY, ValueKind.CPU)),
+    _Step(with_replica_interval, (ValueKind.INTERVAL,)),
     _Step(with_sized_links, (ValueKind.BANDWIDTH,)),
 )
 """A step may read the results of those before it."""
@@ -78,7 +81,7 @@ def generate_values(design: Design, wanted: Iterable[ValueKey]) -> Design:
 
 
 def with_generated_values(design: Design) -> Design:
-    """Generate the automatic sizes, link figures and votes for the VMs where they are."""
+    """Generate the automatic sizes, link figures, votes and interval for the VMs where they are."""
     for step in _STEPS:
         design = step.run(design)
     return design

@@ -38,7 +38,8 @@ class StorageChoice:
     """A product with its options, of which those that do not apply are ignored.
 
     ``volumes`` counts the CSVs, ``paths`` and ``mediator`` are for active-active arrays, and ``copies`` is for a pool.
-    ``interval_s`` is for two clusters, and ``product_name`` for a product other than Hyper-V Replica.
+    ``interval_s`` is for two clusters, and ``product_name`` for a product other than Hyper-V Replica. Without an
+    interval, that of Hyper-V Replica is automatic, and another product has the default.
     """
 
     product: StorageProduct
@@ -46,7 +47,7 @@ class StorageChoice:
     paths: HostPaths = HostPaths.UNIFORM
     mediator: MediatorPlace = MediatorPlace.THIRD
     copies: Copies = 2
-    interval_s: int = USUAL_INTERVAL_S
+    interval_s: int | None = None
     product_name: str = ""
 
     def keeping(self, paths: HostPaths | None, mediator: MediatorPlace | None) -> "StorageChoice":
@@ -102,7 +103,7 @@ def misfit(choice: StorageChoice, era: Era) -> Message | None:
         )
     if product.pooled_sites and choice.copies == 4 and era is Era.W2016:
         return msg("A nested mirror needs {first} or later.", first=facts(Era.W2019).label)
-    if product.plain_id == ReplicaProduct.HYPER_V:
+    if product.plain_id == ReplicaProduct.HYPER_V and choice.interval_s is not None:
         if era is Era.W2012 and choice.interval_s != USUAL_INTERVAL_S:
             return msg("{os} replicates only every 5 minutes.", os=facts(era).label)
         if choice.interval_s not in INTERVALS_S:
@@ -128,7 +129,9 @@ def storage_choice_of(design: Design) -> StorageChoice | None:
         plain = product_named(replica.product) if replica else unstretched_product(has_standby=False)
         volumes = sum(lun.csv for lun in design.luns) - len(local_csvs(design)) or USUAL_VOLUMES
         choice = StorageChoice(on_pools(plain, pooled_sites(design)), volumes, copies=copies)
-        return replace(choice, interval_s=replica.interval_s, product_name=replica.product_name) if replica else choice
+        if replica is None:
+            return choice
+        return replace(choice, interval_s=replica.chosen_interval_s, product_name=replica.product_name)
     offered = {product.id: product for product in OFFERED}
     product = next((offered[product.id] for product in products_of(design) if product.id in offered), None)
     if product is None:

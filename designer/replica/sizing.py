@@ -8,13 +8,16 @@ from collections import Counter
 from collections.abc import Callable, Collection
 from math import ceil, inf
 
+from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import msg
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.model.policy import FailureCase
 from designer.model.reference.limits import REPLICA_HISTORY_2012
 from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.model.site import SiteRole
+from designer.model.tiers import tier_of, tier_targets
 from designer.model.workload import VirtualMachine
 from designer.model.write_load import DAY_S, USUAL_CHANGE_PERCENT, WriteRate, changed_mib_s, write_load
 from designer.replica.links import replica_mbit
@@ -211,6 +214,23 @@ def production_vms(design: Design) -> tuple[VirtualMachine, ...]:
 def replicated_vms(design: Design) -> tuple[VirtualMachine, ...]:
     """Return the VMs that have a replica. A role that is no VM cannot have one."""
     return tuple(vm for vm in production_vms(design) if vm.replicated and vm.is_vm) if design.replica else ()
+
+
+def rpo_targets(design: Design) -> list[tuple[int, list[VirtualMachine]]]:
+    """Return each RPO that a failover to the replicas must meet, with the replicated VMs of its tier or of none."""
+    cases = [FailureCase.SITE]
+    primary = design.site_with_role(SiteRole.PRIMARY)
+    if primary is not None and len(design.nodes_in(primary.id)) == 1:
+        # The replicas also take over when the only host fails, and that is a component.
+        cases.append(FailureCase.COMPONENT)
+
+    found = []
+    for vms in group_by(replicated_vms(design), lambda vm: vm.tier).values():
+        for case in cases:
+            targets = tier_targets(design, tier_of(design, vms[0]), case)
+            if targets is not None and targets.rpo_s is not None:
+                found.append((targets.rpo_s, vms))
+    return found
 
 
 def disks_gib(design: Design) -> dict[str, float]:

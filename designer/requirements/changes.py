@@ -28,11 +28,19 @@ def hardware_changes(before: Design, after: Design) -> tuple[Message, ...]:
     """Return lines such as "Memory per node: 512 GiB → 768 GiB": first the equipment, then sizes and placement."""
     old, new = equipment_of(before), equipment_of(after)
     equipment = (_line(what, old[what], new[what]) for what in new if old[what] != new[what])
-    return (*equipment, *_renaming(before, after), *size_changes(before, after), *moves(before, after))
+    return (*equipment, *_renaming(before, after), *_sizing_changes(before, after), *moves(before, after))
 
 
 def size_changes(before: Design, after: Design) -> tuple[Message, ...]:
     """Return a line for each generated value that differs, and for the VMs that gain or lose the second site."""
+    lines = _sizing_changes(before, after)
+    if _interval(before) == _interval(after):
+        return lines
+    return (*lines, _line(field_label("interval_s"), _interval(before), _interval(after)))
+
+
+def _sizing_changes(before: Design, after: Design) -> tuple[Message, ...]:
+    """These are the generated values that :func:`equipment_of` lacks."""
     return (
         *_copy_changes(before, after),
         *_node_changes(msg("Memory per node"), _memory, before, after),
@@ -64,7 +72,6 @@ def _line(what: _Text, before: _Values, after: _Values) -> Message:
 def equipment_of(design: Design) -> dict[_Text, _Values]:
     choice = storage_choice_of(design)
     products = products_of(design) or (() if choice is None else (choice.product,))
-    interval = (duration_text(microseconds(choice.interval_s)),) if choice and replicated_vms(design) else ()
     models = group_by(design.arrays, lambda array: array.model or name_of_choice(array.family))
     return {
         msg("Storage product"): tuple(product.title for product in products),
@@ -80,9 +87,15 @@ def equipment_of(design: Design) -> dict[_Text, _Values]:
         msg("Other LUNs"): _counted(sum(not lun.csv for lun in design.luns)),
         msg("Host paths to the other site"): _counted(sum(link.carried_by is not None for link in design.san_links)),
         msg("Replication link"): tuple(name_of_choice(link.protocol) for link in design.replication_links),
-        field_label("interval_s"): interval,
+        field_label("interval_s"): _interval(design),
         msg("Cluster Enabler"): (name_of_choice(design.cluster.enabler.product),),
     }
+
+
+def _interval(design: Design) -> _Values:
+    if not replicated_vms(design):
+        return ()
+    return (duration_text(microseconds(clusters_of(design).settings.interval_s)),)
 
 
 def _renaming(before: Design, after: Design) -> Iterator[Message]:

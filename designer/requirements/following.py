@@ -39,7 +39,7 @@ class FollowedProject:
 def follow(
     before: Project, after: Project, up_to_date: Collection[str] = (), *, keeps_sizes: bool = False
 ) -> FollowedProject:
-    """Generate the variants whose inputs differ. With ``keeps_sizes``, a size that would change is set instead.
+    """Generate the variants whose inputs differ. With ``keeps_sizes``, a size or interval is set, not changed.
 
     ``up_to_date`` names variants that are known to have been so before the edit, which saves checking them.
     """
@@ -66,7 +66,7 @@ def follow(
             # The remaining CSVs would be packed anew, but a name must move no disk and change no size.
             generated = with_kept_values(with_set(design, automatic_values(design, [ValueKind.VOLUMES])))
         elif old is not None and keeps_sizes:
-            generated = with_kept_values(with_set(design, stale), SIZES)
+            generated = with_kept_values(with_set(design, stale), (*SIZES, ValueKind.INTERVAL))
         project = project.with_design(kept_apart(design, generated))
     return FollowedProject(project, tuple(kept), frozenset(current))
 

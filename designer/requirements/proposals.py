@@ -122,7 +122,7 @@ def _has_other_choices(before: Design, after: Design) -> bool:
     expected = _with_facts_of(before, after)
     if any(getattr(expected, name) != getattr(after, name) for name in _SETTINGS):
         return True
-    if _choices(expected.cluster) != _choices(after.cluster):
+    if _cluster_choices(expected) != _cluster_choices(after):
         return True
 
     changes = diff_designs(expected, after)
@@ -143,6 +143,13 @@ def _with_facts_of(design: Design, source: Design) -> Design:
         if changed := {key: theirs[key] for key in own if key in theirs and theirs[key] != own[key]}:
             design = fact.write(design, changed)
     return design
+
+
+def _cluster_choices(design: Design) -> dict[str, Any]:
+    fields = _choices(design.cluster)
+    for settings in design.generated_settings:
+        fields["replica"] = _choices(settings)
+    return fields
 
 
 def _choices(part: Frozen) -> dict[str, Any]:

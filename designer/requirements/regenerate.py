@@ -12,6 +12,7 @@ from designer.editing.undo.command import BaseCommand
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.set_values import PLACEMENT, SIZES, as_automatic, automatic_values, with_automatic, with_set
+from designer.model.value_kind import ValueKind
 from designer.planning.generate import generate
 from designer.planning.kept_values import with_kept_values
 from designer.requirements.out_of_date import can_be_sized
@@ -19,21 +20,30 @@ from designer.requirements.out_of_date import can_be_sized
 
 @record
 class Regenerate(BaseCommand):
-    """Generate every automatic value anew. With ``releases_sizes``, set sizes and placement become automatic first."""
+    """Generate every automatic value anew. With ``releases_sizes``, set sizes and placement become automatic first.
+
+    ``releases_interval`` does the same for the replication interval, which ``update --resize`` leaves alone.
+    """
 
     design_ids: tuple[str, ...]
     releases_sizes: bool = False
+    releases_interval: bool = False
 
     def label(self, project: Project) -> Message:
         return msg("Use automatic values for {what}", what=_labels(project, self.design_ids))
 
     def apply(self, project: Project) -> Project:
-        return _in_each(project, self.design_ids, _released if self.releases_sizes else generate)
+        return _in_each(project, self.design_ids, self._generated)
+
+    def _generated(self, design: Design) -> Design:
+        if self.releases_interval:
+            design = with_automatic(design, [ValueKind.INTERVAL])
+        return _released(design) if self.releases_sizes else generate(design)
 
 
 @record
 class KeepValues(BaseCommand):
-    """Set the automatic values that are out of date. With ``sets_all``, set every size and the whole placement too."""
+    """Set the automatic values that are out of date. With ``sets_all``, also all sizes, placement and interval."""
 
     design_ids: tuple[str, ...]
     sets_all: bool = False
@@ -46,7 +56,7 @@ class KeepValues(BaseCommand):
 
     def _kept(self, design: Design) -> Design:
         if self.sets_all:
-            design = with_set(design, automatic_values(design, (*SIZES, *PLACEMENT)))
+            design = with_set(design, automatic_values(design, (*SIZES, *PLACEMENT, ValueKind.INTERVAL)))
         return with_kept_values(design) if can_be_sized(design) else design
 
 

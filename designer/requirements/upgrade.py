@@ -13,7 +13,15 @@ from designer.costs.specifications import is_unsized_array
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.project import Project
-from designer.model.set_values import Generated, as_set, generated_elements, with_changes_set, with_each
+from designer.model.set_values import (
+    REPLICA_INTERVAL,
+    Generated,
+    as_set,
+    generated_elements,
+    with_changes_set,
+    with_each,
+    with_set,
+)
 from designer.model.value_kind import ValueKind
 from designer.planning.generate import with_generated_values
 from designer.planning.owned_equipment import with_known_equipment
@@ -50,7 +58,9 @@ def _with_known_set_values(design: Design) -> Design:
     if design.records_set_values:
         return design
     design = with_stated_distance(design, known_distance_km(design))
-    generated = {element.id: element for element in generated_elements(with_generated_values(design))}
+    # The migration has decided on the replication interval, and the link was sized for the stored one.
+    sized = with_generated_values(with_set(design, [REPLICA_INTERVAL]))
+    generated = {element.id: element for element in generated_elements(sized)}
 
     def decided(element: Generated) -> Generated:
         element = with_changes_set(generated[element.id], element)

@@ -16,6 +16,7 @@ from designer.model.value_kind import ValueKind
 from designer.planning.generate import generate
 from designer.requirements.commands import SetFact
 from designer.requirements.revision import revise
+from tests.support.estates import estate
 from tests.support.shipped import sample_project
 from tests.support.unstretched import single_site
 
@@ -68,6 +69,15 @@ def test_one_notice_tells_of_the_sizes_and_keeps_them_in_the_same_step(controlle
     assert controller.design.cluster.requirements.workload_growth_percent == 100
     controller.undo()
     assert controller.project is project
+
+
+def test_the_notice_tells_of_a_shorter_replication_interval(controller, notices):
+    controller.adopt(Project(designs=(generate(estate("hyper-v-replica", (2, 2), 6)),)), None)
+
+    controller.run(SetFact(controller.design_id, "site-rpo", 120))
+
+    (notice,) = notices
+    assert "replication interval 5\u00a0min → 30\u00a0s" in str(notice.message)
 
 
 def test_vms_that_make_room_are_neither_announced_nor_flashed(controller, notices):

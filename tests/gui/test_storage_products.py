@@ -340,7 +340,10 @@ def test_the_storage_dialog_changes_the_interval_of_hyper_v_replica(qtbot, contr
     qtbot.addWidget(dialog)
     assert dialog.changes.text() == "The product and its options stay the same."
 
+    assert dialog.storage.options.interval.currentText() == "automatic"
+
     choose(dialog.storage.options.interval, "900")
     dialog.accept()
 
     assert controller.design.replica.interval_s == 900
+    assert controller.design.replica.set_values == ("interval",)

@@ -90,7 +90,7 @@ class VariantHandlers(WindowPart):
     def release_values(self) -> None:
         from designer.requirements.regenerate import Regenerate  # noqa: PLC0415 - loads the analysis
 
-        self._controller.run(Regenerate((self._controller.design_id,), releases_sizes=True))
+        self._controller.run(Regenerate((self._controller.design_id,), releases_sizes=True, releases_interval=True))
 
     def change_storage(self) -> None:
         """Open the dialog that changes the storage product of the shown variant."""

@@ -1,6 +1,7 @@
 """Say in a line or two how the hardware has changed, and which quotations no longer apply.
 
-Only what is bought counts. VMs that move, and volumes that grow within the ordered capacity, are not mentioned.
+What is bought counts, and the replication interval. VMs that move, and volumes that grow within the ordered capacity,
+are not mentioned.
 """
 
 from collections.abc import Container, Iterable, Iterator, Mapping
@@ -8,7 +9,7 @@ from collections.abc import Container, Iterable, Iterator, Mapping
 from designer.analysis.lookups import ordered_gib
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, sentences
-from designer.base.units import MIB_PER_GIB, gib_text, memory_text
+from designer.base.units import MIB_PER_GIB, duration_text, gib_text, memory_text, microseconds
 from designer.costs.bill import GROUP_NAMES
 from designer.costs.lost_prices import lost_prices
 from designer.model.design import Design
@@ -17,6 +18,7 @@ from designer.model.node import Node
 from designer.model.project import Project
 from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import bandwidth_text
+from designer.replica.clusters import clusters_of
 from designer.resilience.evaluation.name_lists import named
 from designer.topology.carriers import is_on_routes
 
@@ -31,6 +33,7 @@ def size_phrases(before: Design, after: Design, known_ids: Container[str]) -> tu
     for link_id, rate in _circuit_rates(after).items():
         if link_id in known_ids and old_rates.get(link_id, rate) != rate:
             phrases.append(msg("{before} → {after} a link", before=old_rates[link_id], after=rate))
+    phrases += _interval_phrases(before, after)
     return tuple(dict.fromkeys(phrases))
 
 
@@ -68,6 +71,14 @@ def _array_phrases(before: Design, after: Design, known_ids: Container[str]) -> 
         else:
             change = msg("{before} → {after}", before=old_gib, after=gib_text(new_gib))
             yield msg("{title} ({subject})", title=change, subject=tuple(array.name for array in alike))
+
+
+def _interval_phrases(before: Design, after: Design) -> Iterator[Message]:
+    old_s = clusters_of(before).settings.interval_s
+    new_s = clusters_of(after).settings.interval_s
+    if old_s != new_s:
+        old = duration_text(microseconds(old_s))
+        yield msg("replication interval {before} → {after}", before=old, after=duration_text(microseconds(new_s)))
 
 
 def _node_changes(old: Node, new: Node) -> Iterator[Message]:

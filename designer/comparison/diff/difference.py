@@ -13,6 +13,7 @@ CLUSTER = ""
 """Pseudo-id of the cluster settings."""
 _NOT_SHOWN = {
     ("set_values",),
+    ("replica", "set_values"),
     ("sort_name",),
     ("made_for",),
     ("requirements", "distance_km"),

@@ -26,7 +26,11 @@ _WITHOUT_BEARING: dict[str, Any] = {
     **{collection: {"__all__": {*_NAMES, "set_values"}} for collection in COLLECTIONS},
     **dict.fromkeys(("id", "label", "description", "is_proposal", "layout", "notes", "boxes", "arrows"), True),
     "witness": _NAMES,
-    "cluster": {"name": True, "requirements": {"domain", "dns_servers", "networks", "confirmed"}},
+    "cluster": {
+        "name": True,
+        "requirements": {"domain", "dns_servers", "networks", "confirmed"},
+        "replica": {"set_values"},
+    },
 }
 _BY_MISSED_CASE = {
     FailureCase.COMPONENT: Rejection.COMPONENT_TARGET,

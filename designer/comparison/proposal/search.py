@@ -48,7 +48,7 @@ class CountSearch:
     def __init__(self, terms: SearchTerms, product: StorageProduct, present: Sequence[Design] = ()) -> None:
         self.product = product
         self._terms = terms
-        self._start = search_start(terms.assessor, terms.designs, product, terms.words)
+        self._start = search_start(terms.designs, product, terms.words)
         self._witness = chosen_witness(terms.designs, product, terms.witness)
         self._candidates = count_candidates(self._start, product)
         self._present = [terms.assessor.assess(design) for design in present if product_of(design) == product]

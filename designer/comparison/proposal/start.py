@@ -8,29 +8,23 @@ assumptions without which the results would not compare, such as the time that a
 from collections.abc import Sequence
 from dataclasses import replace
 
-from designer.assessment.assess import Assessment
-from designer.assessment.effects import FailureKind, SingleEffects, evaluated
-from designer.assessment.targets import recovery_checks
 from designer.comparison.by_architecture import contender_of
-from designer.comparison.proposal.assessor import Assessor
 from designer.comparison.ranking.common_targets import have_different_targets
 from designer.editing.support.lookups import with_element
 from designer.editing.support.naming import free_id
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
 from designer.model.link import SanProtocol
-from designer.model.policy import Costs, FailureCase, MigrationSettings
+from designer.model.policy import Costs, MigrationSettings
 from designer.model.project import Project
 from designer.model.set_values import as_set, is_fixed
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
-from designer.model.tiers import tier_targets
 from designer.model.value_kind import ValueKind
 from designer.model.workload import ResourceGroup
 from designer.planning.advice import advised, check_fit, witnesses_for
 from designer.planning.blueprint import Blueprint, WitnessPlace, build, site_misfit
-from designer.planning.extent import inter_site_links, main_sites, node_counts, oldest_era
-from designer.planning.generate import generate
+from designer.planning.extent import inter_site_links, node_counts, oldest_era
 from designer.planning.network.by_architecture import networking_of
 from designer.planning.network.layouts import layout_for
 from designer.planning.network.san import usual_san
@@ -41,7 +35,6 @@ from designer.planning.structure.era_change import with_servers_of
 from designer.requirements.differences import has_same_vms
 from designer.requirements.inheritance import as_new_variant
 from designer.requirements.table import DISTANCE, ERA
-from designer.resilience.cluster.fault_syntax import parse_target
 
 _MIGRATION_SETTINGS = ("parallel", "transport")
 """These are set on the hosts. The other fields of a migration are assumptions."""
@@ -97,7 +90,7 @@ def chosen_witness(
     return next((place for place in places if place in possible and not site_misfit(product, secondary, place)), None)
 
 
-def search_start(assessor: Assessor, designs: Sequence[Design], product: StorageProduct, words: DefaultNames) -> Design:
+def search_start(designs: Sequence[Design], product: StorageProduct, words: DefaultNames) -> Design:
     """The ``designs`` agree on the facts. Raises ``DesignerError``."""
     # The architect's variants have the last word, and one with two sites knows more than one with a single site.
     designs = sorted(designs, key=lambda design: (design.is_proposal, -len(node_counts(design))))
@@ -111,8 +104,7 @@ def search_start(assessor: Assessor, designs: Sequence[Design], product: Storage
     design = _with_assumptions(design, model)
     design = _with_product_settings(design, designs, product)
     design = _with_typed_latency(design, designs)
-    design = as_new_variant(design, [_with_plain_roles(model), *designs[1:]])
-    return _with_needed_interval(assessor, design)
+    return as_new_variant(design, [_with_plain_roles(model), *designs[1:]])
 
 
 def _blueprint(designs: Sequence[Design], product: StorageProduct) -> Blueprint:
@@ -190,7 +182,7 @@ def _with_assumptions(design: Design, model: Design) -> Design:
 
 
 def _with_product_settings(design: Design, designs: Sequence[Design], product: StorageProduct) -> Design:
-    """Take what the project states about this product, such as its name, its latency limit or its interval."""
+    """Take what the project states about this product, such as its name, its latency limit or a set interval."""
     for other in designs:
         its_product = product_of(other)
         if its_product is not None and its_product.plain_id == product.plain_id:
@@ -219,36 +211,3 @@ def _with_plain_roles(design: Design) -> Design:
         else:
             groups.append(ResourceGroup(id=group.id, name=group.name, vm=group.vm, anti_affinity=group.anti_affinity))
     return design.evolve(vms=vms, groups=tuple(groups))
-
-
-def _with_needed_interval(assessor: Assessor, design: Design) -> Design:
-    """Replicate as often as the RPOs need."""
-    faster = contender_of(design).with_shorter_intervals(design)
-    if not faster or not _has_rpo_target(design):
-        return design
-    best = design
-    fewest_missed = None
-    for candidate in (design, *faster):
-        missed = assessor.assess(generate(candidate)).derived(_missed_rpos)
-        if fewest_missed is None or missed < fewest_missed:
-            best = candidate
-            fewest_missed = missed
-        if not missed:
-            break
-    return best
-
-
-def _has_rpo_target(design: Design) -> bool:
-    """Whether the design or one of its tiers limits the data that the loss of a site may cost."""
-    for tier in (None, *design.cluster.requirements.tiers):
-        targets = tier_targets(design, tier, FailureCase.SITE)
-        if targets is not None and targets.rpo_s is not None:
-            return True
-    return False
-
-
-def _missed_rpos(variant: Assessment) -> int:
-    design = variant.design
-    loss = evaluated(design, parse_target(f"site:{main_sites(design)[0].id}", design))
-    checks = recovery_checks(design, SingleEffects(((FailureKind.SITE, loss),)))
-    return sum(check.id == "rpo" and check.is_met is False for check in checks)

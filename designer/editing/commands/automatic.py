@@ -9,7 +9,7 @@ from designer.editing.support.lookups import element_of
 from designer.model.design import Design
 from designer.model.node import CpuVendor, Node
 from designer.model.project import Project
-from designer.model.set_values import Generated, ValueKey, as_automatic, with_each
+from designer.model.set_values import REPLICA_INTERVAL, Generated, ValueKey, as_automatic, with_each
 from designer.model.value_kind import ValueKind
 from designer.planning.arithmetic.hardware import hardware_of
 from designer.planning.generate import generate_values
@@ -22,12 +22,17 @@ class MakeAutomatic(DesignCommand):
     values: tuple[ValueKey, ...]
 
     def label(self, project: Project) -> Message:
+        if self.values == (REPLICA_INTERVAL,):
+            return msg("Use an automatic replication interval")
         element_ids = dict.fromkeys(element_id for element_id, _ in self.values)
         return msg("Use automatic values for {what}", what=self._captions(project, *element_ids))
 
     def _edit(self, design: Design) -> Design:
         """Refuse unknown elements."""
-        wanted = {(element_of(design, element_id).id, kind) for element_id, kind in self.values}
+        wanted = set(self.values)
+        for element_id, kind in self.values:
+            if (element_id, kind) != REPLICA_INTERVAL:
+                element_of(design, element_id)
 
         def released(element: Generated) -> Generated:
             kinds = [kind for kind in element.set_values if (element.id, kind) in wanted]

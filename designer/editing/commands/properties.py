@@ -26,7 +26,15 @@ from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.project import Project
 from designer.model.project_data.register import Translation
-from designer.model.set_values import Generated, as_set, is_fixed, kind_at
+from designer.model.set_values import (
+    REPLICA_INTERVAL,
+    REPLICA_INTERVAL_PATH,
+    Generated,
+    as_set,
+    is_fixed,
+    kind_at,
+    with_set,
+)
 from designer.model.site import Site, SiteRole
 from designer.model.storage.catalogue import CLASSIC_ARRAY, OFFERED
 from designer.model.surroundings import Arrow, ExternalBox
@@ -109,7 +117,9 @@ class SetClusterSetting(DesignCommand):
 
 
 def with_setting(design: Design, path: str, value: Value) -> Design:
-    return design.evolve(cluster=_with_value(design.cluster, path, value, msg("The cluster")))
+    """A replication interval counts as set from then on."""
+    changed = design.evolve(cluster=_with_value(design.cluster, path, value, msg("The cluster")))
+    return with_set(changed, [REPLICA_INTERVAL]) if path == REPLICA_INTERVAL_PATH else changed
 
 
 @record

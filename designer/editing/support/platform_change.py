@@ -97,7 +97,7 @@ def _reshaped(design: Design, new: Platform) -> Design:
 
 def _replication(design: Design, platform: Platform) -> ReplicaSettings:
     old = design.replica or ReplicaSettings()
-    choice = StorageChoice(platform.product, interval_s=old.interval_s, product_name=old.product_name)
+    choice = StorageChoice(platform.product, interval_s=old.chosen_interval_s, product_name=old.product_name)
     return unstretched.replica_settings(design, choice)
 
 

@@ -3,9 +3,13 @@
 An issued version now keeps the reliability figures that its results rest on. An older one takes the project's.
 
 A VM's node is now automatic or set. It is set in a design whose nodes are the hosts of the imported inventory.
+
+So is the replication interval of two clusters. It is set unless it is the default.
 """
 
 from typing import Any
+
+_DEFAULT_INTERVAL_S = 300
 
 
 def upgrade(document: dict[str, Any]) -> dict[str, Any]:
@@ -17,6 +21,11 @@ def upgrade(document: dict[str, Any]) -> dict[str, Any]:
         if all(_short(node["name"]) in host_names for node in design.get("nodes", ())):
             for vm in design.get("vms", ()):
                 vm["set_values"] = ["node"]
+    for holder in (document, *document.get("kept_baselines", ())):
+        for design in holder.get("designs", ()):
+            replica = design.get("cluster", {}).get("replica") or {}
+            if replica.get("interval_s", _DEFAULT_INTERVAL_S) != _DEFAULT_INTERVAL_S:
+                replica["set_values"] = ["interval"]
     return document
 
 

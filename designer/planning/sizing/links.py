@@ -6,9 +6,7 @@ from dataclasses import replace
 from designer.backup.plan import inter_site_backup_mbit
 from designer.model.design import Design
 from designer.model.link import RENTED_MBIT, LinkProtocol, NetworkLink, ReplicationLink
-from designer.model.policy import FailureCase
 from designer.model.set_values import Generated, as_set, is_fixed, with_each
-from designer.model.tiers import tier_groups, tier_targets
 from designer.model.value_kind import ValueKind
 from designer.planning.network.circuit_speeds import (
     MOST_MBIT,
@@ -25,8 +23,8 @@ from designer.planning.sizing.distance import is_own_fibre
 from designer.planning.sizing.far_paths import far_bandwidth
 from designer.planning.sizing.link_need import BandwidthNeed
 from designer.planning.sizing.route_need import mirror_needs, route_needs
-from designer.replica.links import replica_links, site_links
-from designer.replica.sizing import replica_load
+from designer.replica.links import replica_links, replica_mbit, site_links
+from designer.replica.sizing import replica_load, rpo_targets, schedule_of
 from designer.topology.carriers import carriers_of, is_on_routes
 
 _LEAST_MIRROR_MBIT = 1000
@@ -34,7 +32,7 @@ _LEAST_MIRROR_MBIT = 1000
 
 def with_sized_links(design: Design) -> Design:
     """Give each automatic link between the sites its bandwidth. No circuit is larger than the most that can be had."""
-    rates = _route_rates(design)
+    rates = _route_rates(design, _wan_mbit(design))
     host_isl_rates = {}
     for links, need in mirror_needs(design):
         for link in links:
@@ -79,31 +77,48 @@ def wan_need_mbit(design: Design) -> int:
     return replica_load(design).needed_mbit + inter_site_backup_mbit(design)
 
 
+def slowest_wan_mbit(design: Design) -> float:
+    """Return the rate between two clusters if no RPO asks for more than their traffic needs."""
+    return _resulting_wan_mbit(design, wan_need_mbit(design))
+
+
+def fastest_wan_mbit(design: Design) -> float:
+    """Return the highest rate that an RPO can get between two clusters."""
+    return _resulting_wan_mbit(design, max(wan_need_mbit(design), *ethernet_speeds(design)))
+
+
 def _route_ports(design: Design) -> list[int]:
     return [bundled_circuits(route.rate_mbit) for route in design.routes]
 
 
-def _route_rates(design: Design) -> dict[str, int]:
-    """Return the rates of the automatic IP links between the sites."""
+def _route_rates(design: Design, wan_mbit: int) -> dict[str, int]:
+    """Return the rates of the automatic IP links between the sites. ``wan_mbit`` is wanted between two clusters."""
     needs_mbit = {route_id: need.mbit for route_id, need in route_needs(design).items()}
     if design.replica is not None:
         for link in replica_links(design):
             # On the client's own fibre, a slow link would save nothing.
             least_mbit = needs_mbit[link.id] if is_own_fibre(design) else 0
-            needs_mbit[link.id] = max(_wan_mbit(design), least_mbit)
+            needs_mbit[link.id] = max(wan_mbit, least_mbit)
     automatic = (route for route in site_links(design) if not is_fixed(route, ValueKind.BANDWIDTH))
     return {route.id: _ethernet_mbit(design, needs_mbit[route.id]) for route in automatic}
 
 
+def _resulting_wan_mbit(design: Design, wanted_mbit: int) -> float:
+    """Return the rate that replication gets if the automatic links are sized for this one, and the fixed ones stay."""
+    rates = _route_rates(design, wanted_mbit)
+    return replica_mbit(design, rate_of=lambda link: rates.get(link.id, link.rate_mbit))
+
+
 def _wan_mbit(design: Design) -> int:
     """A slower link makes the replicas older, so it also meets each RPO that a usual size can meet."""
+    if design.replica is None:
+        return 0
     load = replica_load(design)
     speeds = ethernet_speeds(design)
     rates = [usual_mbit(wan_need_mbit(design), speeds)]
-    tiers = [group.tier for group in tier_groups(design)] or [None]
-    for tier in tiers:
-        if (targets := tier_targets(design, tier, FailureCase.SITE)) and targets.rpo_s:
-            rates += [mbit for mbit in speeds if replace(load, link_mbit=mbit).rpo_s <= targets.rpo_s][:1]
+    for rpo_s, vms in rpo_targets(design):
+        interval_s = max(schedule_of(design.replica, vm).interval_s for vm in vms)
+        rates += [mbit for mbit in speeds if replace(load, interval_s=interval_s, link_mbit=mbit).rpo_s <= rpo_s][:1]
     return max(rates)
 
 

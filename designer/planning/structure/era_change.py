@@ -8,7 +8,7 @@ from designer.model.node import Edition, Node, default_edition, edition_in
 from designer.model.policy import EnablerProduct, HeartbeatSettings, QuorumSettings, ResiliencySettings
 from designer.model.reference.limits import ENABLER_RELEASES, STRETCHED_PERIOD_S, enabler_release
 from designer.model.replica import USUAL_INTERVAL_S, ReplicaProduct
-from designer.model.set_values import is_fixed
+from designer.model.set_values import as_automatic, is_fixed
 from designer.model.site import SiteRole
 from designer.model.value_kind import ValueKind
 from designer.planning.arithmetic.hardware import cpu_families, hardware_of
@@ -88,7 +88,8 @@ def in_era(design: Design, era: Era) -> tuple[Design, tuple[Message, ...]]:
     is_limited = era is Era.W2012 and replica and replica.product is ReplicaProduct.HYPER_V
     if is_limited and replica and {replica.interval_s, *intervals_s} != {USUAL_INTERVAL_S}:
         vms = tuple(vm.evolve(replica_interval_s=None) for vm in vms)
-        settings = settings.evolve(replica=replica.evolve(interval_s=USUAL_INTERVAL_S))
+        usual = as_automatic(replica.evolve(interval_s=USUAL_INTERVAL_S), ValueKind.INTERVAL)
+        settings = settings.evolve(replica=usual)
         notes.append(msg("replication every 5 minutes"))
     moved = design.evolve(
         nodes=nodes,

@@ -12,9 +12,10 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.link import NetworkLink, WitnessPath
 from designer.model.policy import QuorumMode
-from designer.model.replica import USUAL_INTERVAL_S, ReplicaProduct, ReplicaSettings
-from designer.model.set_values import set_in_all
+from designer.model.replica import ReplicaProduct, ReplicaSettings
+from designer.model.set_values import as_set, set_in_all
 from designer.model.site import Site, SiteRole
+from designer.model.value_kind import ValueKind
 from designer.model.witness import WitnessKind
 from designer.model.workload import ResourceGroup
 from designer.model.write_load import entered_change_percent
@@ -49,10 +50,17 @@ def with_vms_at(design: Design, site: Site) -> Design:
 def replica_settings(design: Design, choice: StorageChoice) -> ReplicaSettings:
     """Return the design's settings for the chosen product, within what that offers."""
     old, usual = design.replica or ReplicaSettings(), ReplicaSettings(product=ReplicaProduct(choice.product.plain_id))
+    if choice.interval_s is not None and usual.offers(choice.interval_s):
+        scheduled = as_set(usual.evolve(interval_s=choice.interval_s), ValueKind.INTERVAL)
+    elif old.product is usual.product and old.chosen_interval_s is None:
+        scheduled = old  # an automatic interval stays until it is generated again
+    else:
+        scheduled = usual
     return old.evolve(
         product=usual.product,
         product_name=choice.product_name,
-        interval_s=choice.interval_s if usual.offers(choice.interval_s) else USUAL_INTERVAL_S,
+        interval_s=scheduled.interval_s,
+        set_values=scheduled.set_values,
         history_h=min(old.history_h, usual.most_history_h),
     )
 

@@ -38,7 +38,7 @@ _NOT_PRINTED: dict[str, Any] = {
     "luns": _WHO_SET,
     "network_links": _WHO_SET,
     "replication_links": _WHO_SET,
-    "cluster": {"requirements": {"distance_km"}},
+    "cluster": {"requirements": {"distance_km"}, "replica": {"set_values"}},
 }
 """What the program notes about a design without changing it. The links hold the distance too."""
 

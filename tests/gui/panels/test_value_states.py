@@ -23,6 +23,7 @@ from designer.model.value_kind import ValueKind
 from designer.planning.generate import generate
 from designer.requirements import upgrade
 from designer.topology.carriers import as_carried
+from tests.support.estates import estate
 from tests.support.networked import Form, fresh
 
 TIB = 1024 * 1024
@@ -76,6 +77,20 @@ def test_typing_the_present_value_sets_it_and_leaving_the_field_does_not(inspect
     type_into(editor, editor.text())
     assert controller.design.node("p1").set_values == (ValueKind.MEMORY,)
     assert [mark(inspector, path) for path in ("memory_mib", "sockets")] == ["pin", "auto"]
+
+
+def test_choosing_the_replication_interval_sets_it_and_the_pin_releases_it(inspector, controller):
+    controller.adopt(Project(designs=(generate(estate("hyper-v-replica", (2, 2), 6)),)), None)
+    controller.select(())
+    path = "replica.interval_s"
+    inspector.edit_field(path)
+    assert mark(inspector, path) == "auto"
+
+    inspector.row(path).editor.activated.emit(2)
+    assert (controller.design.replica.interval_s, mark(inspector, path)) == (900, "pin")
+
+    inspector.row(path).reset.click()
+    assert (controller.design.replica.interval_s, mark(inspector, path)) == (300, "auto")
 
 
 def test_the_keyboard_makes_eight_nodes_automatic_in_one_step(inspector, controller, design):

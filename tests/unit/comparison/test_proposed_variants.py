@@ -9,12 +9,9 @@ import pytest
 from designer.assessment import targets
 from designer.assessment.assess import assess
 from designer.base.errors import DesignerError
-from designer.comparison.proposal import start
-from designer.comparison.proposal.assessor import Assessor
 from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
 from designer.costs.parts import PartGroup, parts_of
 from designer.inventory.target import variants
-from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.prices import ListedPrice, Price, PriceList
 from designer.model.project import Project
@@ -88,18 +85,6 @@ def test_replica_gets_an_interval_that_meets_the_rpo(rpo_s, interval_s, is_met):
     result = proposed(design, HYPER_V_REPLICA)
 
     assert (result.design.replica.interval_s, result.reason is None) == (interval_s, is_met)
-
-
-@pytest.mark.parametrize(("rpo_s", "count"), [(None, 0), (900, 1), (120, 2)])
-def test_intervals_are_tried_only_until_one_meets_the_rpo(monkeypatch, rpo_s, count):
-    """The intervals are 5 minutes, then 30 seconds."""
-    design = tiered(design_on(), (Tier(name="ERP", site=TierTargets(rpo_s=rpo_s)), slice(None)))
-    generated = Mock(wraps=generate)
-    monkeypatch.setattr(start, "generate", generated)
-
-    start.search_start(Assessor(Project()), (design,), HYPER_V_REPLICA, ENGLISH_NAMES)
-
-    assert generated.call_count == count
 
 
 @pytest.mark.parametrize(("dear", "nodes"), [(None, 2), (PartGroup.LICENCES, 4), (PartGroup.SERVERS, 2)])

@@ -2,6 +2,7 @@
 
 from designer.assessment.assess import Assessment
 from designer.comparison.suggestion import suggestion_for, worth_mending
+from designer.editing.commands.properties import SetClusterSetting
 from designer.model.storage.catalogue import OFFERED
 from designer.model.value_kind import ValueKind
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -89,7 +90,8 @@ def test_the_vms_stay_where_the_architect_put_them():
 
 def test_a_shorter_interval_is_suggested_where_the_mended_variant_would_rank_first():
     """Replication every 5 minutes loses more than 5 minutes of data; the next shorter interval is 30 s."""
-    project = edited(unnamed(), SetFact("stretched", "site-rto", 14_400), SetFact("stretched", "site-rpo", 300))
+    project = edited(unnamed(), SetClusterSetting("replica", "replica.interval_s", 300))
+    project = edited(project, SetFact("stretched", "site-rto", 14_400), SetFact("stretched", "site-rpo", 300))
     variants = [Assessment(project.design(key)) for key in ("stretched", "replica")]
     assert [variant.meets_targets for variant in variants] == [True, False]
 

@@ -11,7 +11,7 @@ from designer.assessment.downtime import SHIPPED
 from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.requirements import Tier, TierTargets
-from designer.model.set_values import SIZES
+from designer.model.set_values import REPLICA_INTERVAL, SIZES, with_set
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, HYPER_V_REPLICA, S2D_CAMPUS, STORAGE_REPLICA
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import WitnessPlace
@@ -117,8 +117,10 @@ def test_with_tiers_every_vm_that_must_survive_gets_a_replica():
 
 def test_the_link_meets_a_tiers_rpo():
     # The peak is 358 Mbit/s. To send 300 s of it in 60 s takes 1,790, which is 80 % of 2,237.
-    design = generate(tiered(plain(HYPER_V_REPLICA), (Tier(name="A", site=TierTargets(rpo_s=360)), slice(4))))
-    assert design.network_links[0].rate_mbit == 5000
+    design = tiered(plain(HYPER_V_REPLICA), (Tier(name="A", site=TierTargets(rpo_s=360)), slice(4)))
+    assert generate(with_set(design, [REPLICA_INTERVAL])).network_links[0].rate_mbit == 5000
+    # An automatic interval becomes 30 s, so the 448 Mbit/s that the peak needs are enough.
+    assert generate(design).network_links[0].rate_mbit == 500
 
 
 def test_a_vm_comes_to_another_variant_with_both_sites():

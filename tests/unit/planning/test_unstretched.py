@@ -18,6 +18,7 @@ from designer.model.products import product_named
 from designer.model.project import Project
 from designer.model.replica import ReplicaSettings
 from designer.model.switch import NetworkLayout
+from designer.model.value_kind import ValueKind
 from designer.model.workload import VOLUME_FILL_PERCENT, MemoryKind, VmMemory
 from designer.planning.advice import advised, usual_choice, usual_witness_of
 from designer.planning.arithmetic.vm_mix import GENERAL
@@ -145,7 +146,10 @@ def test_the_storage_changes_in_every_direction_and_keeps_what_was_entered(start
 
 
 def test_a_variant_keeps_the_settings_and_the_standbys_own_vms():
-    design, settings = made(3, 2, REPLICA), ReplicaSettings(interval_s=30, history_h=4)
+    design, settings = (
+        made(3, 2, REPLICA),
+        ReplicaSettings(interval_s=30, history_h=4, set_values=(ValueKind.INTERVAL,)),
+    )
     controller = design.vms[0].evolve(id="dc", name="DC", node="s1", luns=())
     design = design.evolve(cluster=design.cluster.evolve(replica=settings), vms=(*design.vms, controller))
 

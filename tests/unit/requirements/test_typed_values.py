@@ -6,7 +6,7 @@ from operator import attrgetter
 import pytest
 
 from designer.editing.commands.automatic import MakeAutomatic
-from designer.editing.commands.properties import MoveVms, SetProperty
+from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty
 from designer.model.project import Project
 from designer.model.requirements import Tier
 from designer.model.set_values import kind_at
@@ -91,8 +91,18 @@ def test_it_stays_through_that_edit_and_the_next(start, element_id, path, value)
     assert generate(design) is design
 
 
+def test_the_interval_stays_through_that_edit_and_the_next():
+    command = SetClusterSetting(ID, "replica.interval_s", 900)
+
+    design = edited(two_clusters(), command, SetFact(ID, "growth", 35)).design(ID)
+
+    assert design.replica.interval_s == 900
+    assert generate(design) is design
+
+
 def test_the_cases_cover_every_kind_of_value():
     kinds = {kind_at(start().design(ID).find(element_id), path) for start, element_id, path, _ in CASES}
+    kinds.add(kind_at(two_clusters().design(ID).replica, "interval_s"))
 
     assert kinds >= set(ValueKind)
 

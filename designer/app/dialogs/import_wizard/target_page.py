@@ -38,7 +38,6 @@ from designer.inventory.target_options import (
 from designer.model.design import Design
 from designer.model.era import ERA_FACTS, Era
 from designer.model.measured_use import measured_use_text
-from designer.model.replica import USUAL_INTERVAL_S
 from designer.model.requirements import USUAL_DISTANCE_KM
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import StorageProduct
@@ -263,7 +262,7 @@ def _for_each_architecture(target: Target, era: Era) -> Target:
 
 def _with_usual_options(target: Target, products: Sequence[StorageProduct]) -> Target:
     """The form's options belong to its own product, so these others get their usual ones."""
-    plain = replace(target, copies=None, interval_s=USUAL_INTERVAL_S, product_name="")
+    plain = replace(target, copies=None, interval_s=None, product_name="")
     return replace(target, others=tuple(replace(plain, storage=product) for product in products))
 
 

@@ -8,7 +8,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import choose
 from designer.app.widgets.form import Form
 from designer.base.errors import DesignerError
-from designer.base.texts import msg
+from designer.base.texts import msg, msg_in
 from designer.base.units import duration_text, microseconds
 from designer.help.field_labels import field_label
 from designer.model.pool import Copies
@@ -16,6 +16,8 @@ from designer.model.replica import INTERVALS_S, MOST_INTERVAL_S, MOST_NAME_LENGT
 from designer.model.storage.product import StorageProduct
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.storage_plans import plan_for
+
+_AUTOMATIC = msg_in("origin of a value", "automatic")
 
 
 class ProductOptions:
@@ -25,14 +27,15 @@ class ProductOptions:
         self._form, self._translator = form, context.translator
         self._copy_counts: tuple[Copies, ...] = ()
         self._shown_interval = ""
+        self._chosen_interval_s: int | None = None
         self.name = form.line(field_label("product_name"), msg("optional"))
         self.name.setMaxLength(MOST_NAME_LENGTH)
         intervals = ((str(each), duration_text(microseconds(each))) for each in INTERVALS_S)
-        self.interval = form.choice(field_label("interval_s"), intervals)
+        self.interval = form.choice(field_label("interval_s"), (("", _AUTOMATIC), *intervals))
         self.any_interval = form.line(field_label("interval_s"))
         self.any_interval.setMaxLength(20)
         self.copies = form.choice(msg("Data copies"))
-        self.show_schedule(USUAL_INTERVAL_S, "")
+        self.show_schedule(None, "")
 
     @property
     def product_name(self) -> str:
@@ -42,10 +45,13 @@ class ProductOptions:
     def chosen_copies(self) -> Copies | None:
         return (None, *self._copy_counts)[self.copies.currentIndex()]
 
-    def interval_s(self) -> int:
-        """Raises ``DesignerError`` if the typed text is no interval."""
+    def interval_s(self) -> int | None:
+        """None if none was chosen. Raises ``DesignerError`` if the typed text is no interval."""
         if self.any_interval.isHidden():
-            return USUAL_INTERVAL_S if self.interval.isHidden() else int(self.interval.currentData())
+            is_chosen = not self.interval.isHidden() and self.interval.currentData()
+            return int(self.interval.currentData()) if is_chosen else None
+        if self.any_interval.text() == self._shown_interval:
+            return self._chosen_interval_s
         with suppress(ValueError):
             seconds = SECONDS.parse(self.any_interval.text(), self._translator.language, over=self._shown_interval)
             if 1 <= seconds <= MOST_INTERVAL_S:
@@ -63,9 +69,10 @@ class ProductOptions:
         for field in (self.name, self.any_interval):
             form.offer(field, applies=plain_id == ReplicaProduct.OTHER)
 
-    def show_schedule(self, interval_s: int, product_name: str) -> None:
-        choose(self.interval, str(interval_s))
-        self._shown_interval = SECONDS.shown(interval_s, self._translator)
+    def show_schedule(self, interval_s: int | None, product_name: str) -> None:
+        self._chosen_interval_s = interval_s
+        choose(self.interval, str(interval_s) if interval_s in INTERVALS_S else "")
+        self._shown_interval = SECONDS.shown(interval_s or USUAL_INTERVAL_S, self._translator)
         self.any_interval.setText(self._shown_interval)
         self.name.setText(product_name)
 

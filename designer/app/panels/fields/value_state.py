@@ -17,7 +17,17 @@ from designer.model.array import Array, LunPair
 from designer.model.design import Design, Element
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.project import Project
-from designer.model.set_values import SETTINGS, SIZES, Generated, ValueKey, is_fixed, is_owned, kind_at
+from designer.model.set_values import (
+    REPLICA_INTERVAL,
+    REPLICA_INTERVAL_PATH,
+    SETTINGS,
+    SIZES,
+    Generated,
+    ValueKey,
+    is_fixed,
+    is_owned,
+    kind_at,
+)
 from designer.model.tiers import tier_groups
 from designer.model.value_kind import ValueKind
 from designer.planning.extent import inter_site_links
@@ -76,6 +86,8 @@ class FieldState:
     def automatic_command(self) -> Command:
         """Return the one undo step that makes the field automatic wherever it is set."""
         design = self.design
+        if self.path == REPLICA_INTERVAL_PATH:
+            return MakeAutomatic(design.id, (REPLICA_INTERVAL,))
         if self.path == _ARRAY_CAPACITY:
             cleared = [(array_id, self.path, None) for array_id in self.set_ids]
             released = [(array_id, "set_values", ()) for array_id in self.set_ids]
@@ -96,6 +108,8 @@ class FieldState:
 
 def field_state(project: Project, design: Design, elements: Sequence[Element], path: str) -> FieldState | None:
     """Return None for a field whose value the program does not generate, such as a name."""
+    if path == REPLICA_INTERVAL_PATH:
+        return _interval_state(design)
     if not elements or not all(_is_generated(design, element, path) for element in elements):
         return None
     if not design.records_set_values:
@@ -108,6 +122,14 @@ def field_state(project: Project, design: Design, elements: Sequence[Element], p
         for shown in (element, *routes):
             states[shown.id] = _state_of(shown, path)
     return FieldState(design, path, states)
+
+
+def _interval_state(design: Design) -> FieldState | None:
+    if not design.generated_settings:
+        return None
+    (settings,) = design.generated_settings
+    state = ValueState.SET if is_fixed(settings, ValueKind.INTERVAL) else ValueState.AUTOMATIC
+    return FieldState(design, REPLICA_INTERVAL_PATH, {settings.id: state})
 
 
 def _is_generated(design: Design, element: Element, path: str) -> bool:
