@@ -17,6 +17,10 @@ _Lacks = dict[str, frozenset[NetworkRole]]
 def with_fitting_hosts(before: Design, design: Design) -> Design:
     """Strip single hosts, and equip the nodes of a site that has gained a cluster or an array since ``before``."""
     had, lacks = _lacks(before), _lacks(design)
+    if had:
+        # Beside a single host, a site without nodes kept no network in use.
+        empty_sites = (site.id for site in before.sites if not before.nodes_in(site.id))
+        had = {**had, **dict.fromkeys(empty_sites, _OF_CLUSTER | {NetworkRole.ISCSI})}
     grown = {site for site, roles in had.items() if not roles <= lacks.get(site, frozenset())}
     grown &= {node.site for node in design.nodes}
     fitted = _equipped(design, grown) if grown else design
