@@ -31,7 +31,7 @@ from designer.planning.extent import inter_site_links, oldest_era
 from designer.planning.sizing.distance import exceeds_one_location, is_latency_assumed, site_distance_km
 from designer.planning.storage_choice import runs_on, storage_choice_of
 from designer.storage.capacity.usage import fullest_volume
-from designer.storage.racks import SiteText, worded_for
+from designer.storage.racks import SiteText, rack_links, worded_for
 from designer.storage.selection import protected_volumes
 from designer.topology.carriers import carried_links
 
@@ -362,7 +362,7 @@ def _latency_limits(design: Design) -> Iterator[TargetCheck]:
     """Compare the slowest link that carries synchronous copies with each product's limit."""
     mirrored = [lun for lun in protected_volumes(design) if lun.mode is ReplicationMode.SYNC]
     for product in products_of(design):
-        links = design.network_links if product.protocol is None else carried_links(design)
+        links = rack_links(design) if product.protocol is None else carried_links(design)
         limit = product.max_rtt_us
         is_mirroring = any(product_of(design, lun) == product for lun in mirrored)
         if limit is None or not links or not is_mirroring:

@@ -71,7 +71,8 @@ _EXISTING = "(existing)"
 class _Item:
     """One row of the bill. ``subject`` finds its cost: an element id, a licensed product or a kind of part.
 
-    Where several rows have one subject, ``share`` is this row's part of its cost.
+    Where several rows have one subject, ``share`` is this row's part of its cost. Where several parts have one, as a
+    single host and its disks do, ``kind`` tells them apart.
     """
 
     count: int
@@ -79,6 +80,10 @@ class _Item:
     where: Text
     subject: str | None = None
     share: float = 1
+    kind: str | None = None
+
+    def is_row_of(self, part: BomItem) -> bool:
+        return self.subject in (*part.subjects, part.kind) and self.kind in {None, part.kind}
 
     def existing_if(self, owned: bool) -> "_Item":  # noqa: FBT001 - reads as a condition
         return _Item(self.count, marked_existing(self.what), self.where, _EXISTING) if owned else self
@@ -124,7 +129,7 @@ def bill_list(design: Design, prices: PriceList) -> Table:
 
     for title, items in _groups(design, cost) if design.nodes or design.arrays else ():
         for item in items:
-            priced, count = _priced(cost, item.subject), item.count or 1
+            priced, count = _priced(cost, item), item.count or 1
             once, yearly, amount = _shares(item, priced)
             each = money_text(once / count, currency) if priced or item.subject == _EXISTING else ""
             annual = money_text(yearly / count, currency) if yearly else ""
@@ -174,7 +179,7 @@ def left_out_text(design: Design, cost: CostFigure | None) -> Message:
     items = left_out_of(design, cost)
     if may_list_more(design, cost):
         return msg("Not included, unless the bill has an item for them: {items}.", items=items)
-    if _priced(cost, OTHER):
+    if cost is not None and any(priced.part.kind == OTHER for priced in cost.parts):
         return msg("The bill has no item for {items}.", items=items)
     return msg("The bill leaves out {items}.", items=items)
 
@@ -198,7 +203,7 @@ def _row(item: _Item, cost: CostFigure | None) -> Row:
     cells: tuple[Cell | Text, ...] = (str(item.count) if item.count else "", _what(item, cost), item.where)
     if cost is None:
         return cells
-    priced = _priced(cost, item.subject)
+    priced = _priced(cost, item)
     return (*cells, *(text if priced else Cell("–") for text in _amounts(cost, *_shares(item, priced))))
 
 
@@ -215,13 +220,13 @@ def _amounts(cost: CostFigure, once: float, yearly: float, total: float) -> tupl
 
 
 def _what(item: _Item, cost: CostFigure | None) -> Text:
-    parts = (priced.part for priced in (() if cost is None else cost.parts) if priced.is_to_check)
-    return marked_to_check(item.what) if any(item.subject in (*p.subjects, p.kind) for p in parts) else item.what
+    priced = _priced(cost, item)
+    return marked_to_check(item.what) if priced is not None and priced.is_to_check else item.what
 
 
-def _priced(cost: CostFigure | None, subject: str | None) -> PartCost | None:
+def _priced(cost: CostFigure | None, item: _Item) -> PartCost | None:
     parts = () if cost is None else cost.parts
-    return next((item for item in parts if subject in (*item.part.subjects, item.part.kind)), None)
+    return next((priced for priced in parts if item.is_row_of(priced.part)), None)
 
 
 def _equipment(design: Design, parts: Iterable[BomItem]) -> Iterator[_Item]:
@@ -229,7 +234,7 @@ def _equipment(design: Design, parts: Iterable[BomItem]) -> Iterator[_Item]:
     for part in parts:
         sites = Counter(part.sites or (site_by_id[key] for key in part.subjects))
         subject = part.subjects[0] if part.subjects else part.kind
-        yield _Item(part.count, part.title, _counted_places(design, sites), subject).existing_if(part.owned)
+        yield _Item(part.count, part.title, _counted_places(design, sites), subject, kind=part.kind).existing_if(part.owned)
 
 
 def _witness(design: Design) -> Iterator[_Item]:
@@ -337,7 +342,7 @@ def _boxes(design: Design) -> Iterator[_Item]:
 
 
 def _other_costs(cost: CostFigure | None) -> Iterator[_Item]:
-    if _priced(cost, OTHER):
+    if cost is not None and any(priced.part.kind == OTHER for priced in cost.parts):
         yield _Item(0, msg("Lump sum"), "", OTHER)
     yield from (_Item(1, item.part.title, "", item.part.kind) for item in (cost.named if cost else ()))
 
