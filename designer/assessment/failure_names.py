@@ -11,7 +11,7 @@ from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, failing
 from designer.storage.racks import SiteText, worded_for
-from designer.topology.carriers import is_on_routes
+from designer.topology.carriers import is_cut_with_routes
 
 Event = tuple[Instant, ...]
 
@@ -172,7 +172,7 @@ def _parts_at(design: Design, instant: Instant) -> tuple[PartClass, ...]:
     routes = set(failing(design.network_links))
     if routes and routes <= set(instant):
         takes_replication = counts.pop(PartClass.REPLICATION, 0) or (
-            len(routes) > 1 and all(is_on_routes(design, link) for link in design.replication_links)
+            len(routes) > 1 and all(is_cut_with_routes(design, link) for link in design.replication_links)
         )
         counts[PartClass.ROUTE if len(routes) > 1 else PartClass.LAN] -= len(routes)
         counts[PartClass.ALL_LINKS if takes_replication else PartClass.ROUTES if len(routes) > 1 else PartClass.LAN] = 1

@@ -36,6 +36,12 @@ def is_on_routes(design: Design, link: ReplicationLink) -> bool:
     return bool(design.switches and carriers_of(design, link))
 
 
+def is_cut_with_routes(design: Design, link: ReplicationLink) -> bool:
+    """Whether nothing of the link is left without the routes. Fibre Channel host paths have circuits of their own."""
+    has_host_circuits = not design.uses_iscsi and any(path.carried_by == link.id for path in design.san_links)
+    return is_on_routes(design, link) and not has_host_circuits
+
+
 def is_between_fabrics(design: Design, link: ReplicationLink) -> bool:
     """Whether the link's paths are inter-switch links between the Fibre Channel switches of two sites."""
     return link.protocol in _FIBRE_CHANNEL and _has_own_circuits(design, link)

@@ -9,7 +9,7 @@ from designer.model.products import mediator_of
 from designer.model.site import SiteRole
 from designer.replica.clusters import each_cluster
 from designer.storage.lookup import kind_of
-from designer.topology.carriers import is_on_routes
+from designer.topology.carriers import is_cut_with_routes
 
 
 def node_pairs(design: Design) -> dict[str, tuple[Node, Node]]:
@@ -126,7 +126,7 @@ def _third_site_events(design: Design, primary: str) -> Iterator[str]:
 def _link_events(design: Design) -> Iterator[str]:
     replication = _together(link.id for link in design.replication_links)
     lan = _together(link.id for link in design.network_links)
-    is_apart = not all(is_on_routes(design, link) for link in design.replication_links)
+    is_apart = not all(is_cut_with_routes(design, link) for link in design.replication_links)
     witness = "witness" if design.witness is not None else ""
     if replication:
         yield replication

@@ -62,13 +62,10 @@ def _on_switches(design: Design, losses: Instant) -> Iterator[Message]:
     elif loss.kind in {LossKind.PATH, LossKind.FABRIC}:
         yield from _disable(design, _host_paths(design, loss))
     elif loss.kind in {LossKind.LINK, LossKind.ROUTE}:
-        on_routes = [link for link in design.replication_links if is_on_routes(design, link)]
-        cut_off = {link.id for link in on_routes if all(route.id in links for route in carriers_of(design, link))}
-        # The hosts' inter-switch links take the replication's way, and so are cut with its routes.
-        down = {*links, *cut_off}
-        yield from _disable(design, lambda cable: cable.use in BETWEEN_SITES and cable.link in down)
-        for link in on_routes:
-            if link.id in links and link.id not in cut_off:
+        yield from _disable(design, lambda cable: cable.use in BETWEEN_SITES and cable.link in links)
+        for link in design.replication_links:
+            is_cut = all(route.id in links for route in carriers_of(design, link))
+            if link.id in links and is_on_routes(design, link) and not is_cut:
                 yield _stop_replication(design, link)
 
 

@@ -32,7 +32,7 @@ from designer.runbook.acceptance.timed_restore import timed_restores
 from designer.runbook.recovery import recovery_procedures
 from designer.runbook.tiers import backup_names
 from designer.storage.racks import has_racks
-from designer.topology.carriers import carriers_of
+from designer.topology.carriers import is_cut_with_routes
 
 MIGRATION = "migration"
 """The event of the live migration test."""
@@ -131,7 +131,7 @@ def tested_events(design: Design, events: Sequence[str]) -> Iterator[str]:
         return min(cutting, key=lambda event: event.count("+"), default=None)
 
     lan = {link.id for link in design.network_links}
-    own = {link.id for link in design.replication_links if not carriers_of(design, link)}
+    own = {link.id for link in design.replication_links if not is_cut_with_routes(design, link)}
     drives = {"" if has_racks(design) else node.site: f"drive:{node.id}" for node in reversed(design.pool_nodes)}
     further = {simplest_cut(lan), simplest_cut(lan | own), *drives.values()}
     for event, losses in instants.items():

@@ -234,7 +234,9 @@ def _equipment(design: Design, parts: Iterable[BomItem]) -> Iterator[_Item]:
     for part in parts:
         sites = Counter(part.sites or (site_by_id[key] for key in part.subjects))
         subject = part.subjects[0] if part.subjects else part.kind
-        yield _Item(part.count, part.title, _counted_places(design, sites), subject, kind=part.kind).existing_if(part.owned)
+        yield _Item(part.count, part.title, _counted_places(design, sites), subject, kind=part.kind).existing_if(
+            part.owned
+        )
 
 
 def _witness(design: Design) -> Iterator[_Item]:
