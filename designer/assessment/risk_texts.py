@@ -24,6 +24,10 @@ _ONLY_IN_RACE = SiteText(
     msg("This happens only if the wrong site wins the race for the witness."),
     msg("This happens only if the wrong rack wins the race for the witness."),
 )
+_WORSE_IN_RACE = SiteText(
+    msg("That is the worse case; the result depends on which site wins the race for the witness."),
+    msg("That is the worse case; the result depends on which rack wins the race for the witness."),
+)
 _DATA_LOSSES = {
     DataLoss.SECONDS: msg("The last seconds of writes can be lost."),
     DataLoss.SINCE_SUSPEND: msg("Writes since replication stopped are lost."),
@@ -82,8 +86,7 @@ def _harm(design: Design, failure: FailureClass) -> Message:
         told.extend(_also_down(most_off))
 
     restarts = _recoveries(design, worst.gravest) if worst.gravest.is_automatic else ()
-    race = worded_for(_ONLY_IN_RACE, design) if _needs_lost_race(worst) else None
-    harm = sentences(*restarts, *told, race)
+    harm = sentences(*restarts, *told, _race_condition(design, worst))
 
     others: dict[Cause, Message] = {}
     for example in failure.examples:
@@ -118,8 +121,11 @@ def consequence(design: Design, worst: WorstCase) -> Message:
     # VMs that stay off as planned in another failure of the class must not seem to add to this one's counts.
     counted = _most_off(worst)
     left_out = left_out_text(counted if counted.by_tier else worst.gravest)
-    race = worded_for(_ONLY_IN_RACE, design) if _needs_lost_race(worst) else None
-    return sentences(outage, _data_loss(worst), left_out, race)
+    race = _race_condition(design, worst)
+    if _needs_lost_race(worst):
+        return sentences(outage, _data_loss(worst), left_out, race)
+    # Both endings do harm. The VMs are counted for the worse one, but data may be lost in either.
+    return sentences(outage, race if outage else None, _data_loss(worst), left_out)
 
 
 def left_out_text(effect: Effect) -> Message | None:
@@ -133,6 +139,15 @@ def _most_off(worst: WorstCase) -> Effect:
         return len(effect.left_off) - effect.left_off_from_backup, len(effect.left_off), effect.down_count
 
     return max(worst.effects, key=counts)
+
+
+def _race_condition(design: Design, worst: WorstCase) -> Message | None:
+    """Say that the harm is that of one ending, if a race for the witness decides every harmful failure."""
+    if _needs_lost_race(worst):
+        return worded_for(_ONLY_IN_RACE, design)
+    if all(effect.is_race for effect in worst.effects if effect.is_harmful):
+        return worded_for(_WORSE_IN_RACE, design)
+    return None
 
 
 def _needs_lost_race(worst: WorstCase) -> bool:
@@ -187,7 +202,8 @@ def _off_and_waiting(design: Design, worst: WorstCase) -> Message:
         counts.append(
             msg_n("{n} VM that relies on backup stays off.", "{n} VMs that rely on backup stay off.", from_backup)
         )
-    if from_backup and not protected and effect.moved_count and not effect.waiting_count:
+    others_restart = effect.moved_count and not protected and not effect.waiting_count
+    if from_backup and others_restart and not effect.is_race:  # the other ending restarts other VMs
         counts.append(worded_for(_restart(effect.moved_count, is_on_site=False), design))
     return sentences(*counts, *_also_down(effect))
 

@@ -11,6 +11,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import open_errors_text
 from designer.assessment.drawbacks import drawbacks
 from designer.base.texts import Message, capitalised, msg, sentences
+from designer.comparison.proposal.start import product_of
 from designer.costs.bill import EACH_YEAR, PURCHASE, money_text
 from designer.report.chapter import Chapter
 from designer.report.content import (
@@ -31,6 +32,7 @@ from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import risks_headline
 from designer.report.sections.story.price import indicative_budget
+from designer.report.sections.story.storage_reason import storage_sentence
 from designer.report.sections.story.told_risks import told_risks
 from designer.report.sections.story.variant_figures import (
     VariantFigures,
@@ -81,8 +83,11 @@ def _argument(advice: ClientAdvice, given_reasons: tuple[Text, ...]) -> Message:
 
 def _diagram(evidence: Evidence) -> Iterator[Figure]:
     design = evidence.chosen.design
-    if design.nodes:
-        yield overview_figure(evidence.chosen, msg("Variant {label}", label=design.label), _DIAGRAM_HEIGHT)
+    if not design.nodes:
+        return
+    product = product_of(design)
+    caption = storage_sentence(design, product) if product else msg("Variant {label}", label=design.label)
+    yield overview_figure(evidence.chosen, caption, _DIAGRAM_HEIGHT)
 
 
 def _variants(advice: ClientAdvice, *, names_errors: bool) -> Iterator[Table]:

@@ -61,7 +61,7 @@ def backup_text(variant: Assessment) -> Message | None:
     if groups and (restore := _worst_restore(variant, groups)):
         figures = restore.loss_note
         if restore.is_possible:
-            figures = msg("{first}; {second}", first=restore.last.time_text, second=figures)
+            figures = msg("a restore takes {time}; {loss}", time=restore.last.time_text, loss=figures)
         return msg_n(
             "{n} VM ({tiers}) relies on backup: {figures}.",
             "{n} VMs ({tiers}) rely on backup: {figures}.",

@@ -11,6 +11,7 @@ from designer.assessment.hardware import ServerLot
 from designer.base.grouping import group_by
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.base.units import gib_text, memory_text
+from designer.comparison.proposal.start import product_of
 from designer.costs.bill import excluded_text
 from designer.costs.parts import listed_parts
 from designer.drawing.graphics.geometry import Rect
@@ -22,6 +23,7 @@ from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import decision_headline, risks_headline
 from designer.report.sections.story.implementation import phase_names
 from designer.report.sections.story.price import price_sentence
+from designer.report.sections.story.storage_reason import storage_sentence
 from designer.report.sections.story.told_risks import told_risks
 from designer.report.slides.deck import BODY_BOX, Slide, SlideText, SlideTopic
 from designer.report.slides.fitting import least_text_height
@@ -120,6 +122,8 @@ def _equipment(chosen: Assessment) -> Iterator[Message]:
         for gib, count in capacities.items()
     ]
     yield msg("The design has {items}.", items=(*servers, *arrays))
+    if product := product_of(design):
+        yield storage_sentence(design, product)
     to_order = [order for order in circuit_orders(design) if not order.owned]
     alike = group_by(to_order, lambda order: (order.kind, order.rate_mbit))
     if circuits := tuple(circuits_text(orders) for orders in alike.values()):

@@ -121,8 +121,8 @@ def _protection(design: Design, moves: Sequence[VmMove]) -> Iterator[Message]:
         )
     if single_copy_count:
         yield msg_n(
-            "{n} VM relies on backup alone, and does not wait for the link.",
-            "{n} VMs rely on backup alone, and do not wait for the link.",
+            "{n} VM relies on backup alone, so its disks are not copied to the other site.",
+            "{n} VMs rely on backup alone, so their disks are not copied to the other site.",
             single_copy_count,
         )
 

@@ -42,7 +42,7 @@ def storage_reason(evidence: Evidence) -> Message | None:
             rivals.append(variant.assessment)
 
     constraint = _constraint(chosen.design, product)
-    parts = [_storage_sentence(chosen.design, product), constraint]
+    parts = [storage_sentence(chosen.design, product), constraint]
     if rivals:
         parts.append(_against_rivals(chosen, rivals))
     if not rivals and not considered:
@@ -57,7 +57,7 @@ def _kind(design: Design, product: StorageProduct) -> AcceptedStorage:
     return AcceptedStorage.S2D if has_own_disks(product, max(counts_of(design))) else storage_of(product)
 
 
-def _storage_sentence(design: Design, product: StorageProduct) -> Message:
+def storage_sentence(design: Design, product: StorageProduct) -> Message:
     storage = _KIND_NAMES[_kind(design, product)]
     if names := writer_of(design).product_names(design):
         return msg("{label} uses {storage}, with {products}.", label=design.label, storage=storage, products=names)
