@@ -26,7 +26,7 @@ from designer.comparison.ranking.order import (
     ranked,
 )
 from designer.comparison.ranking.steps import CostStep, runner_up, step_down, step_up
-from designer.comparison.slower_routes import slower_routes_text
+from designer.comparison.slower_routes import SlowerRoutes, slower_routes
 from designer.model.project import Project
 
 
@@ -75,7 +75,7 @@ class Recommendation:
     ``gives_up`` is that part of the price in which another variant does better.
     ``takeover`` is the change that would make site failover automatic, None if it is impossible or a variant has it.
     ``tied_with`` holds the ids of the equals whose cost does not decide, and ``price_request`` says what would settle
-    that. ``price_warning`` says why the costs may not compare. ``slower_routes`` is for the architect alone.
+    that. ``price_warning`` says why the costs may not compare.
     """
 
     design: str
@@ -92,7 +92,7 @@ class Recommendation:
     assessment: Assessment | None = field(default=None, compare=False, repr=False)
     gives_up: tuple[Message, ...] = ()
     runner_up: CostStep | None = None
-    slower_routes: Message | None = None
+    slower_routes: SlowerRoutes | None = None
 
     @property
     def risks(self) -> tuple[Risk, ...]:
@@ -165,7 +165,7 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
         runner_up=None if first_place.tied_with else runner_up(first, others),
         step_up=step_up(first, others),
         depends_on=conditions_text(first, others),
-        slower_routes=slower_routes_text(as_stated[0]),
+        slower_routes=slower_routes(as_stated[0]),
         assessment=as_stated[0],
     )
 

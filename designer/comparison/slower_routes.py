@@ -1,14 +1,16 @@
 """What the advised least rate of the routes costs, where the calculated load needs far less.
 
 Twelve VMs need about 300 Mbit/s for replication and live migration, but get two routes of 10 Gbit/s, because their own
-traffic is not modelled. That margin can be a third of the total. Whether it is worth its rent is the architect's
-decision, so Compare names the rate that would carry the load, and the saving.
+traffic is not modelled. That margin can be a third of the total. Whether it is worth its rent is for the architect and
+the client to decide, so Compare and the high-level design name the rate that would carry the load, and the saving.
 """
 
 from designer.assessment.assess import Assessment
+from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import rate_text
 from designer.comparison.ranking.order import difference_of
+from designer.costs.difference import CostDifference
 from designer.model.set_values import is_fixed
 from designer.model.value_kind import ValueKind
 from designer.planning.sizing.links import sufficient_route_mbit, with_set_rate
@@ -18,7 +20,37 @@ SLOWER_ROUTES_TITLE = msg("Slower routes would cost less")
 _NOTABLE_PERCENT = 10
 
 
-def slower_routes_text(variant: Assessment) -> Message | None:
+@record
+class SlowerRoutes:
+    """``difference`` is what the variant would cost less with routes of ``sufficient_mbit``."""
+
+    advised_mbit: int
+    sufficient_mbit: int
+    difference: CostDifference
+
+    @property
+    def advice(self) -> Message:
+        """For the architect."""
+        return msg(
+            "The routes have {advised}, which we advise for the VMs' own traffic and a quick resync. Storage and live"
+            " migration need only {sufficient}, at which the variant would cost {difference}. If that is enough for the"
+            " client, type it on the routes.",
+            advised=rate_text(self.advised_mbit),
+            sufficient=rate_text(self.sufficient_mbit),
+            difference=self.difference.text,
+        )
+
+    @property
+    def saving(self) -> Message:
+        """For the client, after the advice to leave room for the VMs' own traffic."""
+        return msg(
+            "If that traffic is low, {rate} would do, and the variant would cost {difference}.",
+            rate=rate_text(self.sufficient_mbit),
+            difference=self.difference.text,
+        )
+
+
+def slower_routes(variant: Assessment) -> SlowerRoutes | None:
     """None unless automatic routes of a lower rate would save a notable share of the total."""
     design = variant.design
     routes = site_links(design)
@@ -34,11 +66,4 @@ def slower_routes_text(variant: Assessment) -> Message | None:
     difference = difference_of(slower, variant)
     if -difference.percent < _NOTABLE_PERCENT:
         return None
-    return msg(
-        "The routes have {advised}, which we advise for the VMs' own traffic and a quick resync. Storage and live"
-        " migration need only {sufficient}, at which the variant would cost {difference}. If that is enough for the"
-        " client, type it on the routes.",
-        advised=rate_text(advised_mbit),
-        sufficient=rate_text(sufficient_mbit),
-        difference=difference.text,
-    )
+    return SlowerRoutes(advised_mbit, sufficient_mbit, difference)

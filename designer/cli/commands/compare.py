@@ -163,7 +163,7 @@ def _document(
             "step_up": _step(recommended.step_up, console),
             "runner_up": _step(recommended.runner_up, console),
             "depends_on": recommended.depends_on and console.text(recommended.depends_on),
-            "slower_routes": recommended.slower_routes and console.text(recommended.slower_routes),
+            "slower_routes": recommended.slower_routes and console.text(recommended.slower_routes.advice),
             "risks": [console.text(risk.sentence) for risk in recommended.risks],
         },
         "suggestion": None
@@ -296,7 +296,7 @@ def _print_recommendation(project: Project, comparison: Comparison | Ranking, co
     for step in recommendation.steps:
         _print_section(step.title, step.text, (), console)
     if recommendation.slower_routes is not None:
-        _print_section(msg("{title}:", title=SLOWER_ROUTES_TITLE), recommendation.slower_routes, (), console)
+        _print_section(msg("{title}:", title=SLOWER_ROUTES_TITLE), recommendation.slower_routes.advice, (), console)
     if recommendation.gives_up:
         _print_section(msg("{title}:", title=msg("What you give up")), sentences(*recommendation.gives_up), (), console)
     if comparison.suggestion is not None:

@@ -133,7 +133,7 @@ def test_without_prices_ten_more_servers_do_not_pay_for_fewer_licences():
 
     assert plain(found.deciding) == (
         "Of those compared, 2+2 is the least costly variant that meets every target, "
-        "even if any one part's price moves by a third."
+        "even if one group of our estimates, such as all servers, is a third off."
     )
     assert plain(found.runner_up.text).startswith("It has 10 servers more and costs about ")
     assert "by our estimate" in plain(found.runner_up.text)

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from designer.assessment.assess import assess
 from designer.assets.translations import translator
-from designer.comparison.slower_routes import slower_routes_text
+from designer.comparison.slower_routes import slower_routes
 from designer.model.project import Project
 from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import build
@@ -25,7 +25,7 @@ def test_a_small_estate_is_told_what_routes_of_one_gigabit_would_save():
     # Two routes for five years, each 9 Gbit/s slower at 1,200 a year, and 5 % more for 20 km.
     saving = 2 * 5 * 9 * 1200 * 1.05
 
-    text = " ".join(translator("en").render(slower_routes_text(variant)).split())
+    text = " ".join(translator("en").render(slower_routes(variant).advice).split())
 
     assert "The routes have 10 Gbit/s" in text
     assert (
@@ -36,9 +36,9 @@ def test_a_small_estate_is_told_what_routes_of_one_gigabit_would_save():
 def test_routes_whose_rate_the_architect_has_set_get_no_advice():
     design = stretched(vms=6)
 
-    assert slower_routes_text(assessed(with_set_rate(design, [route.id for route in design.routes], 10_000))) is None
+    assert slower_routes(assessed(with_set_rate(design, [route.id for route in design.routes], 10_000))) is None
 
 
 def test_routes_that_need_their_rate_get_no_advice():
     # Emptying a site of 80 × 64 GiB in two hours takes over 6 Gbit/s.
-    assert slower_routes_text(assessed(stretched(vms=160, vm_memory_mib=64 * 1024))) is None
+    assert slower_routes(assessed(stretched(vms=160, vm_memory_mib=64 * 1024))) is None

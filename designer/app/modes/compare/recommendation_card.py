@@ -171,7 +171,7 @@ class RecommendationCard(QWidget):
             self._add(recommendation.depends_on)
         if recommendation.slower_routes is not None:
             self._add_head(SLOWER_ROUTES_TITLE)
-            self._add(recommendation.slower_routes)
+            self._add(recommendation.slower_routes.advice)
         if recommendation.gives_up:
             self._add_head(msg("What you give up"))
             self._add(sentences(*recommendation.gives_up))

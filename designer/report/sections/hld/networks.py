@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, sentences
+from designer.comparison.slower_routes import slower_routes
 from designer.help.network_names import vm_network_texts
 from designer.model.design import Design
 from designer.model.products import products_of
@@ -52,7 +53,8 @@ def short_networks_section(assessment: Assessment, view: tuple[Block, ...] = ())
     guides = [text for product in products_of(design) if design.switches for text in texts_for(product).network()]
     note = sentences(*guides) if guides else ""
     table = topics_table(msg("Part"), msg("Design"), topics, note, caption=msg("Routing and addresses"))
-    return Section(msg("Networks"), (opening, *route_rate_blocks(design), *traffic, table, *view))
+    rate = route_rate_blocks(design, slower_routes(assessment))
+    return Section(msg("Networks"), (opening, *rate, *traffic, table, *view))
 
 
 def _switching(design: Design) -> Iterator[Message]:
