@@ -30,11 +30,11 @@ class SlowerRoutes:
 
     @property
     def advice(self) -> Message:
-        """For the architect."""
+        """For Compare."""
         return msg(
             "The routes have {advised}, which we advise for the VMs' own traffic and a quick resync. Storage and live"
-            " migration need only {sufficient}, at which the variant would cost {difference}. If that is enough for the"
-            " client, type it on the routes.",
+            " migration need only {sufficient}, at which the variant would cost {difference}. A rate that is typed on a"
+            " route replaces the advised one.",
             advised=rate_text(self.advised_mbit),
             sufficient=rate_text(self.sufficient_mbit),
             difference=self.difference.text,
@@ -42,7 +42,7 @@ class SlowerRoutes:
 
     @property
     def saving(self) -> Message:
-        """For the client, after the advice to leave room for the VMs' own traffic."""
+        """For the document, after the advice to leave room for the VMs' own traffic."""
         return msg(
             "If that traffic is low, {rate} would do, and the variant would cost {difference}.",
             rate=rate_text(self.sufficient_mbit),

@@ -111,4 +111,4 @@ def lost_prices_text(before: Project, after: Project, design_ids: Iterable[str])
     if not lost:
         return None
     groups = tuple(dict.fromkeys(GROUP_NAMES[price.part.group] for price in lost))
-    return msg("The quotation for the {parts} no longer applies.", parts=groups)
+    return msg("The quotation no longer applies to the changed {parts}.", parts=groups)

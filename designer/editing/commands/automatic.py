@@ -44,7 +44,7 @@ class MakeAutomatic(DesignCommand):
 
 
 def _with_usual_cpu_settings(node: Node, kinds: Collection[ValueKind]) -> Node:
-    """Generating replaces no unusual CPU family and never turns compatibility off, since an import may state them."""
+    """Generating replaces no unusual CPU family, since an import may state it. Compatibility starts from off."""
     if ValueKind.CPU_FAMILY in kinds and not node.owned:
         family = hardware_of(node.hardware_era).cpu_family
         node = node.evolve(cpu_vendor=CpuVendor.INTEL, cpu_family=family, cpu_year=None, preset="")

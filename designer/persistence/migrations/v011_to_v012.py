@@ -4,7 +4,8 @@ An issued version now keeps the reliability figures that its results rest on. An
 
 A VM's node is now automatic or set. It is set in a design whose nodes are the hosts of the imported inventory.
 
-So is the replication interval of two clusters. It is set unless it is the default.
+So is the replication interval of two clusters. It is set unless it is the default. Likewise, processor
+compatibility mode is set wherever it is on.
 """
 
 from typing import Any
@@ -23,10 +24,17 @@ def upgrade(document: dict[str, Any]) -> dict[str, Any]:
                 vm["set_values"] = ["node"]
     for holder in (document, *document.get("kept_baselines", ())):
         for design in holder.get("designs", ()):
-            replica = design.get("cluster", {}).get("replica") or {}
-            if replica.get("interval_s", _DEFAULT_INTERVAL_S) != _DEFAULT_INTERVAL_S:
-                replica["set_values"] = ["interval"]
+            _mark_chosen_settings(design)
     return document
+
+
+def _mark_chosen_settings(design: dict[str, Any]) -> None:
+    replica = design.get("cluster", {}).get("replica") or {}
+    if replica.get("interval_s", _DEFAULT_INTERVAL_S) != _DEFAULT_INTERVAL_S:
+        replica["set_values"] = ["interval"]
+    for node in design.get("nodes", ()):
+        if node.get("processor_compatibility") is True:
+            node["set_values"] = [*node.get("set_values", ()), "processor-compatibility"]
 
 
 def _short(host_name: str) -> str:

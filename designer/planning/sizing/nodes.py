@@ -176,11 +176,12 @@ def _with_compatible_cpus(design: Design) -> Design:
         owned = [node for node in cluster.nodes if node.owned]
         if any(cpu_order(node, other) is not CpuOrder.SAME for node in owned for other in cluster.nodes):
             mixed |= cluster.node_ids
-    if not mixed:
-        return design
-    automatic = [node for node in map(design.node, mixed) if not is_fixed(node, ValueKind.COMPATIBILITY)]
-    compatible = [node.evolve(processor_compatibility=True) for node in automatic]
-    return design.evolve(nodes=replace_by_id(design.nodes, *compatible))
+    changed = []
+    for node in design.nodes:
+        is_needed = node.id in mixed
+        if node.processor_compatibility != is_needed and not is_fixed(node, ValueKind.COMPATIBILITY):
+            changed.append(node.evolve(processor_compatibility=is_needed))
+    return design.evolve(nodes=replace_by_id(design.nodes, *changed)) if changed else design
 
 
 def _with_one_cpu_family(nodes: Sequence[Node]) -> list[Node]:

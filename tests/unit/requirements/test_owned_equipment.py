@@ -95,3 +95,12 @@ def test_vms_can_migrate_between_owned_and_new_servers(family: str, *, is_needed
     design = project.design("stretched")
     assert {node.processor_compatibility for node in design.nodes} == {is_needed}
     assert not found(design, "MG02")
+
+
+def test_compatibility_mode_ends_with_the_owned_server_that_needed_it() -> None:
+    mixed = edited(unnamed(), SetOwnedEquipment("stretched", (server(cpu_family="Xeon Gold 6226"),)))
+
+    all_new = edited(mixed, SetOwnedEquipment("stretched", ()))
+
+    assert all(node.processor_compatibility for node in mixed.design("stretched").nodes)
+    assert not any(node.processor_compatibility for node in all_new.design("stretched").nodes)

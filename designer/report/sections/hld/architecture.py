@@ -76,6 +76,9 @@ def _defaults(variant: AnalysedDesign) -> Iterator[Topic]:
     design, assessment = variant.design, variant.assessment
     if real_clusters(design) and (changed := (*assessment.settings, *operating_settings(design))):
         yield msg("Changed defaults"), lines(*map(_setting, changed))
+    if any(node.processor_compatibility for node in design.nodes):
+        why = msg("On, so that VMs can migrate between CPU generations. It hides the newer instructions from them.")
+        yield msg("Processor compatibility"), why
 
 
 def _setting(setting: ChangedSetting) -> Message:

@@ -42,10 +42,10 @@ def current_state_section(estate: EstateSummary | None, removed: Message | None 
     if any(system.name for system in estate.systems):
         blocks.append(_systems(estate))
     left_out = tuple(_left_out(entry.reason, entry.vms) for entry in estate.left_out if entry.vms)
-    if removed:
-        left_out += (removed,)
     if left_out:
         blocks += [Paragraph(msg("The design does not include:")), Bullets(left_out)]
+    if removed:
+        blocks.append(Paragraph(removed))
     return Section(msg("Current state"), tuple(blocks))
 
 

@@ -16,7 +16,7 @@ from designer.report.evidence import Evidence
 
 def price_sentence(evidence: Evidence) -> Message:
     price = _billed_price(evidence.chosen.assessment) or indicative_budget(evidence)
-    return price or msg("The price follows from quotations.")
+    return price or msg("The price awaits the suppliers' quotations.")
 
 
 def indicative_budget(evidence: Evidence) -> Message | None:

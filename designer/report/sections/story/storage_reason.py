@@ -47,8 +47,10 @@ def storage_reason(evidence: Evidence) -> Message | None:
         parts.append(_against_rivals(chosen, rivals))
     if not rivals and not considered:
         parts.append(msg("No other storage product was assessed."))
-    elif len(kinds) == 1:
-        parts.append(msg("No other kind of storage was assessed."))
+    elif kinds == {AcceptedStorage.ARRAYS}:
+        parts.append(msg("Storage without arrays was not assessed."))
+    elif kinds == {AcceptedStorage.S2D}:
+        parts.append(msg("Arrays were not assessed."))
     return sentences(*parts)
 
 

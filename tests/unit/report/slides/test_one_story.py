@@ -133,7 +133,7 @@ def test_an_estimate_is_never_an_amount_on_a_slide():
     slides = slides_of("three-variants").values()
 
     assert [slide.topic for slide in slides if "EUR" in body(slide) + " ".join(slide.notes)] == []
-    assert "The price follows from quotations." in body(slides_of("three-variants")[SlideTopic.DECISION])
+    assert "The price awaits the suppliers' quotations." in body(slides_of("three-variants")[SlideTopic.DECISION])
 
 
 def test_a_partly_priced_design_gives_no_partial_sum():
@@ -143,7 +143,7 @@ def test_a_partly_priced_design_gives_no_partial_sum():
     decision = body(slides_for(priced)[SlideTopic.DECISION])
 
     assert "30,000" not in decision
-    assert "The price follows from quotations." in decision
+    assert "The price awaits the suppliers' quotations." in decision
 
 
 def test_one_variant_at_one_site_has_neither_options_nor_a_migration():

@@ -76,8 +76,8 @@ class PriceDialog(Dialog):
         close = secondary_button(context, msg_in("action", "Close"), self.reject)
         hint = msg(
             "A price applies to that kind of part in every variant; the variants' columns show the quantities. "
-            "An empty cell is estimated, and marked ≈. Typing replaces that cell only, and 0 means free. "
-            "A price can be monthly: 900/month. You can paste a column from a spreadsheet."
+            "An empty cell is estimated, and marked ≈. Typing replaces that cell only, so enter the yearly cost too; "
+            "0 means free. A price can be monthly: 900/month. You can paste a column from a spreadsheet."
         )
         note = hint_label(context, hint)
         for label in (self.rate_request, self.error_label, self.reading, note):

@@ -254,8 +254,6 @@ def _remark(row: PriceRow) -> Message | None:
         return row.not_counted
     if not any(row.counts) and row.price.is_entered:
         return msg("No variant has this part now. Its price corrects the estimates until you delete it.")
-    if row.price.once is not None and row.estimate is not None and row.estimate.yearly:
-        return msg("Enter the yearly cost too: its estimate does not follow the purchase price.")
     factors = []
     for column, factor in row.factors:
         if round(factor, 2) == 1:
