@@ -70,9 +70,9 @@ def _on_switches(design: Design, losses: Instant) -> Iterator[Message]:
 
 
 def _host_paths(design: Design, loss: Loss) -> Callable[[Cable], bool]:
-    """Select the host ports of a site's nodes and arrays, on its first fabric or on all.
+    """Select the host ports of a site's nodes and arrays on its first fabric, or those of its nodes on all.
 
-    An array with the only copy of a volume stays connected if the other site's nodes carry that volume's I/O.
+    When the nodes lose all paths, their array stays connected: the other site's nodes may carry their I/O to it.
     """
     is_one = loss.kind is LossKind.PATH
     networks = {network.id for network in iscsi_networks(design)[: 1 if is_one else None]}
@@ -81,10 +81,9 @@ def _host_paths(design: Design, loss: Loss) -> Callable[[Cable], bool]:
         for port in san_ports(design)
         if port.kind is not PortKind.REPLICATION and (port.fabric == FABRICS[0] or not is_one)
     }
-    devices = {device.id for device in design.nodes_in(loss.id) + design.arrays_in(loss.id)}
-    if not is_one:
-        reached = {link.array for link in design.san_links if link.node not in devices}
-        devices -= reached.intersection(lun.r1.array for lun in design.luns if lun.r2 is None)
+    devices = {node.id for node in design.nodes_in(loss.id)}
+    if is_one:
+        devices |= {array.id for array in design.arrays_in(loss.id)}
     return lambda cable: (
         cable.a.element in devices
         and ((cable.a.element, cable.a.port) in ports or not networks.isdisjoint(cable.networks))

@@ -1,6 +1,6 @@
 """Checklists from the address plan: proposals to confirm, router interfaces, routes and the addresses of devices."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from designer.base.texts import Message, msg, sentences
 from designer.model.addresses import Address, Subnet
@@ -102,8 +102,23 @@ def address_points(design: Design, owner: str) -> Iterator[Message]:
     """Yield the addresses of an array, the witness or the mediator."""
     plan = address_plan(design) if design.switches else None
     if plan is not None:
-        own = (device for device in plan.devices if device.owner == owner)
+        own = [device for device in plan.devices if device.owner == owner]
         yield from merged((_name(design, device), _device(plan, device)) for device in own)
+        if owner not in {array.id for array in design.arrays}:
+            yield from _uncabled_points(design, own)
+
+
+def _uncabled_points(design: Design, devices: Iterable[DeviceAddress]) -> Iterator[Message]:
+    """The server of a witness or mediator at one of the sites is the client's, so the design has no cable for it."""
+    for device in devices:
+        switches = design.switches_in(device.site) if device.site else ()
+        if switches and device.network and device.network.vlan:
+            yield msg(
+                "If its server is not on VLAN {vlan} yet, cable it to a free access port of that VLAN on {switch}. "
+                "The cable schedule and the bill do not include this.",
+                vlan=str(device.network.vlan),
+                switch=switches[0].name,
+            )
 
 
 def _name(design: Design, device: DeviceAddress) -> Message | str:

@@ -105,11 +105,11 @@ def test_each_tier_passes_by_its_own_targets_and_loses_no_more_than_expected():
     )
 
 
-@pytest.mark.parametrize(("site", "ports"), [("site-p", "1–3"), ("site-s", "1–5")])
-def test_the_fabric_test_leaves_an_array_with_the_only_copy_connected(site, ports):
-    """Three nodes take ports 1 to 3, and the array 4 and 5. Only the primary array has volumes without a mirror."""
+@pytest.mark.parametrize("site", ["site-p", "site-s"])
+def test_the_fabric_test_leaves_the_array_connected_for_the_other_site(site):
+    """Three nodes take ports 1 to 3, and the array 4 and 5."""
     design = sample_project("stretch-or-replicate").design("three-plus-three")
 
     method = " ".join(str(fault_method(design, *parse_target(f"fabric:{site}", design))).split())
 
-    assert re.findall(r"ports (\S+)", method) == [ports, ports]
+    assert re.findall(r"ports (\S+)", method) == ["1–3", "1–3"]
