@@ -8,6 +8,7 @@ from designer.analysis.lookups import ordered_gib
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import open_errors_text
 from designer.assessment.hardware import ServerLot
+from designer.backup.plan import backup_plan
 from designer.base.grouping import group_by
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.base.units import gib_text, memory_text
@@ -121,7 +122,10 @@ def _equipment(chosen: Assessment) -> Iterator[Message]:
         msg_n("{n} array ({size})", "{n} arrays ({size} each)", count, size=gib_text(gib))
         for gib, count in capacities.items()
     ]
-    yield msg("The design has {items}.", items=(*servers, *arrays))
+    items = [*servers, *arrays]
+    if plan := backup_plan(design):
+        items.append(msg_n("{n} backup repository", "{n} backup repositories", len(plan.repositories)))
+    yield msg("The design has {items}.", items=tuple(items))
     if product := product_of(design):
         yield storage_sentence(design, product)
     to_order = [order for order in circuit_orders(design) if not order.owned]

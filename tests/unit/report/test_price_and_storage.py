@@ -6,9 +6,11 @@ from dataclasses import replace
 import pytest
 
 from designer.base.texts import ENGLISH
+from designer.cli.main import main
 from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
+from designer.persistence.files import load
 from designer.planning.blueprint import Blueprint, build
 from designer.report.content import texts_in
 from designer.report.evidence import gather
@@ -111,3 +113,16 @@ def test_the_slide_has_the_options_in_the_order_of_the_project(dearer_first):
     table = options_slide(ClientAdvice(dearer_first), TYPESETTER).parts[0]
 
     assert [cell.text for cell in table.rows[0][1:]] == ["2+1", "1+1"]
+
+
+@pytest.mark.slow
+def test_a_tied_product_is_said_to_cost_about_the_same_and_never_less(tmp_path):
+    """On equal servers and arrays, active-active costs more than Storage Replica only by its mediator."""
+    path = str(tmp_path / "a.geocluster")
+    products = ["--storage", "storage-replica,active-active", "--san", "iscsi"]
+    main(["new", path, "--nodes", "2+2,2+2", *products, "--era", "2025", "--witness", "third"])
+
+    reason = ENGLISH.render(storage_reason(gather(load(path), ENGLISH, BundledRuler())))
+
+    assert "at a similar cost" in reason
+    assert "lower cost" not in reason

@@ -205,7 +205,7 @@ def _tier_rows(design: Design, title: Text, restore: Restore) -> Iterator[Row]:
 
 def _replacement_note(policy: BackupPolicy) -> Message:
     if policy.replacement_wait_s is None:
-        return msg("“Replacement” is the wait for hardware to restore to, which has not been stated.")
+        return msg("The time to deliver hardware to restore to has not been stated.")
     wait = exact_duration_text(policy.replacement_wait_s * US_PER_S)
     return msg("Where no room is left to restore to, they include {time} for replacement hardware.", time=wait)
 

@@ -7,7 +7,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.comparison.proposal.considered import current_options, products_in
 from designer.comparison.proposal.products import has_own_disks, is_accepted, storage_of
 from designer.comparison.proposal.start import counts_of, product_of
-from designer.comparison.ranking.order import can_be_ranked, difference_of, is_close_call
+from designer.comparison.ranking.order import can_be_ranked, difference_of, is_clearly_cheaper, is_close_call
 from designer.model.design import Design
 from designer.model.equipment import EquipmentKind
 from designer.model.requirements import AcceptedStorage
@@ -80,15 +80,20 @@ def _against_rivals(chosen: Assessment, rivals: Sequence[Assessment]) -> Message
     sound = [rival for rival in rivals if rival.meets_targets]
     if not sound:
         return msg("No variant with other storage or replication meets every target.")
-    contenders = []
+    similar, cheaper = [], []
     for rival in sound:
-        is_clearly_dearer = difference_of(rival, chosen).amount > 0 and not is_close_call(chosen, rival)
-        if not is_clearly_dearer:
-            contenders.append(rival.design.label)
-    if not contenders:
+        if is_clearly_cheaper(rival, chosen):
+            cheaper.append(rival.design.label)
+        elif difference_of(rival, chosen).amount <= 0 or is_close_call(chosen, rival):
+            similar.append(rival.design.label)
+    if not similar and not cheaper:
         return msg("Among these variants, meeting the targets with other storage or replication costs more.")
-    return msg(
-        "Cost is not the reason: with other storage or replication, {labels} would meet the targets "
-        "at a similar or lower cost.",
-        labels=tuple(contenders),
+    at_similar_cost = msg(
+        "{labels} would meet the targets too, with other storage or replication and at a similar cost.",
+        labels=tuple(similar),
     )
+    at_lower_cost = msg(
+        "{labels} would meet the targets too, with other storage or replication and at a lower cost.",
+        labels=tuple(cheaper),
+    )
+    return sentences(at_similar_cost if similar else None, at_lower_cost if cheaper else None)
