@@ -111,7 +111,7 @@ def test_check_leads_to_the_place_and_keeps_what_was_typed(ask, workspace, monke
 @pytest.mark.quick
 def test_the_ticks_are_remembered(qapp, context):
     ticks = DeliverableTicks(context)
-    for key in ("lld", "hld.docx", "runbook"):
+    for key in ("lld", "hld.docx"):
         ticks.buttons[key].click()
 
     assert DeliverableTicks(context).ticked() == {"hld": ["pdf"], "tables": ["xlsx"], "runbook": ["md", "ps1"]}

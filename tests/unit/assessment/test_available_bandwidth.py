@@ -18,6 +18,7 @@ from designer.editing.fixes import fix_for
 from designer.model.backup import SOUND_POLICY
 from designer.model.policy import FailureCase
 from designer.model.project import Project
+from designer.model.set_values import REPLICA_INTERVAL, with_set
 from designer.model.storage.catalogue import ACTIVECLUSTER, HYPER_V_REPLICA, STORAGE_REPLICA
 from designer.model.switch import NetworkLayout
 from designer.planning.generate import generate
@@ -164,7 +165,7 @@ def test_inter_switch_links_take_a_speed_of_the_switches_or_else_gateways(produc
 @pytest.mark.parametrize(("most_mbit", "expected"), [(200, []), (150, ["rpo"])])
 def test_the_longer_rpo_of_a_slower_wan_is_judged(most_mbit, expected):
     """Sending 300 s of 83.9 Mbit/s takes 157 s on 80 % of 200 Mbit/s, and 210 s on 80 % of 150."""
-    design = limited(REPLICA, most_mbit)
+    design = with_set(limited(REPLICA, most_mbit), [REPLICA_INTERVAL])
     component, site = map(design.cluster.recovery_targets, FailureCase)
     cluster = design.cluster.with_recovery_targets(component, replace(site, rpo_s=480))
 

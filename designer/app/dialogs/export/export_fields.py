@@ -12,7 +12,8 @@ from designer.app.widgets.parts import named, restyle
 from designer.base.texts import Message, Translator
 from designer.report.handover.order import Deliverable, offered_formats
 
-_OFF_AT_FIRST = {"slides", "runbook", "diagrams", "animations", "animations.mp4"}
+_OFF_AT_FIRST = {"slides", "diagrams", "animations", "animations.mp4"}
+"""The runbook is ticked, because the low-level design leaves its long commands to the script."""
 
 
 class DeliverableTicks(QWidget):
