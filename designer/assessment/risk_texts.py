@@ -24,10 +24,7 @@ _ONLY_IN_RACE = SiteText(
     msg("This happens only if the wrong site wins the race for the witness."),
     msg("This happens only if the wrong rack wins the race for the witness."),
 )
-_WORSE_IN_RACE = SiteText(
-    msg("That is the worse case; the result depends on which site wins the race for the witness."),
-    msg("That is the worse case; the result depends on which rack wins the race for the witness."),
-)
+_WORSE_IN_RACE = msg("That is the worse case; the result depends on which side wins the race for the witness.")
 _DATA_LOSSES = {
     DataLoss.SECONDS: msg("The last seconds of writes can be lost."),
     DataLoss.SINCE_SUSPEND: msg("Writes since replication stopped are lost."),
@@ -146,7 +143,7 @@ def _race_condition(design: Design, worst: WorstCase) -> Message | None:
     if _needs_lost_race(worst):
         return worded_for(_ONLY_IN_RACE, design)
     if all(effect.is_race for effect in worst.effects if effect.is_harmful):
-        return worded_for(_WORSE_IN_RACE, design)
+        return _WORSE_IN_RACE
     return None
 
 

@@ -8,10 +8,8 @@ from pydantic import ValidationError
 
 from designer.base.errors import IntegrityBroken, ReportFailed
 from designer.base.texts import msg
-from designer.costs.specifications import ArraySpec, specification_of
 from designer.model.project_data.authoring import Template
 from designer.model.project_data.company_template import CompanyTemplate
-from designer.model.project_data.part_kinds import MIRRORING, spelled_kind
 from designer.persistence.codec import MAX_BYTES
 from designer.persistence.files import read_bytes, reason_of, shown_name, write_atomically
 from designer.persistence.validation_errors import validation_message
@@ -50,7 +48,11 @@ def load_company_template(path: str | os.PathLike[str]) -> CompanyTemplate:
     except ValidationError as error:
         raise ReportFailed("template-invalid", validation_message(error, fields, name)) from error
     # A template has no version, but only those after 0.6.0 have this key.
-    return template if "exchange_rate" in fields else _with_mirroring_prices(template)
+    if "exchange_rate" in fields:
+        return template
+    from designer.persistence.migrations.split_prices import with_mirroring_prices  # noqa: PLC0415 - only for older files
+
+    return with_mirroring_prices(template)
 
 
 def save_template(template: Template, path: str | os.PathLike[str]) -> None:
@@ -69,14 +71,3 @@ def save_template(template: Template, path: str | os.PathLike[str]) -> None:
 def _not_a_template(name: str) -> ReportFailed:
     text = msg("The file {name} is not a document template. Choose another file.", name=name)
     return ReportFailed("not-a-template", text)
-
-
-def _with_mirroring_prices(template: CompanyTemplate) -> CompanyTemplate:
-    """Up to 0.6.0, an array had one price with and without active-active replication. It stays that of both."""
-    items = {item.kind: item for item in template.prices}
-    for item in template.prices:
-        spec = specification_of(item.kind)
-        if isinstance(spec, ArraySpec) and spec.capacity_gib is not None and not spec.includes_mirroring:
-            kind = spelled_kind(item.kind, MIRRORING)
-            items.setdefault(kind, item.evolve(kind=kind))
-    return template.evolve(prices=tuple(items.values()))

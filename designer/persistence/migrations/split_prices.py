@@ -10,7 +10,8 @@ from designer.costs.specifications import ArraySpec, product_word, size_words, s
 from designer.model.design import Design
 from designer.model.prices import PriceList
 from designer.model.project import Project
-from designer.model.project_data.part_kinds import MIRRORING
+from designer.model.project_data.company_template import CompanyTemplate
+from designer.model.project_data.part_kinds import MIRRORING, spelled_kind
 
 _LAST_SCHEMA_WITH_SHARED_KINDS = 11
 
@@ -27,6 +28,17 @@ def with_split_prices(project: Project, schema: int) -> Project:
             prices = _relisted(baseline.issued.prices, baseline.designs)
             baselines.append(baseline.evolve(issued=baseline.issued.evolve(prices=prices)))
     return project.evolve(prices=_relisted(project.prices, project.designs), kept_baselines=tuple(baselines))
+
+
+def with_mirroring_prices(template: CompanyTemplate) -> CompanyTemplate:
+    """Up to 0.6.0, an array had one price with and without active-active replication. It stays that of both."""
+    items = {item.kind: item for item in template.prices}
+    for item in template.prices:
+        spec = specification_of(item.kind)
+        if isinstance(spec, ArraySpec) and spec.capacity_gib is not None and not spec.includes_mirroring:
+            kind = spelled_kind(item.kind, MIRRORING)
+            items.setdefault(kind, item.evolve(kind=kind))
+    return template.evolve(prices=tuple(items.values()))
 
 
 def _relisted(prices: PriceList, designs: Sequence[Design]) -> PriceList:

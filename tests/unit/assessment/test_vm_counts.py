@@ -49,7 +49,10 @@ def test_without_switches_and_quorum_all_vms_wait_for_a_switch(san):
 def test_vms_on_a_node_that_keeps_the_witness_disk_wait_for_no_administrator():
     design = tight_site(2)
 
-    assert str(consequence(design, worst(design, BOTH))) == "1 VM stays off until the repair. 3 VMs are unreachable."
+    assert str(consequence(design, worst(design, BOTH))) == (
+        "1 VM stays off until the repair. 3 VMs are unreachable. "
+        "That is the worse case; the result depends on which side wins the race for the witness."
+    )
 
 
 def test_quorum_is_forced_at_the_site_that_has_switches():
