@@ -10,7 +10,7 @@ from math import ceil, floor
 from operator import attrgetter, is_
 
 from designer.analysis.figures.migration_estimate import moves_of
-from designer.analysis.figures.replication_link import synchronous_links, write_budget
+from designer.analysis.figures.replication_link import synchronous_links, write_budget, write_round_trips
 from designer.analysis.product_labels import replication_label
 from designer.analysis.rules.migration import long_blackout, never_converges, pause_sensitive_guests, slow_drain
 from designer.assessment.site_link import longest_evacuation_s
@@ -150,7 +150,7 @@ def _product_limits(design: Design) -> Iterator[LatencyLimit]:
 def _write_limits(design: Design) -> Iterator[LatencyLimit]:
     for link in (*synchronous_links(design), *rack_links(design)):
         budget = write_budget(design, link)
-        trips = link.round_trips or limits.ROUND_TRIPS[link.protocol]
+        trips = write_round_trips(design, link)
         for_link_us = floor((budget.left_ms + budget.way_ms) * US_PER_MS)
         most_us = for_link_us // trips // _STEP_US * _STEP_US
         if most_us <= 0:  # no link could meet the target, which the requirements chapter reports

@@ -9,7 +9,7 @@ from designer.costs.materials import host_circuits
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, NetworkLink, ReplicationLink
 from designer.planning.extent import inter_site_links
-from designer.planning.network.circuit_speeds import bundled_circuits, circuit_mbit
+from designer.planning.network.circuit_speeds import bundled_circuits, ordered_circuit_mbit
 from designer.planning.network.fabrics import inter_switch_links
 from designer.topology.carriers import carriers_of
 
@@ -37,7 +37,7 @@ def circuit_lots(design: Design) -> list[CircuitLot]:
     for link in mirrors.values():
         if not carriers_of(design, link):
             is_fibre_channel = link.protocol is LinkProtocol.FC and link.id not in over_ip
-            lots.append(CircuitLot(link, link.paths, circuit_mbit(link) or 1, is_fibre_channel))
+            lots.append(CircuitLot(link, link.paths, ordered_circuit_mbit(design, link), is_fibre_channel))
 
     for (rate_mbit, _), circuits in host_circuits(design).items():
         first = circuits[0]

@@ -17,7 +17,7 @@ from designer.model.design import Design
 from designer.model.link import LinkProtocol, ReplicationLink
 from designer.model.reference import limits
 from designer.model.write_load import USUAL_CHANGE_PERCENT, WriteRate, change_text, write_load
-from designer.planning.sizing.far_paths import READ_PERCENT, far_bandwidth, far_io_mib_s
+from designer.planning.sizing.far_paths import READ_PERCENT, far_bandwidth, far_io_mib_s, has_far_writers
 from designer.planning.sizing.link_need import BandwidthNeed, bandwidth_need, megabits
 from designer.storage.racks import copies_across_racks, rack_links, spans_racks
 from designer.topology.carriers import as_carried, carried_links, carriers_of
@@ -98,9 +98,15 @@ def synchronous_links(design: Design) -> tuple[ReplicationLink, ...]:
     return tuple(link for link in carried_links(design) if {link.a, link.b} not in lagging)
 
 
+def write_round_trips(design: Design, link: ReplicationLink) -> int:
+    """Count the round trips of the slowest write: those of the mirror, and one more to reach the far array first."""
+    trips = link.round_trips or limits.ROUND_TRIPS[link.protocol]
+    return trips + 1 if has_far_writers(design, link) else trips
+
+
 def write_budget(design: Design, link: ReplicationLink) -> WriteBudget:
     """Return the latency budget of an 8 KiB mirrored write over the link."""
-    trips = link.round_trips or limits.ROUND_TRIPS[link.protocol]
+    trips = write_round_trips(design, link)
     entered = design.cluster.targets.write_ms
     by_hosts = link.protocol is LinkProtocol.SMB
     return WriteBudget(

@@ -6,9 +6,10 @@ from math import ceil
 from designer.base.texts import Message, msg
 from designer.base.units import rate_text
 from designer.model.design import Design
-from designer.model.link import RENTED_MBIT, NetworkLink, ReplicationLink
+from designer.model.link import RENTED_MBIT, LinkProtocol, NetworkLink, ReplicationLink
 
 _FIBRE_CHANNEL_MBIT = (1000, 2000, 4000, 8000, 16_000, 32_000, 64_000)
+_LONG_DISTANCE_FIBRE_CHANNEL_MBIT = 10_000
 _FIBRE_CHANNEL_SPAN = 4
 """Fibre Channel optics have three speeds: those for 32 Gbit/s also run at 16 and 8."""
 PORT_MBIT = (1000, 10_000, 25_000, 100_000)
@@ -36,6 +37,16 @@ def bundled_circuits(rate_mbit: int) -> int:
 def circuit_mbit(link: NetworkLink | ReplicationLink) -> int:
     """Return the speed of one of the link's circuits. A replication link has one for each path."""
     return link.rate_mbit // link.paths if isinstance(link, ReplicationLink) else link.rate_mbit
+
+
+def ordered_circuit_mbit(design: Design, link: ReplicationLink) -> int:
+    """Return the speed to order for each path. Fibre Channel has no 5 Gbit/s, so a typed 2 × 5 is ordered as 2 × 8."""
+    path_mbit = circuit_mbit(link) or 1
+    is_bought_fibre_channel = link.protocol is LinkProtocol.FC and design.orders_by_need and not link.owned
+    if not is_bought_fibre_channel or path_mbit in {*_FIBRE_CHANNEL_MBIT, _LONG_DISTANCE_FIBRE_CHANNEL_MBIT}:
+        return path_mbit
+    enough = (mbit for mbit in fibre_channel_speeds(design) if path_mbit < mbit == available_mbit(design, mbit))
+    return next(enough, path_mbit)
 
 
 def bandwidth_text(design: Design, link: NetworkLink | ReplicationLink) -> Message:

@@ -12,7 +12,7 @@ from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.link import LinkProtocol, ReplicationLink
 from designer.model.node import Node
-from designer.planning.network.circuit_speeds import available_fibre_channel_mbit, needs_fcip
+from designer.planning.network.circuit_speeds import available_fibre_channel_mbit, needs_fcip, ordered_circuit_mbit
 from designer.planning.network.names import site_letter
 from designer.topology.carriers import is_between_fabrics, sites_of
 
@@ -128,7 +128,7 @@ def inter_switch_links(design: Design) -> tuple[InterSwitchLink, ...]:
     for link in design.replication_links:
         replicates, sites = is_between_fabrics(design, link), sites_of(design, link)
         if replicates:
-            fabrics, rate = _path_fabrics(design, link), link.rate_mbit // link.paths or 1
+            fabrics, rate = _path_fabrics(design, link), ordered_circuit_mbit(design, link)
         else:
             fabrics = _shared_fabrics(design, link) if link.id in far else ()
             rate = link.host_isl_mbit or available_fibre_channel_mbit(design, _port_mbit(design, sites[0]))

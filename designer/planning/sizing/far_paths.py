@@ -43,6 +43,18 @@ def far_io_mib_s(design: Design, luns: Sequence[LunPair]) -> tuple[float, float]
     return (io_mib_s(normal), max(map(io_mib_s, by_site.values()), default=0.0)) if is_uniform else None
 
 
+def has_far_writers(design: Design, link: ReplicationLink) -> bool:
+    """Whether a VM writes to the other site's array in normal operation, because the paths to its own only stand by."""
+    far_luns_by_site: dict[str, set[str]] = {site.id: set() for site in design.sites}
+    for lun in design.luns:
+        arbitration = product_of(design, lun).arbitration
+        if arbitration is None or arbitration.serves_both or lun.arrays != {link.a, link.b}:
+            continue
+        for array_id in lun.arrays - {lun.writable_array}:
+            far_luns_by_site[design.site_of(array_id)].add(lun.id)
+    return any(far_luns_by_site[design.node(vm.node).site].intersection(vm.luns) for vm in design.vms)
+
+
 def far_bandwidth(design: Design, links: Sequence[ReplicationLink]) -> tuple[int, bool]:
     """Return the Mbit/s of the routes or inter-switch links with the far paths, and whether ``links`` use them too."""
     if design.uses_iscsi:
