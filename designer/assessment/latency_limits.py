@@ -5,7 +5,7 @@ starts from that limit. Latency also slows a live migration, whose TCP stream se
 migrations fail a check at that limit, bisection finds the latency at which they pass (docs/model/links.md).
 """
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from math import ceil, floor
 from operator import attrgetter, is_
 
@@ -91,16 +91,11 @@ def _migration_limit(design: Design, expected_us: int, ceiling_us: int) -> Laten
     """Return None if live migration passes at the ceiling. A check that fails already is not the carrier's fault."""
     if expected_us >= ceiling_us:
         return None
-    failed_today = _failed_checks(design)
-    tested_s = {vm_id: time_s * limits.TEST_TOLERANCE.value for vm_id, time_s in _blackouts_s(design).items()}
-    has_target = design.cluster.targets.blackout_ms is not None
+    migrates_as_well = migration_check(design)
 
     def passes(rtt_us: int) -> bool:
         routes = (route.evolve(rtt_us=rtt_us) for route in site_links(design))
-        slower = design.evolve(network_links=replace_by_id(design.network_links, *routes))
-        # With a target, the acceptance test has that limit, which a rule checks.
-        passes_test = has_target or all(time_s <= tested_s[vm_id] for vm_id, time_s in _blackouts_s(slower).items())
-        return passes_test and _failed_checks(slower) <= failed_today
+        return migrates_as_well(design.evolve(network_links=replace_by_id(design.network_links, *routes)))
 
     if passes(ceiling_us):
         return None
@@ -114,6 +109,20 @@ def _migration_limit(design: Design, expected_us: int, ceiling_us: int) -> Laten
     most_us = max(passing * _STEP_US, expected_us)
     text = msg("At most {rtt} on the LAN keeps live migration within its time limits.", rtt=milliseconds_text(most_us))
     return LatencyLimit(most_us, text, is_assumed=True)
+
+
+def migration_check(design: Design) -> Callable[[Design], bool]:
+    """Return a test of whether live migration, on this design with worse routes, passes what it passes today."""
+    failed_today = _failed_checks(design)
+    tested_s = {vm_id: time_s * limits.TEST_TOLERANCE.value for vm_id, time_s in _blackouts_s(design).items()}
+    has_target = design.cluster.targets.blackout_ms is not None
+
+    def passes(slower: Design) -> bool:
+        # With a target, the acceptance test has that limit, which a rule checks.
+        passes_test = has_target or all(time_s <= tested_s[vm_id] for vm_id, time_s in _blackouts_s(slower).items())
+        return passes_test and _failed_checks(slower) <= failed_today
+
+    return passes
 
 
 def _failed_checks(design: Design) -> set[tuple[str, str]]:

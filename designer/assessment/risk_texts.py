@@ -200,7 +200,9 @@ def _off_and_waiting(design: Design, worst: WorstCase) -> Message:
             msg_n("{n} VM that relies on backup stays off.", "{n} VMs that rely on backup stay off.", from_backup)
         )
     others_restart = effect.moved_count and not protected and not effect.waiting_count
-    if from_backup and others_restart and not effect.is_race:  # the other ending restarts other VMs
+    # After several failures the count includes the VMs that the first one moved, and a race has another count too.
+    has_one_count = effect.case is not None and not effect.is_race
+    if from_backup and others_restart and has_one_count:
         counts.append(worded_for(_restart(effect.moved_count, is_on_site=False), design))
     return sentences(*counts, *_also_down(effect))
 

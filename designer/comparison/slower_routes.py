@@ -6,6 +6,7 @@ the client to decide, so Compare and the high-level design name the rate that wo
 """
 
 from designer.assessment.assess import Assessment
+from designer.assessment.latency_limits import migration_check
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import rate_text
@@ -13,7 +14,7 @@ from designer.comparison.ranking.order import difference_of
 from designer.costs.difference import CostDifference
 from designer.model.set_values import is_fixed
 from designer.model.value_kind import ValueKind
-from designer.planning.sizing.links import sufficient_route_mbit, with_set_rate
+from designer.planning.sizing.links import ethernet_speeds, sufficient_route_mbit, with_set_rate
 from designer.replica.links import site_links
 
 SLOWER_ROUTES_TITLE = msg("Slower routes would cost less")
@@ -51,19 +52,23 @@ class SlowerRoutes:
 
 
 def slower_routes(variant: Assessment) -> SlowerRoutes | None:
-    """None unless automatic routes of a lower rate would save a notable share of the total."""
+    """None unless automatic routes of a lower rate would save a notable share of the total, and migrate as well."""
     design = variant.design
     routes = site_links(design)
     sufficient_mbit = sufficient_route_mbit(design)
     if sufficient_mbit is None or any(is_fixed(route, ValueKind.BANDWIDTH) for route in routes):
         return None
     advised_mbit = min(route.rate_mbit for route in routes)
-    if advised_mbit <= sufficient_mbit:
-        return None
 
-    slower_design = with_set_rate(design, [route.id for route in routes], sufficient_mbit)
-    slower = Assessment(slower_design, variant.reliability, variant.prices, today=variant.today)
-    difference = difference_of(slower, variant)
-    if -difference.percent < _NOTABLE_PERCENT:
-        return None
-    return SlowerRoutes(advised_mbit, sufficient_mbit, difference)
+    for rate_mbit in ethernet_speeds(design):
+        if not sufficient_mbit <= rate_mbit < advised_mbit:
+            continue
+        slower_design = with_set_rate(design, [route.id for route in routes], rate_mbit)
+        slower = Assessment(slower_design, variant.reliability, variant.prices, today=variant.today)
+        difference = difference_of(slower, variant)
+        if -difference.percent < _NOTABLE_PERCENT:
+            break
+        # The sum knows only the size of the memory. A busy VM may change it faster than the slower route copies it.
+        if migration_check(design)(slower_design):
+            return SlowerRoutes(advised_mbit, rate_mbit, difference)
+    return None

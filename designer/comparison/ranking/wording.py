@@ -110,7 +110,9 @@ def _among_equals(first: Assessment, rivals: Sequence[Assessment]) -> tuple[Over
     if not all(difference.withstands_any_estimate for difference in differences):
         return OverviewTopic.COST, msg("{claim}, by the quotations and our estimates.", claim=sentence)
     if any(difference.estimated_kinds for difference in differences):
-        firm = msg("{claim}, even if one group of our estimates, such as all servers, is a third off.", claim=sentence)
+        firm = msg(
+            "{claim}, even if all servers, or all arrays, cost a third more or less than we estimate.", claim=sentence
+        )
         return OverviewTopic.COST, firm
     return OverviewTopic.COST, msg("{title}.", title=sentence)
 

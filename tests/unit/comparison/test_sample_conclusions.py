@@ -35,7 +35,7 @@ def test_the_compromise_of_the_article_wins_for_its_authors_reasons():
 
     assert str(found.deciding) == (
         "Of those compared, 2+1 is the least costly variant that meets every target, "
-        "even if one group of our estimates, such as all servers, is a third off; "
+        "even if all servers, or all arrays, cost a third more or less than we estimate; "
         "all variants have the error “SRDF/CE on MirrorView arrays”."
     )
     assert list(map(str, found.gives_up)) == ["If a site is lost, the VMs run with less memory."]

@@ -42,3 +42,11 @@ def test_routes_whose_rate_the_architect_has_set_get_no_advice():
 def test_routes_that_need_their_rate_get_no_advice():
     # Emptying a site of 80 × 64 GiB in two hours takes over 6 Gbit/s.
     assert slower_routes(assessed(stretched(vms=160, vm_memory_mib=64 * 1024))) is None
+
+
+def test_a_rate_at_which_a_busy_vm_could_not_migrate_is_not_offered():
+    # 600 MiB/s of changed memory are 5 Gbit/s, which no lower usual rate outruns.
+    design = stretched(vms=6)
+    busy = design.vms[0].evolve(dirty_mib_s=600)
+
+    assert slower_routes(assessed(design.evolve(vms=(busy, *design.vms[1:])))) is None

@@ -17,7 +17,7 @@ def new_design(tmp_path, product, *options):
     return load(path).designs[0]
 
 
-# Of 5 ms, the arrays take 0.6 and the transmission a little: 4.3 ms are left for one round trip, or 2.1 for each of two.
+# Of 5 ms, the arrays take 0.6 and sending a little: 4.3 ms are left for one round trip, or 2.1 for each of two.
 @pytest.mark.parametrize(
     ("product", "options", "way_ms", "most_us"),
     [
