@@ -155,6 +155,7 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
     others = [rival for rival in rivals if not is_close_call(first, rival)]
     working = [rival for rival in as_stated[1:] if not rival.idle_count and not is_ruled_out(rival)]
     for_votes = _given_up_for_votes(as_stated[0], working)
+    dearer = step_up(first, others)
     return replace(
         first_place,
         grounds=tuple(_with_runner_up(reason, order) for reason in first_place.grounds),
@@ -163,9 +164,9 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
         dismissed=dismissed_questions(dismissed),
         takeover=None if any(map(_fails_over, order)) else first.derived(_advice),
         runner_up=None if first_place.tied_with else runner_up(first, others),
-        step_up=step_up(first, others),
+        step_up=dearer,
         depends_on=conditions_text(first, others),
-        slower_routes=slower_routes(as_stated[0]),
+        slower_routes=_slower_routes(as_stated, dearer),
         assessment=as_stated[0],
     )
 
@@ -226,6 +227,15 @@ def _first_place(order: Sequence[Assessment], as_stated: Sequence[Assessment]) -
         price_warning=wording.price_warning(first, rivals),
         step_down=step_down(first, others),
     )
+
+
+def _slower_routes(as_stated: Sequence[Assessment], dearer: CostStep | None) -> SlowerRoutes | None:
+    """The advised rate makes the winner dearer, or else the step up from two clusters to a stretched one."""
+    first, *rivals = as_stated
+    saving = slower_routes(first)
+    if saving is None and dearer is not None:
+        saving = slower_routes(next(rival for rival in rivals if rival.design.id == dearer.design))
+    return saving
 
 
 def _reason(order: Sequence[Assessment], topic: OverviewTopic, text: Message) -> Reason:

@@ -23,8 +23,9 @@ _NOTABLE_PERCENT = 10
 
 @record
 class SlowerRoutes:
-    """``difference`` is what the variant would cost less with routes of ``sufficient_mbit``."""
+    """``difference`` is what the variant ``label`` would cost less with routes of ``sufficient_mbit``."""
 
+    label: str
     advised_mbit: int
     sufficient_mbit: int
     difference: CostDifference
@@ -33,9 +34,10 @@ class SlowerRoutes:
     def advice(self) -> Message:
         """For Compare."""
         return msg(
-            "The routes have {advised}, which we advise for the VMs' own traffic and a quick resync. Storage and live"
-            " migration need only {sufficient}, at which the variant would cost {difference}. A rate that is typed on a"
+            "The routes of {label} have {advised}, which we advise for the VMs' own traffic and a quick resync. Storage"
+            " and live migration need only {sufficient}, at which it would cost {difference}. A rate that is typed on a"
             " route replaces the advised one.",
+            label=self.label,
             advised=rate_text(self.advised_mbit),
             sufficient=rate_text(self.sufficient_mbit),
             difference=self.difference.text,
@@ -70,5 +72,5 @@ def slower_routes(variant: Assessment) -> SlowerRoutes | None:
             break
         # The sum knows only the size of the memory. A busy VM may change it faster than the slower route copies it.
         if migration_check(design)(slower_design):
-            return SlowerRoutes(advised_mbit, rate_mbit, difference)
+            return SlowerRoutes(design.label, advised_mbit, rate_mbit, difference)
     return None

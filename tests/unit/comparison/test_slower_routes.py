@@ -27,10 +27,8 @@ def test_a_small_estate_is_told_what_routes_of_one_gigabit_would_save():
 
     text = " ".join(translator("en").render(slower_routes(variant).advice).split())
 
-    assert "The routes have 10 Gbit/s" in text
-    assert (
-        f"only 1 Gbit/s, at which the variant would cost about {round(100 * saving / variant.total.amount)} %" in text
-    )
+    assert "have 10 Gbit/s" in text
+    assert f"only 1 Gbit/s, at which it would cost about {round(100 * saving / variant.total.amount)} %" in text
 
 
 def test_routes_whose_rate_the_architect_has_set_get_no_advice():
