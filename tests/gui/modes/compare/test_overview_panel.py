@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication, QPushButton, QScrollArea
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.services.context import build_context
-from designer.editing.commands.properties import SetProperty
+from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint
 from designer.requirements.commands import SetFact
@@ -125,7 +125,8 @@ def test_a_set_value_that_decides_is_suggested_and_can_be_added(page, controller
 @pytest.mark.slow
 def test_a_suggestion_with_two_clusters_is_drawn(page, controller):
     targets = SetFact("stretched", "site-rto", 14_400), SetFact("stretched", "site-rpo", 300)
-    controller.adopt(edited(unnamed(), *targets), None)
+    set_interval = SetClusterSetting("replica", "replica.interval_s", 300)
+    controller.adopt(edited(unnamed(), set_interval, *targets), None)
 
     assert page.overview.table.heads.suggested.replica is not None
     assert not page.grab().isNull()
