@@ -50,7 +50,8 @@ def _relisted(prices: PriceList, designs: Sequence[Design]) -> PriceList:
         shared_kind = _shared_kind(kind)
         if shared_kind is not None and shared_kind in items:
             items[kind] = items[shared_kind].evolve(kind=kind)
-            if shared_kind not in kinds:
+            # An array's price still holds for one without replication. That of fibre was never a rented circuit's.
+            if product_word(kind) == FIBRE and shared_kind not in kinds:
                 del items[shared_kind]
     return prices.evolve(items=tuple(items[kind] for kind in sorted(items)))
 

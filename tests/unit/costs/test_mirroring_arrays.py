@@ -5,7 +5,7 @@ import json
 import pytest
 
 from designer.costs.parts import PartGroup, array_parts
-from designer.costs.price_rows import price_rows, unused_price_rows
+from designer.costs.price_rows import price_rows
 from designer.costs.pricing import part_costs
 from designer.model.array import ArrayFamily
 from designer.model.prices import NO_PRICES, Price, PriceList
@@ -51,7 +51,7 @@ def test_the_price_in_an_older_file_applies_as_before(products):
     project = decode(json.dumps(saved | {"schema": 11}).encode(), name="old")
 
     assert {typed_for_arrays(design, project.prices) for design in project.designs} == {2 * 50_000}
-    assert unused_price_rows(project) == ()
+    assert set(QUOTED.items) <= set(project.prices.items)
 
 
 @pytest.mark.parametrize(("newer_keys", "expected"), [({}, 2 * 50_000), ({"exchange_rate": None}, 0)])
