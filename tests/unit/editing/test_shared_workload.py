@@ -14,6 +14,7 @@ from designer.model.storage.catalogue import S2D_CAMPUS, SRDF_CE, STORAGE_REPLIC
 from designer.planning.advice import todays_blueprint, usual_choice
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.generate import generate
+from designer.planning.network.san import usual_san
 from designer.planning.storage_choice import storage_choice_of
 from designer.requirements.commands import UseEverywhere
 from designer.storage.capacity.usage import volume_usage
@@ -60,7 +61,7 @@ def test_variant_keeps_storage_and_vms_and_rebalances_them():
 @pytest.mark.parametrize("vms", [4, 50])
 def test_workload_reaches_a_variant_on_other_storage(product, vms):
     usual = replace(todays_blueprint(), primary=3, secondary=3, vms=vms, storage=usual_choice(product, 3, 3))
-    other = build(replace(usual, node_memory_mib=512 * 1024))
+    other = build(replace(usual, node_memory_mib=512 * 1024, san=usual_san(product)))
 
     after = UseEverywhere(TODAY.id).apply(Project(designs=(TODAY, other))).design(other.id)
 
