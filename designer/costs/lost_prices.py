@@ -36,13 +36,16 @@ class LostPrice:
         return msg("The price of {price} no longer applies. It was for: {part}.", price=price, part=self.part.title)
 
 
-def lost_prices(before: Project, after: Project, design_id: str) -> list[LostPrice]:
-    """Return the typed prices that a design's parts lose by an edit, one for each kind of part."""
+def lost_prices(before: Project, after: Project, design_id: str, successor_id: str | None = None) -> list[LostPrice]:
+    """Return the typed prices that a design's parts lose by an edit, one for each kind of part.
+
+    ``successor_id`` names the design that has taken its place, as a new proposal does.
+    """
     design = before.design(design_id)
     currency, _ = cost_terms(design, before.prices)
     former_parts = parts_of(design)
     former_kinds = {part.kind for part in former_parts}
-    unpriced = unpriced_parts(after.design(design_id), after.prices)
+    unpriced = unpriced_parts(after.design(successor_id or design_id), after.prices)
 
     def replaces(part: BomItem, former: BomItem) -> bool:
         if not is_same_product(former.kind, part.kind):

@@ -9,6 +9,7 @@ from designer.app.document.document_controller import Mode
 from designer.model.project import Project
 from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import build
+from tests.support.prices import enter
 
 pytestmark = pytest.mark.slow
 
@@ -57,6 +58,15 @@ def test_the_successor_of_the_shown_proposal_is_shown(open_window, workspace):
     assert workspace.controller.design is workspace.controller.project.designs[1]
     assert workspace.controller.design_id != old.id
     assert f"{workspace.controller.design.label} replaces 4+4." in str(window.strip.persistent[-1].message)
+
+
+def test_the_notice_says_that_a_replaced_proposal_loses_its_quotation(open_window):
+    old = build(replace(todays_blueprint(), primary=4, secondary=4, vms=100, network=None))
+    window = open_window(enter(Project(designs=(old.evolve(is_proposal=True),)), "server", 9000.0))
+
+    window.pages.requirements.propose.click()
+
+    assert "The quotation no longer applies to the changed servers." in str(window.strip.persistent[-1].message)
 
 
 def test_a_cancelled_proposal_adds_nothing(window, workspace, monkeypatch):

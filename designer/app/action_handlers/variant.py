@@ -8,12 +8,14 @@ from PySide6.QtWidgets import QWidget
 
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.document.size_texts import lost_prices_text
 from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice
 from designer.app.widgets.ask_text import TextPrompt
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, sentences
+from designer.costs.lost_prices import lost_prices
 from designer.editing.commands.variants import (
     AddDesign,
     AddEmptyDesign,
@@ -143,7 +145,8 @@ class VariantHandlers(WindowPart):
 
         controller = self._controller
         before, shown = controller.project, controller.design_id
-        if not controller.run(proposal_command(proposal)):
+        command = proposal_command(proposal)
+        if not controller.run(command):
             return
         for proposed in proposal:
             if proposed.design and proposed.replaced and proposed.replaced.id == shown:
@@ -158,7 +161,11 @@ class VariantHandlers(WindowPart):
         self.proposed.emit(tuple(design.id for design in designs if design.id in compared))
 
         reasons = [proposed.reason for proposed in proposal if proposed.reason]
-        lines = sentences(*proposal_summary(before, proposal)), *reasons
+        lost = []
+        for old_id, successor in command.successors:
+            if successor is not None:
+                lost += lost_prices(before, controller.project, old_id, successor.id)
+        lines = sentences(*proposal_summary(before, proposal), lost_prices_text(lost)), *reasons
         # With the same template, it replaces the notice of an earlier proposal.
         text = msg("{items}", items="\n".join(map(self._context.text, lines)))
 

@@ -11,6 +11,7 @@ from designer.app.document.hardware_notices import has_other_product
 from designer.app.document.size_texts import SizeChanges, lost_prices_text, size_phrases, sizes_text
 from designer.app.services.notices import Notice
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.costs.lost_prices import lost_prices
 from designer.editing.unfinished import missing_steps
 from designer.model.design import Design
 from designer.model.project import Project
@@ -65,7 +66,7 @@ def _with_lost_prices(notice: Notice | None, before: Project, after: Project) ->
         return notice
     old_by_id = {design.id: design for design in before.designs}
     edited = [design.id for design in after.designs if not has_same_inputs(old_by_id.get(design.id, design), design)]
-    text = lost_prices_text(before, after, edited)
+    text = lost_prices_text([price for design_id in edited for price in lost_prices(before, after, design_id)])
     return notice if text is None else _with_text(notice, text)
 
 

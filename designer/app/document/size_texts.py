@@ -4,14 +4,14 @@ What is bought counts, and the replication interval. VMs that move, and volumes 
 are not mentioned.
 """
 
-from collections.abc import Container, Iterable, Iterator, Mapping
+from collections.abc import Container, Iterator, Mapping, Sequence
 
 from designer.analysis.lookups import ordered_gib
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import MIB_PER_GIB, duration_text, gib_text, memory_text, microseconds
 from designer.costs.bill import GROUP_NAMES
-from designer.costs.lost_prices import lost_prices
+from designer.costs.lost_prices import LostPrice, lost_prices
 from designer.model.design import Design
 from designer.model.drives import drive_size_text
 from designer.model.node import Node
@@ -43,7 +43,8 @@ def sizes_text(before: Project, after: Project, changes: SizeChanges, shown: str
     figures = msg("{variant}: {changes}.", variant=after.design(first_id).label, changes=changes[first_id])
     labels = tuple(after.design(design_id).label for design_id in changes if design_id != first_id)
     others = msg("Sizes also changed in {labels}.", labels=labels) if labels else None
-    return sentences(figures, others, lost_prices_text(before, after, changes))
+    lost = [price for design_id in changes for price in lost_prices(before, after, design_id)]
+    return sentences(figures, others, lost_prices_text(lost))
 
 
 def _server_phrases(before: Design, after: Design, known_ids: Container[str]) -> Iterator[Message]:
@@ -106,8 +107,7 @@ def _circuit_rates(design: Design) -> dict[str, Message]:
     return {link.id: bandwidth_text(design, link) for link in inter_site_links(design) if link.id not in carried}
 
 
-def lost_prices_text(before: Project, after: Project, design_ids: Iterable[str]) -> Message | None:
-    lost = [price for design_id in design_ids for price in lost_prices(before, after, design_id)]
+def lost_prices_text(lost: Sequence[LostPrice]) -> Message | None:
     if not lost:
         return None
     groups = tuple(dict.fromkeys(GROUP_NAMES[price.part.group] for price in lost))

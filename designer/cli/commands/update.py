@@ -147,7 +147,7 @@ def run(arguments: Namespace, console: Console) -> int:
     wants_hints = (arguments.resize or arguments.follow) and not arguments.propose
     hints = cheaper_counts(project, words, today=local_date()) if wants_hints else {}
     console.put_after_answer(PreparedOutput(encode(project), arguments.output, keep_backup=True))
-    lost = {design.id: lost_prices(before, project, design.id) for design in project.designs if design.id in ids}
+    lost = _lost_prices(before, project, proposal)
     variants = [
         _reported(design, updated, hints.get(design.id), lost.get(design.id, ())) for design in upgrade(project).designs
     ]
@@ -185,6 +185,17 @@ def _regenerated(project: Project, arguments: Namespace) -> Project:
     else:
         return project
     return revise(upgrade(project), command, follows=False).project
+
+
+def _lost_prices(before: Project, after: Project, proposal: Sequence[ProposedVariant]) -> dict[str, list[LostPrice]]:
+    """Return them by the id of the variant that is there now. A new proposal reports those of the one it replaces."""
+    successors = dict(proposal_command(proposal).successors)
+    lost = {}
+    for design in before.designs:
+        successor = successors.get(design.id, design)
+        if successor is not None:
+            lost[successor.id] = lost_prices(before, after, design.id, successor.id)
+    return lost
 
 
 @record

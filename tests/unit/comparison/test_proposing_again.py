@@ -28,6 +28,7 @@ from designer.requirements.commands import SetFact, SwapSites
 from designer.requirements.regenerate import Regenerate
 from designer.requirements.revision import revise
 from tests.support.commands import in_process
+from tests.support.prices import enter
 
 OWN, PROPOSAL = "five-plus-five", "two-plus-one"
 
@@ -182,3 +183,16 @@ def test_update_hints_when_it_sizes_and_proposes_with_propose(tmp_path, sizing):
     assert len(first["added"]) == 4
     assert (second["added"], second["replaced"], second["removed"]) == ([], [], [])
     assert node_counts(load(tmp_path / "p.geocluster").design(OWN)) == (5, 5)
+
+
+@pytest.mark.slow
+def test_update_names_the_price_that_a_replaced_proposal_loses(tmp_path):
+    save(grown(enter(proposed(), "server", 9000.0)), tmp_path / "p.geocluster")
+
+    result = in_process("update", "p.geocluster", "-o", "p.geocluster", "--propose", "--json", cwd=tmp_path)
+
+    answer = json.loads(result.stdout)
+    (replaced,) = answer["proposal"]["replaced"]
+    (successor,) = (variant for variant in answer["variants"] if variant["design"] == replaced["by"])
+    assert replaced["by"] != PROPOSAL
+    assert [line.split()[3] for line in successor["lost_prices"]] == ["9,000"]
