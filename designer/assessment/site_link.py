@@ -27,13 +27,14 @@ from designer.storage.selection import protected_volumes
 class SiteSwitch:
     """A planned move to the other site. ``downtime_s`` is the longest of any VM; None if the move is impossible.
 
-    ``total_s`` is the time to move all VMs of the primary site.
+    ``total_s`` is the time to move the VMs of the primary site, except for the ``staying_count`` that cannot leave it.
     """
 
     is_live: bool
     downtime_s: float | None
     reason: Message
     total_s: float = 0
+    staying_count: int = 0
 
 
 @record
@@ -60,10 +61,7 @@ def worst_blackout(design: Design) -> Blackout:
 def site_switch(design: Design) -> SiteSwitch | None:
     """Return None for a single site."""
     if design.replica is None:
-        if design.is_single_site:
-            return None
-        blackout, home = worst_blackout(design), design.site_with_role(SiteRole.PRIMARY)
-        return SiteSwitch(True, blackout.time_s, blackout.reason, evacuation_s(design, home.id) if home else 0)
+        return None if design.is_single_site else _live_switch(design)
     stages = planned_failovers(clusters_of(design)).values()
     if clusters_of(design).replicated and not clusters_of(design).recovered:
         return SiteSwitch(False, None, msg("VMs that are restored from backup are not moved."))
@@ -82,7 +80,19 @@ def site_switch(design: Design) -> SiteSwitch | None:
         if design.replica.changes_addresses
         else None,
     )
-    return SiteSwitch(False, seconds(longest_us), reason, seconds(total_us))
+    staying_count = len(clusters_of(design).primary.vms) - len(stages)
+    return SiteSwitch(False, seconds(longest_us), reason, seconds(total_us), staying_count)
+
+
+def _live_switch(design: Design) -> SiteSwitch:
+    blackout = worst_blackout(design)
+    home = design.site_with_role(SiteRole.PRIMARY)
+    if home is None:
+        return SiteSwitch(True, blackout.time_s, blackout.reason)
+    moves = moves_of(design)
+    at_home = [vm for vm in design.vms if vm.is_vm and design.node(vm.node).site == home.id]
+    staying = [vm for vm in at_home if moves.across(vm) is None]
+    return SiteSwitch(True, blackout.time_s, blackout.reason, evacuation_s(design, home.id), len(staying))
 
 
 def evacuation_s(design: Design, site_id: str) -> float:

@@ -273,7 +273,9 @@ def site_switch(variant: Assessment) -> OverviewAnswer:
     text = msg("Live migration") if switch.is_live else msg("Shutdown and boot")
     each = time_text(switch.downtime_s)
     both = msg("{time} per VM; {total} in all", time=each, total=time_text(switch.total_s))
-    return OverviewAnswer(text, switch.reason, both if switch.total_s else msg("{time} for each VM", time=each))
+    times = both if switch.total_s else msg("{time} for each VM", time=each)
+    staying = msg_n("{n} VM is not moved", "{n} VMs are not moved", switch.staying_count)
+    return OverviewAnswer(text, switch.reason, joined(times, staying) if switch.staying_count else times)
 
 
 def circuits(variant: Assessment) -> OverviewAnswer:

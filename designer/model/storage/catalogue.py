@@ -114,7 +114,7 @@ SRDF_METRO = StorageProduct(
     sources=("S28", "S36"),
     families=frozenset({ArrayFamily.VMAX, ArrayFamily.POWERMAX}),
     array=(ArrayFamily.POWERMAX, "PowerMax"),
-    arbitration=Arbitration("Witness", io_pause_s=Limit(15, (), _ASSUMED)),
+    arbitration=Arbitration("SRDF/Metro Witness", io_pause_s=Limit(15, (), _ASSUMED)),
     max_rtt_us=limits.SRDF_METRO_RTT_US,
     licences=((_SYNC, ReplicationLicence.SRDF_METRO),),
     ip_protocol=LinkProtocol.SRDF_GIGE,
@@ -230,7 +230,7 @@ POWERSTORE_METRO = StorageProduct(
     sources=("S86",),
     families=frozenset({ArrayFamily.POWERSTORE}),
     array=(ArrayFamily.POWERSTORE, "PowerStore"),
-    arbitration=Arbitration("Witness", io_pause_s=Limit(15, (), _ASSUMED)),
+    arbitration=Arbitration("PowerStore Witness", io_pause_s=Limit(15, (), _ASSUMED)),
     max_rtt_us=Limit(5000, (), _VERIFY),
     resumes=True,
 )

@@ -197,7 +197,7 @@ def failback_procedure(design: Design, ends: SitePair, dialect: Dialect, back: R
         *only_if(
             msg("Check why the VMs left {site}", site=ends.home.name),
             cmdlets.show_nodes(),
-            msg("Did the site fail, as opposed to a planned move?"),
+            msg("Did the site or its storage fail, as opposed to a planned move?"),
             repair_steps(design, ends, dialect, back),
         ),
         RunbookStep(msg("Resume paused nodes"), (cmdlets.resume(),), (cmdlets.show_nodes(),), msg("Every node is Up.")),

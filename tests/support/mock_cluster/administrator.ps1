@@ -112,7 +112,7 @@ function Read-Host([string] $Prompt) {
         'Is this confirmed*' { Test-Result $Seen }
         'Are the copies at the primary*' { $false }
         { $_ -like 'Are * still waiting*' -or $_ -like 'Are the copies at the secondary*' } { [bool] $mock.Roles.Where({ $_.State -ne 'Online' }) }
-        'Did the site fail*' { [bool] $mock.Nodes.Where({ $_.State -eq 'Down' }) }
+        'Did the site or its storage fail*' { [bool] $mock.Nodes.Where({ $_.State -eq 'Down' }) }
         'Is the latest recovery point*' { $false }
         'Do these VMs have to return*' { $true }
         default { throw "Unexpected question: $Prompt" }

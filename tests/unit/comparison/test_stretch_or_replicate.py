@@ -16,7 +16,9 @@ from designer.model.storage.catalogue import ACTIVECLUSTER
 from designer.planning.advice import advised, usual_choice
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.labels import distinguished
+from designer.planning.structure.local_vms import with_confined
 from tests.support.designs import with_settings
+from tests.support.tiers import TEST, tiered
 from tests.support.unstretched import replicated, single_site
 
 COMPONENT = RecoveryTargets(900, 0, is_automatic=True)
@@ -73,6 +75,18 @@ def test_the_planned_switch_and_the_link_tell_the_architectures_apart():
     assert "needs 18\u00a0Mbit/s" in str(link[1].reason)
     assert str(link[1].text) == "1 × 100\u00a0Mbit/s"
     assert [cell.is_best for cell in link] == [False, True, False]
+
+
+@pytest.mark.slow
+def test_the_planned_switch_counts_the_vms_that_it_leaves_behind():
+    confined = with_confined(stretched(), {"vm-01", "vm-02", "vm-03"})
+    confined = confined.evolve(vms=tuple(vm.evolve(node="p1") for vm in confined.vms))
+    partly_replicated = tiered(replicated(3, 2), (TEST, slice(0, 2)))
+
+    live, planned = cells(compare(Project(designs=(confined, partly_replicated))), OverviewTopic.SITE_SWITCH)
+
+    assert str(live.note).endswith("; 3 VMs are not moved")
+    assert str(planned.note).endswith("; 2 VMs are not moved")
 
 
 @pytest.mark.slow
