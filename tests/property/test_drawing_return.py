@@ -74,7 +74,8 @@ def _comes_back(design: Design, kind: str) -> None:
     assert found.kind == kind
     assert draft.assumptions == ()
     assert [line for line in draft.lines if line.reason is not None] == []
-    assert draft.design.evolve(layout=Layout()) == design.evolve(layout=Layout())
+    # An imported drawing is the architect's own variant, which the next proposal must not replace.
+    assert draft.design.evolve(layout=Layout()) == design.evolve(layout=Layout(), is_proposal=False)
     assert places_of(draft.design) == places_of(design)
     assert set(draft.design.layout.routes) == {route for route in design.layout.routes if route.waypoints}
     locked = {place.element for place in design.layout.places if place.locked}
