@@ -8,14 +8,12 @@ from PySide6.QtWidgets import QWidget
 
 from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.document.size_texts import lost_prices_text
 from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice
 from designer.app.widgets.ask_text import TextPrompt
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, sentences
-from designer.costs.lost_prices import lost_prices
 from designer.editing.commands.variants import (
     AddDesign,
     AddEmptyDesign,
@@ -139,9 +137,11 @@ class VariantHandlers(WindowPart):
             self._put_proposal(proposal)
 
     def _put_proposal(self, proposal: "tuple[ProposedVariant, ...]") -> None:
+        from designer.app.document.size_texts import lost_prices_text  # noqa: PLC0415 - loads the analysis
         from designer.app.modes.compare.variant_menu import MAX_VARIANTS  # noqa: PLC0415 - a part of Compare
         from designer.comparison.proposal.propose import proposal_command  # noqa: PLC0415 - loads the analysis
         from designer.comparison.proposal.summary import proposal_summary  # noqa: PLC0415 - loads the analysis
+        from designer.costs.lost_prices import lost_prices  # noqa: PLC0415 - loads the analysis
 
         controller = self._controller
         before, shown = controller.project, controller.design_id
