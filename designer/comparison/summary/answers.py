@@ -274,7 +274,7 @@ def site_switch(variant: Assessment) -> OverviewAnswer:
     each = time_text(switch.downtime_s)
     both = msg("{time} per VM; {total} in all", time=each, total=time_text(switch.total_s))
     times = both if switch.total_s else msg("{time} for each VM", time=each)
-    staying = msg_n("{n} VM is not moved", "{n} VMs are not moved", switch.staying_count)
+    staying = msg_n("{n} VM stays", "{n} VMs stay", switch.staying_count)
     return OverviewAnswer(text, switch.reason, joined(times, staying) if switch.staying_count else times)
 
 

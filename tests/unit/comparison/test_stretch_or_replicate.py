@@ -85,8 +85,8 @@ def test_the_planned_switch_counts_the_vms_that_it_leaves_behind():
 
     live, planned = cells(compare(Project(designs=(confined, partly_replicated))), OverviewTopic.SITE_SWITCH)
 
-    assert str(live.note).endswith("; 3 VMs are not moved")
-    assert str(planned.note).endswith("; 2 VMs are not moved")
+    assert str(live.note).endswith("; 3 VMs stay")
+    assert str(planned.note).endswith("; 2 VMs stay")
 
 
 @pytest.mark.slow

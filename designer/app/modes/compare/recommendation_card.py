@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.layouts import LEFT, aligned, column, container, extend, gap, grows, row, scroll_area
+from designer.app.layouts import LEFT, aligned, column, container, extend, grows, row, scroll_area
 from designer.app.modes.compare.decision_dialog import DecisionDialog
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
@@ -65,14 +65,13 @@ class RecommendationCard(QWidget):
         self._scroll.setAccessibleName(context.text(msg("Recommendation")))
         tip = msg("Makes this variant the subject of the documents")
         self.adopt = push_button(context, msg("Recommendation"), self._adopt, accent=True, tip=tip)
-        self._adopted = plain_label(context, msg("The project recommends this variant."), points=9.25, role=Role.DIM)
         tip = msg("Adds the decision to the document, with its options and reasons")
         self.record = push_button(context, msg("Record decision…"), self._ask_decision, tip=tip)
         self.prices = push_button(context, msg("Enter prices…"), self.prices_asked)
         # The texts have no right margin of their own: the room that is kept for their scroll bar serves as one.
         right_margin = (0, 0, PADDING, 0)
-        heading = column(self._head, self.name, margins=right_margin, spacing=6)
-        buttons = column(self._adopted, self.adopt, row(self.record, self.prices), margins=right_margin, spacing=6)
+        heading = column(self._head, self.name, margins=right_margin, spacing=0)
+        buttons = column(self.adopt, row(self.record, self.prices), margins=right_margin, spacing=6)
         parts = (heading, grows(self._scroll), container(buttons))
         self.setLayout(column(*parts, margins=(16, PADDING, 0, PADDING), spacing=UNIT))
 
@@ -225,7 +224,7 @@ class RecommendationCard(QWidget):
         button.setObjectName("addVariant")
         button.setToolTip(context.text(msg("Adds “{label}” to the project", label=label)))
         button.clicked.connect(lambda _checked: add())
-        box.setLayout(column(head, self._paragraph(sentence), aligned(button, LEFT), margins=(PADDING, 2 * UNIT)))
+        box.setLayout(column(head, self._paragraph(sentence), aligned(button, LEFT), margins=(PADDING, 6)))
         self._texts.addSpacing(UNIT)
         self._add_widget(box)
 
@@ -252,7 +251,7 @@ class RecommendationCard(QWidget):
                 play.setAccessibleDescription(self._context.text(risk.cause))
                 play.clicked.connect(partial(self.play_requested.emit, recommendation.design, risk.effect.event))
                 layout.addWidget(play, 0, Qt.AlignmentFlag.AlignLeft)
-        extend(self._texts, gap(UNIT), aligned(link, LEFT), risks)
+        extend(self._texts, aligned(link, LEFT), risks)
         risks.hide()
 
     def _add_head(self, text: Message) -> None:
@@ -291,7 +290,6 @@ class RecommendationCard(QWidget):
         advice, recommended = self._recommendation, self._controller.project.recommended
         label = self.fontMetrics().elidedText(self._label, Qt.TextElideMode.ElideMiddle, _BUTTON_TEXT_WIDTH)
         self.adopt.setText(self._context.text(msg("Recommend {label}", label=label.replace("&", "&&"))))
-        self._adopted.setVisible(advice is not None and recommended == advice.design)
         had_focus = self.adopt.hasFocus()
         self.record.setVisible(advice is not None and recommended is not None)
         self.record.setEnabled(self._missing_note is None)  # its pros and cons include the downtime

@@ -172,6 +172,7 @@ def test_on_a_laptop_nothing_is_cut_and_nothing_scrolls(qtbot, preferences, task
     preferences.language = language
     project = fresh() if name == "fresh" else sample_project(name)
     page = shown(qtbot, DocumentController(project), build_context(preferences, tasks))
+    QApplication.processEvents()  # wrapped text in a nested layout gets its height in a second pass
 
     assert [text for text, _, _ in painted_lines(page) if text.endswith("…")] == []
     assert page.overview.table.verticalScrollBar().maximum() == 0
