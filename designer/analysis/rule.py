@@ -18,7 +18,8 @@ MEMORY = frozenset({"memory", "memory_mib", "reserve_mib"})
 PROCESSORS = frozenset({"sockets", "cores_per_socket", "threads_per_core", "vcpus"})
 CAPACITY = MEMORY | PROCESSORS
 WRITES = frozenset({"dirty_mib_s", "hot_set_mib"})
-COSTS = frozenset({"cost", "cost_per_year", "owned"})
+OWNERSHIP = frozenset({"owned"})
+COSTS = frozenset({"cost", "cost_per_year"}) | OWNERSHIP
 FIGURES = VOTES | MEMORY | PROCESSORS | WRITES | COSTS
 """Element fields that are edited often and read by few rules."""
 
