@@ -33,6 +33,8 @@ def tiered_need(design: Design) -> Message | None:
 
 def _tier_need(tier: Message, targets: RecoveryTargets) -> Message:
     """Give the RTO and the RPO in a director's words: "Gold within 15 min without data loss"."""
+    if targets.rto_s is None and targets.rpo_s is None:
+        return msg("{tier} with no time limit", tier=tier)
     need = tier
     if targets.rto_s is not None:
         need = msg("{tier} within {time}", tier=need, time=exact_duration_text(targets.rto_s * US_PER_S))

@@ -10,7 +10,7 @@ from designer.report.evidence import gather
 from designer.report.office.worksheets import worksheets
 from designer.report.sections.registers import registers_section
 from designer.report.sections.summary import summary_section
-from designer.report.sections.tier_texts import tier_members
+from designer.report.sections.tier_texts import tier_members, tiered_need
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated
 
@@ -45,6 +45,12 @@ def test_the_summary_asks_only_for_what_must_survive():
     assert "4 of 6 VMs must recover: ERP within 15 min without data loss and Standard within 4 h with at" in text
     assert "2 VMs (Test) rely on backup, which is outside this design." in text
     assert "all vms" not in text.lower()
+
+
+def test_the_summary_says_that_vms_without_a_target_have_no_time_limit():
+    design = tiered(replicated(2, 1, vms=6), (ERP, slice(5, 6)))
+
+    assert str(tiered_need(design)).endswith("without data loss and other VMs with no time limit.")
 
 
 def test_the_lists_of_vms_give_the_tier_and_its_priority():
