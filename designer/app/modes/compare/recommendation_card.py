@@ -73,7 +73,7 @@ class RecommendationCard(QWidget):
         heading = column(self._head, self.name, margins=right_margin, spacing=0)
         buttons = column(self.adopt, row(self.record, self.prices), margins=right_margin, spacing=6)
         parts = (heading, grows(self._scroll), container(buttons))
-        self.setLayout(column(*parts, margins=(16, PADDING, 0, PADDING), spacing=UNIT))
+        self.setLayout(column(*parts, margins=(16, 2 * UNIT, 0, 2 * UNIT), spacing=UNIT))
 
     def show_early(self, ranking: Ranking) -> None:
         """Show the opening of the recommendation. The rest is added below it later, so that nothing moves."""

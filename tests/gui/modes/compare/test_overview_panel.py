@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QApplication, QPushButton, QScrollArea
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.services.context import build_context
+from designer.app.widgets.theme import apply_theme
 from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint
@@ -168,10 +169,12 @@ def test_the_cells_and_the_head_of_the_suggestion_lead_nowhere_else(qtbot, page,
 
 @pytest.mark.parametrize("language", ["en", "cs"])
 @pytest.mark.parametrize("name", ["fresh", *(path.stem for path in sorted(SAMPLES.glob("*.geocluster")))])
-def test_on_a_laptop_nothing_is_cut_and_nothing_scrolls(qtbot, preferences, tasks, language, name):
+def test_on_a_laptop_nothing_is_cut_and_nothing_scrolls(qapp, qtbot, preferences, tasks, language, name):
     preferences.language = language
     project = fresh() if name == "fresh" else sample_project(name)
-    page = shown(qtbot, DocumentController(project), build_context(preferences, tasks))
+    context = build_context(preferences, tasks)
+    apply_theme(qapp, context.ink)  # the program's font and style sheet, whatever an earlier test has left
+    page = shown(qtbot, DocumentController(project), context)
     QApplication.processEvents()  # wrapped text in a nested layout gets its height in a second pass
 
     assert [text for text, _, _ in painted_lines(page) if text.endswith("…")] == []
