@@ -342,6 +342,26 @@ def test_what_fits_neither_before_nor_below_a_waiting_figure_takes_the_page_afte
     assert "A frame" in pages[3]
 
 
+@pytest.mark.parametrize("height", [190, 215, 240])
+def test_a_figure_that_follows_a_waiting_table_keeps_its_caption(height: float) -> None:
+    """Below the table there is room for the whole figure, for its picture alone, or for neither."""
+    table = Table("Long", (Column("A"),), (("row",),) * 24, whole=True)
+    lines = [Paragraph("text")] * 12
+
+    pages = page_texts(drawn(tree(*[Paragraph("before")] * 18, table, *lines, _figure(height, 7), *lines)))
+
+    assert "drawn" in next(text for text in pages if "Figure 1" in text)
+
+
+def test_a_short_table_that_follows_a_waiting_figure_keeps_its_caption() -> None:
+    table = Table("Short", (Column("A"),), (("row\nb\nc\nd\ne\nf\ng\nh",),))
+    lines = [Paragraph("text")] * 12
+
+    pages = page_texts(drawn(tree(*[Paragraph("before")] * 18, _figure(560, 7), *lines, table, *lines)))
+
+    assert "row" in next(text for text in pages if "Table 1" in text)
+
+
 def test_a_chapter_that_opens_with_a_sentence_and_a_figure_begins_on_the_figure_s_page() -> None:
     chapter = Section("Architecture", (Paragraph("A sentence."), _figure(200, 7), Paragraph("end")))
 
