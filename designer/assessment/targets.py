@@ -98,6 +98,15 @@ def recovery_checks(design: Design, singles: SingleEffects) -> Iterator[TargetCh
         yield from (*of_all[:1], *on_site, *of_all[1:])
 
 
+def is_missed_in(design: Design, check: TargetCheck, effects: tuple[Effect, ...]) -> bool:
+    """Whether these failures alone miss the recovery target of ``check``, be it by less than the deciding one."""
+    if check.case is None:
+        return False
+    of_case = tuple(effect for effect in effects if effect.case is check.case)
+    checks = _case_checks(design, check.case, of_case, check.tier)
+    return any(own.id == check.id and own.is_met is False for own in checks)
+
+
 def _case_checks(
     design: Design, case: FailureCase, effects: tuple[Effect, ...], tier: str | None
 ) -> Iterator[TargetCheck]:

@@ -16,7 +16,7 @@ from designer.assessment.failure_rating import FailureRating, rate_worst
 from designer.assessment.memory_left import Fit
 from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined, left_out_note, lost_data_note
 from designer.assessment.target_texts import missed_target_name, result_sentence, target_names
-from designer.assessment.targets import TargetCheck, exceeds_rto, tier_text
+from designer.assessment.targets import TargetCheck, exceeds_rto, is_missed_in, tier_text
 from designer.assessment.tier_results import downtime_by_tier
 from designer.backup.encryption import Encryption
 from designer.backup.plan import backup_need_text, backup_plan
@@ -364,12 +364,12 @@ def errors(variant: Assessment) -> OverviewAnswer:
 
 
 def _failure_name(variant: Assessment, check: TargetCheck) -> Message | None:
-    """Name the case of a recovery target, or the class of the failure if no row of the overview shows it."""
+    """Name the case of a recovery target, or the class of the failure if no row of the overview misses the target."""
     design = variant.design
     if check.case is None or check.effect is None or check.id == "restart-on-site":
         return None
     shown = variant.singles.of(FailureKind.NODE, FailureKind.SITE, FailureKind.LINK)
-    if any(effect.event == check.effect.event for effect in shown):
+    if is_missed_in(design, check, shown):
         return worded_for(_CASES[check.case], design)
     return msg("if {cause}", cause=happening(design, [parse_target(check.effect.event, design)]))
 

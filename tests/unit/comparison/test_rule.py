@@ -269,6 +269,15 @@ def test_a_target_that_only_an_array_misses_is_put_down_to_the_array():
     assert plain(*found.recommendation.price).startswith("If an array fails, recovery takes longer than the RTO")
 
 
+def test_a_target_that_a_lost_site_misses_too_is_not_put_down_to_the_slower_array():
+    """A lost site fails over in 1.7 min, a lost array in 3.5."""
+    design = built(Blueprint(2, 2, witness=THIRD))
+    cases = RecoveryTargets(None, None, is_automatic=True), RecoveryTargets(60, None, is_automatic=True)
+    found = compare(Project(designs=(design.evolve(cluster=design.cluster.with_recovery_targets(*cases)),)))
+
+    assert plain(key_rows(found)[0].answers[0].note) == "RTO if a site is lost"
+
+
 def test_equal_variants_keep_the_order_of_the_project_however_they_are_shown():
     project = Project(designs=(servers(2, 32, 512, "a"), servers(2, 32, 512, "b")))
 
