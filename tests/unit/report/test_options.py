@@ -40,6 +40,13 @@ def test_a_single_variant_has_no_options():
 
 
 @pytest.mark.slow
+def test_the_cheaper_of_two_that_miss_the_same_targets_is_not_called_closer_to_them():
+    _, chapter = chapter_of((2, 1), (3, 1))
+
+    assert str(chapter.blocks[0].text).startswith("2+1 ranks first, but does not meet every target.")
+
+
+@pytest.mark.slow
 def test_the_overview_says_what_compare_says():
     evidence, chapter = chapter_of((1, 1), (2, 1))
     (table,) = only(Table, chapter)

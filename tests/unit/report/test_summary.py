@@ -101,6 +101,14 @@ def test_a_variant_that_a_small_change_would_improve_only_comes_closest():
 
 
 @pytest.mark.slow
+def test_a_variant_that_misses_as_many_targets_as_another_only_ranks_first():
+    summary = text_of(summary_section(of(SMALL, build(Blueprint(3, 1, vms=2)))))
+
+    assert "2+1 ranks first: 2 servers at the primary site" in summary
+    assert "comes closest" not in summary
+
+
+@pytest.mark.slow
 def test_the_summary_says_that_a_price_can_change_the_ranking():
     first, second = (build(Blueprint(nodes, nodes, vms=2, witness=WitnessPlace.THIRD)) for nodes in (2, 3))
     first = changed_all(first, "nodes", memory_mib=512 * 1024)

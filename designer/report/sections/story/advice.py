@@ -22,6 +22,7 @@ from designer.model.policy import FailureCase
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.requirements import errors_note
+from designer.report.sections.story.headlines import is_closest_to_targets
 from designer.report.sections.tier_texts import backup_text, tiered_need
 from designer.requirements.out_of_date import quoted_labels
 
@@ -76,7 +77,9 @@ class ClientAdvice:
         ranks_first = self.evidence.is_comparison and not self.is_overruled
         can_be_mended = self.suggestion is not None and not self.chosen.meets_targets
         if ranks_first and can_be_mended and not is_architects_choice:
-            return msg("{label} comes closest to the targets: {layout}.", label=design.label, layout=layout)
+            if is_closest_to_targets(self.evidence):
+                return msg("{label} comes closest to the targets: {layout}.", label=design.label, layout=layout)
+            return msg("{label} ranks first: {layout}.", label=design.label, layout=layout)
         is_recommended = self.evidence.is_comparison or len(project.designs) == 1 or is_architects_choice
         if is_recommended and design.vms:
             return msg("We recommend {label}: {layout}.", label=design.label, layout=layout)

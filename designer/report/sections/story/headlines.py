@@ -14,7 +14,7 @@ from designer.assessment.targets import rpo_text, rto_text
 from designer.base.texts import Message, capitalised, msg, msg_in, msg_n
 from designer.base.units import duration_text, microseconds
 from designer.comparison.ranking.common_targets import have_different_targets
-from designer.comparison.ranking.order import difference_of
+from designer.comparison.ranking.order import difference_of, missed_counts
 from designer.engine.kernel.timeline import RunOutcome
 from designer.model.design import Design
 from designer.model.policy import FailureCase
@@ -69,7 +69,9 @@ def options_headline(evidence: Evidence) -> Message | None:
         first = evidence.project.design(ranking.design).label
         return msg("We recommend {label}, although the figures favour {first}", label=label, first=first)
     if not chosen.meets_targets:
-        return msg("{label} comes closest to the targets", label=label)
+        closest = msg("{label} comes closest to the targets", label=label)
+        first_of_equals = msg("{label} ranks first, but does not meet every target", label=label)
+        return closest if is_closest_to_targets(evidence) else first_of_equals
     rivals = [variant.assessment for variant in evidence.designs if variant.design.id != chosen.design.id]
     sound = [rival for rival in rivals if rival.meets_targets]
     if have_different_targets(variant.design for variant in evidence.designs):
@@ -83,6 +85,13 @@ def options_headline(evidence: Evidence) -> Message | None:
         labels = tuple(rival.design.label for rival in tied)
         return msg("{label} meets every target, at about the cost of {tied}", label=label, tied=labels)
     return msg("{label} meets every target and ranks first", label=label)
+
+
+def is_closest_to_targets(evidence: Evidence) -> bool:
+    """Whether every other variant misses more targets than the documented one, or graver ones."""
+    chosen = evidence.chosen.assessment
+    rivals = [variant.assessment for variant in evidence.designs if variant.design.id != chosen.design.id]
+    return all(missed_counts(chosen) < missed_counts(rival) for rival in rivals)
 
 
 def design_headline(design: Design) -> Message | None:
