@@ -37,7 +37,7 @@ from designer.planning.storage_choice import Variant
 from designer.requirements.commands import SetFact, UseEverywhere
 from designer.requirements.differences import differences
 from designer.requirements.out_of_date import has_stale_values
-from designer.requirements.regenerate import Regenerate
+from designer.revision.regenerate import Regenerate
 from tests.support.estates import PRODUCTS
 
 VMS = [f"app-{number}" for number in range(8)]

@@ -15,7 +15,7 @@ from designer.model.set_values import as_set
 from designer.model.value_kind import ValueKind
 from designer.planning.generate import generate
 from designer.requirements.commands import SetFact
-from designer.requirements.revision import revise
+from designer.revision.revise import revise
 from tests.support.estates import estate
 from tests.support.shipped import sample_project
 from tests.support.unstretched import single_site

@@ -26,8 +26,8 @@ from designer.planning.blueprint import WitnessPlace, build
 from designer.planning.network.san import usual_san
 from designer.planning.storage_choice import runs_on, usual_choice
 from designer.planning.storage_plans import plan_for
-from designer.requirements.revision import revise
 from designer.resilience.evaluation.matrix import matrix
+from designer.revision.revise import revise
 
 DESIGN = "design-1"
 SITES = {"site-p": SiteRole.PRIMARY, "site-s": SiteRole.SECONDARY}

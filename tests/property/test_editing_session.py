@@ -141,8 +141,8 @@ def test_a_command_gives_the_same_project_every_time(project, data):
 
 def test_every_command_is_drawn():
     modules = [import_module(module.name) for module in walk_packages(editing.__path__, f"{editing.__name__}.")]
-    of_requirements = "commands", "proposals", "regenerate", "tier_commands"
-    modules += (import_module(f"designer.requirements.{name}") for name in of_requirements)
+    elsewhere = "requirements.commands", "requirements.tier_commands", "revision.proposals", "revision.regenerate"
+    modules += (import_module(f"designer.{name}") for name in elsewhere)
 
     # What has been worked out already is another command with its outcome: tests/unit/editing/test_together.py.
     names = {name for module in modules for name in _command_names(module)} - {"PrecomputedCommand"}

@@ -27,9 +27,9 @@ from designer.planning.reshape import Shape
 from designer.planning.sizing.nodes import size_of, with_set_size
 from designer.planning.storage_plans import plan_for
 from designer.planning.variants import variant_of
-from designer.requirements.regenerate import Regenerate
-from designer.requirements.revision import revise
 from designer.requirements.table import ACCEPTED_STORAGE
+from designer.revision.regenerate import Regenerate
+from designer.revision.revise import revise
 from tests.support.tiers import tiered
 
 pytestmark = pytest.mark.slow

@@ -27,8 +27,8 @@ from designer.model.switch import NetworkLayout
 from designer.planning.generate import generate
 from designer.planning.storage_choice import Variant, storage_choice_of, usual_choice
 from designer.requirements.commands import SetFact, SetOwnedEquipment, SwapSites
-from designer.requirements.revision import revise
 from designer.requirements.tier_commands import AssignTier, SetTier
+from designer.revision.revise import revise
 from tests.support.client_facts import server
 
 GIB = 1024

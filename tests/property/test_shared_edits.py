@@ -14,8 +14,8 @@ from designer.editing.undo.macro import MacroCommand
 from designer.requirements.commands import AddOnOtherVersion
 from designer.requirements.differences import differences
 from designer.requirements.inheritance import as_new_variant
-from designer.requirements.proposals import ReplaceProposals
-from designer.requirements.revision import revise
+from designer.revision.proposals import ReplaceProposals
+from designer.revision.revise import revise
 from tests.support.builders import commands
 from tests.support.estates import three_architectures
 

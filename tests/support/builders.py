@@ -145,9 +145,9 @@ from designer.requirements.commands import (
     SwapSites,
     UseEverywhere,
 )
-from designer.requirements.proposals import ReplaceProposals
-from designer.requirements.regenerate import KeepValues, Regenerate
 from designer.requirements.tier_commands import AssignTier, OrderTiers, RenameTier, SetTier
+from designer.revision.proposals import ReplaceProposals
+from designer.revision.regenerate import KeepValues, Regenerate
 from tests.support.blueprints import built
 from tests.support.tiers import ERP, TEST
 

@@ -7,8 +7,8 @@ from designer.model.project import Project
 from designer.model.site import SiteRole
 from designer.requirements.commands import SetFact, SetHostNames
 from designer.requirements.differences import differences
-from designer.requirements.regenerate import Regenerate
-from designer.requirements.revision import revise
+from designer.revision.regenerate import Regenerate
+from designer.revision.revise import revise
 from tests.support.estates import estate
 
 GIB = 1024

@@ -44,7 +44,7 @@ from designer.model.project import Project
 
 if TYPE_CHECKING:
     from designer.engine.kernel.timeline import Timeline
-    from designer.requirements.revision import RevisedProject
+    from designer.revision.revise import RevisedProject
 
 
 class Mode(StrEnum):
@@ -259,7 +259,7 @@ class DocumentController(QObject):
 
     def revised(self, command: Command) -> "RevisedProject":
         """Return what the edit would do to all variants. Raises ``EditRefused``."""
-        from designer.requirements.revision import revise  # noqa: PLC0415 - loads the analysis
+        from designer.revision.revise import revise  # noqa: PLC0415 - loads the analysis
 
         last = self._revision
         if last is None or last.project is not self.project:
@@ -383,7 +383,7 @@ class DocumentController(QObject):
 
     def _edit_notice(self, command: Command, before: Project, revision: "RevisedProject") -> Notice | None:
         from designer.app.document import edit_notice  # noqa: PLC0415 - loads the analysis
-        from designer.requirements.regenerate import Regenerate  # noqa: PLC0415 - loads the analysis
+        from designer.revision.regenerate import Regenerate  # noqa: PLC0415 - loads the analysis
 
         if isinstance(command, Regenerate):
             return edit_notice.updated_notice(revision.before, self.project, self._design_id)

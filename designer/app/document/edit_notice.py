@@ -15,9 +15,9 @@ from designer.costs.lost_prices import lost_prices
 from designer.editing.unfinished import missing_steps
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.requirements.following import has_same_inputs
 from designer.requirements.out_of_date import can_be_sized
-from designer.requirements.revision import RevisedProject
+from designer.revision.following import has_same_inputs
+from designer.revision.revise import RevisedProject
 
 
 def shared_notice(revision: RevisedProject, shown: str, keep_to_one: Callable[[], object]) -> Notice:

@@ -67,13 +67,13 @@ from designer.requirements.out_of_date import (
     out_of_date_designs,
 )
 from designer.requirements.primary_site import SITES_ALIKE, both_sites
-from designer.requirements.regenerate import Regenerate
-from designer.requirements.revision import revise
 from designer.requirements.table import ACCEPTED_STORAGE, DISTANCE, ERA, GROWTH, HEADROOM, MAX_LINK, VCPU_RATIO
 from designer.requirements.tier_commands import AssignTier, SetTier
 from designer.requirements.tiers import matching_vms
 from designer.requirements.update import last_import_of
 from designer.requirements.upgrade import upgrade
+from designer.revision.regenerate import Regenerate
+from designer.revision.revise import revise
 
 FORMAT = "geocluster/update/1"
 _YEAR_S = 31_536_000

@@ -23,8 +23,8 @@ from designer.model.project import Project
 from designer.model.project_data.considered import ConsideredOption, Rejection
 from designer.model.storage.product import StorageProduct
 from designer.planning.blueprint import WitnessPlace
-from designer.requirements.proposals import ReplaceProposals
 from designer.requirements.upgrade import upgrade
+from designer.revision.proposals import ReplaceProposals
 
 _Chosen = dict[StorageProduct, Assessment]
 

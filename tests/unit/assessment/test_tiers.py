@@ -23,10 +23,10 @@ from designer.model.requirements import Tier, TierTargets
 from designer.model.tiers import start_priority
 from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, build
-from designer.requirements.regenerate import Regenerate
-from designer.requirements.revision import revise
 from designer.resilience.cluster.admission import in_start_order
 from designer.resilience.cluster.fault_syntax import parse_target
+from designer.revision.regenerate import Regenerate
+from designer.revision.revise import revise
 from tests.support.prices import row
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site

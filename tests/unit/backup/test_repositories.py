@@ -33,7 +33,7 @@ from designer.report.left_out import left_out_of
 from designer.report.sections.hld.core_network import client_topics
 from designer.report.versions.changed_design import design_changes
 from designer.requirements.commands import SwapSites
-from designer.requirements.revision import revise
+from designer.revision.revise import revise
 from tests.support.pictures import drawn, overlapping_symbols, words_of
 from tests.support.product_designs import design_on
 from tests.support.restores import IMMUTABLE_COPY

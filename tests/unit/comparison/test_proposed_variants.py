@@ -28,7 +28,7 @@ from designer.planning.sizing.nodes import size_of
 from designer.planning.storage_choice import MediatorPlace, mediator_place, usual_choice
 from designer.requirements.commands import SetOwnedEquipment
 from designer.requirements.differences import differences
-from designer.requirements.revision import revise
+from designer.revision.revise import revise
 from tests.support.commands import in_process
 from tests.support.tiers import STANDARD, TEST, tiered
 

@@ -25,8 +25,8 @@ from designer.planning.blueprint import build
 from designer.planning.extent import node_counts
 from designer.report.versions.history import content_fingerprint
 from designer.requirements.commands import SetFact, SwapSites
-from designer.requirements.regenerate import Regenerate
-from designer.requirements.revision import revise
+from designer.revision.regenerate import Regenerate
+from designer.revision.revise import revise
 from tests.support.commands import in_process
 from tests.support.prices import enter
 

@@ -20,8 +20,8 @@ from designer.planning.blueprint import build
 from designer.planning.generate import generate
 from designer.planning.reshape import shape_of
 from designer.requirements.commands import SetFact
-from designer.requirements.regenerate import Regenerate
-from designer.requirements.revision import revise
+from designer.revision.regenerate import Regenerate
+from designer.revision.revise import revise
 from tests.support.client_facts import GIB, edited
 from tests.support.shipped import sample_project
 

@@ -27,7 +27,7 @@ from designer.planning.network.cables import CableUse, cables_of, device_names
 from designer.planning.sizing.distance import is_one_location
 from designer.report.sections.hld.conclusions.route_rate import route_rate_blocks
 from designer.requirements.commands import SetFact
-from designer.requirements.revision import revise
+from designer.revision.revise import revise
 from tests.support.routes import between_sites
 
 ONE_LOCATION = {"distance_km": 0, "one_location": True}

@@ -13,7 +13,7 @@ from designer.planning.reshape import Shape
 from designer.report.content import texts_in
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.inventory.materials import bill_list
-from designer.requirements.revision import revise
+from designer.revision.revise import revise
 from tests.support.prices import enter, totals
 
 SMALL, LARGE = (build(Blueprint(nodes, nodes, vms=2)) for nodes in (1, 2))

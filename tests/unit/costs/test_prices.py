@@ -11,7 +11,7 @@ from designer.model.project import Project
 from designer.model.switch import NetworkLayout
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
-from designer.requirements.revision import revise
+from designer.revision.revise import revise
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.prices import enter, row, totals
 from tests.support.switched import on_iscsi, replicating_over_route_a, switched

@@ -18,8 +18,8 @@ from designer.planning.structure.volumes import resized
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.inventory.materials import bill_list
 from designer.requirements.quotations import with_kept_quotations
-from designer.requirements.revision import revise
 from designer.requirements.upgrade import upgrade
+from designer.revision.revise import revise
 from tests.support.designs import changed, changed_all
 from tests.support.prices import enter, row, totals
 

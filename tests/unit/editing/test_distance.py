@@ -11,7 +11,7 @@ from designer.model.project import Project
 from designer.planning.advice import advised
 from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
 from designer.planning.extent import inter_site_links
-from designer.requirements.revision import revise
+from designer.revision.revise import revise
 
 D = "two-plus-one"
 

@@ -15,7 +15,7 @@ from designer.model.link import PortUse
 from designer.model.policy import EnablerProduct
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.requirements.revision import revise
+from designer.revision.revise import revise
 from tests.support.designs import changed, changed_all, sound, with_settings
 from tests.support.estates import estate
 from tests.support.findings import found

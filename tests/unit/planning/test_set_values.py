@@ -20,9 +20,9 @@ from designer.planning.sizing.nodes import size_of
 from designer.planning.variants import variant_of
 from designer.report.versions.history import content_fingerprint
 from designer.requirements.commands import SetFact
-from designer.requirements.regenerate import Regenerate
-from designer.requirements.revision import revise
 from designer.requirements.upgrade import upgrade
+from designer.revision.regenerate import Regenerate
+from designer.revision.revise import revise
 from tests.support.client_facts import unnamed
 from tests.support.commands import in_process
 from tests.support.designs import changed

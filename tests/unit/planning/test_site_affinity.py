@@ -15,8 +15,8 @@ from designer.planning.advice import advised, usual_choice
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.generate import generate
 from designer.planning.variants import with_product
-from designer.requirements.regenerate import Regenerate
-from designer.requirements.revision import revise
+from designer.revision.regenerate import Regenerate
+from designer.revision.revise import revise
 from designer.storage.site_affinity import displaced_vms
 from tests.support.blueprints import built
 from tests.support.designs import changed, changed_all

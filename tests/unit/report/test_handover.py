@@ -26,7 +26,7 @@ from designer.report.handover.open_items import CheckPlace, open_items
 from designer.report.handover.order import Deliverable, HandoverOrder, offered_formats
 from designer.report.office.powerpoint import pictures
 from designer.requirements.commands import SetFact
-from designer.requirements.revision import revise
+from designer.revision.revise import revise
 from tests.support.blueprints import built
 from tests.support.builders import project_of
 from tests.support.client_facts import RESIZE, edited, unnamed

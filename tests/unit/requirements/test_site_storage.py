@@ -11,8 +11,8 @@ from designer.planning.variants import with_product
 from designer.requirements.changes import hardware_changes, size_changes
 from designer.requirements.fit import FitState, fit_of
 from designer.requirements.quotations import with_kept_quotations
-from designer.requirements.regenerate import Regenerate
 from designer.requirements.vms import with_vms
+from designer.revision.regenerate import Regenerate
 from tests.support.networked import Form, fresh
 from tests.support.prices import enter, row, totals
 

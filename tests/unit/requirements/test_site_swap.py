@@ -11,7 +11,7 @@ from designer.editing.commands.properties import SetMemory, SetProperty
 from designer.model.project import Project
 from designer.model.surroundings import ExternalBox
 from designer.requirements.commands import SetFact, SetOwnedEquipment, SwapSites, UseEverywhere
-from designer.requirements.revision import revise
+from designer.revision.revise import revise
 from tests.support.client_facts import GIB, LINE, edited, in_brno, server, told, unnamed
 
 SWAP = SwapSites("stretched")

@@ -10,8 +10,8 @@ from designer.planning.blueprint import Blueprint, build
 from designer.requirements.commands import UseEverywhere
 from designer.requirements.differences import differences
 from designer.requirements.inheritance import as_new_variant
-from designer.requirements.revision import revise
 from designer.requirements.tier_commands import AssignTier, OrderTiers, RenameTier, SetTier
+from designer.revision.revise import revise
 from tests.support.tiers import ERP, STANDARD, TEST
 
 PLAIN = build(Blueprint(2, 2))

@@ -6,8 +6,8 @@ from designer.model.policy import FailureCase
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from designer.requirements.commands import SetFact
-from designer.requirements.revision import revise
 from designer.requirements.table import AUTOMATIC_SITE_RECOVERY, RTO, SITE_RTO
+from designer.revision.revise import revise
 
 HOUR_S = 3600
 

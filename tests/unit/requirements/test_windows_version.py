@@ -17,8 +17,8 @@ from designer.planning.blueprint import WitnessPlace
 from designer.planning.generate import generate
 from designer.requirements.commands import AddOnOtherVersion, SetFact, SetOwnedEquipment
 from designer.requirements.fit import FitState, fit_of
-from designer.requirements.revision import revise
 from designer.requirements.table import ERA
+from designer.revision.revise import revise
 from tests.support.client_facts import edited, plain, server, told, unnamed
 from tests.support.designs import changed_all
 from tests.support.estates import estate

@@ -40,8 +40,8 @@ from designer.report.versions.change_lines import change_lines
 from designer.report.versions.changed_design import minor_changes
 from designer.report.versions.issuing import issue_command
 from designer.requirements.commands import SetFact, SetOwnedEquipment, SetWrites, SwapSites
-from designer.requirements.revision import revise
 from designer.requirements.tier_commands import AssignTier, SetTier
+from designer.revision.revise import revise
 from tests.support.client_facts import LINE, in_brno
 from tests.support.prices import enter
 from tests.support.shipped import sample_project

@@ -19,8 +19,8 @@ from designer.model.site import SiteRole
 from designer.model.value_kind import ValueKind
 from designer.planning.generate import generate
 from designer.requirements.commands import SetFact
-from designer.requirements.revision import revise
 from designer.requirements.table import DISTANCE
+from designer.revision.revise import revise
 
 ID = "design-1"
 

@@ -5,7 +5,7 @@ from designer.editing.layout.spacing import kept_apart
 from designer.model.project import Project
 from designer.model.surroundings import FOLLOWS_POLICY
 from designer.planning.repository_boxes import repository_boxes, with_repository_boxes
-from designer.requirements.following import has_same_inputs
+from designer.revision.following import has_same_inputs
 
 
 def with_drawn_repositories(project: Project) -> Project:

@@ -16,11 +16,11 @@ from designer.model.project import Project
 from designer.requirements.differences import VMS
 from designer.requirements.fact import ClientFact, Values
 from designer.requirements.inheritance import is_rebuilt
-from designer.requirements.link_rates import with_edited_rates
 from designer.requirements.surroundings import with_edited_surroundings
 from designer.requirements.table import CONFIRMED, ERA, FACT_BY_ID, FACTS
 from designer.requirements.tiers import with_settled_tiers
 from designer.requirements.vms import VM_FACTS, VmEdit, can_hold_vms
+from designer.revision.link_rates import with_edited_rates
 
 
 @record

@@ -25,7 +25,6 @@ from designer.planning.sizing.distance import known_distance_km, with_link_dista
 from designer.planning.sizing.votes import automatic_votes, with_votes
 from designer.planning.structure.era_change import with_servers_of
 from designer.requirements.commands import AddOnOtherVersion, SwapSites
-from designer.requirements.following import FollowedProject, follow
 from designer.requirements.inheritance import (
     as_new_variant,
     as_variant_with_own_facts,
@@ -33,15 +32,16 @@ from designer.requirements.inheritance import (
     with_kept_equipment,
 )
 from designer.requirements.out_of_date import brought_up_to_date
-from designer.requirements.proposals import ReplaceProposals, with_adopted_proposals, with_changed_proposals_adopted
 from designer.requirements.quotations import with_kept_quotations
-from designer.requirements.regenerate import KeepValues, Regenerate
-from designer.requirements.repositories import refuse_edited_repositories, with_drawn_repositories
-from designer.requirements.sharing import SharedFacts, share_facts
 from designer.requirements.surroundings import without_unseen_surroundings
 from designer.requirements.tiers import with_settled_tiers
 from designer.requirements.update import without_deleted_ids
 from designer.requirements.upgrade import upgrade
+from designer.revision.following import FollowedProject, follow
+from designer.revision.proposals import ReplaceProposals, with_adopted_proposals, with_changed_proposals_adopted
+from designer.revision.regenerate import KeepValues, Regenerate
+from designer.revision.repositories import refuse_edited_repositories, with_drawn_repositories
+from designer.revision.sharing import SharedFacts, share_facts
 
 
 @record

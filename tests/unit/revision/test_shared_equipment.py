@@ -19,8 +19,8 @@ from designer.model.requirements import Tier
 from designer.planning.advice import todays_blueprint
 from designer.requirements.commands import SetFact, SetOwnedEquipment, SwapSites, UseEverywhere
 from designer.requirements.equipment_texts import equipment_text, owned_items, unused_equipment_text
-from designer.requirements.revision import revise
 from designer.requirements.tier_commands import AssignTier, SetTier
+from designer.revision.revise import revise
 from tests.support.client_facts import GIB, LINE, RESIZE, edited, in_brno, plain, server, told
 
 

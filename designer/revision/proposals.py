@@ -25,10 +25,10 @@ from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.requirements.commands import SetFact, SetHostNames, SetOwnedEquipment, SetWrites, SwapSites, UseEverywhere
 from designer.requirements.inventory_update.plan import UpdateFromInventory
-from designer.requirements.regenerate import Regenerate
 from designer.requirements.table import FACTS
 from designer.requirements.tier_commands import AssignTier, OrderTiers, RenameTier, SetTier
 from designer.requirements.vms import VM_FACTS
+from designer.revision.regenerate import Regenerate
 
 _OF_FACTS = SetFact, SetHostNames, SetOwnedEquipment, SetWrites, SwapSites, UseEverywhere, UpdateFromInventory
 _OF_TIERS = AssignTier, OrderTiers, RenameTier, SetTier

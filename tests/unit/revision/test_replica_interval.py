@@ -30,9 +30,9 @@ from designer.report.versions.changed_design import design_changes
 from designer.report.versions.history import content_fingerprint
 from designer.requirements.commands import SetFact
 from designer.requirements.out_of_date import is_out_of_date
-from designer.requirements.regenerate import KeepValues, Regenerate
-from designer.requirements.revision import revise
 from designer.requirements.tier_commands import SetTier
+from designer.revision.regenerate import KeepValues, Regenerate
+from designer.revision.revise import revise
 from tests.support.client_facts import edited, plain
 from tests.support.commands import in_process
 from tests.support.estates import estate

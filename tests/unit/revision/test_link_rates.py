@@ -11,8 +11,8 @@ from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.reshape import AddVariant
 from designer.model.switch import NetworkLayout
 from designer.model.value_kind import ValueKind
-from designer.requirements.regenerate import KeepValues, Regenerate
-from designer.requirements.revision import revise
+from designer.revision.regenerate import KeepValues, Regenerate
+from designer.revision.revise import revise
 from tests.support.client_facts import edited, unnamed
 
 OWN, OTHER = "stretched", "two-plus-two"

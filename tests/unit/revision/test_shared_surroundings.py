@@ -10,8 +10,8 @@ from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.variants import AddDesign, AddEmptyDesign, DuplicateDesign, RemoveDesign
 from designer.planning.blueprint import Blueprint
 from designer.requirements.commands import SetFact
-from designer.requirements.regenerate import Regenerate
-from designer.requirements.revision import revise
+from designer.revision.regenerate import Regenerate
+from designer.revision.revise import revise
 from tests.support.estates import three_architectures
 from tests.support.surroundings import ACCESS, BACKUP, COPY, FIREWALL, NIGHTLY, USERS, surrounded
 

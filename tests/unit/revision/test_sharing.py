@@ -28,9 +28,9 @@ from designer.planning.network.cables import cables_of
 from designer.planning.network.routing import ARRAY_REPLICATION
 from designer.requirements.commands import SetFact, SetHostNames, SetWrites, UseEverywhere
 from designer.requirements.differences import differences
-from designer.requirements.regenerate import Regenerate
-from designer.requirements.revision import revise
 from designer.requirements.table import HEADROOM
+from designer.revision.regenerate import Regenerate
+from designer.revision.revise import revise
 from tests.support.estates import estate, three_architectures
 from tests.support.old_imports import growth_sentence, with_sentences
 from tests.support.switched import on_own_circuits

@@ -26,9 +26,9 @@ from designer.planning.storage_choice import Variant
 from designer.requirements import out_of_date
 from designer.requirements.commands import SetFact
 from designer.requirements.out_of_date import has_stale_values, is_out_of_date
-from designer.requirements.regenerate import KeepValues, Regenerate
-from designer.requirements.revision import revise
 from designer.requirements.upgrade import upgrade
+from designer.revision.regenerate import KeepValues, Regenerate
+from designer.revision.revise import revise
 from tests.support.commands import in_process
 from tests.support.shipped import sample_project
 
