@@ -56,7 +56,7 @@ ROUNDS = 21
 SAMPLE = Path(__file__).parents[2] / "samples" / "active-active.geocluster"
 _NONE, _LEFT = Qt.MouseButton.NoButton, Qt.MouseButton.LeftButton
 _MOMENTS = ("first rows", "failures", "recommendation", "overview", "hidden tabs")
-_HAS_RESIZE = find_spec("designer.revision.following") is None
+_HAS_RESIZE = find_spec("designer.requirements.resize") is not None
 _NO_KEY = Qt.KeyboardModifier.NoModifier
 
 
