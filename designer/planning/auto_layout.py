@@ -39,47 +39,55 @@ def arrange(design: Design, former: Layout | None = None) -> Layout:
     Boxes get no place here: see ``box_places``. A note stays in the lane that holds it in ``former``, which by
     default is the design's own layout.
     """
-    lanes = [site for site in design.sites if site.role is not SiteRole.THIRD]
     thirds = [site for site in design.sites if site.role is SiteRole.THIRD]
     below = [site for site in thirds if _arbiters(design, site.id) and witness_site(design) != site.id]
     above = [site for site in thirds if site not in below]
-    rows = max((ceil(len(design.nodes_in(site.id)) / _columns(design, site)) for site in lanes), default=0)
-    has_arrays = any(design.arrays_in(site.id) for site in lanes)
-    heights = [_third_height(design, site) for site in above]
-    heights += [SITE_HEAD + WITNESS_HEIGHT + SITE_PADDING] if _has_external_witness(design) else []
-    top = MARGIN + (max(heights) + MARGIN if heights else 0)
-    arbiters = max((len(_arbiters(design, site.id)) for site in lanes), default=0)
-    storage = max((_storage_height(design, site, rows) for site in lanes), default=0)
-    height = _lane_height(rows, storage, arbiters)
-    spare = _spare_room(design, lanes)
-    gap = SITE_GAP + 2 * spare
-    height += max((2 if has_arrays else 1) * spare - SITE_PADDING, 0)
-    gap, height = gap + _ARROW_ROOM * bool(design.replica), height + _cluster_head(design)
-    has_host = not design.is_stretched and any(len(design.nodes_in(site.id)) == 1 for site in lanes)
-    height += _DISKS_HEIGHT * (has_host and not storage and bool(design.vms))
-    places, x = list[Place](), MARGIN
-    for site in lanes:
-        width = _lane_width(design, site)
-        places += _lane(design, site, x, top, width, height, rows, spare)
-        x += width + gap
+
+    # 1. The lanes stand side by side.
+    top = _lanes_top(design, above)
+    height = _lane_height(design)
+    gap = SITE_GAP + 2 * _spare_room(design) + (_ARROW_ROOM if design.replica else 0)
+    places: list[Place] = []
+    x = MARGIN
+    for site in _lanes(design):
+        places += _lane(design, site, x, top, height=height)
+        x += _lane_width(design, site) + gap
+
+    # 2. Their frames grow alike to hold the notes. So far, only a frame has a height.
     notes = _lane_notes(design, former or design.layout, [place for place in places if place.height])
-    height = max([height, *(note.y + NOTE_HEIGHT + SITE_PADDING - top for note in notes.values())])
-    places = [place.evolve(height=height) if notes and place.height else place for place in places]
+    for note in notes.values():
+        height = max(height, note.y + NOTE_HEIGHT + SITE_PADDING - top)
+    places = [place.evolve(height=height) if place.height else place for place in places]
+
+    # 3. The witness and the mediator are centred above and below the lanes.
     centre = (MARGIN + max(x - gap, MARGIN + EMPTY_WIDTH)) // 2
-    middle = (centre - WITNESS_WIDTH // 2) // 8 * 8
+    arbiter_x = (centre - WITNESS_WIDTH // 2) // 8 * 8
     places += _third_sites(design, above, centre, MARGIN)
     if _has_external_witness(design) and design.witness is not None:
-        places.append(Place(element=design.witness.id, x=middle, y=MARGIN + SITE_HEAD))
+        places.append(Place(element=design.witness.id, x=arbiter_x, y=MARGIN + SITE_HEAD))
     bottom = top + height + MARGIN
     if below:
         places += _third_sites(design, below, centre, bottom)
         bottom += _third_height(design, below[0]) + MARGIN
     elif design.mediator is not None and design.mediator.site is None:
-        places.append(Place(element=design.mediator.id, x=middle, y=bottom))
+        places.append(Place(element=design.mediator.id, x=arbiter_x, y=bottom))
         bottom += MEDIATOR_HEIGHT + MARGIN
-    others = (note.id for note in design.notes if note.id not in notes)
-    places += (*notes.values(), *(_note(key, MARGIN, column, bottom) for column, key in enumerate(others)))
-    return Layout(places=tuple(places), routes=design.layout.routes)
+
+    # 4. The other notes form the last row.
+    other_ids = [note.id for note in design.notes if note.id not in notes]
+    last_row = [_note(note_id, MARGIN, column, bottom) for column, note_id in enumerate(other_ids)]
+    return Layout(places=(*places, *notes.values(), *last_row), routes=design.layout.routes)
+
+
+def _lanes(design: Design) -> list[Site]:
+    return [site for site in design.sites if site.role is not SiteRole.THIRD]
+
+
+def _lanes_top(design: Design, above: Sequence[Site]) -> int:
+    heights = [_third_height(design, site) for site in above]
+    if _has_external_witness(design):
+        heights.append(SITE_HEAD + WITNESS_HEIGHT + SITE_PADDING)
+    return max(heights) + 2 * MARGIN if heights else MARGIN
 
 
 def _cluster_head(design: Design) -> int:
@@ -94,8 +102,7 @@ def _columns(design: Design, site: Site) -> int:
     stands alone has twice the room.
     """
     count = max(len(design.nodes_in(site.id)), 1)
-    is_alone = all(other.id == site.id or other.role is SiteRole.THIRD for other in design.sites)
-    widening = 2 if is_alone else 1
+    widening = 2 if len(_lanes(design)) == 1 else 1
     columns = 2
     while widening * columns * (columns + 1) < count:
         columns += 1
@@ -103,9 +110,9 @@ def _columns(design: Design, site: Site) -> int:
     return ceil(count / rows)
 
 
-def _spare_room(design: Design, lanes: Sequence[Site]) -> int:
+def _spare_room(design: Design) -> int:
     """Return the room to add for headings and labels, once the diagram is more than four columns wide."""
-    columns = sum(_columns(design, site) for site in lanes)
+    columns = sum(_columns(design, site) for site in _lanes(design))
     return min(_ROOM_PER_COLUMN * max(ceil(columns / 2) - 2, 0), _MOST_SPARE)
 
 
@@ -120,45 +127,58 @@ def _indent(count: int, columns: int, row: int) -> int:
 
 
 def _lane_width(design: Design, site: Site) -> int:
-    columns = max(_columns(design, site), len(design.arrays_in(site.id)), 1)
-    return 2 * SITE_PADDING + columns * NODE_WIDTH + (columns - 1) * COLUMN_GAP
+    columns = max(_columns(design, site), len(design.arrays_in(site.id)))
+    return 2 * SITE_PADDING + _row_width(columns)
 
 
-def _storage_height(design: Design, site: Site, rows: int) -> int:
-    arrays = (STORAGE_GAP if rows else 0) + ARRAY_HEIGHT if design.arrays_in(site.id) else 0
-    return arrays + (POOL_GAP + POOL_HEIGHT) * any(pool.site in {None, site.id} for pool in design.pools)
+def _nodes_height(design: Design) -> int:
+    rows = max((ceil(len(design.nodes_in(site.id)) / _columns(design, site)) for site in _lanes(design)), default=0)
+    return rows * NODE_HEIGHT + max(rows - 1, 0) * ROW_GAP
 
 
-def _lane_height(rows: int, storage: int, arbiters: int) -> int:
-    if not rows and not storage and not arbiters:
-        return EMPTY_HEIGHT
-    nodes = rows * NODE_HEIGHT + max(rows - 1, 0) * ROW_GAP
-    return SITE_HEAD + nodes + storage + arbiters * (ROW_GAP + WITNESS_HEIGHT) + 2 * SITE_PADDING
+def _storage_height(design: Design, site: Site) -> int:
+    height = 0
+    if design.arrays_in(site.id):
+        height += ARRAY_HEIGHT + (STORAGE_GAP if _nodes_height(design) else 0)
+    if any(pool.site in {None, site.id} for pool in design.pools):
+        height += POOL_GAP + POOL_HEIGHT
+    return height
 
 
-def _lane(  # noqa: PLR0913, PLR0917 - the lane's rectangle and its grid
-    design: Design, site: Site, x: int, top: int, width: int, height: int, rows: int, spare: int
-) -> list[Place]:
+def _lane_height(design: Design) -> int:
+    """Return the height that all lanes share, without their notes."""
+    lanes = _lanes(design)
+    storage_height = max((_storage_height(design, site) for site in lanes), default=0)
+    has_single_host = not design.is_stretched and any(len(design.nodes_in(site.id)) == 1 for site in lanes)
+    if has_single_host and design.vms and not storage_height:
+        storage_height = _DISKS_HEIGHT
+    arbiter_count = max((len(_arbiters(design, site.id)) for site in lanes), default=0)
+    content_height = _nodes_height(design) + storage_height + arbiter_count * (ROW_GAP + WITNESS_HEIGHT)
+    height = SITE_HEAD + content_height + 2 * SITE_PADDING if content_height else EMPTY_HEIGHT
+    spare = _spare_room(design)
+    if any(design.arrays_in(site.id) for site in lanes):
+        spare *= 2  # above the nodes, and again above the arrays
+    return height + _cluster_head(design) + max(spare - SITE_PADDING, 0)
+
+
+def _lane(design: Design, site: Site, x: int, top: int, *, height: int) -> list[Place]:
+    width = _lane_width(design, site)
+    spare = _spare_room(design)
     places = [Place(element=site.id, x=x, y=top, width=width, height=height)]
     columns, head = _columns(design, site), top + SITE_HEAD + _cluster_head(design)
     nodes = design.nodes_in(site.id)
     left = x + (width - _row_width(columns)) // 2
     for index, node in enumerate(nodes):
         row, column = divmod(index, columns)
-        places.append(
-            Place(
-                element=node.id,
-                x=left + _indent(len(nodes), columns, row) + column * (NODE_WIDTH + COLUMN_GAP),
-                y=head + max(spare, SITE_PADDING) + row * (NODE_HEIGHT + ROW_GAP),
-            )
-        )
+        node_x = left + _indent(len(nodes), columns, row) + column * (NODE_WIDTH + COLUMN_GAP)
+        node_y = head + max(spare, SITE_PADDING) + row * (NODE_HEIGHT + ROW_GAP)
+        places.append(Place(element=node.id, x=node_x, y=node_y))
     arrays = design.arrays_in(site.id)
-    depth = head + 2 * spare + rows * NODE_HEIGHT + max(rows - 1, 0) * ROW_GAP + (STORAGE_GAP if rows else 0)
+    nodes_height = _nodes_height(design)
+    array_y = head + 2 * spare + nodes_height + (STORAGE_GAP if nodes_height else 0)
     left = x + (width - _row_width(len(arrays))) // 2
-    places += [
-        Place(element=array.id, x=left + index * (ARRAY_WIDTH + COLUMN_GAP), y=depth)
-        for index, array in enumerate(arrays)
-    ]
+    for index, array in enumerate(arrays):
+        places.append(Place(element=array.id, x=left + index * (ARRAY_WIDTH + COLUMN_GAP), y=array_y))
     for index, arbiter in enumerate(reversed(_arbiters(design, site.id))):
         y = top + height - SITE_PADDING - WITNESS_HEIGHT - index * (ROW_GAP + WITNESS_HEIGHT)
         places.append(Place(element=arbiter, x=x + (width - WITNESS_WIDTH) // 2, y=y))

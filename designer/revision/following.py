@@ -57,16 +57,20 @@ def follow(
         if generated is design:
             continue
 
+        # Values would change. Any that must stay are set, and the others are generated around them.
         stale = set() if old is None or old.id in up_to_date else _stale_values(old)
         if stale:
             kept.append(design.id)
-            generated = brought_up_to_date(with_set(design, stale))
         if old is not None and _reserves_other_volumes(old, design):
             # The remaining CSVs would be packed anew, but a name must move no disk and change no size.
-            generated = with_kept_values(with_set(design, automatic_values(design, [ValueKind.VOLUMES])))
+            followed = with_kept_values(with_set(design, automatic_values(design, [ValueKind.VOLUMES])))
         elif old is not None and keeps_sizes:
-            generated = with_kept_values(with_set(design, stale), (*SIZES, ValueKind.INTERVAL))
-        project = project.with_design(kept_apart(design, generated))
+            followed = with_kept_values(with_set(design, stale), (*SIZES, ValueKind.INTERVAL))
+        elif stale:
+            followed = brought_up_to_date(with_set(design, stale))
+        else:
+            followed = generated
+        project = project.with_design(kept_apart(design, followed))
     return FollowedProject(project, tuple(kept), frozenset(current))
 
 

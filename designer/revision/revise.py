@@ -1,8 +1,6 @@
 """Run an edit, and bring the rest of the project in line with it (docs/requirements.md).
 
-Every edit in the window goes through :func:`revise`, whether it changes a fact or not. A command does only what was
-asked for, usually to one variant. ``revise`` then completes that variant (``inheritance``), repeats the changed facts
-in the other variants (``sharing``), and lets the automatic values follow (``following``).
+A command does only what was asked for, usually to one variant; :func:`revise` does the rest.
 
 For example, the architect adds a VM to the variant 2+2. The command adds it there, and ``revise`` adds it to 3+3 as
 well. The result also holds the project without that second change, so that the window can offer "Only in this variant".

@@ -157,20 +157,9 @@ class CountSearch:
         return self.built((within or self._candidates)[-1].counts)
 
     def _stand_in(self, candidate: Assessment) -> Assessment:
-        """Return the project's variant on the same nodes, if it is as good and no dearer; otherwise the candidate."""
+        """Return the project's variant that makes the candidate needless, the architect's first; else the candidate."""
         for variant in sorted(self._present, key=lambda variant: is_replaceable(variant.design)):
-            design = variant.design
-            if counts_of(design) != counts_of(candidate.design):
-                continue
-            plain = Assessment(_without_own_costs(design), prices=variant.prices)
-            extra = difference_of(plain, candidate).amount
-            if is_replaceable(design):
-                can_stand_in = extra == 0 and not _is_outdated(design)
-            elif has_own_costs(design):
-                can_stand_in = extra <= 0
-            else:  # a tie on other parts is for the ranking to decide
-                can_stand_in = extra == 0 or is_clearly_cheaper(plain, candidate)
-            if not can_stand_in:
+            if counts_of(variant.design) != counts_of(candidate.design) or not _is_worth_keeping(variant, candidate):
                 continue
             if standing(variant).is_faultless or standing(variant) <= standing(candidate):
                 return variant
@@ -204,9 +193,19 @@ def _with_failures(variant: Assessment) -> Assessment:
     return variant
 
 
-def _is_outdated(proposal: Design) -> bool:
-    """The draft of an import has yet to get one type of server."""
-    return not proposal.cluster.same_servers or generate(proposal) is not proposal
+def _is_worth_keeping(variant: Assessment, candidate: Assessment) -> bool:
+    """Compare the cost of their parts, without the architect's own costs, which no candidate has."""
+    design = variant.design
+    parts_only = Assessment(_without_own_costs(design), prices=variant.prices)
+    extra_cost = difference_of(parts_only, candidate).amount
+    if has_own_costs(design):
+        # Even a slight saving counts, since in the ranking the candidate would win by lacking those costs.
+        return extra_cost <= 0
+    if design.is_proposal:
+        # It must be what would be proposed today. The draft of an import has yet to get one type of server.
+        return extra_cost == 0 and design.cluster.same_servers and generate(design) is design
+    # A slight saving is a tie on other parts, which is for the ranking to decide.
+    return extra_cost == 0 or is_clearly_cheaper(parts_only, candidate)
 
 
 def _without_own_costs(design: Design) -> Design:

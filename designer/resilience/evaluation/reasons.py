@@ -57,27 +57,32 @@ def reason(
     kind_of_vm = design.classes.vm_kinds.of
     kinds = {kind_of_vm[vm.vm] for vm in touched or vms}
     roles = not all(vm.is_vm for vm in design.vms_by_id(kinds))
-    off = multimap((vm.misfit or Misfit.MEMORY, vm.vm) for vm in touched if vm.has_no_room and not vm.displaced)
-    noted = tuple(notable(vms))
-    carried = _redirected_text(design, [vm for vm in noted if vm.through and vm.outcome is Outcome.N], roles=roles)
-    pause = path_pause_text(max((vm.path_pause_us for vm in noted), default=0)) if design.uses_iscsi else None
-    left_out = (vm.vm for vm in noted if vm.uncovered and vm.stays_down) if design.cluster.requirements.tiers else ()
-    planned = sum(is_from_backup(design, design.vm(vm_id)) for vm_id in left_out)
-    return sentences(
-        None if quorum is None else quorum_text(design, quorum),
-        _move_text(design, touched, 0 if planned else len(vms) - len(touched), roles=roles)
-        if touched or not (carried or pause or planned)
-        else None,
-        _redirected_afterwards_text(design, touched),
-        carried,
-        pause,
-        _resiliency_wait_text(touched),
-        *(_misfit_text(design, misfit, vm_ids, roles=roles) for misfit, vm_ids in sorted(off.items())),
-        _displaced_text(design, touched),
-        planned_off_text(planned) if planned else None,
-        _unprotected_text(design) if unprotected else None,
-        pool,
-    )
+    redirected = _redirected_text(design, vms, roles=roles)
+    pause = path_pause_text(max((vm.path_pause_us for vm in notable(vms)), default=0)) if design.uses_iscsi else None
+    planned_off = _left_to_backup_text(design, vms)
+    misfits = multimap((vm.misfit or Misfit.MEMORY, vm.vm) for vm in touched if vm.has_no_room and not vm.displaced)
+
+    texts: list[Message | None] = []
+    if quorum is not None:
+        texts.append(quorum_text(design, quorum))
+    # "No VM is affected" would contradict each of these three.
+    has_side_effects = any((redirected, pause, planned_off))
+    if touched or not has_side_effects:
+        unharmed = 0 if planned_off else len(vms) - len(touched)
+        texts.append(_move_text(design, touched, unharmed, roles=roles))
+    texts += [_redirected_afterwards_text(design, touched), redirected, pause, _resiliency_wait_text(touched)]
+    for misfit, vm_ids in sorted(misfits.items()):
+        texts.append(_misfit_text(design, misfit, vm_ids, roles=roles))
+    texts += [_displaced_text(design, touched), planned_off]
+    if unprotected:
+        texts.append(_unprotected_text(design))
+    return sentences(*texts, pool)
+
+
+def _left_to_backup_text(design: Design, vms: tuple[VmVerdict, ...]) -> Message | None:
+    left_off = [design.vm(vm.vm) for vm in notable(vms) if vm.uncovered and vm.stays_down]
+    count = sum(is_from_backup(design, vm) for vm in left_off)
+    return planned_off_text(count) if count else None
 
 
 def _move_text(design: Design, touched: tuple[VmVerdict, ...], unharmed: int, *, roles: bool) -> Message | None:
@@ -135,9 +140,9 @@ def _wording(design: Design, vm: VmVerdict) -> tuple[Message, str, Message | Non
     return sentence, vm.broken, _split_brain_text(design, vm) if splits else None
 
 
-def _redirected_text(design: Design, vms: list[VmVerdict], *, roles: bool) -> Message | None:
+def _redirected_text(design: Design, vms: tuple[VmVerdict, ...], *, roles: bool) -> Message | None:
     """Describe the VMs that keep running, more slowly, in CSV redirected access."""
-    carried = [vm.through for vm in vms]
+    carried = [vm.through for vm in notable(vms) if vm.through and vm.outcome is Outcome.N]
     if not carried:
         return None
     return msg_n(
