@@ -9,11 +9,13 @@ failure that leaves VMs down or loses data is a *risk*, and a change that helps 
 
 - Effects: ``effect`` defines them, and ``effects`` makes them from verdicts. ``sequences`` and ``node_pairs`` add
   double failures, and ``survivors`` and ``memory_left`` say what is left afterwards.
+- Recovery: ``recovery`` is the one account of a failure for all VMs or a tier, and ``recovery_texts`` words it.
+  ``failure_answers`` puts the words into cells, ``failure_lines`` into a table's lines, and ``main_failures`` into
+  the summary. ``ransomware`` is a failure without a verdict.
 - Targets: ``targets``, with ``shortages`` and ``available_bandwidth`` for those that follow from the workload and the
   link, and ``tier_results`` for each tier.
 - Risks: ``failure_classes``, ``likelihood``, ``risks`` and ``remedies``.
 - Figures: ``downtime``, ``blackout``, ``demand``, ``site_link``, ``hardware``, ``settings`` and ``sizing_table``.
-- Wording: ``conclusion`` and ``drawbacks`` for a whole design; ``outcome_words``, ``failure_names``, ``failure_lines``
-  and ``failure_rating`` for a failure; ``recovery_texts``, ``risk_texts`` and ``target_texts``. ``by_architecture``
-  has the words that differ between the architectures.
+- Other wording: ``conclusion`` and ``drawbacks`` for a whole design; ``outcome_words``, ``failure_names`` and
+  ``failure_rating`` for a verdict; ``risk_texts`` and ``target_texts``; and ``by_architecture``.
 """

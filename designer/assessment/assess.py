@@ -27,6 +27,7 @@ from designer.assessment.failure_classes import FailureClass, failure_classes
 from designer.assessment.hardware import Hardware, hardware_of
 from designer.assessment.latency_limits import LatencyLimits, latency_limits
 from designer.assessment.likelihood import Likelihood
+from designer.assessment.ransomware import Attack, attack_on
 from designer.assessment.risks import Risk, remaining_risks
 from designer.assessment.sequences import site_then_node
 from designer.assessment.settings import ChangedSetting, changed_settings
@@ -34,7 +35,6 @@ from designer.assessment.shortages import PART_BY_TARGET, link_risk, shortage_ch
 from designer.assessment.site_link import LinkNeed, SiteSwitch, link_need, site_switch, worst_blackout
 from designer.assessment.survivors import Survivors, survivors_after
 from designer.assessment.targets import TargetCheck, check_targets
-from designer.backup.encryption import Encryption, encryption_of
 from designer.backup.restore import Restore
 from designer.base.lazy import cached_property
 from designer.base.record import record
@@ -179,9 +179,9 @@ class Assessment:
         return worst.restore if worst else None
 
     @cached_property
-    def encryption(self) -> Encryption | None:
-        """None without a backup policy."""
-        return encryption_of(self.design)
+    def attack(self) -> Attack | None:
+        """What ransomware does; None without a backup policy."""
+        return attack_on(self.design)
 
     @property
     def single_points_text(self) -> Message:

@@ -1,5 +1,7 @@
 """How each architecture names its failures and their harm."""
 
+from collections.abc import Iterable
+
 from designer.analysis.outage_causes import Cause
 from designer.base.texts import Message, msg, msg_in
 from designer.model.architecture import Architecture
@@ -44,6 +46,15 @@ class FailureWords:
     switch = msg_in("what fails", "a switch")
     only_link = msg_in("what fails", "the link between the sites")
     mechanisms = _MECHANISMS
+    data_of_stranded_vms = msg("restore from backup")
+
+    def count_of_all(self, _count: Message) -> Message | None:
+        """Return what a cell says of the number of VMs where all fare alike. The note on data needs the room."""
+        return None
+
+    def exposure(self, _protection_notes: Iterable[Message | None]) -> Message | None:
+        """Return what a cell says of failures that lose no data, but leave it less protected."""
+        return None
 
     def site_name(self, design: Design, site: Site) -> Message:
         return worded_for(SiteText(_SITES[site.role], msg("{name}", name=site.name)), design)
@@ -67,6 +78,10 @@ class _Stretched(FailureWords):
     if_site_or_array_is_lost = msg("If a site or an array is lost")
     switch = msg_in("what fails", "a switch or a route")
     only_link = msg_in("what fails", "the LAN link")
+    data_of_stranded_vms = msg("data may be lost")
+
+    def count_of_all(self, count: Message) -> Message | None:
+        return count
 
 
 class _TwoClusters(FailureWords):
@@ -77,6 +92,9 @@ class _TwoClusters(FailureWords):
         Cause.STALE_COPY: msg("The VMs are failed over to replicas that have fallen behind."),
         Cause.MANUAL_FAILOVER: msg("The VMs are failed over to the standby site."),
     }
+
+    def exposure(self, protection_notes: Iterable[Message | None]) -> Message | None:
+        return next(filter(None, protection_notes), None)
 
     def protection_note(self, design: Design, verdict: Verdict) -> Message | None:
         if verdict.resync_due:

@@ -1,19 +1,20 @@
 """What a client accepts with a design: its missed targets, manual recovery, lost data and short memory."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from enum import Enum, auto
-from math import inf
-from operator import attrgetter
 
 from designer.analysis.headroom import after_growth
 from designer.assessment.assess import Assessment
 from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind
+from designer.assessment.failure_lines import TierLine, lines_of_tiers
+from designer.assessment.recovery import Means
+from designer.assessment.recovery_texts import loss_clause, outage_cell, outage_clause
 from designer.assessment.target_texts import missed_target_name
-from designer.assessment.targets import TargetCheck, exceeds_rto, rpo_text, rto_text, tier_text
+from designer.assessment.targets import TargetCheck, exceeds_rto, tier_text
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, sentence_of
 from designer.base.units import percent_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase
@@ -58,7 +59,7 @@ def drawbacks(variant: Assessment, rivals: Sequence[Assessment] | None = None) -
         is_shared = rivals is not None and all(rival.idle_count for rival in rivals)
         return () if is_shared else (never_running_text(variant.idle_count),)
     clauses = [clause for case in FailureCase if (clause := case_clause(variant, case, rivals)) is not None]
-    told = "headroom" if _memory(variant) else None
+    told = "headroom" if memory_drawback(variant) else None
     others = [check for check in variant.missed_targets if check.case is None and check.id != told]
     if rivals is not None:
         running = _running_as_many(variant, rivals, FailureCase.SITE)
@@ -74,87 +75,41 @@ def drawbacks(variant: Assessment, rivals: Sequence[Assessment] | None = None) -
 
 
 def tier_miss(variant: Assessment) -> Message | None:
-    """Tell in a clause what the first tier with a missed target would suffer: staying off, lost data, then time.
-
-    The other tiers that miss the same target are named with it, and the figure is the worst among them.
-    """
+    """Say in a sentence what the first tier with a missed target suffers, with the others that miss it alike."""
     missed = [check for check in variant.missed_targets if check.tier]
-    own = {check.id: check.effect for check in missed if check.tier == missed[0].tier and check.effect}
-    if not own:
+    case = missed[0].case if missed else None
+    if case is None:
         return None
-    worst = WorstCase(tuple(own.values()))
-    if worst.deciding_restore or worst.rto_s == inf:
-        return _tiers_down(variant, worst.slowest.event)
-    if "rpo" in own and own["rpo"].rpo_s < inf:
-        tiers, shared = _tiers_missing(missed, "rpo", attrgetter("final_rpo_s"))
-        time = rpo_text(shared.lossiest)
-        return msg_n(
-            "{tiers} would lose {time} of data",
-            "{tiers} would lose up to {time} of data",
-            len(tiers),
-            tiers=tiers,
-            time=time,
-        )
-    if "rto" in own:
-        tiers, shared = _tiers_missing(missed, "rto", attrgetter("final_rto_s"))
-        time = rto_text(shared.slowest)
-        return msg_n(
-            "{tiers} would be down for {time}",
-            "{tiers} would be down for up to {time}",
-            len(tiers),
-            tiers=tiers,
-            time=time,
-        )
-    return None
-
-
-def _tiers_down(variant: Assessment, event: str) -> Message:
-    """Name every tier that this failure leaves down, whether it has a target or not."""
-    effect = next(effect for _, effect in variant.singles.by_kind if effect.event == event)
-    if effect.restore is not None:
-        return effect.restore.clause
-    tiers = tuple(tier_text(name) for name, own in effect.by_tier if own.rto_s == inf or own.left_out)
-    if len(effect.left_off) + len(effect.left_out) == len(variant.design.vms):
-        return msg("all VMs would be down until a repair")
-    return msg_n(
-        "{tiers} would be down until a repair", "{tiers} would be down until a repair", len(tiers), tiers=tiers
-    )
-
-
-def _tiers_missing(
-    missed: Sequence[TargetCheck], target_id: str, seconds: Callable[[Effect], float]
-) -> tuple[tuple[str, ...], WorstCase]:
-    """Return the first tier and those that miss this target by a known time, with the effects on them."""
-    tiers = []
-    effects = []
-    for check in missed:
-        if check.id != target_id or check.effect is None:
-            continue
-        if check.tier == missed[0].tier or seconds(check.effect) < inf:
-            tiers.append(check.tier or "")
-            effects.append(check.effect)
-    return tuple(dict.fromkeys(tiers)), WorstCase(tuple(effects))
+    tiers = list(dict.fromkeys(check.tier for check in missed if check.case is case))
+    first, *_ = lines_of_tiers(variant.design, WorstCase(variant.singles.in_case(case)), tiers)
+    clause = msg("{condition}, {what}", condition=_condition(variant, case), what=first.clause(variant.design))
+    return sentence_of(clause)
 
 
 def case_clause(variant: Assessment, case: FailureCase, rivals: Sequence[Assessment] | None = None) -> Message | None:
     """Tell the harm that the failures of one case do; None if there is none, or none that one of ``rivals`` avoids."""
-    design = variant.design
     harms = list(_harms(variant, case))
     if rivals is not None:
         running = _running_as_many(variant, rivals, case)
         harms = [harm for harm in harms if any(_suffers_less(rival, case, harm) for rival in running)]
     if not harms:
         return None
+    return msg("{condition}, {what}", condition=_condition(variant, case), what=tuple(harm.text for harm in harms))
+
+
+def _condition(variant: Assessment, case: FailureCase) -> Message:
+    """Name the kind of failure if only one does harm, and otherwise the case."""
+    design = variant.design
     kinds = {kind for kind, _ in _harmful_failures(variant, case)}
     if case is FailureCase.SITE:
-        is_one_kind = len(kinds) == 1 and _memory(variant) is None
+        is_one_kind = len(kinds) == 1 and memory_drawback(variant) is None
     else:
         is_one_kind = len(kinds) == 1 and FailureKind.ARRAY not in kinds
     condition = _ONLY.get(next(iter(kinds)), _ANY[case]) if is_one_kind else _ANY[case]
     if FailureKind.SITE in kinds:
         words = failure_words_of(design)
         condition = words.if_site_or_array_is_lost if FailureKind.ARRAY in kinds else words.if_site_is_lost
-    return msg("{condition}, {what}", condition=worded_for(condition, design), what=tuple(harm.text for harm in harms))
+    return worded_for(condition, design)
 
 
 def _missed(variant: Assessment, target_id: str) -> TargetCheck | None:
@@ -172,7 +127,7 @@ def _off_count(variant: Assessment, case: FailureCase) -> int:
 
 def _suffers_less(rival: Assessment, case: FailureCase, harm: _Harm) -> bool:
     if harm.kind is _HarmKind.MEMORY:  # it is not listed beside VMs that cannot start
-        return _memory(rival) is None
+        return memory_drawback(rival) is None
     return all(own.gravity < harm.gravity for own in _harms(rival, case) if own.kind is harm.kind)
 
 
@@ -200,43 +155,27 @@ def _harms(variant: Assessment, case: FailureCase) -> Iterator[_Harm]:
     missed = (check.tier for check in variant.missed_targets if check.case is case)
     if tiers := tuple(tier_text(name) for name in dict.fromkeys(missed) if name is not None):
         yield _Harm(_HarmKind.TIERS, msg("targets are missed for {tiers}", tiers=tiers), len(tiers))
-    memory = _memory(variant) if case is FailureCase.SITE else None
+    memory = memory_drawback(variant) if case is FailureCase.SITE else None
     if memory is not None and not any(effect.not_started for effect in effects):
         yield _Harm(_HarmKind.MEMORY, memory)
 
 
 def _recovery_harms(design: Design, worst: WorstCase) -> Iterator[_Harm]:
-    restore = worst.deciding_restore
-    if restore:
-        yield _Harm(_HarmKind.RECOVERY, restore.time_clause, gravity=3 + worst.off_count)
-    elif worst.off_count:
-        text = msg_n("{n} VM stays off until the repair", "{n} VMs stay off until the repair", worst.off_count)
-        yield _Harm(_HarmKind.RECOVERY, text, gravity=3 + worst.off_count)
-    elif worst.rto_s == inf:
-        yield _Harm(_HarmKind.RECOVERY, msg("VMs are unreachable until the repair"), gravity=3)
-    elif not worst.gravest.is_automatic:
-        text = msg("recovery needs an administrator (about {time})", time=rto_text(worst.slowest))
-        yield _Harm(_HarmKind.RECOVERY, text, gravity=2)
+    recovery = worst.recovery
+    if not recovery.is_automatic:
+        gravity = 2 if recovery.means is Means.MANUAL else 3 + worst.off_count
+        yield _Harm(_HarmKind.RECOVERY, outage_clause(recovery, TierLine((), worst).vms(design)), gravity)
     elif exceeds_rto(design, worst.slowest) and not worst.slowest.by_tier:
-        text = msg("recovery takes longer than the RTO (about {time})", time=rto_text(worst.slowest))
+        text = msg("recovery takes longer than the RTO (about {time})", time=outage_cell(recovery))
         yield _Harm(_HarmKind.RECOVERY, text, gravity=1)
-    left_out = []
-    if worst.left_out_result and not restore:
+    if recovery.loss_s:
+        yield _Harm(_HarmKind.LOST_DATA, loss_clause(recovery) or msg("data can be lost"), recovery.loss_s)
+    if worst.left_out_result and not recovery.needs_backup:
         left_out_count = max(len(effect.left_out) for effect in worst.effects)
-        left_out.append(_Harm(_HarmKind.LEFT_OUT, worst.left_out_result, left_out_count))
-    # A restore has a loss of its own, so that of the other VMs must not follow it.
-    yield from (*_lost_data(worst), *left_out) if worst.restore else (*left_out, *_lost_data(worst))
+        yield _Harm(_HarmKind.LEFT_OUT, worst.left_out_result, left_out_count)
 
 
-def _lost_data(worst: WorstCase) -> Iterator[_Harm]:
-    if worst.lossiest.final_rpo_s == inf:
-        yield _Harm(_HarmKind.LOST_DATA, msg("data can be lost"), inf)
-    elif worst.rpo_s:
-        text = msg("up to {time} of data is lost", time=rpo_text(worst.lossiest))
-        yield _Harm(_HarmKind.LOST_DATA, text, worst.lossiest.final_rpo_s)
-
-
-def _memory(variant: Assessment) -> Message | None:
+def memory_drawback(variant: Assessment) -> Message | None:
     room = variant.headroom
     if room is None or room.meets(variant.design.cluster.targets.headroom_percent):
         return None

@@ -1,14 +1,15 @@
-"""What a failure does to a design, in figures and in words. Whoever shows a conclusion reads these facts."""
+"""What a failure does to a design: the counts and times, and the recovery that follows from them."""
 
 from collections.abc import Collection
-from enum import IntEnum
 from math import inf
 
 from designer.assessment.outcome_words import Impact, left_out_note, pause_length
+from designer.assessment.recovery import Certainty, LostData, Means, Recovery, recovery_by
+from designer.assessment.recovery_texts import outage_clause, restore_explanation
 from designer.backup.restore import Restore
 from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, sentences
-from designer.base.units import microseconds
+from designer.base.units import duration_text, microseconds
 from designer.model.policy import FailureCase
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import RANK, Outcome
@@ -30,16 +31,6 @@ _SUMS_OF_TIERS = (
     "misfits",
     "left_out",
 )
-
-
-class Recovery(IntEnum):
-    """How the VMs come through a failure, best first."""
-
-    UNAFFECTED = 0
-    ON_SITE = 1
-    FAILOVER = 2
-    MANUAL = 3
-    OUTAGE = 4
 
 
 @record
@@ -74,13 +65,16 @@ class Effect:
     reason: Message
     impact: Impact
     outcome: Outcome
-    recovery: Recovery
+    response: Means
+    """What the cluster does. Some VMs may fare otherwise, so show ``recovery``."""
     case: FailureCase | None = None
     rto_s: float = 0.0
     outage_s: float = 0.0
     rpo_s: float = 0.0
     io_pause_s: float = 0.0
     data_loss: DataLoss = DataLoss.NONE
+    lost_data: LostData = LostData.NONE
+    """The kind of loss in either ending of a race, without a restore."""
     stopped_count: int = 0
     down_count: int = 0
     harmed_count: int = 0
@@ -132,6 +126,22 @@ class Effect:
         return evolve(joined, by_tier=by_tier, restore=restore)
 
     @property
+    def recovery(self) -> Recovery:
+        return WorstCase((self,)).recovery
+
+    @property
+    def recovery_of_started(self) -> Recovery:
+        """``recovery`` with the time of the VMs that find a node, for a table that counts the others apart."""
+        recovery = self.recovery
+        return recovery if recovery.needs_backup else evolve(recovery, time_s=self.outage_s)
+
+    @property
+    def final_loss(self) -> LostData:
+        if self.covered_restore and not self.covered_restore.is_possible:
+            return LostData.ALL
+        return LostData.TIMED if 0 < self.final_rpo_s < inf else self.lost_data
+
+    @property
     def covered_restore(self) -> Restore | None:
         """The restore of the VMs that the targets cover."""
         return self.restore and self.restore.of_vms(set(self.left_off))
@@ -155,19 +165,14 @@ class Effect:
         return left_out_note(len(self.left_out), self.planned_off_count) if self.left_out else None
 
     @property
-    def left_out_result(self) -> Message | None:
-        """``left_out_note`` with the restore of these VMs, which takes its place if it concerns them all."""
-        restore = self.left_out_restore
-        if restore is None:
-            return self.left_out_note
-        if len(restore.vms) == len(self.left_out):
-            return restore.clause
-        return msg("{off}, of which {restored}", off=self.left_out_note or "", restored=restore.clause)
-
-    @property
     def protected_off_count(self) -> int:
         """The VMs that stay off although their tier should survive a disaster."""
         return len(self.left_off) + len(self.left_out) - self.backup_off_count
+
+    @property
+    def covered_off_count(self) -> int:
+        """``protected_off_count`` without the VMs that have no replica."""
+        return len(self.left_off) - self.left_off_from_backup
 
     @property
     def backup_off_count(self) -> int:
@@ -200,19 +205,38 @@ class Effect:
         return self.loses_data or not self.is_automatic
 
     @property
+    def risks_data(self) -> bool:
+        """Whether writes or whole disks can be lost, also those of VMs that the design does not cover."""
+        return self.rpo_s > 0 or self.loses_only_copy
+
+    @property
+    def is_felt(self) -> bool:
+        """Whether any VM stops or loses data, even one that the design does not cover."""
+        return bool(self.rto_s or self.rpo_s or self.left_out)
+
+    @property
     def outage_us(self) -> int | None:
         """``outage_s`` in microseconds; None means until the repair."""
         return None if self.outage_s == inf else microseconds(self.outage_s)
 
     @property
+    def impact_with_outage(self) -> Message:
+        """What a test of this failure shows, so without any restore."""
+        meaning = self.impact.text
+        if self.outage_us:
+            meaning = msg("the storage fails over, and the paused VMs continue") if self.is_only_pause else meaning
+            meaning = msg("{meaning}; outage {outage}", meaning=meaning, outage=duration_text(self.outage_us))
+        return msg("at worst: {outcome}", outcome=meaning) if self.is_race else meaning
+
+    @property
     def explanation(self) -> Message:
-        why = sentences(self.reason, self.restore.explanation) if self.restore else self.reason
+        why = sentences(self.reason, restore_explanation(self.restore)) if self.restore else self.reason
         return msg("Failure: {event}. {why}", event=self.title, why=why)
 
     @property
     def gravity(self) -> tuple[float, ...]:
         """Sort key; higher is worse. The kind of harm comes first, then the number of VMs, then the time."""
-        harm = not self.is_automatic, self.rpo_s, self.rto_s == inf, self.recovery
+        harm = not self.is_automatic, self.rpo_s, self.rto_s == inf, self.response
         counts = len(self.left_off), len(self.not_started), self.stopped_count
         return *harm, *counts, self.rto_s, RANK[self.outcome], self.io_pause_s, *self.restore_gravity
 
@@ -259,7 +283,46 @@ class WorstCase:
 
     @property
     def recovery(self) -> Recovery:
-        return max(effect.recovery for effect in self.effects)
+        """What becomes of the worst hit among the VMs that the design covers."""
+        loss, loss_s = self.lossiest.final_loss, self.lossiest.final_rpo_s
+        if restore := self.deciding_restore:
+            restored = recovery_by(restore)
+            return restored if restored.loss_s >= loss_s else evolve(restored, loss=loss, loss_s=loss_s)
+        down_count = max(effect.down_count for effect in self.effects)
+        if self.off_count:
+            means, count = Means.OUTAGE, self.off_count
+        elif self.rto_s == inf:
+            means, count = Means.UNREACHABLE, max(effect.unreachable_count for effect in self.effects) or down_count
+        elif down_count:
+            means, count = Means.MANUAL, down_count
+        else:
+            means, count = min(self.response, Means.FAILOVER), self.gravest.stopped_count
+        return Recovery(means, count, self.rto_s, loss, loss_s, self._certainty)
+
+    @property
+    def _certainty(self) -> Certainty:
+        harmful = [effect for effect in self.effects if effect.is_harmful]
+        if harmful and all(effect.can_end_well for effect in harmful):
+            return Certainty.ONLY_IF_RACE_IS_LOST
+        is_race = all(effect.is_race for effect in harmful or [self.gravest])
+        return Certainty.WORSE_ENDING if is_race else Certainty.ESTIMATE
+
+    @property
+    def left_out_recovery(self) -> Recovery:
+        """What becomes of the VMs that stay off as planned or have no replica."""
+        effect = self.most_left_out
+        if restore := effect.left_out_restore:
+            return recovery_by(restore)
+        count = len(effect.left_out)
+        if not effect.loses_only_copy:
+            return Recovery(Means.OUTAGE, count)
+        if effect.planned_off_count:  # without a backup policy, the restore has no figures
+            return Recovery(Means.RESTORE, count, loss=LostData.SINCE_BACKUP, loss_s=inf)
+        return Recovery(Means.OUTAGE, count, loss=LostData.POSSIBLE, loss_s=inf)
+
+    @property
+    def response(self) -> Means:
+        return max(effect.response for effect in self.effects)
 
     @property
     def rto_s(self) -> float:
@@ -286,13 +349,25 @@ class WorstCase:
 
     @property
     def left_out_result(self) -> Message | None:
-        most_off = self.most_left_out
-        return most_off.left_out_result if most_off.left_out_restore else self.left_out_note
+        """``left_out_note`` with the restore of these VMs, which takes its place if it concerns them all."""
+        effect, recovery = self.most_left_out, self.left_out_recovery
+        if effect.left_out_restore is None:
+            return self.left_out_note
+        if recovery.count == len(effect.left_out):
+            return outage_clause(recovery)
+        return msg("{off}, of which {restored}", off=effect.left_out_note or "", restored=outage_clause(recovery))
 
     @property
     def off_count(self) -> int:
         """The most VMs that stay off until a repair."""
         return max(len(effect.left_off) for effect in self.effects)
+
+    @property
+    def unplanned_off_count(self) -> int:
+        """Those without a replica count too. VMs that are restored in a known time do not stay off."""
+        are_restored = self.deciding_restore is not None and self.slowest.final_rto_s < inf
+        off_count = 0 if are_restored else self.off_count
+        return off_count + len(self.gravest.left_out) - self.gravest.planned_off_count
 
 
 def worst_case(effects: tuple[Effect, ...]) -> WorstCase | None:

@@ -9,7 +9,7 @@ from designer.analysis.design_cache import is_same_to_rules
 from designer.analysis.figures.restores import has_lost_disks, restore_after
 from designer.analysis.renaming import memoize_across_names
 from designer.analysis.single_verdicts import verdicts_of
-from designer.assessment.effect import Effect, Recovery, WorstCase, worst_case
+from designer.assessment.effect import Effect, WorstCase, worst_case
 from designer.assessment.outcome_words import (
     impact_of,
     is_loss_assumed,
@@ -18,6 +18,7 @@ from designer.assessment.outcome_words import (
     protection_note,
     replica_lag_s,
 )
+from designer.assessment.recovery import LostData, Means
 from designer.backup.restore import Restore
 from designer.base.memoize import memoize
 from designer.base.record import evolve, record
@@ -57,7 +58,7 @@ from designer.resilience.evaluation.single_failures import (
 )
 from designer.resilience.evaluation.summary import at_other_site, changes_site, summed_up
 from designer.resilience.evaluation.verdict import Verdict, evaluate
-from designer.storage.failover_table import DataLoss
+from designer.storage.failover_table import LOSS_RANK, DataLoss
 from designer.storage.racks import SiteText, worded_for
 
 _RACE = SiteText(
@@ -193,7 +194,7 @@ def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> 
         reason=sentences(worse.reason, worded_for(_RACE, design) if is_race else None),
         impact=impact_of(design, worse),
         outcome=worse.outcome,
-        recovery=_recovery(worse.outcome, moves=moves),
+        response=_response(worse.outcome, moves=moves),
         changes_site=moves,
         is_race=is_race,
         can_end_well=is_race and not all(map(does_harm, endings)),
@@ -208,6 +209,7 @@ def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> 
         rpo_s=rpo_s,
         final_rpo_s=rpo_s,
         data_loss=worse.data_loss,
+        lost_data=_lost_data(design, endings) if rpo_s else LostData.NONE,
         is_loss_assumed=is_loss_assumed(design, worse),
         splits_brain=any(vm.outcome is Outcome.T_SPLIT for vm in vms.stopped),
         protection_note=protection_note(design, worse),
@@ -301,12 +303,19 @@ def _case(design: Design, instants: tuple[Instant, ...]) -> FailureCase | None:
     return FailureCase.SITE if is_site else FailureCase.COMPONENT
 
 
-def _recovery(outcome: Outcome, *, moves: bool) -> Recovery:
+def _response(outcome: Outcome, *, moves: bool) -> Means:
     if outcome is Outcome.N:
-        return Recovery.UNAFFECTED
+        return Means.UNAFFECTED
     if outcome in AUTOMATIC:
-        return Recovery.ON_SITE if outcome is Outcome.L and not moves else Recovery.FAILOVER
-    return Recovery.OUTAGE if outcome is Outcome.O else Recovery.MANUAL
+        return Means.ON_SITE if outcome is Outcome.L and not moves else Means.FAILOVER
+    return Means.OUTAGE if outcome is Outcome.O else Means.MANUAL
+
+
+def _lost_data(design: Design, endings: Iterable[Verdict]) -> LostData:
+    lossiest = max(endings, key=lambda ending: LOSS_RANK[ending.data_loss])
+    if lossiest.data_loss is DataLoss.SECONDS:
+        return LostData.ASSUMED_SECONDS if is_loss_assumed(design, lossiest) else LostData.SECONDS
+    return LostData.UNREPLICATED if lossiest.data_loss is DataLoss.SINCE_SUSPEND else LostData.POSSIBLE
 
 
 def _endings(verdict: Verdict) -> Iterator[Verdict]:

@@ -17,7 +17,7 @@ from designer.assessment.sequences import failure_then_site_evaluations, site_th
 from designer.base.record import evolve, record
 from designer.base.texts import Message
 from designer.model.design import Design
-from designer.model.tiers import TierGroup, tier_groups
+from designer.model.tiers import TierGroup, ranked_tiers, tier_groups
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, failing, parse_target
 from designer.resilience.cluster.outcome import VmVerdict, grounds_of
 from designer.resilience.evaluation.matrix import events_of
@@ -58,6 +58,17 @@ class FailureClass:
     """The cause of each tier's gravest effect, by the tier's name."""
     examples: tuple[CauseExample, ...] = ()
     """The events of one class can do harm for different reasons, such as a lost quorum and a lack of servers."""
+    tier: str | None = None
+    """The tier that ``risky`` is about; None for all VMs."""
+
+    def of_tier(self, name: str | None) -> "FailureClass":
+        """Keep the risky events that harm this tier, with their effects on it alone."""
+        if name is None:
+            return self
+        risky = tuple((event, effect.of_tier(name)) for event, effect in self.risky if effect.of_tier(name).is_harmful)
+        examples = [example for example in self.examples if example.tier == name]
+        gravest = max(examples, key=lambda example: example.effect.gravity, default=None)
+        return evolve(self, tier=name, risky=risky, risk_cause=gravest.cause if gravest else self.risk_cause)
 
     def of_line(self, line: TierLine) -> "FailureClass":
         """Return the class as the VMs of one line of a table see it."""
@@ -71,6 +82,12 @@ class FailureClass:
     def is_single(self) -> bool:
         return self.worst.gravest.case is not None
 
+    @property
+    def goes_unnoticed(self) -> bool:
+        """Whether a single failure leaves the VMs and the protection of their data as they were."""
+        is_noticed = any(effect.is_felt or effect.io_pause_s or effect.protection_note for effect in self.worst.effects)
+        return self.is_single and not is_noticed
+
 
 def failure_classes(design: Design) -> tuple[FailureClass, ...]:
     """Classify the single failures, those of the matrix, and a site's loss before or after another failure."""
@@ -78,8 +95,10 @@ def failure_classes(design: Design) -> tuple[FailureClass, ...]:
         tuple(tuple(_by_element(design, instant)) for instant in evaluation.instants): evaluation
         for evaluation in _evaluations(design)[::-1]
     }
-    harmful = {event: evaluation.effect for event, evaluation in evaluations.items() if evaluation.effect.is_harmful}
-    risky = set(_minimal(design, harmful))
+    risky: set[Event] = set()
+    for tier in {None, ranked_tiers(design)[0]}:  # harm to a lesser tier must not hide a risk to the most important
+        effects = {event: evaluation.effect.of_tier(tier) for event, evaluation in evaluations.items()}
+        risky.update(_minimal(design, {event: effect for event, effect in effects.items() if effect.is_harmful}))
     members: dict[Parts, list[tuple[Event, Evaluation]]] = {}
     for event, evaluation in reversed(evaluations.items()):
         members.setdefault(parts_of(design, evaluation.instants), []).append((event, evaluation))

@@ -5,15 +5,19 @@ planned, and they hide a tier that recovers behind one that does not. A table th
 site may give "Gold and Silver restart at the other site" and "Bronze stays off, and is restored from backup".
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from math import inf
 
 from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.recovery import Recovery
+from designer.assessment.recovery_texts import recovery_clause
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
-from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.record import evolve, record
+from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.help.role_texts import counted, has_only_vms
 from designer.model.design import Design
-from designer.model.tiers import tier_title
+from designer.model.tiers import ranked_tiers, tier_groups, tier_title
+from designer.resilience.evaluation.name_lists import abbreviated_list
 
 
 @record
@@ -39,9 +43,38 @@ class TierLine:
         return self.worst.most_left_out if self.is_left_out else self.worst.gravest
 
     @property
-    def is_restored(self) -> bool:
-        """Whether these VMs lose their only copy, and are restored from backup as planned."""
-        return self.is_left_out and self.effect.loses_only_copy and self.effect.planned_off_count > 0
+    def recovery(self) -> Recovery:
+        return self.worst.left_out_recovery if self.is_left_out else self.worst.recovery
+
+    def clause(self, design: Design) -> Message:
+        """``8 Test VMs are restored from backup in about 69 min, and up to 27 h of data is lost``."""
+        return recovery_clause(self.recovery, self.vms(design))
+
+    def vms(self, design: Design) -> Message:
+        """Name the VMs as a subject. They are counted unless they all run again by themselves."""
+        if not self.recovery.is_automatic:
+            vms = self._counted(design)
+            is_unplanned = self.is_left_out and not self.effect.planned_off_count
+            return msg("{vms} without a replica", vms=vms) if is_unplanned else vms
+        if any(self.tiers):
+            return msg("the {tiers} VMs", tiers=self._names)
+        if self.tiers and ranked_tiers(design)[0]:
+            return msg("the other VMs")
+        return msg("the protected VMs") if self.tiers or self.worst.left_out_note else msg("all VMs")
+
+    def _counted(self, design: Design) -> Message:
+        count = self.recovery.count
+        if not any(self.tiers):
+            other = msg_n("{n} other VM", "{n} other VMs", count)
+            return other if self.tiers and ranked_tiers(design)[0] else counted(count, roles=not has_only_vms(design))
+        if count < sum(len(group.vms) for group in tier_groups(design) if group.name in self.tiers):
+            return msg_n("{n} {tiers} VM", "{n} {tiers} VMs", count, tiers=self._names)
+        return msg_n("the only {tiers} VM", "the {n} {tiers} VMs", count, tiers=self._names)
+
+    @property
+    def _names(self) -> tuple[Message | str, ...]:
+        others = [msg_in("tiers", "other")] if "" in self.tiers else []
+        return abbreviated_list([*filter(None, self.tiers), *others])
 
     def named(self, text: Message) -> Message:
         """Put the tiers before a text, for a table without a column for them."""
@@ -70,6 +103,13 @@ def failure_lines(design: Design, worst: WorstCase) -> tuple[TierLine, ...]:
     return tuple(sorted(lines, key=lambda line: line.is_left_out))
 
 
+def lines_of_tiers(design: Design, worst: WorstCase, tiers: Sequence[str | None]) -> tuple[TierLine, ...]:
+    """Split what a failure does to some of the :func:`ranked_tiers`."""
+    names = tuple(name for name in tiers if name is not None)
+    lines = failure_lines(design, worst.of_tiers(names) if names else worst)
+    return tuple(evolve(line, tiers=line.tiers or names) for line in lines)
+
+
 def _parts(worst: WorstCase) -> Iterator[bool]:
     """Yield False if the covered VMs need a line, and True if those that are left out do.
 
@@ -88,7 +128,7 @@ def _parts(worst: WorstCase) -> Iterator[bool]:
 def _result(design: Design, worst: WorstCase) -> object:
     """Return what tiers must have in common to share a line. Their times may differ, since they start in turn."""
     gravest = worst.gravest
-    recovery = worst.recovery, worst.rto_s == inf, gravest.is_automatic
+    recovery = worst.response, worst.rto_s == inf, gravest.is_automatic
     loss = worst.rpo_s, worst.lossiest.data_loss
     is_late = any(exceeds_rto(design, effect) for effect in worst.effects)
     loses_too_much = any(exceeds_rpo(design, effect) for effect in worst.effects)

@@ -77,6 +77,10 @@ _BY_KIND = {
     LossKind.FABRIC: PartClass.FABRIC,
     LossKind.FABRIC_SHARED: PartClass.FABRIC,
 }
+_ARBITERS = {
+    LossKind.WITNESS: msg_in("what fails", "the witness"),
+    LossKind.MEDIATOR: msg_in("what fails", "the mediator"),
+}
 _SEVERAL = {PartClass.SERVER: PartClass.SERVERS, PartClass.ARRAY: PartClass.ARRAYS, PartClass.ROUTE: PartClass.SWITCHES}
 _PLURAL = frozenset(
     {
@@ -120,22 +124,26 @@ def happening(design: Design, events: Sequence[Event]) -> Message:
     return msg("{clause} while {part} is down", clause=clause, part=class_name(design, tuple(earlier), events))
 
 
-def event_name(design: Design, event: Event) -> Message:
-    """Name the elements of one event for use in a sentence: "node P1, then the secondary site"."""
+def event_clause(design: Design, event: Event) -> Message:
+    """Name the elements of one event: "node P1 fails and then the secondary site fails"."""
     first, *later = event
     names = []
     for loss in first:
         is_site = loss.kind is LossKind.SITE
-        names.append(site_text(design.name_of(loss.id)) if is_site else describe(design, ((loss,),)))
-    name = msg("{names}", names=tuple(names))
-    return msg("{first}, then {second}", first=name, second=event_name(design, tuple(later))) if later else name
+        name = site_text(design.name_of(loss.id)) if is_site else describe(design, ((loss,),))
+        names.append(_ARBITERS.get(loss.kind, name))
+    count = 2 if first[0].kind is LossKind.NODES else len(names)
+    clause = msg_n("{part} fails", "{part} fail", count, part=tuple(names))
+    return (
+        msg("{first} and then {second}", first=clause, second=event_clause(design, tuple(later))) if later else clause
+    )
 
 
 def arbiter_note(design: Design) -> Message | None:
     """Say what the class of the witness holds, if that is more than its name says."""
     parts = (
-        (design.witness, msg_in("what fails", "the witness")),
-        (design.mediator, msg_in("what fails", "the mediator")),
+        (design.witness, _ARBITERS[LossKind.WITNESS]),
+        (design.mediator, _ARBITERS[LossKind.MEDIATOR]),
         (design.witness_paths, msg_in("what fails", "the links to it")),
     )
     name = _name(design, PartClass.ARBITER)
@@ -162,7 +170,7 @@ def _name(design: Design, part: PartClass) -> Message:
         return worded_for(_NAMES[part], design)
     if design.site_with_role(SiteRole.THIRD) is not None:
         return msg_in("what fails", "the third site")
-    return msg_in("what fails", "the mediator") if design.witness is None else msg_in("what fails", "the witness")
+    return _ARBITERS[LossKind.MEDIATOR] if design.witness is None else _ARBITERS[LossKind.WITNESS]
 
 
 def _parts_at(design: Design, instant: Instant) -> tuple[PartClass, ...]:

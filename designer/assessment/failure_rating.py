@@ -6,11 +6,12 @@ doubtful if one node has failed and the VMs were to restart on site.
 
 from collections.abc import Iterable
 
-from designer.assessment.effect import Effect, Recovery
+from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, effect_of, single_kind
 from designer.assessment.outcome_words import Judgement
+from designer.assessment.recovery import Means
+from designer.assessment.recovery_texts import BACKUPS_LOST
 from designer.assessment.targets import exceeds_rpo, exceeds_rto, is_restored_as_required, lacks_only_wait
-from designer.backup.restore import BACKUPS_LOST
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.model.design import Design
@@ -54,7 +55,7 @@ def _rate_automatic(design: Design, effect: Effect) -> FailureRating:
     kind = single_kind(design, effect)
     if kind is FailureKind.NODE and effect.changes_site and design.cluster.targets.restart_on_site:
         return FailureRating(Judgement.DOUBTFUL, msg("misses restart on site"))
-    stops_vms = effect.recovery is not Recovery.UNAFFECTED and effect.stopped_count > 0
+    stops_vms = effect.response is not Means.UNAFFECTED and effect.stopped_count > 0
     if kind is FailureKind.LINK and stops_vms:
         return FailureRating(Judgement.DOUBTFUL, msg("no second path"))
     return FailureRating(Judgement.GOOD)

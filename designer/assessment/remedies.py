@@ -5,6 +5,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from designer.analysis.figures.replication_link import independent_paths
+from designer.analysis.figures.restores import restore_advice
 from designer.analysis.lookups import links_between, oldest_era, pairs_by_arrays
 from designer.analysis.outage_causes import Cause, incompatibility_remedy, remedy_for
 from designer.analysis.rule import eras_before
@@ -12,7 +13,6 @@ from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import evaluated
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_names import PartClass
-from designer.backup.restore import restore_advice
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
@@ -38,7 +38,7 @@ from designer.storage.lookup import kinds_of
 from designer.storage.racks import SiteText, worded_for
 
 _REMEDIES = {
-    Cause.QUORUM: msg("Rehearse forced quorum."),
+    Cause.QUORUM: msg("Rehearse starting the cluster by hand (forced quorum)."),
     Cause.NO_NODE: msg("Keep a spare server."),
     Cause.NO_STORAGE: msg("Keep backups on separate storage."),
     Cause.STALE_COPY: msg("Raise an alarm when replication stops."),
@@ -114,8 +114,11 @@ def _unstretched_remedy(design: Design, failure: FailureClass, worst: WorstCase)
     if failure.parts == ((PartClass.SWITCHES,),):
         return RiskRemedy(msg("Keep a spare switch, and update one switch at a time."))
     if effect.outcome is Outcome.O and worst.rpo_s:
-        without_policy = msg("Keep backups at another location, and test the restore.")
-        return RiskRemedy(restore_advice(worst.restore) if worst.restore else without_policy)
+        if worst.restore:
+            return RiskRemedy(restore_advice(worst.restore))
+        if design.cluster.requirements.backup:  # nothing is restored, so the replicas are intact
+            return RiskRemedy(_REMEDIES[Cause.NO_NODE] if failure.risk_cause is Cause.NO_NODE else _REPAIR_AT_ONCE)
+        return RiskRemedy(msg("Keep backups at another location, and test the restore."))
     if effect.not_started:
         return _more_room(effect)
     if effect.data_loss is DataLoss.SINCE_SUSPEND:
@@ -210,7 +213,7 @@ def _quorum_changes(design: Design, *, is_single: bool) -> Iterator[tuple[Messag
 def _helps(changed: Design, failure: FailureClass, before: WorstCase) -> bool:
     """Whether each of the risky events now ends better than the worst of them did."""
     bar = before.off_count, before.rpo_s, not before.gravest.is_automatic, before.rto_s - _NOTICEABLE_S
-    after = (evaluated(changed, event) for event, _ in failure.risky)
+    after = (evaluated(changed, event).of_tier(failure.tier) for event, _ in failure.risky)
     return bool(failure.risky) and all(
         (len(effect.left_off), effect.rpo_s, not effect.is_automatic, effect.rto_s) < bar for effect in after
     )

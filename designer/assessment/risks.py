@@ -3,21 +3,24 @@
 from collections.abc import Iterator, Sequence
 from math import inf
 
+from designer.analysis.figures.restores import restore_advice
 from designer.assessment import risk_texts
 from designer.assessment.effect import Effect, WorstCase
-from designer.assessment.effects import evaluated
+from designer.assessment.effects import FailureKind, evaluated, single_kind
 from designer.assessment.failure_classes import FailureClass
+from designer.assessment.failure_lines import TierLine
 from designer.assessment.failure_names import PartClass, happening
 from designer.assessment.likelihood import Likelihood
+from designer.assessment.recovery import Means, Recovery
+from designer.assessment.recovery_texts import outage_cell, outage_clause, restore_sentence
 from designer.assessment.remedies import remedy
-from designer.assessment.targets import rpo_text, rto_text
-from designer.backup.restore import restore_advice
+from designer.assessment.targets import tier_text
 from designer.base.record import evolve, record
-from designer.base.texts import Message, capitalised, msg, msg_in, sentences
-from designer.base.units import duration_text, microseconds
+from designer.base.texts import Message, capitalised, msg, msg_in, sentence_of, sentences
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.site import SiteRole
+from designer.model.tiers import ranked_tiers
 from designer.resilience.cluster.fault_syntax import failing, parse_target
 from designer.storage.racks import spans_racks
 
@@ -31,8 +34,9 @@ _REPAIR_S = 8 * 3600
 class Risk:
     """``name`` is the class and ``cause`` a clause, both in lower case; ``consequence`` and ``remedy`` are sentences.
 
-    ``effect`` is the gravest event, None if the risk is no event. ``harm`` is the expected downtime of all VMs, in
-    seconds a year. ``data_rank`` is 0 if no data is lost, and otherwise higher the more the loss says about the design.
+    A risk is told of the most important tier that it hits, whose place among the tiers is ``tier_rank``.
+    ``effect`` is the gravest event, None if the risk is no event. ``harm`` is the tier's expected downtime, in seconds
+    a year. ``data_rank`` is 0 if no data is lost, and otherwise higher the more the loss says about the design.
     """
 
     name: Message
@@ -47,6 +51,11 @@ class Risk:
     assumption: Message | None = None
     """For a risk that is only assumed, a sentence on how the annual downtime allows for it."""
     needs_redesign: bool = False
+    kind: FailureKind | None = None
+    """What fails, if it is a single failure."""
+    tier_rank: int = 0
+    other_tiers: Message | None = None
+    """A sentence that names the other tiers which it hits."""
 
     @property
     def advice(self) -> Message:
@@ -57,7 +66,9 @@ class Risk:
 
     @property
     def statement(self) -> Message:
-        return msg("{title}: {value}", title=capitalised(self.cause), value=self.consequence)
+        return msg(
+            "{title}: {value}", title=capitalised(self.cause), value=sentences(self.consequence, self.other_tiers)
+        )
 
     @property
     def sentence(self) -> Message:
@@ -67,13 +78,13 @@ class Risk:
 def remaining_risks(
     design: Design, classes: Sequence[FailureClass], likelihood: Likelihood, coverage: float
 ) -> tuple[Risk, ...]:
-    """Return the risks, most expected harm first. ``coverage`` is the share of automatic failovers that succeed."""
+    """Order them by tier, then by expected harm. ``coverage`` is the share of automatic failovers that succeed."""
     risks = (
         *(_risk(design, failure, likelihood) for failure in classes if failure.risky),
         *_failed_failover(design, classes, likelihood, coverage),
         *_campus(design),
     )
-    ordered = sorted(risks, key=lambda risk: -risk.harm)
+    ordered = sorted(risks, key=lambda risk: (risk.tier_rank, -risk.harm))
     marked: list[Risk] = []
     for risk in ordered:
         marked.append(evolve(risk, is_repetition=any(_repeats(risk, earlier) for earlier in marked)))
@@ -81,48 +92,50 @@ def remaining_risks(
 
 
 def _repeats(risk: Risk, earlier: Risk) -> bool:
-    """Whether it reads as an earlier loss of a site or its array does, or differs only in an easier restore."""
+    """Whether it reads as an earlier loss of a site or its array does."""
     if risk.effect is None or earlier.effect is None or earlier.effect.case is not FailureCase.SITE:
         return False
-    if risk.consequence == earlier.consequence:
-        return True
-    restore, earlier_restore = risk.effect.left_out_restore, earlier.effect.left_out_restore
-    if risk.effect.case is not FailureCase.SITE or restore is None or earlier_restore is None:
-        return False
-    return _figures(risk.effect) == _figures(earlier.effect) and restore.gravity <= earlier_restore.gravity
-
-
-def _figures(effect: Effect) -> tuple[object, ...]:
-    return effect.down_count, effect.left_off, effect.left_out, str(rto_text(effect)), str(rpo_text(effect))
+    return risk.consequence == earlier.consequence
 
 
 def main_risks(risks: Sequence[Risk], count: int) -> tuple[Risk, ...]:
-    """Return those with the most expected harm; the last gives way if that would leave out every loss of data."""
+    """Return the first few; the last gives way if that would leave out every loss of data."""
     risks = [risk for risk in risks if not risk.is_repetition]
-    lossiest = max(risks, key=lambda risk: risk.data_rank, default=None)
-    if lossiest is None or not lossiest.data_rank or lossiest in risks[:count]:
+    lossy = [risk for risk in risks if risk.data_rank]
+    lossiest = max(lossy, key=lambda risk: (-risk.tier_rank, risk.data_rank), default=None)
+    if lossiest is None or lossiest in risks[:count]:
         return tuple(risks[:count])
     return *risks[: count - 1], lossiest
 
 
 def _risk(design: Design, failure: FailureClass, likelihood: Likelihood) -> Risk:
     """No mirror survives the loss of both arrays, so that loss says least about the design."""
-    events, effects = zip(*failure.risky, strict=True)
-    worst = WorstCase(effects)
+    tiers = ranked_tiers(design)
+    tier = next(name for name in tiers if failure.of_tier(name).risky)
+    of_all = WorstCase(tuple(effect for _, effect in failure.risky))
+    own = failure.of_tier(tier)
+    events, effects = zip(*own.risky, strict=True)
     harm = sum(
-        (likelihood.per_year(event) or 0.0) * effect.harmed_count * _outage_s(effect) for event, effect in failure.risky
+        (likelihood.per_year(event) or 0.0) * effect.harmed_count * _outage_s(effect) for event, effect in own.risky
     )
     rank = 4 if failure.is_single else 1 if failure.parts == ((PartClass.ARRAYS,),) else 2
-    advice = remedy(design, failure)
+    advice = remedy(design, own)
+    line = TierLine(() if tier is None else (tier,), WorstCase(effects))
+    lesser_loss = msg("Other tiers can lose data.") if of_all.rpo_s and not line.worst.rpo_s else None
+    hit = {name for effect in of_all.effects for name, part in effect.by_tier if part.is_harmful or part.left_out}
+    names = tuple(tier_text(name) for name in tiers if name in hit and name != tier)
     return Risk(
         failure.name,
         happening(design, events),
-        risk_texts.consequence(design, worst),
+        sentences(risk_texts.consequence(design, line), lesser_loss),
         advice.text,
-        worst.gravest,
+        of_all.gravest,
         harm,
-        rank if worst.rpo_s else 0,
+        rank if of_all.rpo_s else 0,
         needs_redesign=advice.is_redesign,
+        kind=single_kind(design, of_all.gravest),
+        tier_rank=tiers.index(tier),
+        other_tiers=msg("It also hits {tiers}.", tiers=names) if names else None,
     )
 
 
@@ -140,21 +153,22 @@ def _failed_failover(
         return
     decision_s = design.cluster.timings.manual_decision_ms / 1000
     rates = (likelihood.per_year(parse_target(effect.event, design)) or 0.0 for effect in restarts)
-    harm = sum(
-        rate * effect.stopped_count * (decision_s + effect.rto_s) for rate, effect in zip(rates, restarts, strict=True)
-    )
-    time = duration_text(microseconds(decision_s + max(effect.rto_s for effect in restarts)))
+    tier = ranked_tiers(design)[0]
+    on_tier = (effect.of_tier(tier) for effect in restarts)
+    harm = sum(rate * own.stopped_count * (decision_s + own.rto_s) for rate, own in zip(rates, on_tier, strict=True))
+    slowest = max(restarts, key=lambda effect: effect.rto_s)
+    by_hand = Recovery(Means.MANUAL, slowest.stopped_count, decision_s + slowest.rto_s)
     count = round(1 / (1 - coverage))
     cause = msg("an automatic failover fails (assumed: 1 in {count})", count=count)
     assumption = msg(
         "One automatic recovery in {count} is assumed to fail, and then to take an administrator about {time}.",
         count=count,
-        time=time,
+        time=outage_cell(by_hand),
     )
     site_losses = [effect for effect in singles if effect.case is FailureCase.SITE and effect.rto_s]
     if not all(effect.is_automatic for effect in site_losses):
         cause = msg("an automatic restart fails (assumed: 1 in {count})", count=count)
-    consequence = msg("The VMs wait for an administrator, about {time}.", time=time)
+    consequence = sentence_of(outage_clause(by_hand, msg("the VMs")))
     advice = msg("Test the failover twice a year.")
     yield Risk(cause, cause, consequence, advice, None, (1 - coverage) * harm, assumption=assumption)
 
@@ -171,10 +185,11 @@ def _campus(design: Design) -> Iterator[Risk]:
     """Two racks share one campus. It has no estimate, since a site's figures count outages, not disasters."""
     if effect := campus_loss(design):
         restore = effect.restore
+        unprotected = msg("Every VM can stop, and every copy of the data can be destroyed.")
         yield Risk(
             msg_in("what fails", "the whole campus"),
             msg("a disaster strikes the whole campus"),
-            restore.sentence if restore else msg("Every VM can stop, and every copy of the data can be destroyed."),
+            restore_sentence(restore) if restore else unprotected,
             restore_advice(restore) if restore else msg("Keep backups or a replica at a distant site."),
             effect,
             harm=0.0,

@@ -12,6 +12,7 @@ from designer.analysis.single_verdicts import rows_of
 from designer.assessment.effect import Effect
 from designer.assessment.effects import Evaluation, FailureKind, evaluation_of, single_evaluations
 from designer.model.design import Design
+from designer.model.tiers import ranked_tiers
 from designer.resilience.cluster.fault_syntax import Instant, failing, format_target
 from designer.resilience.evaluation.matrix import events_of
 from designer.resilience.evaluation.verdict import can_lose_data, evaluate_next
@@ -22,6 +23,8 @@ _BEFORE_SITE_LOSS = frozenset({FailureKind.NODE, FailureKind.ARBITER, FailureKin
 @memoize_across_names
 def site_then_node_evaluations(design: Design) -> tuple[Evaluation, ...]:
     """Evaluate the loss of each of the two sites, followed by that of each node that it leaves."""
+    if len({node.site for node in design.nodes}) < 2:
+        return ()
     sequences = []
     for site in _site_losses(design):
         left = (node for node in design.nodes if node.site != _lost_id(site))
@@ -30,7 +33,7 @@ def site_then_node_evaluations(design: Design) -> tuple[Evaluation, ...]:
 
 
 def site_then_node(design: Design) -> Effect | None:
-    """Return the loss of a site and then a node that leaves most protected VMs off; None without two sites."""
+    """Return the loss of a site and then a node that leaves most protected VMs off; None without nodes at both."""
     effects = (evaluation.effect for evaluation in site_then_node_evaluations(design))
     return max(effects, key=_off_counts, default=None)
 
@@ -81,7 +84,10 @@ def _evaluate_all(design: Design, sequences: Iterable[tuple[Evaluation, Instant]
 
 
 def _can_add_harm(design: Design, earlier: Evaluation, site: Evaluation) -> bool:
-    if earlier.effect.loses_data or site.effect.loses_data:
+    """Harm to a lesser tier must not hide what the sequence does to the most important one."""
+    tier = ranked_tiers(design)[0]
+    first, second = earlier.effect.of_tier(tier), site.effect.of_tier(tier)
+    if first.loses_data or second.loses_data:
         return False
-    is_harmful = earlier.effect.is_harmful or site.effect.is_harmful
+    is_harmful = first.is_harmful or second.is_harmful
     return not is_harmful or can_lose_data(design, earlier.verdict.after, site.instants[0])

@@ -48,6 +48,7 @@ _NAMES = {
 }
 _PLAIN_NAMES = {"rto": msg_in("target for", "recovery time"), "rpo": msg_in("target for", "data loss")}
 """For a director, who need not know the abbreviations."""
+_LIMIT_NAMES = {"rto": msg("recovery time (RTO)"), "rpo": msg("data loss limit (RPO)")}
 _CLAIMS: dict[tuple[str, FailureCase | None], Message | SiteText] = {
     ("automatic-recovery", FailureCase.COMPONENT): msg("recovers from every failed component without an administrator"),
     ("automatic-recovery", FailureCase.SITE): SiteText(
@@ -156,7 +157,8 @@ def target_claim(design: Design, check: TargetCheck) -> Message:
         if check.effect is not None and check.effect.left_out:
             return msg("can restart the replicated VMs {after}", after=after)
         return msg("can restart all VMs {after}", after=after)
-    return msg("meets the {name} of {target} {after}", name=target_name(check), target=check.target or "", after=after)
+    name, target = _LIMIT_NAMES[check.id], check.target or ""
+    return msg("meets the {name} of {target} {after}", name=name, target=target, after=after)
 
 
 def _tier_claim(check: TargetCheck, tier: Message, after: Message) -> Message:
@@ -164,7 +166,7 @@ def _tier_claim(check: TargetCheck, tier: Message, after: Message) -> Message:
         return msg("recovers {tier} {after} without an administrator", tier=tier, after=after)
     if check.id == "recovery":
         return msg("can restart {tier} {after}", tier=tier, after=after)
-    name, target = target_name(check), check.target or ""
+    name, target = _LIMIT_NAMES[check.id], check.target or ""
     return msg("meets the {name} of {target} for {tier} {after}", name=name, target=target, tier=tier, after=after)
 
 

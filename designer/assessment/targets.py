@@ -13,8 +13,10 @@ from designer.assessment.demand import demand_of
 from designer.assessment.downtime import annual_minutes
 from designer.assessment.effect import Effect, WorstCase, worst_case
 from designer.assessment.effects import FailureKind, SingleEffects, single_effects
+from designer.assessment.recovery import LostData, recovery_by
+from designer.assessment.recovery_texts import BACKUPS_LOST, outage_cell, recovery_clause
 from designer.assessment.site_link import worst_blackout
-from designer.backup.restore import BACKUPS_LOST, estimate_text
+from designer.backup.restore import estimate_text
 from designer.base.record import evolve, record
 from designer.base.texts import Decimal, Message, msg, msg_in
 from designer.base.units import duration_text, exact_duration_text, microseconds, milliseconds_text, percent_text
@@ -185,12 +187,11 @@ def rto_text(effect: Effect) -> Message:
     if effect.final_rto_s < inf:
         return estimate_text(effect.final_rto_s)
     restore = effect.deciding_restore
-    return restore.last.time_text if restore and restore.last.rto_s == inf else msg("until repair")
+    return outage_cell(recovery_by(restore)) if restore and restore.last.rto_s == inf else msg("until repair")
 
 
 def rpo_text(effect: Effect) -> Message:
-    restore = effect.covered_restore
-    return BACKUPS_LOST if restore and not restore.is_possible else estimate_text(effect.final_rpo_s)
+    return BACKUPS_LOST if effect.final_loss is LostData.ALL else estimate_text(effect.final_rpo_s)
 
 
 def _covered(design: Design, case: FailureCase) -> Message:
@@ -213,8 +214,8 @@ def _recovery(
     can_recover = all(_recovers(failure, targets) for failure in worst.effects)
     is_met = effect.is_automatic if must_be_automatic else can_recover
     result = msg("no administrator needed") if effect.is_automatic else effect.impact.text
-    if restore := effect.deciding_restore:
-        result = restore.clause
+    if effect.recovery.needs_backup:
+        result = recovery_clause(effect.recovery)
     return TargetCheck(
         "automatic-recovery" if must_be_automatic else "recovery",
         msg("Automatic recovery") if must_be_automatic else recovery,

@@ -1,14 +1,13 @@
 """What each tier requires and achieves, from the checks of its targets."""
 
-from math import inf
-
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import WorstCase, worst_case
-from designer.assessment.recovery_texts import recovery_phrase
+from designer.assessment.recovery import Means
+from designer.assessment.recovery_texts import recovery_clause, recovery_phrase
 from designer.assessment.target_texts import required_text
 from designer.assessment.targets import rpo_text, rto_text
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg
 from designer.model.policy import FailureCase
 from designer.model.tiers import TierGroup, tier_groups
 
@@ -71,14 +70,10 @@ def _result(variant: Assessment, group: TierGroup, case: FailureCase) -> TierCas
 
 
 def _achieved(worst: WorstCase | None) -> Message:
-    if worst and (restore := worst.deciding_restore):
-        return restore.clause
-    if worst and (off := worst.off_count):
-        return msg_n("{n} VM stays off until the repair", "{n} VMs stay off until the repair", off)
+    if worst and worst.recovery.means > Means.MANUAL:
+        return recovery_clause(worst.recovery)
     if worst and worst.left_out_result:
-        return worst.left_out_result
+        return recovery_clause(worst.left_out_recovery) if worst.restore else worst.left_out_result
     if worst is None or not (worst.rto_s or worst.rpo_s):
         return msg("no impact")
-    if worst.rto_s == inf:
-        return msg("outage until repair")
     return recovery_phrase(rto_text(worst.slowest), rpo_text(worst.lossiest), is_automatic=worst.gravest.is_automatic)

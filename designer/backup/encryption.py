@@ -8,15 +8,12 @@ from math import ceil, inf
 
 from designer.backup.mirrors import mirrors_of
 from designer.backup.plan import BackupPlan, Repository, backup_plan
-from designer.backup.restore import Restore, RestorePath, backup_age_s, estimate_text, restore_of
+from designer.backup.restore import Restore, RestorePath, backup_age_s, restore_of
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design
 from designer.model.tiers import is_from_backup
 from designer.model.workload import VirtualMachine
 from designer.model.write_load import DAY_S
-
-RANSOMWARE = msg("Ransomware")
 
 
 @record
@@ -41,48 +38,6 @@ class Encryption:
     def least_s(self) -> float:
         """The least time until every VM runs again."""
         return inf if self.restore is None else (self.clean_up_s or 0) + self.restore.last.work_s
-
-    @property
-    def time_text(self) -> Message:
-        time = estimate_text(self.least_s)
-        return time if self.least_s == inf else msg("at least {time}", time=time)
-
-    @property
-    def reach_text(self) -> Message:
-        return msg_n("{n} day back", "{n} days back", self.days_back)
-
-    @property
-    def sentence(self) -> Message:
-        if not self.survives:
-            return msg("No backup is immutable or offline, so all data can be lost.")
-        return msg(
-            "A protected backup survives, and reaches {reach}. Time to restore all VMs: {time}.",
-            reach=self.reach_text,
-            time=self.time_text,
-        )
-
-    @property
-    def explanation(self) -> Message:
-        """The sentence, with the data loss and what the time leaves out."""
-        spread = msg("Mirrors and replicas are encrypted too.")
-        if not self.survives:
-            return sentences(spread, self.sentence)
-        bound = msg("This is a lower bound, without the clean-up and the search for a clean restore point.")
-        if self.clean_up_s is not None:
-            bound = msg("This is a lower bound, with the clean-up but without the search for a clean restore point.")
-        loss = msg("Data loss: {time}, plus the time until the attack is noticed.", time=estimate_text(self.rpo_s))
-        return sentences(spread, self.sentence, bound, loss, self.alternative)
-
-    @property
-    def alternative(self) -> Message | None:
-        if self.more_recent is None:
-            return None
-        last = self.more_recent.last
-        return msg(
-            "Restoring from the immutable backup instead cuts the data loss to {loss}, but takes at least {time}.",
-            loss=last.loss_text,
-            time=estimate_text((self.clean_up_s or 0) + last.work_s),
-        )
 
 
 def encryption_of(design: Design) -> Encryption | None:

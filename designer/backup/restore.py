@@ -11,15 +11,14 @@ from math import inf
 from designer.backup.mirrors import Mirror, mirrors_of
 from designer.backup.plan import BackupPlan, Repository, fastest_route_mbit
 from designer.base.record import evolve, record
-from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
-from designer.base.units import duration_text, exact_duration_text, microseconds
+from designer.base.texts import Decimal, Message, msg, msg_in
+from designer.base.units import duration_text, microseconds
 from designer.model.design import Design
 from designer.model.policy import RecoveryTargets
 from designer.model.tiers import TierGroup, tier_groups
 from designer.model.write_load import DAY_S
 
 _LONGEST_IN_HOURS_S = 100 * 3600
-BACKUPS_LOST = msg("every backup is lost too")
 
 
 @record
@@ -45,16 +44,6 @@ class TierRestore:
     def least_s(self) -> float:
         """``rto_s`` without a wait that is not stated."""
         return self.work_s if self.wait_s == inf else self.rto_s
-
-    @property
-    def time_text(self) -> Message:
-        if self.wait_s == inf and self.work_s < inf:
-            return msg("hardware delivery + {time}", time=estimate_text(self.work_s))
-        return estimate_text(self.rto_s)
-
-    @property
-    def loss_text(self) -> Message:
-        return estimate_text(self.rpo_s)
 
     def meets_rto(self, targets: RecoveryTargets) -> bool:
         """A restore proves nothing while its wait is not stated."""
@@ -104,54 +93,8 @@ class Restore:
         return Restore(self.source, tuple(tiers)) if tiers else None
 
     @property
-    def loss_note(self) -> Message:
-        if not self.is_possible:
-            return BACKUPS_LOST
-        if self.last.rpo_s == inf:
-            return msg("data may be lost")
-        return msg("{time} of data lost", time=self.last.loss_text)
-
-    @property
-    def clause(self) -> Message:
-        """``12 VMs are restored from backup (hardware delivery + 6 h; 25 h of data lost)``."""
-        count = len(self.vms)
-        if not self.is_possible:
-            return msg_n("{n} VM is lost with every backup", "{n} VMs are lost with every backup", count)
-        return msg_n(
-            "{n} VM is restored from backup ({time}; {loss})",
-            "{n} VMs are restored from backup ({time}; {loss})",
-            count,
-            time=self.last.time_text,
-            loss=self.loss_note,
-        )
-
-    @property
-    def time_clause(self) -> Message:
-        """The clause, for a text that gives the data loss itself."""
-        if not self.is_possible:
-            return self.clause
-        time = self.last.time_text
-        return msg_n(
-            "{n} VM is restored from backup ({time})",
-            "{n} VMs are restored from backup ({time})",
-            len(self.vms),
-            time=time,
-        )
-
-    @property
-    def sentence(self) -> Message:
-        return msg("{title}.", title=self.clause)
-
-    @property
-    def explanation(self) -> Message:
-        """The sentence, and what it assumes of the hardware."""
-        wait = None
-        if self.last.wait_s == inf:
-            wait = msg("No hardware with enough room is left, and the wait for its replacement is not stated.")
-        elif self.last.wait_s:
-            time = exact_duration_text(microseconds(self.last.wait_s))
-            wait = msg("The time includes {time} for replacement hardware.", time=time)
-        return sentences(self.sentence, wait)
+    def by_tier(self) -> tuple["Restore", ...]:
+        return tuple(Restore(self.source, (tier,)) for tier in self.tiers)
 
 
 @record
@@ -228,14 +171,6 @@ def backup_age_s(plan: BackupPlan, source: Repository) -> float:
     if plan.daily_copy_s > DAY_S:
         return inf
     return age_s + plan.daily_copy_s
-
-
-def restore_advice(restore: Restore | None) -> Message:
-    if restore and not restore.is_possible:
-        return msg("Keep a copy of the backups at another location.")
-    if restore and restore.last.wait_s:
-        return msg("Contract for replacement hardware, and test the restore.")
-    return msg("Test the restore twice a year.")
 
 
 def estimate_text(time_s: float) -> Message:

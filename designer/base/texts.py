@@ -99,10 +99,17 @@ def site_text(name: Message | str) -> Message:
     return Message(_SITE, (("site", name),))
 
 
+def sentence_of(clause: Message) -> Message:
+    return msg("{title}.", title=capitalised(clause))
+
+
+def without_full_stop(sentence: Message) -> Message:
+    return Message(_UNFINISHED, (("sentence", sentence),))
+
+
 def with_clause(sentence: Message, clause: Message) -> Message:
     """The sentence, continued after a semicolon by a clause that has no full stop of its own."""
-    start = Message(_UNFINISHED, (("sentence", sentence),))
-    return Message("{start}; {clause}.", (("start", start), ("clause", clause)))
+    return Message("{start}; {clause}.", (("start", without_full_stop(sentence)), ("clause", clause)))
 
 
 def sentences_in(message: Message) -> tuple[Message, ...]:

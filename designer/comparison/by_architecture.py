@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from designer.assessment.effect import WorstCase
 from designer.assessment.targets import TargetCheck
 from designer.base.texts import Message, msg
 from designer.comparison.criteria import OF_TWO_SITES
@@ -49,15 +48,6 @@ class Contender:
     def without_latency_limit(self, _design: Design) -> Message | None:
         """Return the note on a link for which no limit is known."""
         return None
-
-    def count_of_all(self, _count: Message | None) -> Message | None:
-        """Return what a cell says of the number of VMs where all fare alike. The note on data needs the room."""
-        return None
-
-    def data_note(self, worst: WorstCase) -> Message | None:
-        if not worst.rpo_s:
-            return None
-        return msg("restore from backup") if worst.off_count else msg("data may be lost")
 
     def distinctions(self, design: Design) -> tuple[Message, ...]:
         """Name the choices that can set it apart from a variant with the same servers."""
@@ -122,12 +112,6 @@ class _Stretched(Contender):
         """Its label names the product."""
         return ()
 
-    def count_of_all(self, count: Message | None) -> Message | None:
-        return count
-
-    def data_note(self, worst: WorstCase) -> Message | None:
-        return msg("data may be lost") if worst.rpo_s else None
-
     def survivors(self, primary: int, secondary: int, *, has_local_vms: bool) -> tuple[int, ...]:
         return (primary, secondary) if has_local_vms else (min(primary, secondary),) * 2
 
@@ -159,10 +143,6 @@ class _TwoClusters(Contender):
 
     def distinctions(self, design: Design) -> tuple[Message, ...]:
         return *super().distinctions(design), msg("{name}", name=clusters_of(design).settings.title)
-
-    def data_note(self, worst: WorstCase) -> Message | None:
-        notes = (effect.protection_note for effect in (worst.gravest, *worst.effects))
-        return super().data_note(worst) or next(filter(None, notes), None)
 
     def is_beyond_nodes(self, check: TargetCheck) -> bool:
         return check.case is FailureCase.SITE and check.id != "rto"

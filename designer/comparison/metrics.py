@@ -12,10 +12,11 @@ from designer.assessment.assess import Assessment
 from designer.assessment.downtime import SHIPPED, downtime_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind
+from designer.assessment.failure_answers import DOES_NOT_APPLY
 from designer.assessment.failure_rating import rate_worst
 from designer.assessment.hardware import hardware_of
 from designer.assessment.memory_left import Fit, fullest, shortage, squeezed
-from designer.assessment.outcome_words import OUTCOME_WORDS, Judgement
+from designer.assessment.outcome_words import OUTCOME_WORDS, Judgement, stay_off_note
 from designer.assessment.site_link import worst_blackout
 from designer.assessment.survivors import Survivors
 from designer.assessment.targets import exceeds_rto, rto_text
@@ -24,7 +25,6 @@ from designer.base.units import MIB_PER_GIB, exact_duration_text, microseconds
 from designer.comparison.automatic_failover import failover_advice
 from designer.comparison.criterion import CriterionValue
 from designer.costs.bill import cost_reason, costs, money_text
-from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project_data.reliability import TypedReliability
@@ -34,7 +34,7 @@ from designer.resilience.cluster.outcome import RANK, Outcome
 from designer.resilience.cluster.second_site import copies_any_data
 from designer.resilience.evaluation.name_lists import named
 
-NOT_APPLICABLE = CriterionValue(None, msg("This event does not apply to the design."))
+NOT_APPLICABLE = CriterionValue(None, DOES_NOT_APPLY)
 
 
 def worst_outcome(design: Design, effects: Sequence[Effect]) -> CriterionValue:
@@ -63,7 +63,7 @@ def worst_recovery(variant: Assessment, kind: FailureKind, coverage: Message) ->
         return NOT_APPLICABLE
     slowest = max(effects, key=lambda effect: (effect.outage_s, effect.gravity))
     cell = CriterionValue(None if slowest.outage_s == inf else slowest.outage_s, slowest.explanation)
-    if slowest.deciding_restore:
+    if slowest.recovery.needs_backup:
         time_s = max(effect.final_rto_s for effect in effects)
         cell = replace(cell, value=None if time_s == inf else time_s, told=rto_text(WorstCase(effects).slowest))
     elif cell.value:
@@ -213,24 +213,8 @@ def without_memory(design: Design, effect: Effect | None) -> CriterionValue:
             0, msg("Failure: {event}. All VMs fit into the memory of the surviving nodes.", event=effect.title)
         )
     names = tuple(design.name_of(vm_id) for vm_id in off)
-    return CriterionValue(
-        len(off),
-        msg_n(
-            "Failure: {event}. {n} VM stays off: {vms}.",
-            "Failure: {event}. {n} VMs stay off: {vms}.",
-            len(off),
-            event=effect.title,
-            vms=names,
-        )
-        if has_only_vms(design)
-        else msg_n(
-            "Failure: {event}. {n} role stays off: {roles}.",
-            "Failure: {event}. {n} roles stay off: {roles}.",
-            len(off),
-            event=effect.title,
-            roles=names,
-        ),
-    )
+    why = msg("{title}: {values}.", title=stay_off_note(design, len(off)), values=names)
+    return CriterionValue(len(off), msg("Failure: {event}. {why}", event=effect.title, why=why))
 
 
 def left_off(effect: Effect | None) -> CriterionValue:
@@ -239,7 +223,7 @@ def left_off(effect: Effect | None) -> CriterionValue:
         return NOT_APPLICABLE
     if effect.is_idle:
         return CriterionValue(None, effect.reason)
-    return CriterionValue(len(effect.left_off) - effect.left_off_from_backup, effect.explanation)
+    return CriterionValue(effect.covered_off_count, effect.explanation)
 
 
 def blackout(design: Design) -> CriterionValue:

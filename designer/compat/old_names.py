@@ -718,7 +718,12 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "variants_section": "compat.report_options:variants_section",
     },
     "report.sheets": {"Division": "Tiling", "Paper": "SheetSize"},
-    "report.terms": {"OUTCOME": "compat.outcome_tables:MEANINGS", "tone_of": "compat.outcome_tables:tone_of"},
+    "report.terms": {
+        "OUTCOME": "compat.outcome_tables:MEANINGS",
+        "tone_of": "compat.outcome_tables:tone_of",
+        "DATA_LOSS": "compat.outcome_tables:DATA_LOSS",
+        "outage_text": "compat.outcome_tables:outage_text",
+    },
     "report.typesetting.flowables": {"led_by": "keep_with_next", "press_contents": "tighten_contents"},
     "report.typesetting.tables": {"WholeRows": "compat.pdf_tables:WholeRows"},
     "report.typesetting.text": {"Setter": "Typesetter"},

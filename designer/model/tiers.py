@@ -45,6 +45,15 @@ def tier_groups(design: Design) -> tuple[TierGroup, ...]:
     return tuple(TierGroup(tiers.get(name), tuple(members[name])) for name in names) if any(names) else ()
 
 
+def ranked_tiers(design: Design) -> tuple[str | None, ...]:
+    """Name the tiers, most important first: in start order, but those that rely on backup last.
+
+    Where there are no tiers to tell apart, None stands for all VMs.
+    """
+    groups = sorted(tier_groups(design), key=lambda group: group.is_from_backup)
+    return tuple(group.name for group in groups) if len(groups) > 1 else (None,)
+
+
 def tier_targets(design: Design, tier: Tier | None, case: FailureCase) -> RecoveryTargets | None:
     """Return the tier's own targets, or else the design's; None if it need not survive this case."""
     if tier is not None and case is FailureCase.SITE and tier.from_backup:

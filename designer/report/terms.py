@@ -15,7 +15,6 @@ from designer.model.site import SiteRole
 from designer.model.workload import StartPriority
 from designer.planning.blueprint import WitnessPlace
 from designer.report.content import Tone
-from designer.storage.failover_table import DataLoss
 
 STATUS: dict[DocumentStatus, Message] = {
     DocumentStatus.DRAFT: msg("Draft"),
@@ -83,13 +82,6 @@ SEVERITY: dict[Severity, Message] = {
     Severity.ERROR: msg("Errors"),
     Severity.WARNING: msg("Warnings"),
     Severity.INFO: msg("Remarks"),
-}
-DATA_LOSS: dict[DataLoss, Message] = {
-    DataLoss.NONE: msg_in("loss of data", "none"),
-    DataLoss.SECONDS: msg_in("loss of data", "seconds"),
-    DataLoss.INTERVAL: msg_in("loss of data", "unsent changes"),
-    DataLoss.SINCE_SUSPEND: msg_in("loss of data", "since replication stopped"),
-    DataLoss.POSSIBLE: msg_in("loss of data", "possible"),
 }
 JUDGEMENT: dict[Judgement | None, Tone] = {
     None: Tone.PLAIN,
@@ -160,13 +152,6 @@ def medium_text(rate_mbit: int, *, is_fibre_channel: bool) -> Message:
     return msg(
         "{first}, {second}", first="Fibre Channel" if is_fibre_channel else "Ethernet", second=rate_text(rate_mbit)
     )
-
-
-def outage_text(rto_us: int | None) -> Message:
-    """Format an outage duration; None means that it lasts until repair."""
-    if rto_us is None:
-        return msg("until repair")
-    return duration_text(rto_us) if rto_us else msg_in("outage", "none")
 
 
 def pair_state_text(lun: LunPair) -> Message | str:

@@ -77,7 +77,7 @@ def _too_small_lines(variant: Assessment, generated: Design) -> list[Message]:
         return []
     reasons = [*fixed, *shortage_sentences(variant)]
     if miss := tier_miss(variant):
-        reasons.append(msg("{title}.", title=miss))
+        reasons.append(miss)
     return [msg("Too small."), *(reasons or map(result_sentence, variant.missed_targets))]
 
 
@@ -90,15 +90,9 @@ def _miss_lines(variant: Assessment) -> list[Message]:
     """Say why a variant misses a target although larger parts would not improve it."""
     if variant.short_parts or variant.idle_count:
         return [msg("Larger parts alone do not help."), *drawbacks(variant)]
-    miss = tier_miss(variant)
-    if miss is None:
-        return [msg("Large enough, but misses a target."), *drawbacks(variant)]
-
-    headline = msg("Large enough, but {miss}.", miss=miss)
-    missing_tiers = {check.tier for check in variant.missed_targets}
-    if len(missing_tiers) == 1:
-        return [headline]
-    return [headline, *drawbacks(variant)]
+    is_one_miss = len({(check.tier, check.case) for check in variant.missed_targets}) == 1
+    miss = tier_miss(variant) if is_one_miss else None
+    return [msg("Large enough, but misses a target."), *([miss] if miss else drawbacks(variant))]
 
 
 def _unconfined_text(design: Design) -> Message | None:

@@ -4,11 +4,11 @@ from collections.abc import Iterator
 
 from designer.analysis.run import analyse
 from designer.assessment.effects import FailureKind, single_effects
+from designer.assessment.recovery_texts import outage_cell
 from designer.assessment.target_texts import required_text
-from designer.assessment.targets import rto_text
 from designer.base.errors import ReportFailed
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import duration_text, exact_duration_text
+from designer.base.units import exact_duration_text
 from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.products import mediator_of
@@ -121,9 +121,7 @@ def _facts(procedures: DesignProcedures) -> Iterator[KeyFact]:
         yield msg("RPO target"), _target_text(targets.rpo_s)
     sites = single_effects(design).of(FailureKind.SITE) if ends_of(design) and design.vms else ()
     if (worst := max(sites, key=lambda effect: effect.outage_s, default=None)) is not None:
-        time = msg("until repair") if worst.outage_us is None else duration_text(worst.outage_us)
-        if worst.deciding_restore:
-            time = rto_text(worst)
+        time = outage_cell(worst.recovery_of_started)
         yield (
             msg("Calculated outage after a site failure (worst case)"),
             msg("{time} ({site})", time=time, site=worst.title),

@@ -3,7 +3,9 @@
 from collections.abc import Iterable, Iterator
 
 from designer.assessment.effects import single_effects
-from designer.backup.encryption import RANSOMWARE, encryption_of
+from designer.assessment.ransomware import RANSOMWARE, attack_on
+from designer.assessment.recovery import recovery_by
+from designer.assessment.recovery_texts import outage_cell, recovery_clause, restore_explanation, restore_sentence
 from designer.backup.plan import Repository, backup_plan
 from designer.backup.restore import Restore
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
@@ -26,13 +28,13 @@ def repository_name(design: Design, repository: Repository) -> Message:
 
 def restore_facts(design: Design) -> Iterator[tuple[Message, Message]]:
     """Yield the runbook's key facts on backup; none without a policy."""
-    encryption = encryption_of(design)
-    if encryption is None:
+    attack = attack_on(design)
+    if attack is None:
         return
     worst = single_effects(design).worst_case()
     if worst and worst.restore:
-        yield msg("A site or its storage is lost"), worst.restore.sentence
-    yield RANSOMWARE, encryption.sentence
+        yield msg("A site or its storage is lost"), restore_sentence(worst.restore)
+    yield RANSOMWARE, attack.sentence
 
 
 def restore_step(design: Design, site_id: str, stopped: Iterable[VirtualMachine]) -> Iterator[RunbookStep]:
@@ -40,7 +42,7 @@ def restore_step(design: Design, site_id: str, stopped: Iterable[VirtualMachine]
     planned = backup_names(design, stopped)
     restore = _restore_after_loss(design, site_id)
     if restore and not restore.is_possible:
-        warning = msg("If the site is destroyed, {harm}.", harm=restore.clause)
+        warning = msg("If the site is destroyed, {harm}.", harm=recovery_clause(recovery_by(restore)))
         yield RunbookStep(msg("Notify users that no backup is within reach"), notes=(warning,), owner=StaffRole.USERS)
         return
 
@@ -85,11 +87,11 @@ def _restore_after_loss(design: Design, site_id: str) -> Restore | None:
 
 def _restore_text(design: Design, restore: Restore) -> Message:
     if restore.source is None:
-        return restore.sentence
+        return restore_sentence(restore)
     source = msg("Restore from {repository}.", repository=repository_name(design, restore.source))
     tiers = tuple(
-        msg("{name}: {value}", name=tier_count(tier.tier, len(tier.vms)), value=tier.time_text)
-        for tier in restore.tiers
+        msg("{name}: {value}", name=tier_count(part.last.tier, len(part.vms)), value=outage_cell(recovery_by(part)))
+        for part in restore.by_tier
     )
     order = msg("Keep this order: {tiers}.", tiers=tiers) if len(tiers) > 1 else None
-    return sentences(restore.explanation, source, order)
+    return sentences(restore_explanation(restore), source, order)

@@ -5,12 +5,14 @@ Tiers take the site's free memory and disk space in their order, and those that 
 """
 
 from collections.abc import Container
+from math import inf
 
 from designer.analysis.figures.free_space import free_space_gib
 from designer.analysis.lookups import cluster_sites, ids
 from designer.backup.mirrors import is_mirrored
 from designer.backup.plan import BackupPlan, backup_plan
-from designer.backup.restore import Restore, RestorePath, TierRestore, restore_of, restore_order
+from designer.backup.restore import Restore, RestorePath, TierRestore, estimate_text, restore_of, restore_order
+from designer.base.texts import Message, msg, msg_n
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.policy import FailureCase
@@ -55,6 +57,26 @@ def restore_after(design: Design, ending: Verdict) -> Restore | None:
             path = RestorePath(source, over_link=lost if is_at_other_site else ())
             restores.append(restore_of(design, plan, path, lost, without_room=without_room))
     return min(restores, key=lambda restore: (_missed_target_count(design, restore), restore.gravity))
+
+
+def restore_figures(restore: Restore) -> Message:
+    """Give, as a clause, the figures that the rules judge."""
+    last = restore.last
+    vms = msg_n("{n} VM", "{n} VMs", len(restore.vms))
+    if not restore.is_possible:
+        return msg("no backup is left for {vms}", vms=vms)
+    time = estimate_text(last.least_s)
+    if last.wait_s == inf:
+        time = msg("{time} after new hardware arrives", time=time)
+    return msg("the restore of {vms} takes {time} (RPO: {loss})", vms=vms, time=time, loss=estimate_text(last.rpo_s))
+
+
+def restore_advice(restore: Restore | None) -> Message:
+    if restore and not restore.is_possible:
+        return msg("Keep a copy of the backups at another location.")
+    if restore and restore.last.wait_s:
+        return msg("Contract for replacement hardware, and test the restore.")
+    return msg("Test the restore twice a year.")
 
 
 def has_lost_disks(design: Design, vm: VirtualMachine, after: Condition) -> bool:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from math import inf
 
-from designer.analysis.figures.restores import restore_after
+from designer.analysis.figures.restores import restore_after, restore_figures
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ids
 from designer.analysis.rule import CAPACITY, VOTES, Observation, Rule
@@ -150,7 +150,8 @@ def _needed_restores(design: Design) -> Iterator[_NeededRestore]:
 
 
 def _restore_text(design: Design, needed: _NeededRestore) -> Message:
-    text = msg("After the failure of {lost}, {result}.", lost=design.name_of(needed.lost), result=needed.restore.clause)
+    result = restore_figures(needed.restore)
+    text = msg("After the failure of {lost}, {result}.", lost=design.name_of(needed.lost), result=result)
     return of_group(design, needed.group, text)
 
 

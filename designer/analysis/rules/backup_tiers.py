@@ -3,15 +3,14 @@
 from collections.abc import Iterator
 
 from designer.analysis.by_architecture import across_sites
-from designer.analysis.figures.restores import restore_after
+from designer.analysis.figures.restores import restore_advice, restore_after, restore_figures
 from designer.analysis.figures.survivors import backup_vms_of
 from designer.analysis.finding import Severity
 from designer.analysis.lookups import cluster_sites, ids
 from designer.analysis.rule import CAPACITY, VOTES, Observation, Rule
 from designer.analysis.rules.cluster import STARTUP_DEPENDENCIES
 from designer.analysis.single_verdicts import single_failures
-from designer.backup.restore import restore_advice
-from designer.base.texts import msg, msg_n, sentences
+from designer.base.texts import msg, msg_n, sentence_of, sentences
 from designer.model.design import Design
 from designer.model.reference.limits import Standing
 from designer.resilience.evaluation.name_lists import named
@@ -35,7 +34,8 @@ def planned_outage(design: Design) -> Iterator[Observation]:
                 continue
             whole = restore_after(design, failure.verdict)
             restore = whole and whole.of_vms(set(off))
-            result = restore.sentence if restore else msg("Their disks survive, so they need no restore.")
+            intact = msg("Their disks survive, so they need no restore.")
+            result = sentence_of(restore_figures(restore)) if restore else intact
             yield Observation(off, sentences(text, result), restore_advice(restore))
 
 

@@ -42,7 +42,7 @@ def _missed_target(variant: Assessment, label: str) -> Message | None:
         if check.id == AVAILABLE_BANDWIDTH:
             return msg("{label} misses a target: {reason}", label=label, reason=result_sentence(check))
     if miss := tier_miss(variant):
-        return msg("{label} misses a target: {reason}", label=label, reason=msg("{title}.", title=miss))
+        return msg("{label} misses a target: {reason}", label=label, reason=miss)
     if not variant.meets_targets:
         of_component = any(check.case is FailureCase.COMPONENT for check in variant.missed_targets)
         reasons = drawbacks(variant) or [*map(result_sentence, variant.missed_targets)]

@@ -13,9 +13,10 @@ from operator import attrgetter, lt
 
 from designer.analysis.headroom import todays_load_note
 from designer.assessment.assess import Assessment
-from designer.assessment.effect import Recovery, WorstCase
+from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.memory_left import Fit
+from designer.assessment.recovery import Means
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
 from designer.base.units import duration_text, microseconds, rounded_s
@@ -145,11 +146,12 @@ class _FailureRow:
         return self._fewer_off(lambda worst: max(effect.protected_off_count for effect in worst.effects))
 
     def in_kind(self) -> tuple[Measure, ...]:
+        fewer_off = self._fewer_off(attrgetter("unplanned_off_count"))
         # That a single failure leaves any VM off is another kind of outcome, however few they are.
-        none_off = replace(self._fewer_off(_unplanned_off_count), counts_vms=False, is_better=_is_none_against_some)
-        recovery = self._measure(attrgetter("recovery"), _recovery_claim)
+        none_off = replace(fewer_off, counts_vms=False, is_better=_is_none_against_some)
+        recovery = self._measure(attrgetter("response"), _recovery_claim)
         loss = self._measure(attrgetter("lossiest.final_rpo_s"), _loss_claim, is_better=_loses_noticeably_less)
-        return none_off, self._fewer_off(_unplanned_off_count), recovery, loss
+        return none_off, fewer_off, recovery, loss
 
     def recovery_time(self) -> Measure:
         return self._measure(
@@ -187,22 +189,15 @@ class _FailureRow:
         return Measure(self.topic, figure, claim_of, shown, is_better)
 
 
-def _unplanned_off_count(worst: WorstCase) -> int:
-    """VMs that are restored in a known time do not stay off."""
-    are_restored = worst.deciding_restore is not None and worst.slowest.final_rto_s < inf
-    off_count = 0 if are_restored else worst.off_count
-    return off_count + len(worst.gravest.left_out) - worst.gravest.planned_off_count
-
-
 def _recovery_claim(when: Message, recovery: float) -> Message | SiteText:
     claims: dict[float, Message | SiteText] = {
-        Recovery.UNAFFECTED: msg("keeps all VMs running {when}", when=when),
-        Recovery.ON_SITE: SiteText(
+        Means.UNAFFECTED: msg("keeps all VMs running {when}", when=when),
+        Means.ON_SITE: SiteText(
             msg("restarts the VMs on site {when}", when=when),
             msg("restarts the VMs in the same rack {when}", when=when),
         ),
-        Recovery.FAILOVER: msg("fails over automatically {when}", when=when),
-        Recovery.MANUAL: msg("can recover without a repair {when}", when=when),
+        Means.FAILOVER: msg("fails over automatically {when}", when=when),
+        Means.MANUAL: msg("can recover without a repair {when}", when=when),
     }
     return claims[recovery]
 

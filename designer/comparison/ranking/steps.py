@@ -9,7 +9,7 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.stopped_replication import lone_replicators_text
 from designer.assessment.target_texts import the_targets_text
 from designer.base.record import record
-from designer.base.texts import Message, capitalised, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
 from designer.comparison.ranking.cost_wording import explained_difference
 from designer.comparison.ranking.order import (
     better_outcomes,
@@ -28,12 +28,11 @@ _MOST_GAINS = 2
 
 @record
 class CostStep:
-    """Another variant beside the recommended one. ``brief`` says only what it misses or buys, without its cost."""
+    """Another variant beside the recommended one."""
 
     design: str
     title: Message
     text: Message
-    brief: Message
 
 
 def step_down(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
@@ -47,7 +46,7 @@ def step_down(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | Non
     saving = msg("It {cost}, but {shortfall}.", cost=_cost_clause(rival, first), shortfall=shortfall)
     consequence = _consequence(rival, first) if working else None
     title = msg("One step down: {label}", label=rival.design.label)
-    return CostStep(rival.design.id, title, sentences(saving, consequence), _about_it(shortfall))
+    return CostStep(rival.design.id, title, sentences(saving, consequence))
 
 
 def step_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
@@ -62,7 +61,7 @@ def step_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
         lead = next(better_outcomes(first, rival)).advantage(first, rival)
         further.append(msg("But the cheaper variant {claim}.", claim=lead))
     title = msg("One step up: {label}", label=rival.design.label)
-    return CostStep(rival.design.id, title, sentences(text, *further), _about_it(gains[0]))
+    return CostStep(rival.design.id, title, sentences(text, *further))
 
 
 def _protection_gains(rival: Assessment, first: Assessment) -> Iterator[Message]:
@@ -71,7 +70,7 @@ def _protection_gains(rival: Assessment, first: Assessment) -> Iterator[Message]
     ours = first.singles.worst_case(FailureKind.SITE)
     if theirs is None or ours is None or theirs.rpo_s:
         return
-    if ours.rpo_s and theirs.recovery < ours.recovery:
+    if ours.rpo_s and theirs.response < ours.response:
         yield msg("keeps all replicated data if a site is lost")
     is_first_exposed = lone_replicators_text(first.design, first.singles.of()) is not None
     if is_first_exposed and lone_replicators_text(rival.design, rival.singles.of()) is None:
@@ -89,7 +88,7 @@ def runner_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | Non
     if recovers_better(first, rival):
         loss = msg("recovers less well")
     text = msg("It {cost}, yet {loss}.", cost=_cost_clause(rival, first), loss=loss)
-    return CostStep(rival.design.id, msg("Runner-up: {label}", label=rival.design.label), text, _about_it(loss))
+    return CostStep(rival.design.id, msg("Runner-up: {label}", label=rival.design.label), text)
 
 
 def _dearer_equals(first: Assessment, rivals: Sequence[Assessment]) -> list[Assessment]:
@@ -104,12 +103,10 @@ def _consequence(rival: Assessment, first: Assessment) -> Message | None:
     check = next((check for check in missed_only_by(rival, first) if check.case is not None), None)
     if check is None or check.case is None:
         return None
-    clause = case_clause(rival, check.case) if check.tier is None else tier_miss(rival)
-    return clause and msg("{title}.", title=capitalised(clause))
-
-
-def _about_it(claim: Message) -> Message:
-    return msg("It {claim}.", claim=claim)
+    if check.tier is not None:
+        return tier_miss(rival)
+    clause = case_clause(rival, check.case)
+    return clause and sentence_of(clause)
 
 
 def _cost_clause(rival: Assessment, first: Assessment) -> Message:

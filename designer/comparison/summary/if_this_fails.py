@@ -3,15 +3,15 @@
 from dataclasses import replace
 
 from designer.assessment.effects import FailureKind, single_effects
+from designer.assessment.failure_answers import OverviewAnswer, attack_answer, failure_answer
 from designer.assessment.outcome_words import Judgement
-from designer.backup.encryption import encryption_of
+from designer.assessment.ransomware import attack_on
+from designer.assessment.recovery import Means
 from designer.base.texts import Message, msg
-from designer.comparison.summary.answers import OverviewAnswer, encryption_answer, failure_answer
 from designer.editing.unfinished import missing_steps
 from designer.model.design import Design
 from designer.planning.storage_choice import is_unstretched
 from designer.resilience.cluster.condition import at_start
-from designer.resilience.cluster.outcome import AUTOMATIC
 
 _KINDS = (FailureKind.NODE, FailureKind.SITE, FailureKind.LINK, FailureKind.ARRAY)
 
@@ -34,8 +34,8 @@ def if_this_fails(design: Design) -> tuple[OverviewAnswer, ...]:
         answers[FailureKind.LINK] = OverviewAnswer(
             msg("No link yet"), msg("Link two sites to see what a link failure does.")
         )
-    encryption = encryption_of(design)
-    attack = (encryption_answer(encryption),) if encryption else ()
+    ransomware = attack_on(design)
+    attack = (attack_answer(ransomware),) if ransomware else ()
     missing = next((step for step in missing_steps(design) if step.id != "witness"), None)
     if missing is None:
         return *answers.values(), *attack
@@ -50,7 +50,7 @@ def if_this_fails(design: Design) -> tuple[OverviewAnswer, ...]:
 def is_site_failover_automatic(design: Design) -> bool:
     """Whether the loss of either site needs no administrator, even if some VMs then lack memory."""
     effects = single_effects(design).of(FailureKind.SITE)
-    return all(effect.is_automatic or effect.outcome in AUTOMATIC for effect in effects)
+    return all(effect.is_automatic or effect.response < Means.MANUAL for effect in effects)
 
 
 def _unrated(text: Message, reason: Message) -> tuple[OverviewAnswer, ...]:

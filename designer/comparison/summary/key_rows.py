@@ -9,9 +9,10 @@ from designer.analysis.headroom import TODAYS_LOAD
 from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
+from designer.assessment.failure_answers import OverviewAnswer, attack_answer, failure_answer, site_then_node_answer
 from designer.assessment.outcome_words import Judgement, joined
+from designer.assessment.ransomware import RANSOMWARE
 from designer.assessment.site_link import SiteSwitch
-from designer.backup.encryption import RANSOMWARE
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import rounded_s
@@ -21,7 +22,6 @@ from designer.comparison.ranking.common_targets import have_different_targets, o
 from designer.comparison.ranking.measures import OUTCOMES, OverviewTopic, is_noticeably_shorter
 from designer.comparison.ranking.order import is_clearly_cheaper, leaders, standing
 from designer.comparison.summary import answers
-from designer.comparison.summary.answers import OverviewAnswer
 from designer.costs.circuits import lots_between_sites
 from designer.model.design import Design
 from designer.model.prices import PriceList
@@ -248,7 +248,7 @@ def _orders_less_bandwidth(variant: Assessment, rival: Assessment) -> bool:
 
 def _failure(kind: FailureKind, variant: Assessment) -> OverviewAnswer:
     """Only what is doubtful or bad gets a sign."""
-    answer = answers.failure_answer(variant.design, kind, variant.singles.worst_case(kind))
+    answer = failure_answer(variant.design, kind, variant.singles.worst_case(kind))
     return replace(answer, tone=None) if answer.tone is Judgement.GOOD else answer
 
 
@@ -279,12 +279,12 @@ def _row_table(
         OverviewTopic.SITE_THEN_NODE: (
             SiteText(msg("A site, then a node"), msg("A rack, then a node")),
             worst,
-            answers.site_then_node,
+            lambda variant: site_then_node_answer(variant.design, variant.site_then_node),
         ),
         OverviewTopic.ENCRYPTION: (
             RANSOMWARE,
             msg("lower bound"),
-            lambda variant: answers.encryption_answer(variant.encryption),
+            lambda variant: attack_answer(variant.attack),
         ),
         OverviewTopic.SITE_SWITCH: (msg("Planned site switch"), msg("estimated"), answers.site_switch),
         OverviewTopic.CIRCUITS: (

@@ -12,13 +12,13 @@ from math import inf
 from designer.analysis.single_verdicts import verdicts_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind, effect_of, single_effects
-from designer.assessment.outcome_words import Judgement, joined, lost_data_note
+from designer.assessment.failure_answers import failure_answer, kept_data_note
+from designer.assessment.outcome_words import Judgement, joined
 from designer.base.errors import DesignerError, UnknownElement
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS, microseconds
 from designer.comparison.joint_run import JointRun, refusal_text
-from designer.comparison.summary.answers import failure_answer
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.overlays.storage_state import pair_look
 from designer.drawing.symbols.volume_look import look_of
@@ -38,7 +38,6 @@ from designer.model.scenario import Action, ActionKind, Scenario
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, parse_target
 from designer.resilience.evaluation.verdict import Verdict, evaluate_in_turn
-from designer.storage.failover_table import DataLoss
 from designer.topology.down import Down
 
 _BY_HAND: dict[str, Message] = {
@@ -199,15 +198,13 @@ def _assessed(design: Design, kind: FailureKind, instants: tuple[Instant, ...], 
     effect = effect_of(design, instants, verdict)
     worst = WorstCase((effect,))
     answer = failure_answer(design, kind, worst, with_time=effect.is_race)
-    kept = None
-    if not worst.rpo_s:
-        kept = msg("no protected VM loses data") if effect.loses_only_copy else msg("no data lost")
+    kept = kept_data_note(effect)
     endings = endings_of(design, effect, verdict)
     return replace(
         max(endings, key=lambda course: (-course.counts[-1].running, course.settled_us)),
         ending=answer.text,
         note=joined(answer.note, kept),
-        data_note=lost_data_note(worst.rpo_s) if effect.data_loss is DataLoss.INTERVAL else kept,
+        data_note=kept or answer.loss,
         tone=answer.tone,
         recovery_us=microseconds(worst.rto_s) if worst.rto_s < inf else 0,
     )

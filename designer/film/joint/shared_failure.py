@@ -22,7 +22,7 @@ def shared_failure(variants: Sequence[AssessedDesign], kind: FailureKind) -> str
 
     def weight(target: str) -> tuple[int, int, list[tuple[float, ...]]]:
         effects = effects_in_all(variants, target)
-        hardest = max(effect.recovery for effect in effects)
+        hardest = max(effect.response for effect in effects)
         return hardest, len(effects), sorted((effect.gravity for effect in effects), reverse=True)
 
     return max(candidates, key=weight, default=None)

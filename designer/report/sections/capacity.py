@@ -4,11 +4,12 @@ from collections.abc import Container
 
 from designer.analysis.figures.memory import node_memory
 from designer.analysis.headroom import missed_headroom, verdict_text, worst_headroom
-from designer.assessment.effect import Recovery
 from designer.assessment.memory_left import fullest
+from designer.assessment.outcome_words import stay_off_note
+from designer.assessment.recovery import Means
 from designer.assessment.sizing_table import equipment_sizes
 from designer.assessment.survivors import Survivors
-from designer.base.texts import Message, msg, msg_in, msg_n, sentences
+from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import memory_text, percent_text
 from designer.drawing.charts.memory_bars import memory_bars
 from designer.drawing.graphics.lettering import Lettering
@@ -52,8 +53,10 @@ def capacity_section(studied: AnalysedDesign, lettering: Lettering | None = None
         }
         rows.append(GroupRow(title))
         rows += _rows(design, node_of, lost=survivors.lost_nodes)
-        if survivors.memory.off:
-            rows.append(GroupRow(_left_off(design, survivors.memory.off)))
+        if off := survivors.memory.off:
+            rows.append(
+                GroupRow(msg("{count}: {names}", count=stay_off_note(design, len(off)), names=named(design, off)))
+            )
     is_dynamic = _has_dynamic_memory(design)
     table = Table(
         msg("Memory per node"),
@@ -136,7 +139,7 @@ def _states(variant: AnalysedDesign) -> list[tuple[Message, Survivors]]:
             if survivors.effect.case is FailureCase.SITE
             else msg("After the failure of node {name}", name=name)
         )
-        if survivors.effect.recovery is Recovery.MANUAL:
+        if survivors.effect.response is Means.MANUAL:
             title = msg("{title}, once the VMs are started manually", title=title)
         states.append((title, survivors))
     return states
@@ -177,12 +180,3 @@ def _has_dynamic_memory(design: Design) -> bool:
 
 def _sum_cell(mib: int, available_mib: int) -> Cell:
     return Cell(memory_text(mib) if mib else "–", Tone.CAUTION if mib > available_mib else Tone.PLAIN)
-
-
-def _left_off(design: Design, off: tuple[str, ...]) -> Message:
-    count = (
-        msg_n("{n} VM does not fit and stays off", "{n} VMs do not fit and stay off", len(off))
-        if has_only_vms(design)
-        else msg_n("{n} role does not fit and stays off", "{n} roles do not fit and stay off", len(off))
-    )
-    return msg("{count}: {names}", count=count, names=named(design, off))

@@ -9,12 +9,14 @@ from designer.analysis.caveats import Result, caveats_note
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import effect_of
 from designer.assessment.failure_lines import TierLine, failure_lines
-from designer.assessment.failure_rating import rate_failure, rate_verdict, with_missed_rto
-from designer.assessment.outcome_words import Judgement, impact_of, left_out_note
-from designer.assessment.targets import exceeds_rpo, exceeds_rto, lacks_only_wait, rpo_text, rto_text
-from designer.backup.encryption import RANSOMWARE
+from designer.assessment.failure_rating import rate_failure, rate_verdict
+from designer.assessment.outcome_words import Judgement, impact_of
+from designer.assessment.ransomware import RANSOMWARE
+from designer.assessment.recovery import Certainty, Means
+from designer.assessment.recovery_texts import outage_cell, outage_clause
+from designer.assessment.targets import exceeds_rto, lacks_only_wait
 from designer.base.record import evolve, record
-from designer.base.texts import Decimal, Message, msg, msg_in, sentences
+from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import duration_text
 from designer.comparison.summary.failure_groups import FailureGroup, failure_groups
 from designer.model.design import Design
@@ -34,10 +36,10 @@ from designer.report.content import (
 )
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.sections.restore_cells import encryption_cells, restore_cells
-from designer.report.terms import DATA_LOSS, JUDGEMENT, outage_text
+from designer.report.sections.recovery_cells import judged_loss, judged_outage, recovery_cells
+from designer.report.terms import JUDGEMENT
 from designer.resilience.cluster.fault_syntax import LossKind, parse_target
-from designer.resilience.cluster.outcome import Outcome, affected
+from designer.resilience.cluster.outcome import affected
 from designer.resilience.evaluation.matrix import Row as FailureRow
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.reasons import reason
@@ -47,7 +49,7 @@ from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.dialect import dialect_of
 from designer.runbook.recovery import recovery_procedures
 from designer.runbook.steps import RESTORE
-from designer.storage.failover_table import LOSS_RANK, DataLoss
+from designer.storage.failover_table import DataLoss
 from designer.topology.carriers import cable_routes, runs_on_host_fabrics
 from designer.topology.down import Down
 
@@ -83,14 +85,14 @@ def recovery_section(variant: AnalysedDesign, *, opening: tuple[Block, ...] = ()
     design = variant.design
     rows: list[Row] = []
     for group, row, effect in _effects(variant):
-        if effect.rto_s or effect.is_harmful or effect.left_out:
+        if effect.is_felt:
             title: Cell | Text = _title(design, group, row)
             for result in _results(design, row, effect):
                 rows.append((title, result.outcome, result.outage, result.data_lost, result.procedure))
                 title = ""
-    if encryption := variant.assessment.encryption:
-        procedure = RESTORE if encryption.survives else "–"
-        rows.append((Cell(RANSOMWARE, strong=True), encryption.sentence, *encryption_cells(encryption), procedure))
+    if attack := variant.assessment.attack:
+        procedure = RESTORE if attack.source else "–"
+        rows.append((Cell(RANSOMWARE, strong=True), attack.sentence, *recovery_cells(attack.recovery), procedure))
     columns = (
         Column(msg("Failure"), share=3),
         Column(msg("Outcome"), share=3, least=100),
@@ -118,11 +120,11 @@ def failure_list(variant: AnalysedDesign) -> Table:
             rows.append(
                 (title, result.outcome, outage, late, result.data_lost, left_off, result.procedure, explanation)
             )
-    if encryption := variant.assessment.encryption:
-        outage, data_lost = encryption_cells(encryption)
-        procedure = RESTORE if encryption.survives else "–"
+    if attack := variant.assessment.attack:
+        outage, data_lost = recovery_cells(attack.recovery)
+        procedure = RESTORE if attack.source else "–"
         title = Cell(RANSOMWARE, strong=True)
-        rows.append((title, encryption.sentence, outage, "", data_lost, "0", procedure, encryption.explanation))
+        rows.append((title, attack.sentence, outage, "", data_lost, "0", procedure, attack.explanation))
     columns = (
         Column(msg("Failure")),
         Column(msg("Outcome")),
@@ -141,9 +143,10 @@ def _outage_in_figures(design: Design, result: _Result) -> tuple[Cell, Text, Tex
     effect = result.effect
     if effect is None:
         return result.outage, "", "0"
-    outage_s = effect.final_rto_s if effect.deciding_restore else effect.outage_s
-    seconds = msg("{value}\u00a0s", value=Decimal(outage_s, 1))
-    outage = replace(result.outage, text=rto_text(effect) if outage_s == inf else seconds)
+    recovery = effect.recovery_of_started
+    has_figure = recovery.time_s < inf and recovery.certainty is not Certainty.AFTER_DELIVERY
+    seconds = msg("{value}\u00a0s", value=Decimal(recovery.time_s, 1))
+    outage = replace(result.outage, text=seconds if has_figure else outage_cell(recovery))
     against_rto: Text = ""
     if exceeds_rto(design, effect):
         against_rto = msg("RTO not proven") if lacks_only_wait(design, effect) else msg("missed")
@@ -163,13 +166,12 @@ def _effects(variant: AnalysedDesign) -> Iterator[tuple[FailureGroup, FailureRow
 
 def _procedure(design: Design, verdict: Verdict, effect: Effect) -> Text:
     """Name the procedures that start the VMs which wait for an administrator or a repair, or that end a partition."""
-    is_restored = effect.covered_restore is not None and effect.covered_restore.is_possible
-    if is_restored and not effect.waiting_count:
-        return RESTORE
     if not effect.waiting_count:
+        if effect.recovery.means is Means.RESTORE:
+            return RESTORE
         if partition := _partition_procedure(design, worse_ending(verdict)):
             return partition
-        return writer_of(design).repair_procedure if effect.outcome is Outcome.O else "–"
+        return writer_of(design).repair_procedure if effect.response is Means.OUTAGE else "–"
     titles = tuple(recovery_procedures(design, worse_ending(verdict)))
     return (
         reduce(lambda first, then: msg("{first}, then {second}", first=first, second=then), titles) if titles else "–"
@@ -192,11 +194,11 @@ def _failures_table(variant: AnalysedDesign) -> Table:
     for group in failure_groups([(variant.design, variant.failures)]):
         if (row := group.rows[0]) is not None:
             rows.extend(_explained_rows(variant.design, group, row, leaves_off=leaves_off))
-    if encryption := variant.assessment.encryption:
-        outcome = RESTORE if encryption.survives else msg("Nothing is sure to survive")
+    if attack := variant.assessment.attack:
+        outcome = RESTORE if attack.source else msg("Nothing is sure to survive")
         left_off = ("",) if leaves_off else ()
         title = Cell(RANSOMWARE, strong=True)
-        rows.append((title, outcome, *encryption_cells(encryption), *left_off, encryption.explanation))
+        rows.append((title, outcome, *recovery_cells(attack.recovery), *left_off, attack.explanation))
     return Table(
         msg("Failure modes of variant {label}", label=variant.design.label),
         (
@@ -257,20 +259,13 @@ def _results(design: Design, row: FailureRow, effect: Effect) -> Iterator[_Resul
             continue
         own = line.effect
         outcome = _outcome(design, row.verdict, line)
-        data_lost = _data_lost(design, row, own)
-        yield _Result(outcome, _outage(design, own), data_lost, _procedure(design, row.verdict, own), own)
+        procedure = _procedure(design, row.verdict, own)
+        yield _Result(outcome, _outage(design, line), judged_loss(design, line), procedure, own)
 
 
 def _left_out_result(line: TierLine) -> _Result:
-    effect = line.effect
-    outcome = Cell(line.named(left_out_note(len(effect.left_out), effect.planned_off_count)), Tone.CAUTION)
-    if restore := effect.left_out_restore:
-        return _Result(outcome, *restore_cells(restore), RESTORE if restore.is_possible else "–")
-    if line.is_restored:
-        lost = msg_in("loss of data", "since the last backup")
-        return _Result(outcome, Cell(msg("until restored")), Cell(lost), RESTORE)
-    loss = DataLoss.POSSIBLE if effect.loses_only_copy else DataLoss.NONE
-    return _Result(outcome, Cell(outage_text(None)), Cell(DATA_LOSS[loss]), "–")
+    outcome = Cell(line.named(line.effect.left_out_note or outage_clause(line.recovery)), Tone.CAUTION)
+    return _Result(outcome, *recovery_cells(line.recovery), RESTORE if line.recovery.means is Means.RESTORE else "–")
 
 
 def _example(design: Design, group: FailureGroup, row: FailureRow) -> Message:
@@ -293,33 +288,17 @@ def _outcome(design: Design, verdict: Verdict, line: TierLine) -> Cell:
     """A missed RTO or RPO is named in its own column; any other reason for the colour is named here."""
     impact = line.effect.impact if line.tiers else impact_of(design, verdict)
     rating = rate_failure(design, line.effect)
-    if restore := line.effect.deciding_restore:
-        return Cell(line.named(restore.clause), JUDGEMENT[rating.tone])
+    if line.recovery.needs_backup:
+        return Cell(line.named(outage_clause(line.recovery)), JUDGEMENT[rating.tone])
     if rating.remark is not None and rating.tone is Judgement.DOUBTFUL:
         impact = evolve(impact, notes=(*impact.notes, rating.remark))
     return Cell(line.named(impact.text), JUDGEMENT[rating.tone])
 
 
-def _outage(design: Design, effect: Effect) -> Cell:
-    time = effect.outage_us
-    text = rto_text(effect) if effect.deciding_restore else outage_text(time)
-    origin = FigureOrigin.ASSUMED if time or effect.deciding_restore else FigureOrigin.COMPUTED
-    if missed := with_missed_rto(design, (effect,), text):
-        return Cell(missed, Tone.BAD, origin)
-    return Cell(text, origin=origin)
-
-
-def _data_lost(design: Design, row: FailureRow, effect: Effect) -> Cell:
-    """A race shows the greater loss. VMs that lose their only copy may lose all their data."""
-    loss = effect.data_loss
-    if effect.rpo_s and effect.is_race:
-        loss = max((branch.data_loss for _, branch in row.verdict.branches), key=LOSS_RANK.__getitem__)
-    if effect.rpo_s and loss is DataLoss.NONE:
-        loss = DataLoss.POSSIBLE
-    text = rpo_text(effect) if effect.covered_restore else DATA_LOSS[loss]
-    if loss is not DataLoss.NONE and exceeds_rpo(design, effect):
-        return Cell(msg("{value}, target missed", value=text), Tone.BAD)
-    return Cell(text)
+def _outage(design: Design, line: TierLine) -> Cell:
+    recovery = line.effect.recovery_of_started
+    origin = FigureOrigin.ASSUMED if 0 < recovery.time_s < inf else FigureOrigin.COMPUTED
+    return replace(judged_outage(design, line, outage_cell(recovery)), origin=origin)
 
 
 def _explanation(design: Design, verdict: Verdict) -> Message:

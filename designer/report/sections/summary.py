@@ -1,4 +1,4 @@
-"""The summary for the director: the need, the recommendation with its diagram, the variants, risks and the decision.
+"""The summary for the director: the need, what we recommend and why, its cost, what can go wrong, what to decide.
 
 Its content is fixed, and the generated text is set to fit one page; the chapter on the options has the rest.
 The architect's own texts are printed whole, and may run on to the next page.
@@ -9,8 +9,9 @@ from dataclasses import replace
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import open_errors_text
-from designer.assessment.drawbacks import drawbacks
-from designer.base.texts import Message, capitalised, msg, sentences
+from designer.assessment.effects import FailureKind
+from designer.assessment.main_failures import server_failure_text, site_loss_text
+from designer.base.texts import Message, msg, sentence_of, sentences
 from designer.comparison.proposal.start import product_of
 from designer.costs.bill import EACH_YEAR, PURCHASE, money_text
 from designer.report.chapter import Chapter
@@ -28,20 +29,15 @@ from designer.report.content import (
     Text,
 )
 from designer.report.evidence import Evidence
-from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.sections.story.headlines import risks_headline
-from designer.report.sections.story.price import indicative_budget
+from designer.report.sections.story.price import price_sentence
 from designer.report.sections.story.storage_reason import storage_sentence
-from designer.report.sections.story.told_risks import told_risks
-from designer.report.sections.story.variant_figures import (
-    VariantFigures,
-    site_loss_cell,
-    targets_cell,
-)
+from designer.report.sections.story.told_risks import ATTACK, told_risks
+from designer.report.sections.story.variant_figures import VariantFigures, outcome_cell, targets_cell
 from designer.report.sections.variants import overview_figure
 from designer.report.versions.history import changed_recommendation
 
+_MAIN_FAILURES = (FailureKind.NODE, FailureKind.SITE)
 _DIAGRAM_HEIGHT = 140.0
 _LABEL_WIDTH = 96.0
 """Keeps a generated label, such as "2+2 Storage Replica", on one line."""
@@ -51,15 +47,14 @@ def summary_section(evidence: Evidence, reasons: tuple[Text, ...] = ()) -> Secti
     """``reasons`` replace the comparison's arguments for the chosen design."""
     advice = ClientAdvice(evidence)
     notices = tuple(filter(None, (advice.sizing_caveat, changed_recommendation(evidence))))
-    budget = indicative_budget(evidence)
     blocks = (
         Paragraph(advice.need),
         *((Paragraph(sentences(*notices)),) if notices else ()),
         Paragraph("", Look.LEAD, label=advice.headline),
         Paragraph(_argument(advice, reasons)),
+        *_main_failures(advice.chosen),
         *_diagram(evidence),
-        *_variants(advice, names_errors=bool(reasons)),
-        *((Paragraph(budget),) if budget else ()),
+        *_costs(advice, names_errors=bool(reasons)),
         *_risks(advice.chosen),
         Callout(msg("Decision requested"), advice.request),
     )
@@ -72,13 +67,20 @@ def summary_blocks(evidence: Evidence) -> tuple[Block, ...]:
 
 
 def _argument(advice: ClientAdvice, given_reasons: tuple[Text, ...]) -> Message:
-    """Say why this variant, what the client accepts with it, and which small change would meet every target."""
-    chosen = advice.chosen
+    """Say why this variant, where it falls short, and which small change would meet every target."""
     reasons = [msg("{name}", name=text) for text in given_reasons] or list(advice.reasons())
-    lacks_figures = set(reasons).isdisjoint(drawbacks(chosen))
-    site_loss = writer_of(chosen.design).site_loss(chosen, with_figures=lacks_figures)
     remedy = advice.suggestion.sentence if advice.suggestion else None
-    return sentences(site_loss, *reasons, remedy, *advice.design_caveats)
+    return sentences(*reasons, remedy, *advice.design_caveats)
+
+
+def _main_failures(chosen: Assessment) -> Iterator[Paragraph]:
+    """Where these failures are risks, their remedies stand here, and the risks do not repeat them."""
+    if not chosen.failure_classes:
+        return
+    is_array_alike = any(risk.is_repetition and risk.kind is FailureKind.ARRAY for risk in chosen.risks)
+    array = msg("The loss of a storage array has much the same effect.") if is_array_alike else None
+    remedies = dict.fromkeys(risk.advice for risk in chosen.risks if risk.kind in _MAIN_FAILURES)
+    yield Paragraph(sentences(server_failure_text(chosen), site_loss_text(chosen), array, *remedies))
 
 
 def _diagram(evidence: Evidence) -> Iterator[Figure]:
@@ -86,16 +88,25 @@ def _diagram(evidence: Evidence) -> Iterator[Figure]:
     if not design.nodes:
         return
     product = product_of(design)
-    caption = storage_sentence(design, product) if product else msg("Variant {label}", label=design.label)
+    witness = msg("The witness decides which servers carry on if they lose contact.") if design.witness else None
+    caption = msg("Variant {label}", label=design.label)
+    if product:
+        caption = sentences(storage_sentence(design, product), witness)
     yield overview_figure(evidence.chosen, caption, _DIAGRAM_HEIGHT)
 
 
-def _variants(advice: ClientAdvice, *, names_errors: bool) -> Iterator[Table]:
+def _costs(advice: ClientAdvice, *, names_errors: bool) -> Iterator[Block]:
     """``names_errors`` is set where no sentence of the comparison does."""
     if not advice.chosen.failure_classes:
         return
     figures = VariantFigures(advice)
     variants = figures.variants
+    errors = open_errors_text(variants) if names_errors else None
+    note = sentences(*figures.notes, *advice.ranking_caveats, errors)
+    yield Paragraph(sentences(price_sentence(advice.evidence), figures.legend))
+    if len(variants) == 1:
+        yield Paragraph(note, Look.NOTE)
+        return
     has_yearly_costs = any(other.cost and other.cost.yearly and not other.total.is_estimated for other in variants)
     titles = (
         *((PURCHASE, EACH_YEAR) if has_yearly_costs else ()),
@@ -108,14 +119,12 @@ def _variants(advice: ClientAdvice, *, names_errors: bool) -> Iterator[Table]:
             Cell(variant.design.label, strong=True),
             *(_cost_parts(variant) if has_yearly_costs else ()),
             figures.cost(variant),
-            site_loss_cell(variant),
+            outcome_cell(variant, FailureKind.SITE),
             targets_cell(variant),
         )
         for variant in variants
     ]
-    rows[0] = tuple(replace(cell, highlighted=len(rows) > 1) for cell in rows[0])
-    errors = open_errors_text(variants) if names_errors else None
-    note = sentences(*figures.notes, *advice.ranking_caveats, errors)
+    rows[0] = tuple(replace(cell, highlighted=True) for cell in rows[0])
     label_column = Column(msg("Variant"), least=0 if has_yearly_costs else _LABEL_WIDTH)
     yield Table(msg("Variants"), (label_column, *map(Column, titles)), tuple(rows), note)
 
@@ -130,11 +139,12 @@ def _cost_parts(variant: Assessment) -> tuple[Cell, Cell]:
 
 def _risks(chosen: Assessment) -> Iterator[Paragraph]:
     told = told_risks(chosen)
-    if not told.risks:
-        return
-    yield Paragraph("", Look.LEAD, label=risks_headline(chosen))
-    for risk in told.risks:
-        cause = msg("{title}.", title=capitalised(risk.cause))
-        yield Paragraph(sentences(risk.consequence, risk.advice), label=cause)
-    if told.other_data_losses:
-        yield Paragraph(told.other_data_losses)
+    risks = [risk for risk in told.risks if risk.kind not in _MAIN_FAILURES]
+    if risks or told.remarks or chosen.attack:
+        yield Paragraph("", Look.LEAD, label=msg("What can still go wrong"))
+    for risk in risks:
+        yield Paragraph(sentences(risk.consequence, risk.advice), label=sentence_of(risk.cause))
+    if chosen.attack:
+        yield Paragraph(chosen.attack.sentence, label=sentence_of(ATTACK))
+    if told.remarks:
+        yield Paragraph(told.remarks)

@@ -1,6 +1,5 @@
 """The architecture chapter of the low-level and as-built documents: diagram, key figures and worst failures."""
 
-from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
 from designer.base.texts import Message, msg, msg_n, site_text
 from designer.base.units import memory_text
@@ -26,7 +25,7 @@ from designer.report.evidence import AnalysedDesign
 from designer.report.paper import LANDSCAPE, PORTRAIT, SMALLEST_TEXT
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.inventory.products import explained_products
-from designer.report.terms import QUORUM_MODE, outage_text
+from designer.report.terms import QUORUM_MODE
 from designer.requirements.stored_texts import current_description
 from designer.resilience.evaluation.name_lists import abbreviated_list
 from designer.runbook.steps import is_plain_host
@@ -120,13 +119,7 @@ def caption_of(design: Design) -> Message:
 def _behaviour(variant: AnalysedDesign) -> tuple[tuple[Text, Text], ...]:
     """The worst failure of a node, of a site and of a link between the sites."""
     worst = map(variant.assessment.singles.worst, (FailureKind.NODE, FailureKind.SITE, FailureKind.LINK))
-    return tuple((msg("Failure: {event}", event=effect.title), _effect(effect)) for effect in worst if effect)
-
-
-def _effect(effect: Effect) -> Message:
-    if not effect.outage_us:
-        return effect.impact.text
-    return msg("{meaning}; outage {outage}", meaning=effect.impact.text, outage=outage_text(effect.outage_us))
+    return tuple((msg("Failure: {event}", event=effect.title), effect.impact_with_outage) for effect in worst if effect)
 
 
 def _figures(design: Design) -> tuple[KeyFigure, ...]:

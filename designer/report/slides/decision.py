@@ -25,7 +25,7 @@ from designer.report.sections.story.headlines import decision_headline, risks_he
 from designer.report.sections.story.implementation import phase_names
 from designer.report.sections.story.price import price_sentence
 from designer.report.sections.story.storage_reason import storage_sentence
-from designer.report.sections.story.told_risks import told_risks
+from designer.report.sections.story.told_risks import ATTACK, told_risks
 from designer.report.slides.deck import BODY_BOX, Slide, SlideText, SlideTopic
 from designer.report.slides.fitting import least_text_height
 from designer.report.slides.typesetter import DETAIL_SIZE, SlideTypesetter, side_by_side
@@ -38,23 +38,24 @@ _MOST_LEFT_OUT = 3
 
 
 def risks_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | None:
+    """The remedies and the lesser risks are left to the speaker's notes."""
     chosen = advice.chosen
     told = told_risks(chosen)
-    if not told.risks and chosen.encryption is None:
+    risks = [(risk.cause, risk.consequence) for risk in told.risks]
+    notes = [risk.sentence for risk in chosen.risks if not risk.is_repetition]
+    if chosen.attack:
+        risks.append((ATTACK, chosen.attack.sentence))
+        notes.append(chosen.attack.explanation)
+    elif chosen.link_need:
+        notes.append(msg("Replication is not a backup: a deletion or ransomware reaches every copy."))
+    if not risks:
         return None
     paragraphs: list[SlideText] = []
-    for risk in told.risks:
-        cause = typesetter.heading(capitalised(risk.cause))
-        effect = typesetter.aside(sentences(risk.consequence, risk.advice))
-        paragraphs.append(replace(cause, has_bullet=True, space_before=_WIDE_SPACE))
-        paragraphs.append(replace(effect, is_indented=True, space_before=4))
-    ransomware = _ransomware_line(chosen)
-    if told.other_data_losses or ransomware:
-        remark = sentences(told.other_data_losses, ransomware)
-        paragraphs.append(replace(typesetter.aside(remark), space_before=_WIDE_SPACE))
-    notes = [risk.sentence for risk in chosen.risks if not risk.is_repetition]
-    if chosen.encryption:
-        notes.append(chosen.encryption.explanation)
+    for cause, consequence in risks:
+        paragraphs.append(replace(typesetter.heading(capitalised(cause)), has_bullet=True, space_before=_WIDE_SPACE))
+        paragraphs.append(replace(typesetter.aside(consequence), is_indented=True, space_before=4))
+    if told.remarks:
+        notes.append(told.remarks)
     return typesetter.slide(SlideTopic.RISKS, risks_headline(chosen), (typesetter.area(_RISKS, paragraphs),), notes)
 
 
@@ -88,13 +89,6 @@ def _decision_paragraphs(
     if caveats:
         paragraphs.append(replace(typesetter.aside(sentences(*caveats)), role=Role.FAILED))
     return paragraphs
-
-
-def _ransomware_line(chosen: Assessment) -> Message | None:
-    """With a backup policy, the losses of data say what ransomware does."""
-    if chosen.link_need and not chosen.encryption:
-        return msg("Replication is not a backup: a deletion or ransomware reaches every copy.")
-    return None
 
 
 def _order(advice: ClientAdvice) -> Iterator[Message]:

@@ -1,5 +1,6 @@
 """The two slides that are films: a planned move to the other site, and the loss of a site."""
 
+from designer.assessment.main_failures import telling_failure
 from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg, sentences
 from designer.engine.kernel.timeline import RunOutcome, Timeline
@@ -10,7 +11,7 @@ from designer.model.design import Design
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.sections.story.headlines import as_sentence, failure_headline, migration_headline, telling_failure
+from designer.report.sections.story.headlines import as_sentence, failure_headline, migration_headline
 from designer.report.slides.deck import BODY_BOX, Slide, SlideFilm, SlideTopic
 from designer.report.slides.diagrams import READABLE_TEXT
 from designer.report.slides.fitting import fitted_box

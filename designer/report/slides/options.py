@@ -5,8 +5,8 @@ from dataclasses import replace
 from math import ceil
 
 from designer.assessment.assess import Assessment
-from designer.base.record import record
-from designer.base.texts import Message, msg, sentences
+from designer.assessment.effects import FailureKind
+from designer.base.texts import msg, sentences
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
@@ -14,23 +14,10 @@ from designer.report.content import Cell, Tone
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import options_headline
 from designer.report.sections.story.storage_reason import storage_reason
-from designer.report.sections.story.variant_figures import (
-    VariantFigures,
-    server_failure_cell,
-    site_loss_cell,
-    targets_cell,
-)
+from designer.report.sections.story.variant_figures import VariantFigures, outcome_cell, targets_cell
 from designer.report.sections.variants import alt_text
-from designer.report.slides.deck import (
-    BODY_BOX,
-    CELL_PADDING_X,
-    Slide,
-    SlidePicture,
-    SlideText,
-    SlideTextBox,
-    SlideTopic,
-)
-from designer.report.slides.fitting import READABLE_SIZE, fitted_box, least_text_height
+from designer.report.slides.deck import BODY_BOX, CELL_PADDING_X, Slide, SlidePicture, SlideTopic
+from designer.report.slides.fitting import fitted_box, least_text_height
 from designer.report.slides.typesetter import SlideTypesetter, below, side_by_side
 
 _TITLES_WIDTH = 216.0
@@ -52,12 +39,12 @@ def options_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | 
     widths = (_TITLES_WIDTH, *(column.width for column in columns))
     chosen_column = 1 + [variant.design.id for variant in variants].index(advice.chosen.design.id)
 
-    remark = _remark(advice, ranking.deciding)
-    footnote = typesetter.aside(sentences(*figures.notes), _NOTE_SIZE)
-
-    # Long labels make the table taller, but it must leave room for the deciding sentence and the footnote.
-    deciding = typesetter.body(remark.deciding, _TEXT_SIZE)
-    reserved_height = ceil(least_text_height((deciding, footnote), BODY_BOX.width, typesetter.ruler)) + _GAP
+    # Long labels make the table taller, but it must leave room for the deciding sentence.
+    *own_reasons, deciding = advice.reasons() if advice.is_overruled else (ranking.deciding,)
+    remarks = [typesetter.body(sentences(deciding, *advice.ranking_caveats), _TEXT_SIZE)]
+    if figures.caveats:
+        remarks.append(typesetter.aside(sentences(*figures.caveats), _NOTE_SIZE))
+    reserved_height = ceil(least_text_height(remarks, BODY_BOX.width, typesetter.ruler)) + _GAP
     table = typesetter.table(
         _TABLE,
         widths,
@@ -67,43 +54,15 @@ def options_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | 
         tinted_column=chosen_column,
         most_height=BODY_BOX.bottom - _TABLE.y - reserved_height,
     )
-    text = _text_area(below(table.box, BODY_BOX, _GAP), remark, footnote, typesetter)
+    if own_reasons:
+        remarks.insert(0, typesetter.body(sentences(*own_reasons), _TEXT_SIZE))
+    text = typesetter.area(below(table.box, BODY_BOX, _GAP), remarks)
 
     steps = (sentences(msg("{title}.", title=step.title), step.text) for step in advice.steps)
-    notes = [sentences(*advice.reasons()), *steps, *advice.ranking_caveats]
+    notes = [sentences(*advice.reasons()), *steps, sentences(figures.legend, *figures.notes)]
     if why_storage := storage_reason(advice.evidence):
         notes.append(why_storage)
     return typesetter.slide(SlideTopic.OPTIONS, headline, (table, *miniatures, text), notes)
-
-
-@record
-class _Remark:
-    """The sentences under the table, around the one that decides."""
-
-    before: tuple[Message, ...]
-    deciding: Message
-    after: tuple[Message, ...]
-
-
-def _remark(advice: ClientAdvice, deciding: Message) -> _Remark:
-    before: list[Message] = []
-    if advice.is_overruled:  # the architect's reason then comes first, and the ranking's last
-        *before, deciding = advice.reasons()
-    step_up = advice.ranking.step_up if advice.ranking else None  # the table shows what a step down misses
-    gains = [sentences(msg("{title}.", title=step.title), step.brief) for step in advice.steps if step is step_up]
-    return _Remark(tuple(before), deciding, (*gains, *advice.ranking_caveats))
-
-
-def _text_area(room: Rect, remark: _Remark, footnote: SlideText, typesetter: SlideTypesetter) -> SlideTextBox:
-    """Set the remark as one paragraph, unless that would be too small to read."""
-    deciding = typesetter.body(remark.deciding, _TEXT_SIZE)
-    joined = typesetter.body(sentences(*remark.before, remark.deciding, *remark.after), _TEXT_SIZE)
-    area = typesetter.area(room, (joined, footnote))
-    if area.paragraphs[0].size >= READABLE_SIZE:
-        return area
-    # The sentences after the deciding one go. The notes have them.
-    before = [typesetter.body(sentences(*remark.before), _TEXT_SIZE)] if remark.before else []
-    return typesetter.area(room, (*before, deciding, footnote))
 
 
 def _rows(figures: VariantFigures, variants: Sequence[Assessment]) -> list[list[Cell]]:
@@ -114,8 +73,8 @@ def _rows(figures: VariantFigures, variants: Sequence[Assessment]) -> list[list[
             Cell(variant.design.label, strong=True),
             targets_cell(variant),
             figures.cost(variant),
-            server_failure_cell(variant),
-            site_loss_cell(variant),
+            outcome_cell(variant, FailureKind.NODE),
+            outcome_cell(variant, FailureKind.SITE),
         )
         for row, cell in zip(rows, cells, strict=True):
             row.append(cell)

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
+from designer.assessment.failure_answers import failure_answer
 from designer.assessment.outcome_words import joined
 from designer.base.texts import Message, msg
 from designer.comparison.summary import answers
@@ -192,7 +193,7 @@ def titled_results(assessment: Assessment) -> dict[str, tuple[Message, Message |
     cells = {"targets": (msg("Targets"), answers.targets(assessment))}
     for kind, title in _FAILURES.items():
         if worst := assessment.singles.worst_case(kind):
-            cells[kind.value] = worded_for(title, design), answers.failure_answer(design, kind, worst)
+            cells[kind.value] = worded_for(title, design), failure_answer(design, kind, worst)
     return {key: (title, joined(cell.text, cell.note) or "") for key, (title, cell) in cells.items()}
 
 

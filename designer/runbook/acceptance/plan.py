@@ -237,7 +237,7 @@ def _after_pull(design: Design, pull: CablePull) -> tuple[Message, Message]:
         effects = [evaluated(design, ((Loss(LossKind.PATH, site_id),),)) for site_id in sorted(sites)]
         worst = max(effects, key=lambda effect: effect.gravity, default=None)
         if worst is not None and worst.rto_s:
-            return msg("at worst: {outcome}", outcome=_expected(worst)), _pass_limit(design, worst, ())
+            return msg("at worst: {outcome}", outcome=worst.impact_with_outage), _pass_limit(design, worst, ())
     expected = msg_n(
         "the VMs keep running; cable {numbers} carries the traffic",
         "the VMs keep running; cables {numbers} carry the traffic",
@@ -276,20 +276,12 @@ def _follow_up(design: Design, effect: Effect, row: Row) -> Message | None:
 def _expected_by_tier(design: Design, effect: Effect) -> Message:
     lines = failure_lines(design, WorstCase((effect,)))
     if not any(line.tiers for line in lines):
-        return _expected(effect)
+        return effect.impact_with_outage
     results = []
     for line in lines:
         result = line.effect.left_out_note if line.is_left_out else None
-        results.append(msg("{title}.", title=line.named(result or _expected(line.effect))))
+        results.append(msg("{title}.", title=line.named(result or line.effect.impact_with_outage)))
     return sentences(*results)
-
-
-def _expected(effect: Effect) -> Message:
-    meaning = effect.impact.text
-    if effect.outage_us:
-        meaning = msg("the storage fails over, and the paused VMs continue") if effect.is_only_pause else meaning
-        meaning = msg("{meaning}; outage {outage}", meaning=meaning, outage=duration_text(effect.outage_us))
-    return msg("at worst: {outcome}", outcome=meaning) if effect.is_race else meaning
 
 
 def _pass_limit(design: Design, effect: Effect, others: Sequence[str]) -> Message:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from designer.backup.encryption import encryption_of
+from designer.assessment.ransomware import attack_on
 from designer.backup.plan import backup_plan
 from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
@@ -117,8 +117,8 @@ def _encryption_note(design: Design) -> Message:
         "After ransomware, first isolate the nodes and the backups, clean or reinstall the nodes, and change "
         "the passwords. Choose a restore point from before the attack, and check it off the network."
     )
-    encryption = encryption_of(design)
-    return sentences(advice, encryption.sentence if encryption else None)
+    attack = attack_on(design)
+    return sentences(advice, attack.sentence if attack else None)
 
 
 def _source_points(design: Design) -> Iterator[Message]:
@@ -131,8 +131,8 @@ def _source_points(design: Design) -> Iterator[Message]:
     )
     for fallback in filter(None, (plan.copy, plan.offline_media)):
         yield msg("If that backup is lost, restore from {repository}.", repository=repository_name(design, fallback))
-    encryption = encryption_of(design)
-    if encryption and encryption.restore and encryption.restore.source:
-        protected = repository_name(design, encryption.restore.source)
+    attack = attack_on(design)
+    if attack and attack.source:
+        protected = repository_name(design, attack.source)
         source = msg("After an attack, restore from {repository}.", repository=protected)
-        yield sentences(source, encryption.alternative)
+        yield sentences(source, attack.alternative)

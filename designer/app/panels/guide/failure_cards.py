@@ -14,7 +14,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import ICON, RADIUS, UNIT, plain_label, section_head, show_or_hide
 from designer.app.widgets.theme import mixed
-from designer.backup.encryption import RANSOMWARE
+from designer.assessment.ransomware import RANSOMWARE
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.support.volumes import takes_arrays

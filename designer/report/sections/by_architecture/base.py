@@ -47,11 +47,10 @@ BOOT_NOTE = msg("Estimated times end when the guest has booted.")
 class DesignPhrases:
     """A design in a few words.
 
-    ``need`` and ``layout`` open the summary, ``extent`` the builder's architecture, and ``option`` stands under the
+    ``layout`` ends the recommendation, ``extent`` opens the builder's architecture, and ``option`` stands under the
     variant's sketch. ``title`` replaces a new project's title, where that would be untrue.
     """
 
-    need: Message
     layout: Message
     extent: Message
     option: Message
@@ -96,16 +95,11 @@ class ArchitectureWriter(ABC):
         """Return the VMs that the design is for, without those that only serve a standby site."""
         return design.vms
 
-    def site_loss(self, _assessment: Assessment, *, with_figures: bool) -> Message | None:
-        """Summary: what the loss of the primary site means, if the cluster does not handle it."""
-        del with_figures
-        return None
-
     def other_data_losses(self, causes: Sequence[Message]) -> Message:
         """Summary: name the ways to lose data that its risks leave out."""
         listed = causes[0]
         for cause in causes[1:-1]:
-            listed = msg("{first}, {second}", first=listed, second=cause)
+            listed = msg("{first}, if {second}", first=listed, second=cause)
         if len(causes) > 1:
             listed = msg("{first}, or if {second}", first=listed, second=causes[-1])
         return msg("Data can also be lost if {causes}.", causes=listed)

@@ -3,10 +3,11 @@
 from collections.abc import Iterable, Iterator
 
 from designer.assessment.assess import Assessment
+from designer.assessment.effects import FailureKind, single_effects
+from designer.assessment.recovery import Means
 from designer.backup.plan import backup_plan
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import US_PER_S, exact_duration_text
-from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.replica.clusters import is_single_host
 from designer.report.clusters import servers_text
@@ -31,11 +32,8 @@ class OneSiteWriter(ArchitectureWriter):
     alerts = (msg("A backup has failed."),)
 
     def phrases(self, design: Design) -> DesignPhrases:
-        vms, servers = role_counts(design.vms, spelled_out=True), servers_text(design)
+        servers = servers_text(design)
         return DesignPhrases(
-            need=msg("The design must run {vms}.", vms=vms)
-            if is_plain_host(design)
-            else msg("The cluster must keep {vms} in service when a server fails.", vms=vms),
             layout=msg("{servers} at one site", servers=servers),
             extent=sentences(msg("The design is {servers} at one site.", servers=servers), _site_loss(design)),
             option=_site_loss(design),
@@ -48,11 +46,6 @@ class OneSiteWriter(ArchitectureWriter):
 
     def introduction(self, assessment: Assessment) -> Message:
         return _site_loss(assessment.design)
-
-    def site_loss(self, assessment: Assessment, *, with_figures: bool) -> Message | None:
-        del with_figures
-        design = assessment.design
-        return sentences(_site_loss(design), _replacement_need(design)) if design.vms else None
 
     def operation(self, assessment: Assessment) -> Iterable[Topic]:
         if is_plain_host(assessment.design):
@@ -79,8 +72,8 @@ def _replacement_need(design: Design) -> Message | None:
 
 def _site_loss(design: Design) -> Message:
     """Say what a single site does not survive."""
-    plan = backup_plan(design)
-    if plan and not plan.has_second_place:
+    losses = single_effects(design).worst_case(FailureKind.SITE)
+    if losses and losses.recovery.means is Means.LOST:
         return msg("Losing the site means losing the data and every backup.")
     if design.arrays:
         return msg("Losing the site or its array means a restore from backup.")

@@ -6,10 +6,10 @@ from typing import ClassVar
 from designer.analysis.lookups import cluster_sites, swaps_roles
 from designer.assessment.assess import Assessment
 from designer.assessment.memory_left import Fit
+from designer.assessment.recovery import Means
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS, US_PER_S, duration_text, exact_duration_text, microseconds, rate_text
 from designer.drawing.views.view import View
-from designer.help.role_texts import role_counts
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
@@ -63,15 +63,8 @@ class StretchedWriter(ArchitectureWriter):
     )
 
     def phrases(self, design: Design) -> DesignPhrases:
-        vms = role_counts(design.vms, spelled_out=True)
-        need = SiteText(
-            msg("The cluster must keep {vms} in service when a server fails or a site is lost.", vms=vms),
-            msg("The cluster must keep {vms} in service when a server fails or a rack is lost.", vms=vms),
-        )
         option = msg("Quorum: {mode}.", mode=QUORUM_MODE[design.cluster.quorum.mode])
-        return DesignPhrases(
-            worded_for(need, design), _server_counts(design), _members(design), option, cluster_scope(design)
-        )
+        return DesignPhrases(_server_counts(design), _members(design), option, cluster_scope(design))
 
     def headline(self, design: Design) -> Message:
         cluster = msg("one cluster has {servers}", servers=_server_counts(design))
@@ -193,7 +186,9 @@ def _has_room_at_each_site(assessment: Assessment) -> bool:
     losses, room = assessment.after_site_losses, assessment.headroom
     if len(cluster_sites(assessment.design)) < 2 or not losses or room is None or assessment.idle_count:
         return False
-    return room.today.meets(0) and all(not after.effect.left_off and after.memory.fit is Fit.ENOUGH for after in losses)
+    return room.today.meets(0) and all(
+        after.effect.recovery.means <= Means.MANUAL and after.memory.fit is Fit.ENOUGH for after in losses
+    )
 
 
 def _protection(assessment: Assessment) -> Iterator[Message]:

@@ -1,16 +1,12 @@
 """What a document says of a primary and a standby cluster."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from math import inf
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
-from designer.assessment.risk_texts import left_out_text
-from designer.assessment.targets import rpo_text
 from designer.base.texts import Message, msg, msg_n, sentences, site_text
-from designer.base.units import duration_text, exact_duration_text, rate_text
-from designer.help.role_texts import role_counts
+from designer.base.units import exact_duration_text, rate_text
 from designer.model.design import Design
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
@@ -54,9 +50,7 @@ class TwoClustersWriter(ArchitectureWriter):
     """What crosses the WAN."""
 
     def phrases(self, design: Design) -> DesignPhrases:
-        vms = role_counts(production_vms(design), spelled_out=True)
         return DesignPhrases(
-            need=msg("The design must bring {vms} back when a server fails or the primary site is lost.", vms=vms),
             layout=_layout(design),
             extent=_extent(design),
             option=msg("Manual failover to a standby site."),
@@ -80,18 +74,6 @@ class TwoClustersWriter(ArchitectureWriter):
 
     def production_vms(self, design: Design) -> tuple[VirtualMachine, ...]:
         return production_vms(design)
-
-    def site_loss(self, assessment: Assessment, *, with_figures: bool) -> Message:
-        """Say that failover is manual, with the RTO and RPO of the primary site's loss."""
-        loss = _loss_of(assessment, SiteRole.PRIMARY)
-        if not with_figures or loss is None or not loss.changes_site or not loss.outage_us or loss.rpo_s == inf:
-            return msg("Failover to the standby is manual.")
-        figures = msg(
-            "Failover to the standby is manual: it takes about {rto} and loses up to {rpo} of data.",
-            rto=duration_text(loss.outage_us),
-            rpo=rpo_text(loss),
-        )
-        return sentences(figures, None if loss.planned_off_count else left_out_text(loss))
 
     def other_data_losses(self, causes: Sequence[Message]) -> Message:
         del causes  # any loss of the primary site loses some

@@ -5,8 +5,9 @@ from math import ceil, inf
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
+from designer.assessment.ransomware import RANSOMWARE, Attack
+from designer.assessment.recovery import recovery_by
 from designer.assessment.risks import campus_loss
-from designer.backup.encryption import RANSOMWARE, Encryption
 from designer.backup.mirrors import mirrors_of
 from designer.backup.plan import BackupPlan, backup_plan
 from designer.backup.restore import Restore, estimate_text, largest_vm_restore
@@ -21,7 +22,7 @@ from designer.report.chapter import Chapter
 from designer.report.content import Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import Evidence
 from designer.report.sections.hld.operations import backup_section, backup_software_needs
-from designer.report.sections.restore_cells import encryption_cells, restore_cells
+from designer.report.sections.recovery_cells import recovery_cells
 from designer.report.sections.topics import Topic, topics_table
 from designer.requirements.backup_texts import retention_text
 from designer.runbook.restores import repository_name
@@ -159,8 +160,8 @@ def _assumptions(design: Design, plan: BackupPlan) -> Message:
 def _restores_table(assessment: Assessment, plan: BackupPlan) -> Table:
     design = assessment.design
     largest = largest_vm_restore(design, plan)
-    unharmed = (msg("Nothing; the backups grow older"), msg_in("outage", "none"), msg_in("data", "kept"))
-    one_vm = (msg("That VM; timed for the largest"), *restore_cells(Restore(plan.repository, (largest,))))
+    unharmed = (msg("Nothing; the backups grow older"), msg_in("outage", "none"), msg_in("loss of data", "none"))
+    one_vm = (msg("That VM; timed for the largest"), *recovery_cells(recovery_by(Restore(plan.repository, (largest,)))))
     rows: list[Row] = [
         (Cell(msg("A repository or its link fails"), strong=True), *unharmed),
         (Cell(msg("A VM is deleted or corrupted"), strong=True), *one_vm),
@@ -175,17 +176,17 @@ def _restores_table(assessment: Assessment, plan: BackupPlan) -> Table:
     notes.extend(_mirror_note(design, plan))
     if any(restore.last.wait_s for restore in losses.values()):
         notes.append(_replacement_note(plan.policy))
-    if encryption := assessment.encryption:
+    if attack := assessment.attack:
         restored = msg("Nothing is sure to survive")
-        if encryption.survives:
-            restored = msg("All VMs, from up to {reach}", reach=encryption.reach_text)
-            notes += (_lower_bound_note(plan.policy), *_attack_basis(plan, encryption))
-        rows.append((Cell(RANSOMWARE, strong=True), restored, *encryption_cells(encryption)))
+        if attack.reach:
+            restored = msg("All VMs, from up to {reach}", reach=attack.reach)
+            notes += (_lower_bound_note(plan.policy), *_attack_basis(plan, attack))
+        rows.append((Cell(RANSOMWARE, strong=True), restored, *recovery_cells(attack.recovery)))
     columns = (
         Column(msg("Event"), share=3),
         Column(msg("What is restored"), share=3),
         Column(msg("Outage (RTO)"), least=96),
-        Column(msg("Data (RPO)"), least=80),
+        Column(msg("Data lost (RPO)"), least=80),
     )
     return Table(msg("Restores from backup"), columns, tuple(rows), sentences(*notes))
 
@@ -207,13 +208,13 @@ def _losses(assessment: Assessment) -> Iterator[tuple[Message, Restore]]:
 
 def _tier_rows(design: Design, title: Text, restore: Restore) -> Iterator[Row]:
     """Only the first row names the event."""
-    for tier in restore.tiers:
+    for tier in restore.by_tier:
         vms = msg_n("{n} VM", "{n} VMs", len(tier.vms))
         if tier_groups(design):
-            vms = msg("{value} ({origin})", value=tier_title(tier.tier), origin=vms)
+            vms = msg("{value} ({origin})", value=tier_title(tier.last.tier), origin=vms)
         if not restore.is_possible:
             vms = msg("No backup is left for {vms}", vms=vms)
-        yield Cell(title, strong=True), vms, *restore_cells(Restore(restore.source, (tier,)))
+        yield Cell(title, strong=True), vms, *recovery_cells(recovery_by(tier))
         title = ""
 
 
@@ -242,14 +243,14 @@ def _lower_bound_note(policy: BackupPolicy) -> Message:
     return sentences(bound, msg("The clean-up is counted as {time}.", time=wait))
 
 
-def _attack_basis(plan: BackupPlan, encryption: Encryption) -> Iterator[Message]:
-    source = encryption.restore.source if encryption.restore else None
+def _attack_basis(plan: BackupPlan, attack: Attack) -> Iterator[Message]:
+    source = attack.source
     if source and source.is_copy and source.site:
         yield msg("VMs that can run at the copy's site are then restored there, and only the others over the link.")
     if plan.offline_media:
         yield msg("Offline media count as one rotation old, and fetching them is not timed.")
-    if encryption.alternative:
-        yield encryption.alternative
+    if attack.alternative:
+        yield attack.alternative
 
 
 def _advice(plan: BackupPlan) -> Iterator[Message]:

@@ -1,24 +1,23 @@
 """When something fails: one table by class of failure and by tier, and the expected downtime."""
 
 from collections.abc import Iterator, Sequence
-from math import inf
 
 from designer.analysis.availability.logic.assumptions import MINUTES_PER_YEAR
 from designer.analysis.availability.outages import Minutes
 from designer.analysis.availability.texts import nines_text
 from designer.analysis.headroom import TODAYS_LOAD
 from designer.assessment.assess import Assessment
-from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effect import Effect
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_lines import TierLine, failure_lines
 from designer.assessment.failure_names import arbiter_note
-from designer.assessment.failure_rating import rate_worst, with_missed_rto
-from designer.assessment.risk_texts import what_happens, who_stays_off
+from designer.assessment.failure_rating import rate_worst
+from designer.assessment.ransomware import RANSOMWARE
+from designer.assessment.recovery import LostData, Means
+from designer.assessment.recovery_texts import outage_cell
+from designer.assessment.risk_texts import line_explanation
 from designer.assessment.stopped_replication import strands_current_copy
-from designer.assessment.targets import exceeds_rpo, rpo_text, rto_text
 from designer.assessment.tier_results import downtime_by_tier
-from designer.backup.encryption import RANSOMWARE
-from designer.backup.restore import Restore
 from designer.base.record import record
 from designer.base.texts import Message, capitalised, msg, msg_in, sentences
 from designer.comparison.ranking.measures import time_text
@@ -29,11 +28,10 @@ from designer.report.content import Block, Cell, Column, GroupRow, Paragraph, Ro
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.removed_votes import removed_votes_note
+from designer.report.sections.recovery_cells import judged_loss, judged_outage, recovery_cells
 from designer.report.sections.requirements import errors_note
-from designer.report.sections.restore_cells import encryption_cells, restore_cells
 from designer.report.sections.story.headlines import as_sentence, failure_headline
 from designer.report.terms import JUDGEMENT
-from designer.storage.failover_table import DataLoss
 
 _LEAST_MINUTES = 0.1
 
@@ -51,11 +49,11 @@ def outages_chapter(evidence: Evidence) -> Section | None:
     classes = assessment.failure_classes
     if not classes:
         return None
-    unnoticed = [failure for failure in classes if _goes_unnoticed(failure)]
-    noticed = [failure for failure in classes if not _goes_unnoticed(failure)]
-    headline = failure_headline(assessment)
-    conclusion = None if headline is None else as_sentence(headline)
-    opening = sentences(conclusion, _unnoticed_text(unnoticed), *_further_risks(assessment))
+    unnoticed = [failure for failure in classes if failure.goes_unnoticed]
+    noticed = [failure for failure in classes if not failure.goes_unnoticed]
+    opening = sentences(
+        as_sentence(failure_headline(assessment)), _unnoticed_text(unnoticed), *_further_risks(assessment)
+    )
     blocks: tuple[Block, ...] = (
         Paragraph(opening),
         _table(assessment, noticed),
@@ -63,14 +61,6 @@ def outages_chapter(evidence: Evidence) -> Section | None:
         Paragraph(writer_of(assessment.design).failback_after_loss(assessment), label=msg("Failback.")),
     )
     return Section(Chapter.OUTAGES.heading, (*blocks, *_downtime(assessment)))
-
-
-def _goes_unnoticed(failure: FailureClass) -> bool:
-    """Whether a single failure leaves the VMs and the protection of their data as they were."""
-    worst = failure.worst
-    is_felt = worst.rto_s or worst.rpo_s or worst.io_pause_s or worst.most_left_out.left_out
-    weakens = any(effect.protection_note for effect in worst.effects)
-    return failure.is_single and not is_felt and not weakens
 
 
 def _unnoticed_text(classes: Sequence[FailureClass]) -> Message | None:
@@ -115,22 +105,22 @@ def _table(assessment: Assessment, classes: Sequence[FailureClass]) -> Table:
                 own_rows.pop()
                 has_omissions = True
             rows += own_rows
-    if encryption := assessment.encryption:
+    if attack := assessment.attack:
         tier = (msg_in("tiers", "All"),) if has_tiers else ()
         rows.append(GroupRow(msg("A ransomware attack")))
-        rows.append((Cell(RANSOMWARE, strong=True), *tier, encryption.sentence, *encryption_cells(encryption)))
+        rows.append((Cell(RANSOMWARE, strong=True), *tier, attack.sentence, *recovery_cells(attack.recovery)))
 
     columns = [
         Column(msg("What fails"), share=1, least=92 if has_tiers else 118),
         Column(msg("What happens"), share=6),
         Column(msg("Outage (RTO)"), share=0.2, least=70),
-        Column(msg("Data (RPO)"), share=0.2, least=64),
+        Column(msg("Data lost (RPO)"), share=0.2, least=78),
     ]
     if has_tiers:
         columns.insert(1, Column(msg("Tier"), share=0.2, least=68))
     note = sentences(
         msg("Recovery is automatic unless the outage says otherwise."),
-        msg("A restore from backup is always manual.") if encryption else None,
+        msg("A restore from backup is always manual.") if attack else None,
         writer_of(design).outages_note(assessment),
         msg("Tiers that share a line show the longest outage among them.") if has_tiers else None,
         planned.note if planned and has_omissions else None,
@@ -164,69 +154,20 @@ def _rows(design: Design, failure: FailureClass, lines: Sequence[TierLine], *, h
     for line in lines:
         name = Cell(failure.name if line is lines[0] else "", strong=True, capital=True)
         tier = (line.title or msg_in("tiers", "All"),) if has_tiers else ()
-        if line.is_left_out:
-            harm = _with_restore(who_stays_off(design, line, lines), line.effect.left_out_restore)
-            yield name, *tier, harm, *_left_out_cells(line)
-        else:
-            harm = _with_restore(what_happens(design, failure.of_line(line)), line.worst.deciding_restore)
-            yield name, *tier, harm, *_cells(design, line.worst)
+        cells = recovery_cells(line.recovery) if line.is_left_out else _judged_cells(design, line)
+        yield name, *tier, line_explanation(design, failure, line, lines), *cells
 
 
-def _with_restore(harm: Message, restore: Restore | None) -> Message:
-    if restore is None:
-        return harm
-    return sentences(harm, msg("Recovery is from backup.") if restore.is_possible else msg("No backup is left."))
-
-
-def _cells(design: Design, worst: WorstCase) -> tuple[Cell, Cell]:
-    tone = JUDGEMENT[rate_worst(design, worst.effects).tone]
-    return _outage(design, worst, tone), _data(design, worst, tone)
-
-
-def _left_out_cells(line: TierLine) -> tuple[Cell, Cell]:
-    """The design does not cover these VMs, so they miss no target."""
-    if restore := line.effect.left_out_restore:
-        return restore_cells(restore)
-    if line.is_restored:
-        return Cell(msg("until restored"), Tone.CAUTION), Cell(msg_in("data", "last backup"), Tone.CAUTION)
-    outage = Cell(msg("until repair"), Tone.CAUTION)
-    if line.effect.loses_only_copy:
-        return outage, Cell(msg_in("data", "may be lost"), Tone.CAUTION)
-    return outage, Cell(msg_in("data", "kept"))
-
-
-def _outage(design: Design, worst: WorstCase, tone: Tone) -> Cell:
-    if not worst.rto_s:
-        return Cell(msg_in("outage", "none"))
-    time = rto_text(worst.slowest)
-    if worst.rto_s < inf and not worst.gravest.is_automatic:
+def _judged_cells(design: Design, line: TierLine) -> tuple[Cell, Cell]:
+    recovery, effects = line.recovery, line.worst.effects
+    tone = JUDGEMENT[rate_worst(design, effects).tone]
+    time = outage_cell(recovery)
+    if recovery.means is Means.MANUAL:
         time = msg("{time}, manual", time=time)
-    if missed := with_missed_rto(design, worst.effects, time):
-        return Cell(missed, Tone.BAD)
-    return Cell(time, Tone.PLAIN if tone is Tone.GOOD else tone)
-
-
-def _data(design: Design, worst: WorstCase, tone: Tone) -> Cell:
-    effect = worst.lossiest
-    if not effect.rpo_s:
-        if any(strands_current_copy(design, failure) for failure in worst.effects):
-            return Cell(msg_in("data", "recent writes lost if the site is destroyed"), tone)
-        return Cell(msg_in("data", "kept"))
-    losses = {
-        DataLoss.SECONDS: msg_in("data", "seconds lost"),
-        DataLoss.SINCE_SUSPEND: msg_in("data", "recent writes lost"),
-    }
-    loss = losses.get(effect.data_loss, msg_in("data", "may be lost"))
-    if effect.covered_restore and not effect.covered_restore.is_possible:
-        loss = msg_in("data", "all lost")
-    elif effect.is_loss_assumed and not effect.covered_restore:
-        loss = msg_in("data", "seconds lost (assumed)")
-    elif effect.final_rpo_s < inf:
-        loss = msg_in("data", "{time} lost", time=rpo_text(effect))
-    is_missed = any(exceeds_rpo(design, each) for each in worst.effects)
-    if is_missed:
-        return Cell(msg("{value}, target missed", value=loss), Tone.BAD)
-    return Cell(loss, tone)
+    outage = judged_outage(design, line, time, tone if recovery.time_s and tone is not Tone.GOOD else Tone.PLAIN)
+    if recovery.loss is LostData.NONE and any(strands_current_copy(design, effect) for effect in effects):
+        return outage, Cell(msg_in("loss of data", "recent writes, if the site is destroyed"), tone)
+    return outage, judged_loss(design, line, tone)
 
 
 def _downtime(assessment: Assessment) -> Iterator[Block]:

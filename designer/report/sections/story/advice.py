@@ -11,20 +11,21 @@ from designer.analysis.rules.products import figures_note
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import status_sentence
-from designer.assessment.drawbacks import drawbacks
+from designer.assessment.drawbacks import memory_drawback
+from designer.assessment.target_texts import target_names, the_targets_text
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.ranking.steps import CostStep
 from designer.comparison.suggestion import Suggestion, suggestion_for
 from designer.comparison.summary.key_rows import differences_note
 from designer.model.era import facts
-from designer.model.policy import FailureCase
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.requirements import errors_note
 from designer.report.sections.story.headlines import is_closest_to_targets
-from designer.report.sections.tier_texts import backup_text, tiered_need
+from designer.report.sections.story.need import need_text
 from designer.requirements.out_of_date import quoted_labels
+from designer.resilience.evaluation.reasons import never_running_text
 
 
 class ClientAdvice:
@@ -51,12 +52,7 @@ class ClientAdvice:
 
     @property
     def need(self) -> Message | str:
-        """The architect's text replaces the generated need, but not the VMs that rely on backup."""
-        design = self.chosen.design
-        own_need = self.own_text(self.evidence.project.document.summary)
-        need = own_need or tiered_need(design) or writer_of(design).phrases(design).need
-        backup = backup_text(self.chosen)
-        return sentences(msg("{name}", name=need), backup) if backup else need
+        return self.own_text(self.evidence.project.document.summary) or need_text(self.chosen.design)
 
     @property
     def sizing_caveat(self) -> Message | None:
@@ -86,29 +82,36 @@ class ClientAdvice:
         return msg("This document describes {label}: {layout}.", label=design.label, layout=layout)
 
     def reasons(self) -> Iterator[Message]:
-        """Say why this variant, and what the client accepts with it."""
+        """Say why this variant, and where it falls short."""
         chosen, ranking = self.chosen, self.ranking
         if ranking is None:
-            yield status_sentence(chosen)
-            yield from drawbacks(chosen)
+            if not chosen.missed_targets and not chosen.idle_count:
+                yield status_sentence(chosen)
+            yield from self._shortfalls()
         elif self.is_overruled:
             if own_reason := self.own_text(self.evidence.project.recommendation_reason):
                 yield msg("{name}", name=own_reason)
-            yield from drawbacks(chosen)
+            yield from self._shortfalls()
             yield msg("By the figures alone: {sentence}", sentence=ranking.deciding)
         else:
             yield ranking.deciding
+            yield from self._shortfalls()
             yield from filter(None, (ranking.price_request, ranking.depends_on))
-            yield from self._untold_drawbacks()
 
-    def _untold_drawbacks(self) -> tuple[Message, ...]:
-        """Leave out what the summary says elsewhere: VMs that rely on backup, and a site loss that has a sentence."""
-        chosen, design = self.chosen, self.chosen.design
-        harmful_cases = {effect.case for effect in chosen.singles.of() if effect.is_harmful}
-        if writer_of(design).site_loss(chosen, with_figures=True) is not None:
-            harmful_cases.discard(FailureCase.SITE)
-        has_room = chosen.headroom is None or chosen.headroom.meets(design.cluster.targets.headroom_percent)
-        return () if chosen.meets_targets and has_room and not harmful_cases else drawbacks(chosen)
+    def _shortfalls(self) -> Iterator[Message]:
+        """What the failures do is told apart, so this only names the missed targets and a lack of memory."""
+        chosen = self.chosen
+        if chosen.idle_count:
+            yield never_running_text(chosen.idle_count)
+            return
+        if missed := chosen.missed_targets:
+            targets = the_targets_text(chosen.design, missed)
+            if len({check.case for check in missed}) > 1:  # with each case and its tiers, the list would run on
+                names = target_names(chosen.design, missed, plainly=True)
+                targets = msg_n("{n} target for {targets}", "{n} targets for {targets}", len(missed), targets=names)
+            yield msg("The design misses {targets}.", targets=targets)
+        if memory := memory_drawback(chosen):
+            yield msg("After the worst failure, {what}.", what=memory)
 
     @property
     def steps(self) -> tuple[CostStep, ...]:

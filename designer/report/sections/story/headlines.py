@@ -1,16 +1,14 @@
 """One sentence for each part of the story. A slide has it as its title, and the document's chapter opens with it.
 
-Each is a conclusion, such as "If Praha is lost, all VMs run again after 2.1 min", and has no full stop. It takes its
+Each is a conclusion, such as "If Praha is lost, all VMs keep running", and has no full stop. It takes its
 figures from the assessment, as Compare does. It is None where the design has nothing to conclude.
 """
-
-from math import inf
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
-from designer.assessment.targets import rpo_text, rto_text
+from designer.assessment.main_failures import failure_clause, telling_failure
 from designer.base.texts import Message, capitalised, msg, msg_in, msg_n
 from designer.base.units import duration_text, microseconds
 from designer.comparison.ranking.common_targets import have_different_targets
@@ -18,7 +16,7 @@ from designer.comparison.ranking.order import difference_of, missed_counts
 from designer.engine.kernel.timeline import RunOutcome
 from designer.model.design import Design
 from designer.model.policy import FailureCase
-from designer.model.tiers import tier_of, tier_targets
+from designer.model.tiers import ranked_tiers, tier_of, tier_targets
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.resilience.cluster.fault_syntax import parse_target
@@ -115,54 +113,27 @@ def migration_headline(variant: AnalysedDesign) -> Message | None:
     return worded_for(moves, variant.design)
 
 
-def telling_failure(assessment: Assessment) -> Effect | None:
-    """Return the loss of the site that hurts most; where all servers are at one site, the failure of a server."""
-    if not assessment.failure_classes:
-        return None
-    has_two_sites = len({node.site for node in assessment.design.nodes}) > 1
-    effects = assessment.singles.of(FailureKind.SITE if has_two_sites else FailureKind.NODE)
-    return max(effects, key=_harm, default=None)
-
-
-def _harm(effect: Effect) -> tuple[float, ...]:
-    """VMs that stay off weigh more than time, even where that is planned."""
-    off_count = len(effect.left_off) + len(effect.left_out)
-    return not effect.is_automatic, off_count, effect.rto_s, *effect.gravity
-
-
 def failure_headline(assessment: Assessment) -> Message | None:
-    effect = telling_failure(assessment)
+    design, effect = assessment.design, telling_failure(assessment)
     if effect is None:
         return None
-    outcome = _outcome(effect, assessment.design)
-    if restore := effect.deciding_restore:
-        outcome = restore.clause
-    elif effect.rpo_s == inf:
-        outcome = msg("{outcome}; data can be lost", outcome=outcome)
-    elif effect.rpo_s:
-        outcome = msg("{outcome}; up to {time} of data is lost", outcome=outcome, time=rpo_text(effect))
-    return msg("{condition}, {what}", condition=_condition(effect, assessment.design), what=outcome)
+    return msg("{condition}, {what}", condition=_condition(effect, design), what=failure_clause(design, effect))
 
 
 def risks_headline(assessment: Assessment) -> Message:
-    """Say whether a single failure loses data, which is what a client asks first."""
-    label, singles = assessment.design.label, assessment.singles.of()
-    loses_backups = assessment.site_restore is not None and not assessment.site_restore.is_possible
-    if any(effect.rpo_s for effect in assessment.singles.of(FailureKind.NODE)):
-        return msg("In {label}, even a failed server can lose data", label=label)
-    if loses_backups or any(effect.rpo_s for effect in assessment.singles.of(FailureKind.SITE)):
-        return msg("In {label}, a failed server loses no data, but a lost site can", label=label)
-    if lossy := next((effect for effect in singles if effect.rpo_s), None):
-        cause = happening(assessment.design, [parse_target(lossy.event, assessment.design)])
-        return msg("In {label}, data can be lost if {cause}", label=label, cause=cause)
-    if count := max((effect.planned_off_count for effect in singles), default=0):
-        return msg_n(
-            "In {label}, {n} VM relies on backup; other risks remain",
-            "In {label}, {n} VMs rely on backup; other risks remain",
-            count,
-            label=label,
-        )
-    return msg("No single failure loses data, but risks remain in {label}", label=label)
+    """Say whether a single failure loses data of the most important tier, which is what a client asks first."""
+    design = assessment.design
+    tier = ranked_tiers(design)[0] or None  # the VMs without a tier have no name to go by
+    lossy = {kind: effect for kind, effect in assessment.singles.by_kind if effect.of_tier(tier).risks_data}
+    if FailureKind.NODE in lossy:
+        return msg("Even a failed server can lose data")
+    if FailureKind.SITE in lossy:
+        return msg("A failed server loses no data, but a lost site can")
+    if effect := next(iter(lossy.values()), None):
+        return msg("Data can be lost if {cause}", cause=happening(design, [parse_target(effect.event, design)]))
+    if tier and any(effect.risks_data for effect in assessment.singles.of()):
+        return msg("No single failure loses {tier} data, but risks remain", tier=tier)
+    return msg("No single failure loses data, but risks remain")
 
 
 def decision_headline(design: Design) -> Message:
@@ -175,19 +146,3 @@ def _condition(effect: Effect, design: Design) -> Message:
         return msg("If a server fails")
     named = msg_in("headline", "If {site} is lost", site=site.name)
     return worded_for(SiteText(named, msg("If a rack is lost")), design)
-
-
-def _outcome(effect: Effect, design: Design) -> Message:
-    """VMs that the design does not mean to cover stay off, so the others are "the protected VMs"."""
-    if effect.left_off:
-        return msg_n("{n} VM stays off until the repair", "{n} VMs stay off until the repair", len(effect.left_off))
-    if effect.rto_s == inf:
-        return msg("VMs are unreachable until the repair")
-    if effect.left_out and len(effect.left_out) == len(writer_of(design).production_vms(design)):
-        return msg("all VMs stay off")
-    vms = msg("the protected VMs") if effect.left_out else msg("all VMs")
-    if not effect.rto_s:
-        return msg("{vms} keep running", vms=vms)
-    if effect.is_automatic:
-        return msg("{vms} run again after {time}", vms=vms, time=rto_text(effect))
-    return msg("an administrator restarts {vms} in {time}", vms=vms, time=rto_text(effect))

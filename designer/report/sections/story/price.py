@@ -57,7 +57,10 @@ def _billed_price(chosen: Assessment) -> Message | None:
     if bill is None or not bill.is_complete or not bill.total:
         return None
     period = _period(bill.years, is_example=bill.is_example)
-    return msg("It costs {amount} {period}.", amount=money_text(bill.total, bill.currency), period=period)
+    total = msg("The design costs {amount} {period}.", amount=money_text(bill.total, bill.currency), period=period)
+    purchase, yearly = money_text(bill.purchase, bill.currency), money_text(bill.yearly, bill.currency)
+    parts = msg("That is {purchase} to buy, and {yearly} a year.", purchase=purchase, yearly=yearly)
+    return sentences(total, parts if bill.yearly else None)
 
 
 def _period(years: int, *, is_example: bool) -> Message:

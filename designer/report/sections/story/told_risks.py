@@ -7,23 +7,24 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.report.sections.by_architecture.lookup import writer_of
 
+ATTACK = msg("ransomware encrypts the data")
 _MOST_RISKS = 3
 
 
 @record
 class ToldRisks:
     risks: tuple[Risk, ...]
-    other_data_losses: Message | None
+    remarks: Message | None
 
 
 def told_risks(assessment: Assessment) -> ToldRisks:
     risks = [risk for risk in assessment.risks if not risk.is_repetition]
     told = main_risks(risks, _MOST_RISKS)
-    losses = []
+    remarks = []
     if causes := [risk.cause for risk in risks if risk.data_rank and risk not in told]:
-        losses.append(writer_of(assessment.design).other_data_losses(causes))
+        remarks.append(writer_of(assessment.design).other_data_losses(causes))
     if exposure := lone_replicators_text(assessment.design, assessment.singles.of()):
-        losses.append(exposure)
-    if assessment.encryption:
-        losses += [msg("Ransomware can encrypt the data."), assessment.encryption.sentence]
-    return ToldRisks(told, sentences(*losses) if losses else None)
+        remarks.append(exposure)
+    if any(risk.other_tiers for risk in told):
+        remarks.append(msg("In all these cases, the other tiers can be down for longer."))
+    return ToldRisks(told, sentences(*remarks) if remarks else None)

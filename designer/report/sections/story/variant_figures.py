@@ -1,16 +1,15 @@
 """The few figures by which a director compares the variants: a table in the summary, and one on a slide."""
 
+import re
 from collections.abc import Sequence
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import targets_label
-from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
+from designer.assessment.failure_answers import brief_answer
 from designer.assessment.failure_rating import rate_worst
-from designer.assessment.outcome_words import lost_data_note
 from designer.assessment.target_texts import target_names
-from designer.assessment.targets import rto_text
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_n
 from designer.comparison.ranking.order import can_be_ranked, ranked
 from designer.comparison.summary import answers
 from designer.comparison.summary.key_rows import cost_reference
@@ -18,16 +17,22 @@ from designer.costs.bill import excluded_text
 from designer.report.content import Cell, Tone
 from designer.report.left_out import bill_may_list_more, left_out_of_bill
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.sections.restore_cells import restore_cells
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.price import indicative_budget
 from designer.report.terms import JUDGEMENT
 from designer.requirements.equipment_texts import uncounted_cost_text
-from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, is_campus_among_sites, worded_for
 
 _MOST_VARIANTS = 4
 _MOST_EXTRAS = 3
+_LABEL_TERMS = {
+    "Storage Replica": msg("mirroring by Windows"),
+    "Replica": msg("copies of the VMs at a standby site"),
+    "S2D": msg("storage on the servers' own drives (Storage Spaces Direct)"),
+    "active-active": msg("two storage arrays that mirror each other"),
+    "campus": msg("two racks in one location"),
+} | dict.fromkeys(("stretched", "stretch", "roztažený"), msg("one cluster over both sites"))
+"""The technical words of generated labels. One that contains another comes first."""
 
 
 class VariantFigures:
@@ -42,24 +47,14 @@ class VariantFigures:
         shown_ids = {rival.design.id for rival in steps_first[: _MOST_VARIANTS - 1]}
         self.variants: Sequence[Assessment] = (chosen, *(rival for rival in rivals if rival.design.id in shown_ids))
         self._chosen = chosen
-        self._has_budget = indicative_budget(evidence) is not None
+        is_priced = chosen.cost is not None and not chosen.total.is_estimated
+        self._names_amount = is_priced or indicative_budget(evidence) is not None
         self._reference = (cost_reference(evidence.compared) if evidence.is_comparison else None) or chosen
 
     @property
-    def _has_costs(self) -> bool:
-        """A single variant has nothing to be compared with, so it needs a price for every part."""
-        return len(self.variants) > 1 or self._is_priced
-
-    @property
-    def _is_priced(self) -> bool:
-        return self._chosen.cost is not None and not self._chosen.total.is_estimated
-
-    @property
     def cost_title(self) -> Message:
-        if not self._has_costs:
-            return msg("Servers")
         title = msg_n("Cost, {n} year", "Cost, {n} years", self._chosen.total.years)
-        if len(self.variants) > 1 and any(variant.total.is_estimated for variant in self.variants):
+        if any(variant.total.is_estimated for variant in self.variants):
             return msg("{value} ({origin})", value=title, origin=msg("estimated"))
         return title
 
@@ -69,14 +64,30 @@ class VariantFigures:
         return worded_for(SiteText(msg("A site is lost"), msg("A rack is lost")), *designs)
 
     @property
+    def legend(self) -> Message | None:
+        """Explain the labels. The recommendation explains the counts, such as 2+1."""
+        labels = " ".join(variant.design.label for variant in self.variants)
+        terms = dict.fromkeys(re.findall(rf"\b(?:{'|'.join(_LABEL_TERMS)})\b", labels))
+        meanings = tuple(msg("“{term}” means {meaning}", term=term, meaning=_LABEL_TERMS[term]) for term in terms)
+        return msg("In a variant's name, {meanings}.", meanings=meanings) if meanings else None
+
+    @property
     def notes(self) -> tuple[Message, ...]:
         """Say what the times and the costs cover."""
         design = self._chosen.design
-        notes = [writer_of(design).phrases(design).times_note]
+        notes = [writer_of(design).phrases(design).times_note, *self.caveats]
+        if self._names_amount:
+            notes.append(_extras_note(self._chosen))
+        return tuple(notes)
+
+    @property
+    def caveats(self) -> tuple[Message, ...]:
+        """Those of the notes without which the figures would mislead."""
+        notes = []
         designs = [variant.design for variant in self.variants]
         if campuses := tuple(shown.label for shown in designs if is_campus_among_sites(shown, designs)):
             notes.append(msg("For {labels}, the lost site is one rack, not the campus.", labels=campuses))
-        if not self._has_costs and not self._has_budget:
+        if len(self.variants) == 1 and not self._names_amount:
             return tuple(notes)
         cost = next((variant.cost for variant in self.variants if variant.cost), None)
         if cost is not None and cost.is_example:
@@ -85,14 +96,10 @@ class VariantFigures:
             notes.append(uncounted)
         if excluded := excluded_text(self._chosen.cost):
             notes.append(excluded)
-        if self._is_priced or self._has_budget:
-            notes.append(_extras_note(self._chosen))
         return tuple(notes)
 
     def cost(self, variant: Assessment) -> Cell:
         """Give the whole cost or a percentage, never the typed part of a total."""
-        if not self._has_costs:
-            return Cell(msg("{value}", value=variant.hardware.nodes))
         return Cell(answers.cost(variant, self._reference, self.variants).text)
 
 
@@ -100,14 +107,6 @@ def _extras_note(chosen: Assessment) -> Message:
     if bill_may_list_more(chosen):
         return msg("Items outside the bill are extra.")
     return msg("Items such as {item} are extra.", item=left_out_of_bill(chosen)[:_MOST_EXTRAS])
-
-
-def server_failure_cell(variant: Assessment) -> Cell:
-    return _outcome(variant, FailureKind.NODE, with_count=True)
-
-
-def site_loss_cell(variant: Assessment) -> Cell:
-    return _outcome(variant, FailureKind.SITE, with_count=False)
 
 
 def targets_cell(variant: Assessment) -> Cell:
@@ -120,34 +119,10 @@ def targets_cell(variant: Assessment) -> Cell:
     return Cell(text, Tone.CAUTION if variant.errors else Tone.PLAIN)
 
 
-def _outcome(variant: Assessment, kind: FailureKind, *, with_count: bool) -> Cell:
+def outcome_cell(variant: Assessment, kind: FailureKind) -> Cell:
     """The colour is Compare's, where only what is doubtful or bad has one."""
     worst = variant.singles.worst_case(kind)
     if worst is None or not worst.rto_s:
         return Cell("–")
     tone = JUDGEMENT[rate_worst(variant.design, worst.effects).tone]
-    return Cell(_outcome_text(worst, with_count=with_count), Tone.PLAIN if tone is Tone.GOOD else tone)
-
-
-def _outcome_text(worst: WorstCase, *, with_count: bool) -> Message:
-    if restore := worst.deciding_restore:
-        if not restore.is_possible:
-            return restore.clause
-        outage, loss = restore_cells(restore)
-        return msg("restore, {time}, {loss}", time=outage.text, loss=loss.text)
-    if worst.off_count:
-        off = max(len(effect.left_off) + effect.planned_off_count for effect in worst.effects)
-        return msg_n("{n} VM stays off", "{n} VMs stay off", off)
-    effect = worst.gravest
-    if not effect.is_automatic:
-        how = msg_in("recovery", "manual")
-    elif with_count:
-        how = msg_n("{n} VM", "{n} VMs", effect.stopped_count)
-    else:
-        how = msg_in("recovery", "automatic")
-    text = msg("{first}, {second}", first=how, second=rto_text(worst.slowest))
-    if worst.lossiest.data_loss is DataLoss.INTERVAL:
-        return msg("{first}, {second}", first=text, second=lost_data_note(worst.rpo_s))
-    if worst.rpo_s:
-        return msg("{first}, {second}", first=text, second=msg("data may be lost"))
-    return text
+    return Cell(brief_answer(kind, worst), Tone.PLAIN if tone is Tone.GOOD else tone)

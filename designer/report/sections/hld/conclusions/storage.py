@@ -4,6 +4,8 @@ from math import inf
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
+from designer.assessment.recovery import recovery_by
+from designer.assessment.recovery_texts import recovery_clause
 from designer.assessment.targets import rpo_text
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import gib_text, percent_text
@@ -27,7 +29,8 @@ def _protection(assessment: Assessment) -> Message | None:
     if not design.vms or assessment.idle_count or lacks_replication_path(design):
         return None
     if assessment.link_need is None and assessment.site_restore:
-        return msg("The storage is not replicated, so after a disaster {harm}.", harm=assessment.site_restore.clause)
+        harm = recovery_clause(recovery_by(assessment.site_restore))
+        return msg("The storage is not replicated, so after a disaster {harm}.", harm=harm)
     if assessment.link_need is None:
         return msg("No copy of the data is kept elsewhere, so after a disaster it must be restored from a backup.")
     losses = assessment.singles.worst_case(FailureKind.SITE)

@@ -1,0 +1,232 @@
+"""The worst failure of a kind in a few words, as Compare, If this fails, the terminal and the films show it.
+
+An issued version keeps these English words, and counts as recalculated when they change.
+"""
+
+from math import inf
+
+from designer.analysis.headroom import todays_load_note
+from designer.assessment.by_architecture import failure_words_of
+from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effects import FailureKind
+from designer.assessment.failure_rating import FailureRating, rate_worst
+from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined, left_out_note, lost_data_note
+from designer.assessment.ransomware import Attack
+from designer.assessment.recovery import Certainty, Means
+from designer.assessment.recovery_texts import loss_note, outage_cell, outage_clause
+from designer.assessment.targets import exceeds_rto
+from designer.base.record import evolve, record
+from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.model.design import Design
+from designer.storage.failover_table import DataLoss
+from designer.storage.racks import SiteText, worded_for
+
+DOES_NOT_APPLY = msg("This event does not apply to the design.")
+_RESTORE = msg_in("outcome", "Restore from backup")
+
+
+@record
+class OverviewAnswer:
+    """One variant's cell: a few words, a lower-case second line, and the explanation in full sentences.
+
+    ``tone`` is None where there is nothing to rate. ``event`` is the failure that the cell describes, if any.
+    ``loss`` is the clause of the note that says which data is lost. ``doubt`` says why a recovery that reads well is
+    rated as doubtful, for a reader who cannot open the explanation. ``restore`` is the part of the note that says
+    how long a restore from backup takes.
+    """
+
+    text: Message
+    reason: Message
+    note: Message | None = None
+    tone: Judgement | None = None
+    event: str = ""
+    is_best: bool = False
+    loss: Message | None = None
+    doubt: Message | None = None
+    restore: Message | None = None
+
+
+def blank_answer(reason: Message) -> OverviewAnswer:
+    return OverviewAnswer(msg("{value}", value="–"), reason)
+
+
+def failure_answer(
+    design: Design, kind: FailureKind, worst: WorstCase | None, *, with_time: bool = True
+) -> OverviewAnswer:
+    """Word and rate the worst failure of one kind."""
+    if worst is None:
+        return blank_answer(DOES_NOT_APPLY)
+    if worst.recovery.needs_backup:
+        return _restore_answer(design, worst)
+    return _recovery_answer(design, kind, worst, with_time=with_time)
+
+
+def brief_answer(kind: FailureKind, worst: WorstCase) -> Message:
+    """Give the answer on one line, for a director's table: ``manual, 42 min, 7.6 min of data lost``."""
+    recovery = worst.recovery
+    if recovery.means is Means.OUTAGE:
+        return _off_text(max(len(effect.left_off) + effect.planned_off_count for effect in worst.effects))
+    if recovery.time_s == inf:
+        return outage_clause(recovery)
+    if recovery.certainty is Certainty.AFTER_DELIVERY:
+        recovery = evolve(recovery, certainty=Certainty.LOWER_BOUND)
+
+    if recovery.means is Means.RESTORE:
+        how = msg_in("recovery", "from backup")
+    elif recovery.means is Means.MANUAL:
+        how = msg_in("recovery", "manual")
+    elif kind is FailureKind.NODE:
+        how = msg_n("{n} VM", "{n} VMs", recovery.count)
+    else:
+        how = msg_in("recovery", "automatic")
+    text = msg("{first}, {second}", first=how, second=outage_cell(recovery))
+    loss = loss_note(recovery)
+    return msg("{first}, {second}", first=text, second=loss) if loss else text
+
+
+def attack_answer(attack: Attack | None) -> OverviewAnswer:
+    if attack is None:
+        return blank_answer(msg("No backup policy is stated."))
+    if attack.recovery.means is Means.LOST:
+        loss = msg("all data can be lost")
+        return OverviewAnswer(msg("No backup is safe"), attack.explanation, loss, Judgement.BAD, loss=loss)
+    note = joined(outage_cell(attack.recovery), attack.reach)
+    return OverviewAnswer(_RESTORE, attack.explanation, note, Judgement.DOUBTFUL)
+
+
+def site_then_node_answer(design: Design, effect: Effect | None) -> OverviewAnswer:
+    """No target covers this failure, so the answer only counts the VMs that stay off."""
+    if effect is None:
+        return blank_answer(DOES_NOT_APPLY)
+    planned, waiting = effect.backup_off_count, effect.waiting_count
+    by_hand = msg_n("{n} is started by hand", "{n} are started by hand", waiting) if waiting else None
+    if off := effect.protected_off_count:
+        note = joined(msg("{count} more as planned", count=planned) if planned else None, by_hand)
+        return OverviewAnswer(_off_text(off), effect.explanation, note, Judgement.DOUBTFUL, effect.event)
+    if planned:
+        note = joined(by_hand, todays_load_note(design))
+        return OverviewAnswer(left_out_note(planned, planned), effect.explanation, note, None, effect.event)
+    note = joined(None if effect.is_automatic else msg("manual intervention"), todays_load_note(design))
+    return OverviewAnswer(msg("All VMs run again"), effect.explanation, note, None, effect.event)
+
+
+def kept_data_note(effect: Effect) -> Message | None:
+    """Say what an answer only implies; None if data is lost."""
+    if effect.rpo_s:
+        return None
+    return msg("no protected VM loses data") if effect.loses_only_copy else msg("no data lost")
+
+
+def _restore_answer(design: Design, worst: WorstCase) -> OverviewAnswer:
+    effect, recovery = worst.slowest, worst.recovery
+    rating = rate_worst(design, worst.effects)
+    loss = loss_note(recovery)
+    count = None if recovery.count == len(design.vms) else msg_n("{n} VM", "{n} VMs", recovery.count)
+    if recovery.means is Means.LOST:
+        note = joined(count, loss)
+        return OverviewAnswer(effect.impact.label, effect.explanation, note, rating.tone, effect.event, loss=loss)
+    time = outage_cell(recovery)
+    note = joined(count, time, loss, rating.remark)
+    return OverviewAnswer(_RESTORE, effect.explanation, note, rating.tone, effect.event, loss=loss, restore=time)
+
+
+def _recovery_answer(design: Design, kind: FailureKind, worst: WorstCase, *, with_time: bool) -> OverviewAnswer:
+    """The note gives the number of VMs, the time, the lost data and the VMs that the design does not cover."""
+    effect = worst.gravest
+    counting_label = _counting_label(design, kind, worst)
+    count = None if counting_label else _count_note(design, worst)
+    time = _time_note(worst, with_time=with_time)
+    loss = _loss_note(design, worst)
+    data = loss or failure_words_of(design).exposure(failure.protection_note for failure in (effect, *worst.effects))
+    left_out = None if _are_all_off(design, worst) else _left_out_note(worst, is_brief=bool(time and data))
+    is_late = any(exceeds_rto(design, failure) for failure in worst.effects)
+    rating = rate_worst(design, worst.effects)
+    return OverviewAnswer(
+        text=msg("No restart") if _only_pauses_io(worst) else counting_label or effect.impact.label,
+        reason=effect.explanation,
+        note=joined(count, time, data, left_out, msg("misses the RTO") if is_late else None),
+        tone=rating.tone,
+        event=effect.event,
+        loss=loss,
+        doubt=_doubt(rating, worst),
+        restore=left_out if worst.most_left_out.left_out_restore else None,
+    )
+
+
+def _counting_label(design: Design, kind: FailureKind, worst: WorstCase) -> Message | None:
+    """Return a label that counts VMs, where the name of an automatic outcome would say too little."""
+    effect = worst.gravest
+    if worst.off_count:
+        return _off_text(worst.off_count) if effect.response < Means.MANUAL else None
+    if kind is FailureKind.SITE or effect.response is not Means.ON_SITE or not effect.on_site_count:
+        return None
+    on_site = msg_n("{n} VM restarts on site", "{n} VMs restart on site", effect.on_site_count)
+    in_rack = msg_n("{n} VM restarts in its rack", "{n} VMs restart in their rack", effect.on_site_count)
+    return worded_for(SiteText(on_site, in_rack), design)
+
+
+def _count_note(design: Design, worst: WorstCase) -> Message | None:
+    effect, words = worst.gravest, failure_words_of(design)
+    if _are_all_off(design, worst):
+        return words.count_of_all(_off_text(len(design.vms)))
+    if worst.off_count:
+        return _off_text(worst.off_count)
+    if not effect.stopped_count or _left_out_note(worst, is_brief=False):  # a cell has room for one count
+        return None
+    worst_hit = effect.down_count or effect.moved_count + effect.paused_count
+    if 0 < worst_hit < effect.stopped_count:
+        return msg_n("{some} of {n} VM", "{some} of {n} VMs", effect.stopped_count, some=worst_hit)
+    count = msg_n("{n} VM", "{n} VMs", effect.stopped_count)
+    return words.count_of_all(count) if effect.down_count == len(design.vms) else count
+
+
+def _are_all_off(design: Design, worst: WorstCase) -> bool:
+    covered_count = len(design.vms) - len(worst.gravest.left_out)
+    return worst.gravest.response >= Means.MANUAL and 0 < worst.off_count == covered_count
+
+
+def _only_pauses_io(worst: WorstCase) -> bool:
+    return worst.gravest.response is Means.UNAFFECTED and worst.io_pause_s > 0
+
+
+def _time_note(worst: WorstCase, *, with_time: bool) -> Message | None:
+    if _only_pauses_io(worst):
+        return msg("I/O pauses for {time}", time=worst.io_pause_text)
+    if not with_time or worst.rto_s in {0, inf}:
+        return None
+    time = outage_cell(worst.recovery)
+    return msg("{time} at worst", time=time) if worst.gravest.is_race else time
+
+
+def _loss_note(design: Design, worst: WorstCase) -> Message | None:
+    lossiest = worst.lossiest
+    if lossiest.data_loss is DataLoss.INTERVAL:
+        return lost_data_note(lossiest.rpo_s)
+    if lossiest.is_loss_assumed:
+        return ASSUMED_LOSS
+    if not worst.rpo_s:
+        return None
+    return failure_words_of(design).data_of_stranded_vms if worst.off_count else msg("data may be lost")
+
+
+def _left_out_note(worst: WorstCase, *, is_brief: bool) -> Message | None:
+    if worst.most_left_out.left_out_restore:
+        recovery = worst.left_out_recovery
+        restored = msg("{count} from backup: {time}", count=recovery.count, time=outage_cell(recovery))
+        waiting = len(worst.most_left_out.left_out) - recovery.count
+        as_planned = msg("{count} off as planned", count=waiting) if waiting else None
+        return joined(restored if recovery.means is Means.RESTORE else outage_clause(recovery), as_planned)
+    planned = worst.gravest.planned_off_count
+    is_all_planned = planned and worst.left_out_note == left_out_note(planned, planned)
+    return msg("{count} off as planned", count=planned) if is_brief and is_all_planned else worst.left_out_note
+
+
+def _doubt(rating: FailureRating, worst: WorstCase) -> Message | None:
+    if rating.tone is not Judgement.DOUBTFUL:
+        return None
+    is_race = any(effect.is_race for effect in worst.effects)
+    return rating.remark or (msg("depends on a race for the witness") if is_race else None)
+
+
+def _off_text(count: int) -> Message:
+    return msg_n("{n} VM stays off", "{n} VMs stay off", count)

@@ -1,0 +1,88 @@
+"""The two failures that every client asks about, in whole sentences: a failed server and a lost site."""
+
+from collections.abc import Iterator
+from math import inf
+
+from designer.assessment.assess import Assessment
+from designer.assessment.effect import Effect, WorstCase
+from designer.assessment.effects import FailureKind
+from designer.assessment.failure_lines import TierLine, lines_of_tiers
+from designer.assessment.failure_names import happening
+from designer.assessment.recovery import Certainty, LostData, Recovery
+from designer.assessment.recovery_texts import hardware_wait, outage_cell, recovery_clause
+from designer.assessment.risk_texts import provisos
+from designer.base.record import evolve
+from designer.base.texts import Message, msg, sentence_of, sentences
+from designer.model.design import Design
+from designer.model.tiers import ranked_tiers
+from designer.replica.sizing import production_vms
+from designer.resilience.cluster.fault_syntax import parse_target
+
+
+def server_failure_text(variant: Assessment) -> Message | None:
+    worst = variant.singles.worst_case(FailureKind.NODE)
+    if worst is None:
+        return None
+    design, line = variant.design, TierLine((), worst)
+    vms = msg("its VMs") if line.recovery.is_automatic else line.vms(design)
+    return sentences(_if_it_happens(design, worst, recovery_clause(line.recovery, vms)), *provisos(design, line))
+
+
+def site_loss_text(variant: Assessment) -> Message | None:
+    """Tell of the most important tier first, and then of each of the others once."""
+    design = variant.design
+    leading, *others = ranked_tiers(design)
+    losses = [effect for effect in variant.singles.of(FailureKind.SITE) if effect.is_felt]
+    if not losses:
+        return None
+    if any(effect.of_tier(leading).is_harmful for effect in losses):
+        losses = [effect for effect in losses if effect.is_harmful]
+    worst = WorstCase(tuple(losses))
+    first, *lines = lines_of_tiers(design, worst, [leading])
+    if others:
+        lines += lines_of_tiers(design, worst, others)
+
+    told = [_if_it_happens(design, worst, first.clause(design)), *provisos(design, first)]
+    for line in lines:
+        told += _of_lesser_tiers(design, line, first.recovery)
+    if all(line.recovery.certainty is not Certainty.AFTER_DELIVERY for line in (first, *lines)):
+        told.append(hardware_wait(worst.restore))
+    if any(line.recovery.loss is LostData.SINCE_BACKUP for line in (first, *lines)):
+        told.append(msg("This design does not assess that backup."))
+    return sentences(*dict.fromkeys(told))
+
+
+def telling_failure(variant: Assessment) -> Effect | None:
+    """Return the loss of the site that hurts most; where all servers are at one site, the failure of a server."""
+    if not variant.failure_classes:
+        return None
+    has_two_sites = len({node.site for node in variant.design.nodes}) > 1
+    return max(variant.singles.of(FailureKind.SITE if has_two_sites else FailureKind.NODE), key=_harm, default=None)
+
+
+def failure_clause(design: Design, effect: Effect) -> Message:
+    """Say what one failure does to the VMs that the design covers, or to the others if it covers none."""
+    covers_none = len(effect.left_out) == len(production_vms(design) if design.replica else design.vms)
+    return TierLine((), WorstCase((effect,)), is_left_out=covers_none).clause(design)
+
+
+def _harm(effect: Effect) -> tuple[float, ...]:
+    """VMs that stay off weigh more than time, even where that is planned."""
+    off_count = len(effect.left_off) + len(effect.left_out)
+    return not effect.is_automatic, off_count, effect.rto_s, *effect.gravity
+
+
+def _if_it_happens(design: Design, worst: WorstCase, clause: Message) -> Message:
+    cause = happening(design, [parse_target(effect.event, design) for effect in worst.effects])
+    return msg("If {cause}, {what}.", cause=cause, what=clause)
+
+
+def _of_lesser_tiers(design: Design, line: TierLine, leading: Recovery) -> Iterator[Message | None]:
+    """Tiers that come back in the same way as the leading one need only their time."""
+    recovery = line.recovery
+    is_alike = evolve(recovery, count=leading.count, time_s=leading.time_s) == leading
+    if is_alike and 0 < recovery.time_s < inf and recovery.certainty is not Certainty.AFTER_DELIVERY:
+        yield msg("For {vms}, the outage is {time}.", vms=line.vms(design), time=outage_cell(recovery))
+    else:
+        yield sentence_of(line.clause(design))
+        yield from provisos(design, line)

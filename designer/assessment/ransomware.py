@@ -1,0 +1,59 @@
+"""The recovery from ransomware. The evaluator knows no such failure, so the backup alone decides."""
+
+from math import inf
+
+from designer.assessment.recovery import Certainty, LostData, Means, Recovery, recovery_by
+from designer.assessment.recovery_texts import outage_cell
+from designer.backup.encryption import encryption_of
+from designer.backup.plan import Repository
+from designer.backup.restore import estimate_text
+from designer.base.record import evolve, record
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.model.design import Design
+
+RANSOMWARE = msg("Ransomware")
+
+
+@record
+class Attack:
+    """``source`` is the protected backup, and ``alternative`` tells of a slower one that loses less data."""
+
+    recovery: Recovery
+    sentence: Message
+    details: Message | None = None
+    reach: Message | None = None
+    source: Repository | None = None
+    alternative: Message | None = None
+
+    @property
+    def explanation(self) -> Message:
+        return sentences(msg("Mirrors and replicas are encrypted too."), self.sentence, self.details, self.alternative)
+
+
+def attack_on(design: Design) -> Attack | None:
+    """Return None without a backup policy."""
+    encryption = encryption_of(design)
+    if encryption is None:
+        return None
+    if encryption.restore is None:
+        recovery = Recovery(Means.LOST, len(design.vms), loss=LostData.POSSIBLE, loss_s=inf)
+        return Attack(recovery, msg("No backup is immutable or offline, so all data can be lost."))
+
+    recovery = evolve(recovery_by(encryption.restore), time_s=encryption.least_s, certainty=Certainty.LOWER_BOUND)
+    reach = msg_n("{n} day back", "{n} days back", encryption.days_back)
+    survival = msg("A protected backup survives, and reaches {reach}.", reach=reach)
+    time = msg("Restoring all VMs takes {time}.", time=outage_cell(recovery)) if recovery.time_s < inf else None
+    bound = msg("This is a lower bound, without the clean-up and the search for a clean restore point.")
+    if encryption.clean_up_s is not None:
+        bound = msg("This is a lower bound, with the clean-up but without the search for a clean restore point.")
+    loss = msg("Data loss: {time}, plus the time until the attack is noticed.", time=estimate_text(recovery.loss_s))
+    alternative = None
+    if encryption.more_recent is not None:
+        last = encryption.more_recent.last
+        alternative = msg(
+            "Restoring from the immutable backup instead cuts the data loss to {loss}, but takes at least {time}.",
+            loss=estimate_text(last.rpo_s),
+            time=estimate_text((encryption.clean_up_s or 0) + last.work_s),
+        )
+    source = encryption.restore.source
+    return Attack(recovery, sentences(survival, time), sentences(bound, loss), reach, source, alternative)

@@ -1,0 +1,73 @@
+"""What becomes of one group of VMs after a failure: how they come back, how many, when, and with which loss of data.
+
+An effect has many counts and times, and ``WorstCase.recovery`` draws this one conclusion from them, for all VMs or for
+a tier. ``recovery_texts`` words it. The outputs only show those words, so they cannot disagree.
+"""
+
+from enum import Enum, IntEnum, auto
+from math import inf
+
+from designer.backup.restore import Restore
+from designer.base.record import record
+
+
+class Means(IntEnum):
+    """How the VMs come through a failure. Up to ``OUTAGE`` they are the cluster's responses, best first."""
+
+    UNAFFECTED = 0
+    ON_SITE = 1
+    FAILOVER = 2
+    MANUAL = 3
+    OUTAGE = 4  # they stay off until the repair
+    UNREACHABLE = 5  # they run without a network until the repair
+    RESTORE = 6
+    LOST = 7  # their disks and every backup are gone
+
+
+class LostData(Enum):
+    NONE = auto()
+    TIMED = auto()  # at most ``Recovery.loss_s``
+    SECONDS = auto()
+    ASSUMED_SECONDS = auto()
+    UNREPLICATED = auto()
+    SINCE_BACKUP = auto()
+    POSSIBLE = auto()
+    ALL = auto()
+
+
+class Certainty(Enum):
+    ESTIMATE = auto()
+    WORSE_ENDING = auto()  # of a race for the witness
+    ONLY_IF_RACE_IS_LOST = auto()
+    AFTER_DELIVERY = auto()  # the time starts when new hardware arrives, and nobody has said when that is
+    LOWER_BOUND = auto()
+
+
+@record
+class Recovery:
+    """``time_s`` is the time until the last of the ``count`` VMs runs again; infinite where it has no bound."""
+
+    means: Means
+    count: int
+    time_s: float = inf
+    loss: LostData = LostData.NONE
+    loss_s: float = 0.0
+    certainty: Certainty = Certainty.ESTIMATE
+
+    @property
+    def is_automatic(self) -> bool:
+        return self.means < Means.MANUAL
+
+    @property
+    def needs_backup(self) -> bool:
+        return self.means in {Means.RESTORE, Means.LOST}
+
+
+def recovery_by(restore: Restore) -> Recovery:
+    count = len(restore.vms)
+    if not restore.is_possible:
+        return Recovery(Means.LOST, count, loss=LostData.ALL, loss_s=inf)
+    last = restore.last
+    loss = LostData.TIMED if last.rpo_s < inf else LostData.POSSIBLE
+    certainty = Certainty.AFTER_DELIVERY if last.wait_s == inf else Certainty.ESTIMATE
+    return Recovery(Means.RESTORE, count, last.least_s, loss, last.rpo_s, certainty)
