@@ -88,10 +88,7 @@ def _diagram(evidence: Evidence) -> Iterator[Figure]:
     if not design.nodes:
         return
     product = product_of(design)
-    witness = msg("The witness decides which servers carry on if they lose contact.") if design.witness else None
-    caption = msg("Variant {label}", label=design.label)
-    if product:
-        caption = sentences(storage_sentence(design, product), witness)
+    caption = storage_sentence(design, product) if product else msg("Variant {label}", label=design.label)
     yield overview_figure(evidence.chosen, caption, _DIAGRAM_HEIGHT)
 
 
@@ -102,8 +99,10 @@ def _costs(advice: ClientAdvice, *, names_errors: bool) -> Iterator[Block]:
     figures = VariantFigures(advice)
     variants = figures.variants
     errors = open_errors_text(variants) if names_errors else None
-    note = sentences(*figures.notes, *advice.ranking_caveats, errors)
-    yield Paragraph(sentences(price_sentence(advice.evidence), figures.legend))
+    witness = msg("The witness decides which servers carry on if they lose contact.")
+    terms = figures.legend, witness if advice.chosen.design.witness else None
+    note = sentences(*terms, *figures.notes, *advice.ranking_caveats, errors)
+    yield Paragraph(price_sentence(advice.evidence))
     if len(variants) == 1:
         yield Paragraph(note, Look.NOTE)
         return
@@ -143,7 +142,8 @@ def _risks(chosen: Assessment) -> Iterator[Paragraph]:
     if risks or told.remarks or chosen.attack:
         yield Paragraph("", Look.LEAD, label=msg("What can still go wrong"))
     for risk in risks:
-        yield Paragraph(sentences(risk.consequence, risk.advice), label=sentence_of(risk.cause))
+        improvement = risk.advice if risk.needs_redesign else None  # the chapter on failures has the precautions
+        yield Paragraph(sentences(risk.consequence, improvement), label=sentence_of(risk.cause))
     if chosen.attack:
         yield Paragraph(chosen.attack.sentence, label=sentence_of(ATTACK))
     if told.remarks:

@@ -1,6 +1,6 @@
 """Keep the summary on one page by setting its paragraphs closer. No text is cut.
 
-A summary with four variants, tiers and a budget is a few lines longer than a page. It first loses some space between
+A summary with three variants, tiers and a budget is a few lines longer than a page. It first loses some space between
 its lines, and then gets smaller type, down to that of the tables. One that is still too long, through the architect's
 own texts, runs on in the usual type.
 """

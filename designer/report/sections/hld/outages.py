@@ -31,6 +31,7 @@ from designer.report.sections.hld.removed_votes import removed_votes_note
 from designer.report.sections.recovery_cells import judged_loss, judged_outage, recovery_cells
 from designer.report.sections.requirements import errors_note
 from designer.report.sections.story.headlines import as_sentence, failure_headline
+from designer.report.sections.story.told_risks import told_risks
 from designer.report.terms import JUDGEMENT
 
 _LEAST_MINUTES = 0.1
@@ -57,6 +58,7 @@ def outages_chapter(evidence: Evidence) -> Section | None:
     blocks: tuple[Block, ...] = (
         Paragraph(opening),
         _table(assessment, noticed),
+        *_precautions(assessment),
         *removed_votes_note(assessment.design),
         Paragraph(writer_of(assessment.design).failback_after_loss(assessment), label=msg("Failback.")),
     )
@@ -76,6 +78,11 @@ def _further_risks(assessment: Assessment) -> Iterator[Message]:
     for risk in assessment.risks:
         if risk.assumption is None and not _is_in_table(risk.effect, assessment.failure_classes):
             yield sentences(msg("One risk that remains is that {cause}.", cause=risk.cause), risk.consequence)
+
+
+def _precautions(assessment: Assessment) -> Iterator[Paragraph]:
+    if remedies := dict.fromkeys(risk.remedy for risk in told_risks(assessment).risks if not risk.needs_redesign):
+        yield Paragraph(sentences(*remedies), label=msg("Precautions."))
 
 
 def _is_in_table(effect: Effect | None, classes: Sequence[FailureClass]) -> bool:

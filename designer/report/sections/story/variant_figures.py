@@ -23,7 +23,7 @@ from designer.report.terms import JUDGEMENT
 from designer.requirements.equipment_texts import uncounted_cost_text
 from designer.storage.racks import SiteText, is_campus_among_sites, worded_for
 
-_MOST_VARIANTS = 4
+_MOST_VARIANTS = 3
 _MOST_EXTRAS = 3
 _LABEL_TERMS = {
     "Storage Replica": msg("mirroring by Windows"),
