@@ -14,7 +14,7 @@ from designer.assessment.recovery_texts import loss_clause, outage_cell, outage_
 from designer.assessment.target_texts import missed_target_name
 from designer.assessment.targets import TargetCheck, exceeds_rto, tier_text
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n, sentence_of
+from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
 from designer.base.units import percent_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase
@@ -81,9 +81,16 @@ def tier_miss(variant: Assessment) -> Message | None:
     if case is None:
         return None
     tiers = list(dict.fromkeys(check.tier for check in missed if check.case is case))
-    first, *_ = lines_of_tiers(variant.design, WorstCase(variant.singles.in_case(case)), tiers)
+    worst = WorstCase(variant.singles.in_case(case))
+    first, *_ = lines_of_tiers(variant.design, worst, tiers)
     clause = msg("{condition}, {what}", condition=_condition(variant, case), what=first.clause(variant.design))
-    return sentence_of(clause)
+    if first.recovery.means <= Means.MANUAL:
+        return sentence_of(clause)
+
+    # The other tiers that stay down must not seem spared, whether they have a target or not.
+    down = (name for name, own in worst.slowest.by_tier if own.recovery.means > Means.MANUAL or own.left_out)
+    others = tuple(tier_text(name) for name in down if name not in first.tiers)
+    return sentences(sentence_of(clause), msg("It also hits {tiers}.", tiers=others) if others else None)
 
 
 def case_clause(variant: Assessment, case: FailureCase, rivals: Sequence[Assessment] | None = None) -> Message | None:

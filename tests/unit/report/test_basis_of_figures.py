@@ -9,9 +9,9 @@ from designer.analysis.headroom import node_loads
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import targets_label
 from designer.assessment.drawbacks import tier_miss
+from designer.assessment.failure_answers import site_then_node_answer
 from designer.assessment.target_texts import the_targets_text
 from designer.assessment.tier_results import downtime_by_tier
-from designer.comparison.summary import answers
 from designer.comparison.summary.key_rows import OverviewTopic, key_rows, rows_before_downtime
 from designer.model.era import Era
 from designer.model.products import product_named
@@ -91,7 +91,10 @@ def test_the_missed_targets_are_named_with_the_count_of_compare():
 
 
 def test_an_outage_of_all_tiers_is_not_told_of_the_first():
-    assert str(tier_miss(three_tiers_at_one_site())) == "all VMs would be down until a repair"
+    told = str(tier_miss(three_tiers_at_one_site()))
+
+    assert "the 4 ERP and Standard VMs stay off until the repair" in told
+    assert told.endswith("It also hits Test.")
 
 
 def test_a_shared_error_is_shown_for_a_variant_that_also_misses_a_target():
@@ -104,7 +107,9 @@ def test_a_shared_error_is_shown_for_a_variant_that_also_misses_a_target():
 def test_that_all_vms_run_again_holds_for_todays_load(growth):
     design = with_settings(stretched("activecluster"), "requirements", workload_growth_percent=growth)
 
-    assert ("at today's load" in str(answers.site_then_node(Assessment(design)).note)) is bool(growth)
+    assert ("at today's load" in str(site_then_node_answer(design, Assessment(design).site_then_node).note)) is bool(
+        growth
+    )
 
 
 @pytest.mark.slow
@@ -173,6 +178,6 @@ def test_a_lone_node_that_carries_the_replication_is_told_with_what_it_risks(pro
     evidence = evidence_of(build(replace(blueprint, no_votes=("p2",))))
     chapter = text_of(outages_chapter(evidence))
 
-    assert ("whenever S1 is down" in str(told_risks(evidence.chosen.assessment).other_data_losses)) == is_exposed
+    assert ("whenever S1 is down" in str(told_risks(evidence.chosen.assessment).remarks)) == is_exposed
     assert ("whenever S1 is down" in chapter) == is_exposed
-    assert ("lost if the site is destroyed" in chapter) == is_exposed
+    assert ("recent writes, if the site is destroyed" in chapter) == is_exposed
