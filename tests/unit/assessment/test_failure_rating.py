@@ -4,11 +4,11 @@ import pytest
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
+from designer.assessment.failure_answers import failure_answer
 from designer.assessment.failure_rating import rate_failure, rate_verdict
 from designer.assessment.outcome_words import Judgement
 from designer.base.texts import ENGLISH
 from designer.comparison.compare import tabulate
-from designer.comparison.summary.answers import failure_answer
 from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.film.joint.courses import joint_courses
 from designer.film.joint.events import joint_failure

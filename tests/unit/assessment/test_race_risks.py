@@ -1,7 +1,8 @@
 """A risk does not tell one ending of a race for the witness as certain."""
 
 from designer.assessment.assess import assess
-from designer.assets.translations import translator
+from designer.assessment.failure_lines import lines_of_tiers
+from designer.assessment.risk_texts import consequence
 from designer.cli.main import main
 from designer.persistence.files import load
 
@@ -14,8 +15,13 @@ def test_vms_that_stay_off_in_one_ending_are_told_with_that_condition(tmp_path):
     main(["update", path, "-o", path, "--tier", "Test=backup", "--in-tier", "VM-01=Test", "--follow"])
     project = load(path)
 
-    risks = assess(project.designs[0], project).risks
-    texts = {translator("en").render(risk.cause): translator("en").render(risk.consequence) for risk in risks}
-    told = texts["all links between the sites fail"].replace("\u00a0", " ")
+    variant = assess(project.designs[0], project)
+    (risk,) = (risk for risk in variant.risks if str(risk.cause) == "all links between the sites fail")
+    (cut,) = (failure for failure in variant.failure_classes if failure.name == risk.name)
+    (line,) = lines_of_tiers(variant.design, cut.worst, ["Test"])
 
-    assert told.startswith("1 VM that relies on backup stays off. That is the worse case; the result depends on which")
+    assert "stays off" not in str(risk.statement)  # it tells of the protected VMs
+    assert str(consequence(variant.design, line)) == (
+        "The only Test VM stays off until the repair. "
+        "This happens only if the wrong site wins the race for the witness."
+    )

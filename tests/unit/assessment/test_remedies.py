@@ -104,4 +104,4 @@ def test_a_witness_at_the_third_site_is_no_remedy_while_that_site_is_down():
     design = built(plan("snapmirror-active-sync", (2, 2), DISK, MediatorPlace.THIRD))
     failure = next(found for found in failure_classes(design) if str(found.name) == "the third site, then a site")
 
-    assert str(remedy(design, failure).text) == "Rehearse forced quorum."
+    assert str(remedy(design, failure).text) == "Rehearse starting the cluster by hand (forced quorum)."

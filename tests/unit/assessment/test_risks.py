@@ -49,8 +49,8 @@ def test_an_automatic_restart_is_no_risk_but_a_lost_quorum_is():
 
     assert not {"a server", "a site", "two servers"} & set(found)
     assert str(quorum.cause) == "a site is lost while the third site is down"
-    assert str(quorum.consequence).startswith("6 VMs wait for an administrator, about")
-    assert str(quorum.remedy) == "Rehearse forced quorum."
+    assert str(quorum.consequence).startswith("An administrator restarts 6 VMs in about")
+    assert str(quorum.remedy) == "Rehearse starting the cluster by hand (forced quorum)."
 
 
 def test_risks_are_ordered_by_their_expected_harm():
@@ -75,7 +75,7 @@ def test_the_main_risks_never_leave_out_the_loss_of_data(count):
 
     assert len(shown) == count
     assert str(shown[-1].name) == "replication, then a site"
-    assert "Writes since replication stopped are lost." in str(shown[-1].consequence)
+    assert "data written since replication stopped is lost." in str(shown[-1].consequence)
 
 
 @pytest.mark.sweep

@@ -4,8 +4,10 @@ from collections import Counter
 
 from designer.assessment import sequences
 from designer.assessment.effects import evaluated
+from designer.assessment.failure_answers import site_then_node_answer
 from designer.assessment.failure_classes import failure_classes
 from designer.assessment.sequences import failure_then_site_evaluations
+from designer.model.site import Site, SiteRole
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import format_target
 from designer.resilience.evaluation import matrix
@@ -48,3 +50,10 @@ def test_the_classes_of_failures_evaluate_no_event_twice_and_no_what_if(monkeypa
 
     assert set(rows.values()) == {1}
     assert "fabric-shared:site-p" not in rows
+
+
+def test_a_site_and_then_a_node_does_not_apply_while_only_one_site_has_nodes():
+    design = build(Blueprint(2, 0, vms=2))
+    design = design.evolve(sites=(design.sites[0], Site(id="site-s", name="Brno", role=SiteRole.SECONDARY)))
+
+    assert str(site_then_node_answer(design, sequences.site_then_node(design)).text) == "–"

@@ -8,7 +8,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.drawbacks import drawbacks
 from designer.assessment.effects import evaluated
 from designer.assessment.failure_lines import failure_lines
-from designer.assessment.risk_texts import what_happens, who_stays_off
+from designer.assessment.risk_texts import line_explanation, what_happens
 from designer.assessment.target_texts import result_sentence, targets_text
 from designer.assessment.tier_results import tier_results
 from designer.assets.samples import sample
@@ -127,7 +127,7 @@ def test_every_class_of_failures_tells_of_the_vms_that_stay_off_as_planned(stret
     assert len(classes) > 1
     for failure in classes:
         *_, last = lines = failure_lines(stretched, failure.worst)
-        assert "40 VMs stay off as planned" in plain(who_stays_off(stretched, last, lines))
+        assert "40 VMs stay off as planned" in plain(line_explanation(stretched, failure, last, lines))
 
 
 @pytest.mark.slow

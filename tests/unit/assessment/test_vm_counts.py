@@ -4,9 +4,10 @@ import pytest
 
 from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind, evaluated
+from designer.assessment.failure_answers import failure_answer
 from designer.assessment.failure_classes import FailureClass
+from designer.assessment.failure_lines import TierLine
 from designer.assessment.risk_texts import consequence, what_happens
-from designer.comparison.summary.answers import failure_answer
 from designer.engine.run import run
 from designer.model.link import SanProtocol
 from designer.model.switch import NetworkLayout
@@ -39,7 +40,7 @@ def test_without_switches_and_quorum_all_vms_wait_for_a_switch(san):
 
     assert (verdict.outcome, verdict.not_started) == ("O", ())
     assert "8 VMs are down until a switch returns" in str(verdict.reason)
-    assert str(consequence(design, worst(design, BOTH))) == "8 VMs stay off until the repair."
+    assert str(consequence(design, TierLine((), worst(design, BOTH)))) == "8 VMs stay off until the repair."
     assert differences(design, BOTH) == []
     repaired = run(design, script(BOTH, "+switch:switch-p-b@600"))
     assert any("until a switch returns" in str(step.text) for step in repaired.steps)
@@ -49,7 +50,7 @@ def test_without_switches_and_quorum_all_vms_wait_for_a_switch(san):
 def test_vms_on_a_node_that_keeps_the_witness_disk_wait_for_no_administrator():
     design = tight_site(2)
 
-    assert str(consequence(design, worst(design, BOTH))) == (
+    assert str(consequence(design, TierLine((), worst(design, BOTH)))) == (
         "1 VM stays off until the repair. 3 VMs are unreachable. "
         "That is the worse case; the result depends on which side wins the race for the witness."
     )

@@ -10,6 +10,8 @@ from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind, evaluated
 from designer.assessment.outcome_words import Judgement
+from designer.assessment.recovery_texts import outage_cell
+from designer.backup.encryption import encryption_of
 from designer.backup.plan import backup_plan
 from designer.backup.restore import largest_vm_restore
 from designer.comparison.proposal.propose import ProposalScope, propose
@@ -18,11 +20,13 @@ from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.comparison.summary.key_rows import OverviewTopic, rows_before_downtime
 from designer.model.backup import CopyPlace
 from designer.model.project import Project
+from designer.model.project_data.reliability import TypedReliability
 from designer.model.storage.catalogue import NO_REPLICATION
 from designer.persistence.files import save
 from designer.planning.arithmetic.packing import memory_need_mib
 from designer.planning.generate import generate
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.requirements.fit import fit_of
 from designer.resilience.cluster.fault_syntax import parse_target
 from tests.support.commands import in_process
 from tests.support.findings import found
@@ -74,7 +78,7 @@ def test_tiers_are_restored_in_order_from_the_best_surviving_repository(event, h
 def test_without_a_stated_wait_the_time_is_open():
     effect = after(two_tiers(), "array:array-p")
 
-    assert (plain(effect.restore.last.time_text), effect.final_rto_s) == ("hardware delivery + 6.1 h", inf)
+    assert (plain(outage_cell(effect.recovery)), effect.final_rto_s) == ("hardware delivery + 6.1 h", inf)
 
 
 @pytest.mark.parametrize(("rto_s", "remark"), [(7 * DAY, "RTO not proven"), (DAY, "misses the RTO")])
@@ -117,12 +121,12 @@ def test_an_immutable_copy_survives_ransomware():
     design = two_tiers(clean_up_wait_s=DAY)
 
     assert plain(if_this_fails(design)[4].note) == "at least 71 h; 14 days back"  # 24 + 46.3 + 0.5
-    assert Assessment(design).encryption.rpo_s == pytest.approx(DAY + JOB_S + COPY_S, abs=2)
+    assert Assessment(design).attack.recovery.loss_s == pytest.approx(DAY + JOB_S + COPY_S, abs=2)
 
 
 @pytest.mark.parametrize("place", [CopyPlace.OUTSIDE, CopyPlace.NONE])
 def test_an_offline_backup_is_older_by_its_rotation(place):
-    encryption = Assessment(two_tiers(immutable_days=0, offline_days=7, copy_place=place)).encryption
+    encryption = encryption_of(two_tiers(immutable_days=0, offline_days=7, copy_place=place))
 
     assert encryption.rpo_s == pytest.approx(8 * DAY + JOB_S, abs=2)
     assert encryption.days_back == 14
@@ -146,7 +150,7 @@ def test_without_an_rpo_a_slow_copy_does_not_lengthen_the_restore_of_a_lost_site
 @pytest.mark.parametrize("near", [{"offline_days": 7}, {"repository_immutable_days": 14}])
 @pytest.mark.parametrize("immutable_days", [0, 180])
 def test_an_immutable_copy_never_lengthens_the_restore_after_ransomware(copy_mbit, near, immutable_days):
-    encryption = Assessment(two_tiers(copy_mbit=copy_mbit, immutable_days=immutable_days, **near)).encryption
+    encryption = encryption_of(two_tiers(copy_mbit=copy_mbit, immutable_days=immutable_days, **near))
 
     assert encryption.least_s == pytest.approx(10_000_000 / 500 + DECISION_AND_BOOT_S, rel=0.001)
     # At 10 Mbit/s, a day's copy takes three days.
@@ -154,7 +158,7 @@ def test_an_immutable_copy_never_lengthens_the_restore_after_ransomware(copy_mbi
 
 
 def test_beside_offline_media_the_more_recent_backup_is_named():
-    explanation = Assessment(two_tiers(offline_days=7)).encryption.explanation
+    explanation = Assessment(two_tiers(offline_days=7)).attack.explanation
 
     assert "cuts the data loss to 27 h, but takes at least 47 h" in plain(explanation)
 
@@ -260,3 +264,13 @@ def test_a_document_says_that_every_backup_is_lost_only_without_offline_media(of
     design = two_tiers(copy_place=CopyPlace.NONE, offline_days=offline_days)
 
     assert ("every backup" in str(writer_of(design).phrases(design).option)) == is_all_lost
+
+
+@pytest.mark.parametrize("rto_s", [HOUR, 2 * DAY], ids=["both tiers miss", "the last tier misses"])
+def test_the_card_of_a_single_site_states_its_restore_once(rto_s):
+    """With a day's wait, the tiers are back after 34 h and 71 h."""
+    design = accepting(two_tiers(replacement_wait_s=DAY), rto_s)
+
+    card = " ".join(map(plain, fit_of(design, TypedReliability()).lines))
+
+    assert (card.count("restored from backup"), card.count("71 h")) == (1, 1)

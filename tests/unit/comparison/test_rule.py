@@ -85,7 +85,7 @@ def test_fresh_variants_without_a_witness_all_miss_a_target():
     assert plain(found.deciding) == (
         "No variant meets every target, but only 2+1 recovers from every failed component without an administrator."
     )
-    assert plain(found.price[0]) == "If a site is lost, recovery needs an administrator (about 62 min)."
+    assert plain(found.price[0]) == "If a site is lost, an administrator restarts 6 VMs in about 62 min."
     assert found.price_request is None
 
 
@@ -171,7 +171,7 @@ def test_a_witness_without_a_price_is_not_free():
     found = recommended(witnessed, plain_one)
 
     assert (found.design, found.step_up.design) == (plain_one.id, "witnessed")
-    assert plain(found.step_up.brief) == "It fails over automatically when a site is lost."
+    assert "fails over automatically when a site is lost." in plain(found.step_up.text)
     assert found.takeover is None  # a variant has it already
 
 
@@ -246,7 +246,7 @@ def test_the_recommendation_gives_its_neighbours_by_cost_and_what_it_depends_on(
         "two-plus-two",
     ]
     assert plain(found.step_down.text).startswith("It has one server fewer and costs about ")
-    assert plain(found.step_down.brief) == "It misses the target for restart on site."
+    assert ", but misses the target for restart on site." in plain(found.step_down.text)
     assert plain(found.depends_on) == (
         "The design depends on a witness at a third site and P2 having no quorum vote. "
         "1+1 misses only the target for restart on site, which we assumed."
@@ -369,7 +369,7 @@ def test_a_race_that_every_variant_has_is_not_given_up():
 def test_a_manual_failover_that_every_variant_needs_is_accepted_but_not_given_up():
     found = recommended(built(Blueprint(1, 1)), built(Blueprint(2, 1)))
 
-    assert "needs an administrator" in plain(*found.price)
+    assert "an administrator restarts" in plain(*found.price)
     assert found.gives_up == ()
 
 

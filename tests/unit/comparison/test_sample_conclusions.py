@@ -40,7 +40,7 @@ def test_the_compromise_of_the_article_wins_for_its_authors_reasons():
     )
     assert list(map(str, found.gives_up)) == ["If a site is lost, the VMs run with less memory."]
     assert str(found.price[0]).replace("\u00a0", " ") == (
-        "If a site is lost, recovery needs an administrator (about 62 min) and the VMs run with less memory."
+        "If a site is lost, an administrator restarts 6 VMs in about 62 min and the VMs run with less memory."
     )
     assert (found.step_down.design, found.step_up.design) == ("one-plus-one", "two-plus-two")
     assert "misses the target for restart on site" in str(found.step_down.text)

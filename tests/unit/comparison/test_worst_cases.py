@@ -8,11 +8,11 @@ import pytest
 
 from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind, single_effects
+from designer.assessment.failure_answers import failure_answer
 from designer.assessment.outcome_words import Judgement
 from designer.assessment.targets import exceeds_rto
 from designer.base.units import seconds
 from designer.comparison.compare import compare, figures
-from designer.comparison.summary.answers import failure_answer
 from designer.model.policy import FailureCase
 from designer.model.project import Project
 from designer.model.site import SiteRole

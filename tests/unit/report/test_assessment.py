@@ -53,7 +53,7 @@ def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidenc
     (test,) = (test for test in replica.chosen.planned_tests if test.event == "link:link-lan")
 
     assert "If a link or switch fails, data can be lost." in text_of(summary_section(replica, ()))
-    assert "seconds lost (assumed), target missed" in text_of(outages_chapter(replica))
+    assert "seconds (assumed), target missed" in text_of(outages_chapter(replica))
     assert rpo[-2:] == [test.id, "not met"]
     assert cut[3].endswith("target missed")
     assert plain(test.limit).endswith("No write is lost. The design is expected to miss this limit.")

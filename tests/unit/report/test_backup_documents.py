@@ -75,7 +75,7 @@ def test_the_chapter_gives_the_design_in_place_of_general_advice():
     assert "Each repository needs 6,100 GiB, with working space. The bill rounds this up to 6 TiB." in text
     assert "Daily job It takes 7.2 min" in text
     assert "Daily copy It takes 18 min" in text
-    assert "An array is destroyed Office (4 VMs) 51 h 24 h lost" in text
+    assert "An array is destroyed Office (4 VMs) 51 h 24 h" in text
     assert "Ransomware All VMs, from up to 14 days back at least 6.5 h" in text
     assert "not in the bill" not in text
 
@@ -94,12 +94,18 @@ def test_without_a_policy_backup_was_not_designed():
     assert "The backup system itself was not designed: no repository is sized, and no restore is timed." in words(
         backup_chapter(evidence)
     )
-    assert "encrypted" not in words(outages_chapter(evidence))
+    assert "Ransomware" not in words(outages_chapter(evidence))
     assert not any(test.event.startswith("restore") for test in evidence.chosen.planned_tests)
 
 
-@pytest.mark.parametrize(("make", "time"), [(one_site, "54 h"), (two_clusters, "hardware delivery + 3.5 h")])
-def test_every_output_gives_the_same_restore_after_the_loss_of_the_site(make, time):
+@pytest.mark.parametrize(
+    ("make", "in_cell", "in_sentence"),
+    [
+        (one_site, "54 h", "in about 54 h"),
+        (two_clusters, "hardware delivery + 3.5 h", "3.5 h after new hardware arrives"),
+    ],
+)
+def test_every_output_gives_the_same_restore_after_the_loss_of_the_site(make, in_cell, in_sentence):
     evidence = make()
     chosen = evidence.chosen
     failure_tables = (outages_chapter(evidence), recovery_section(chosen), failures_section(chosen))
@@ -108,22 +114,22 @@ def test_every_output_gives_the_same_restore_after_the_loss_of_the_site(make, ti
     runbook = plain(*(note for step in steps for note in step.notes))
 
     for text in (*map(words, (*failure_tables, *others)), runbook):
-        assert time in text
+        assert in_cell in text or in_sentence in text
         assert "24 h" in text
-        assert "outside this design" not in text
+        assert "does not assess" not in text
         assert "until restored" not in text
     assert all("Ransomware" in words(table) for table in failure_tables)
     assert "for a restore, are not assessed" not in runbook
 
 
 def test_the_summary_of_a_single_site_names_the_wait_on_which_it_rests():
-    assert "assumes new hardware within 48 h" in words(summary_section(one_site()))
+    assert "includes 48 h for replacement hardware" in words(summary_section(one_site()))
 
 
 def test_no_restore_is_promised_where_the_backups_are_lost_with_the_site():
     evidence = one_site(copy_place=CopyPlace.NONE, immutable_days=0)
 
-    assert "means a restore" not in words(summary_section(evidence))
+    assert "If the site is lost, 4 VMs are lost with every backup." in words(summary_section(evidence))
     assert "No backup is left for Office (4 VMs)" in words(backup_chapter(evidence))
     assert "Ransomware Nothing is sure to survive" in words(backup_chapter(evidence))
 
@@ -138,7 +144,7 @@ def test_the_slide_of_the_risks_has_a_line_on_ransomware_in_place_of_the_general
     line = plain(slide.parts[0].paragraphs[-1].text)
 
     assert "at least 6.5 h" in line
-    assert "Replication is not a backup" not in line
+    assert "Replication is not a backup" not in plain(line, *slide.notes)
 
 
 def test_every_architecture_times_a_restore_from_each_repository():

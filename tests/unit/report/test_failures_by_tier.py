@@ -48,7 +48,11 @@ def test_a_backup_tier_that_loses_its_only_copy_has_its_own_row_in_every_table()
     low = rows_by_failure(recovery_section(evidence.chosen))["Array P"]
     sheet = rows_by_failure(failure_list(evidence.chosen))["Array P"]
 
-    assert high[-1][1:] == ["40 VMs stay off as planned.", "until restored", "last backup"]
+    assert high[-1][1:] == [
+        "40 VMs stay off as planned. Recovery is from backup.",
+        "until restored",
+        "since the last backup",
+    ]
     assert low[-1][1:] == ["until restored", "since the last backup", "Restore from backup"]
     assert sheet[-1][1:4] == ["until restored", "", "since the last backup"]
     assert min(len(high), len(low), len(sheet)) > 1
@@ -61,7 +65,7 @@ def test_with_a_policy_every_table_gives_that_tier_the_same_restore():
     *_, outage, loss = rows_by_failure(outages_chapter(evidence))["an array"][-1]
 
     assert int(outage.removesuffix(" h")) > 72
-    assert int(loss.removesuffix(" h lost")) >= 24
+    assert int(loss.removesuffix(" h")) >= 24
     assert rows_by_failure(recovery_section(evidence.chosen))["Array P"][-1][1:3] == [outage, loss]
     assert rows_by_failure(failure_list(evidence.chosen))["Array P"][-1][1:4] == [outage, "", loss]
 
@@ -70,8 +74,9 @@ def test_a_backup_tier_keeps_its_data_if_only_its_servers_fail():
     design = sample_project("stretch-or-replicate").design("three-plus-three")
     events = ("nodes:site-p", "site:site-p", "site:site-s")
     effects = (evaluated(design, parse_target(event, design)) for event in events)
+    recoveries = [failure_lines(design, WorstCase((effect,)))[-1].recovery for effect in effects]
 
-    assert [failure_lines(design, WorstCase((effect,)))[-1].is_restored for effect in effects] == [False, True, False]
+    assert [recovery.needs_backup for recovery in recoveries] == [False, True, False]
 
 
 @pytest.mark.parametrize("has_tiers", [True, False])

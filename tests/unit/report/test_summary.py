@@ -12,6 +12,7 @@ from designer.model.policy import Costs, EnablerProduct
 from designer.model.project import Project
 from designer.model.project_data.authoring import Outline, Paper, Template
 from designer.model.project_data.register import DocumentDetails, DocumentStatus
+from designer.model.requirements import Tier
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
@@ -21,9 +22,14 @@ from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.registers import registers_section
+from designer.report.sections.story.need import need_text
 from designer.report.sections.summary import summary_section
 from tests.support.designs import changed_all, with_settings
+from tests.support.restores import with_policy
 from tests.support.shipped import gathered, sample_project
+from tests.support.storage_findings import on
+from tests.support.tiers import STANDARD, TEST, tiered
+from tests.support.unstretched import replicated
 
 SMALL = build(Blueprint(2, 1, vms=2))
 
@@ -53,8 +59,8 @@ def test_the_article_starts_with_why_then_its_price_and_then_the_cure():
     text = text_of(summary)
 
     assert variants[0] == ["2+1", "100 %", "manual, 62 min", "Met, 1 error"]
-    assert text.index("We recommend 2+1") < text.index("least costly") < text.index("needs an administrator")
-    assert "The primary site is lost." in text
+    assert text.index("We recommend 2+1") < text.index("least costly") < text.index("an administrator restarts")
+    assert "If the primary site is lost, an administrator restarts" in text
     assert "not included: Add a witness at a third site, and give both sites equal votes." in text
     assert {row[0]: row[-1] for row in variants}["1+1"] == "Missed: restart on site"
     assert "the primary site is lost while replication is down" in text.lower()
@@ -69,7 +75,7 @@ def test_every_loss_of_data_in_the_failure_table_is_in_the_summary_in_normal_pri
     lossy = [failure.name for failure in assessment.failure_classes if failure.worst.rpo_s]
     causes = {risk.name: str(risk.cause) for risk in assessment.risks}
 
-    assert [row[0] for table in tables(outages_chapter(evidence)) for row in table if row[3] != "kept"] == list(
+    assert [row[0] for table in tables(outages_chapter(evidence)) for row in table if row[3] != "none"] == list(
         map(str, lossy)
     )
     assert len(lossy) > 1
@@ -220,3 +226,28 @@ def test_a_part_of_the_total_never_stands_above_percentages():
 
     assert variants[0][1] == "100 %"
     assert variants[1][1].endswith("% more")
+
+
+def test_tiers_without_targets_of_their_own_need_what_the_design_does():
+    design = tiered(build(Blueprint(2, 2, vms=6)), (Tier(name="Gold"), slice(2)), (Tier(name="Silver"), slice(2, 6)))
+
+    assert plain(need_text(design)) == (
+        "All 6 virtual machines (VMs) must restart automatically if a site is lost. No recovery time has been agreed."
+    )
+
+
+def test_the_architects_opening_gets_no_addition_about_the_backup_tier():
+    design = with_policy(tiered(replicated(2, 1, vms=2), (STANDARD, slice(1)), (TEST, slice(1, 2))))
+    opening = "The warehouse must keep shipping."
+
+    summary = summary_section(of(design, document=DocumentDetails(summary=opening)))
+
+    assert plain(summary.blocks[0].text) == opening
+    assert text_of(summary).count("Test VM") == 1
+
+
+def test_s2d_is_explained_where_a_label_has_it():
+    summary = text_of(summary_section(of(on("s2d-stretch").evolve(label="2+2 S2D"))))
+
+    assert "“S2D” means storage on the servers' own drives (Storage Spaces Direct)" in summary
+    assert "S2D" not in text_of(summary_section(of(SMALL)))

@@ -9,8 +9,9 @@ from designer.report.content import Cell, texts_in
 from designer.report.evidence import gather
 from designer.report.office.worksheets import worksheets
 from designer.report.sections.registers import registers_section
+from designer.report.sections.story.need import need_text
 from designer.report.sections.summary import summary_section
-from designer.report.sections.tier_texts import tier_members, tiered_need
+from designer.report.sections.tier_texts import tier_members
 from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated
 
@@ -42,15 +43,17 @@ def test_one_table_judges_the_tiers():
 def test_the_summary_asks_only_for_what_must_survive():
     text = words(summary_section(evidence()))
 
-    assert "4 of 6 VMs must recover: ERP within 15 min without data loss and Standard within 4 h with at" in text
-    assert "2 VMs (Test) rely on backup, which is outside this design." in text
+    assert "The ERP tier, with 1 of the 6 virtual machines (VMs), must run again within 15 min if a site is" in text
+    assert "No data may be lost." in text
+    assert "The 2 Test VMs must be restored from a backup" in text
+    assert "This design does not assess that backup." in text
     assert "all vms" not in text.lower()
 
 
-def test_the_summary_says_that_vms_without_a_target_have_no_time_limit():
+def test_the_summary_does_not_extend_the_limits_of_a_tier_to_the_other_vms():
     design = tiered(replicated(2, 1, vms=6), (ERP, slice(5, 6)))
 
-    assert str(tiered_need(design)).endswith("without data loss and other VMs with no time limit.")
+    assert str(need_text(design)).startswith("The ERP tier, with 1 of the 6 virtual machines (VMs), must")
 
 
 def test_the_lists_of_vms_give_the_tier_and_its_priority():

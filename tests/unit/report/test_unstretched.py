@@ -99,7 +99,7 @@ def test_the_summary_opens_with_what_is_built_and_the_manual_failover():
     opening = chapter("3+2", Profile.HLD, Chapter.SUMMARY).partition("Variant")[0]
 
     assert "3 servers at the primary site and 2 on standby, with Hyper-V Replica" in opening
-    assert "Failover to the standby is manual" in opening
+    assert "If the primary site is lost, an administrator restarts 4 VMs" in opening
     # 30 min to decide, 4 × 10 s to fail over, 1 min to boot and 5 min for the addresses
     assert "37 min" in opening
     assert re.search(r"up to 5(\.\d)? min of data", opening)
@@ -205,7 +205,8 @@ def test_the_summary_of_the_sample_says_that_failover_is_manual():
     evidence = gathered("stretch-or-replicate")
     text = rendered(texts_of(assemble(evidence, Profile.HLD, "")))
 
-    assert "Failover to the standby is manual: it takes about 49" in text
+    assert re.search(r"If the primary site is lost, an administrator restarts the \d+ ERP VMs", text)
+    assert re.search(r"Standard VMs(, the outage is| in about) 49", text)
     assert "manual, 49 min, 7.4 min of data lost" in text.replace("\u00a0", " ")
 
 

@@ -7,6 +7,7 @@ from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 
 from designer.assessment.assess import assess
+from designer.assessment.effects import FailureKind
 from designer.assessment.outcome_words import Judgement
 from designer.base.texts import ENGLISH
 from designer.comparison.summary.key_rows import OverviewTopic, key_rows
@@ -23,7 +24,7 @@ from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.story.headlines import failure_headline
-from designer.report.sections.story.variant_figures import site_loss_cell
+from designer.report.sections.story.variant_figures import outcome_cell
 from designer.report.sections.summary import summary_section
 from designer.report.slides.compose import build_deck
 from designer.report.slides.deck import SlideTable, SlideTextBox, SlideTopic
@@ -117,7 +118,16 @@ def test_each_title_opens_its_chapter_of_the_document(name):
     for topic, chapter in chapters.items():
         opening = next(block for block in sections[chapter].blocks if isinstance(block, Paragraph))
         assert plain(opening.text).startswith(plain(slides_of(name)[topic].headline) + "."), topic
-    assert slides_of(name)[SlideTopic.RISKS].headline in map(ENGLISH.render, texts_in((sections[Chapter.SUMMARY],)))
+
+
+@pytest.mark.parametrize("name", SAMPLES)
+def test_the_summary_tells_every_risk_of_the_slide(name):
+    (risks,) = slides_of(name)[SlideTopic.RISKS].parts
+    summary = " ".join(map(plain, texts_in((summary_section(gathered(name)),))))
+
+    assert risks.paragraphs
+    for paragraph in risks.paragraphs:
+        assert plain(paragraph.text).lower() in summary.lower()
 
 
 def test_the_sample_has_the_eight_slides_with_its_stated_targets():
@@ -126,7 +136,7 @@ def test_the_sample_has_the_eight_slides_with_its_stated_targets():
     assert list(slides) == list(SlideTopic)
     assert slides[SlideTopic.NEED].headline == "10 VMs must survive the loss of a site"
     assert body(slides[SlideTopic.NEED]).startswith("15 min to restart automatically No data may be lost 20 % growth")
-    assert slides[SlideTopic.FAILURE].headline.startswith("If Praha is lost, all VMs run again after")
+    assert slides[SlideTopic.FAILURE].headline.startswith("If Praha is lost, all VMs run again automatically after")
 
 
 def test_an_estimate_is_never_an_amount_on_a_slide():
@@ -150,7 +160,7 @@ def test_one_variant_at_one_site_has_neither_options_nor_a_migration():
     slides = slides_for(build(Blueprint(3, 0, vms=2)))
 
     assert set(SlideTopic) - set(slides) == {SlideTopic.OPTIONS, SlideTopic.MIGRATION}
-    assert slides[SlideTopic.FAILURE].headline.startswith("If a server fails, all VMs run again after")
+    assert slides[SlideTopic.FAILURE].headline.startswith("If a server fails, all VMs run again automatically after")
 
 
 def test_a_design_without_vms_has_only_its_diagram_and_asks_for_nothing():
@@ -186,9 +196,13 @@ def test_the_site_whose_loss_leaves_vms_off_is_the_one_that_is_told():
 
 def test_a_manual_failover_is_called_manual():
     """docs/model/timings.md by hand: two decisions of 30 min, and two minutes to restart."""
-    headline = plain(failure_headline(gathered("article").chosen.assessment))
+    chosen = gathered("article").chosen
+    headline = plain(failure_headline(chosen.assessment))
 
-    assert headline == "If the primary site is lost, an administrator restarts all VMs in 62 min"
+    assert (
+        headline
+        == f"If the primary site is lost, an administrator restarts {len(chosen.design.vms)} VMs in about 62 min"
+    )
 
 
 def test_a_manual_failover_that_the_client_accepts_has_the_same_colour_as_in_compare():
@@ -196,7 +210,7 @@ def test_a_manual_failover_that_the_client_accepts_has_the_same_colour_as_in_com
     in_compare = next(row for row in key_rows(compared("article")) if row.topic is OverviewTopic.SITE).answers[place]
 
     assert in_compare.tone is Judgement.DOUBTFUL
-    assert site_loss_cell(gathered("article").chosen.assessment).tone is Tone.CAUTION
+    assert outcome_cell(gathered("article").chosen.assessment, FailureKind.SITE).tone is Tone.CAUTION
 
 
 @pytest.mark.slow
