@@ -8,14 +8,13 @@ import pypdfium2
 import pytest
 
 from designer.assets.translations import translator
-from designer.base.units import US_PER_S
+from designer.base.units import US_PER_S, duration_text
 from designer.cli.main import main
 from designer.comparison.compare import figures
 from designer.model.era import Era, facts
 from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.report.terms import outage_text
 from designer.resilience.evaluation.matrix import matrix
 from designer.storage.arbitration import is_active_active
 from tests.support.clusters import real_cluster, uneven
@@ -134,7 +133,7 @@ def test_the_rto_of_a_site_is_the_same_in_every_output(era, volumes, geocluster)
 
     assert criteria["rto-site-s"][design.id] == rto_s
     assert (simulated["outcome"], simulated["blackout_s"]) == ("recovered", rto_s)
-    shown = re.escape(" ".join(translator("en").render(outage_text(round(rto_s * US_PER_S))).split()))
+    shown = re.escape(" ".join(translator("en").render(duration_text(round(rto_s * US_PER_S))).split()))
     assert re.search(rf"site failure \(worst case\) \| {shown}", " ".join(runbook.split()))
     printed = " ".join(" ".join(pages).split())
     assert re.search(rf"A site \d VMs restart at the other site\. {shown}", printed)

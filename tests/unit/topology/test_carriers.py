@@ -8,8 +8,8 @@ from designer.analysis.figures.replication_link import link_loads
 from designer.analysis.finding import Severity
 from designer.assessment.assess import assess
 from designer.assessment.effects import FailureKind, single_effects
+from designer.assessment.failure_answers import failure_answer
 from designer.assets.reliability import reliability
-from designer.comparison.summary.answers import failure_answer
 from designer.engine.run import run
 from designer.model.array import PairState
 from designer.model.link import SanProtocol

@@ -4,8 +4,8 @@ import pytest
 
 from designer.analysis.availability.assess import Study, assess_downtime
 from designer.assessment.effects import FailureKind, single_effects
+from designer.assessment.failure_answers import failure_answer
 from designer.assets.reliability import reliability
-from designer.comparison.summary.answers import failure_answer
 from designer.engine.kernel.timeline import RunOutcome
 from designer.model.era import Era
 from designer.model.switch import NetworkLayout
