@@ -7,6 +7,8 @@ from designer.base.texts import Message, msg, msg_in
 from designer.model.architecture import Architecture
 from designer.model.design import Design
 from designer.model.site import Site, SiteRole
+from designer.model.workload import VirtualMachine
+from designer.replica.sizing import production_vms
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.misfit_texts import LACKS
 from designer.resilience.evaluation.summary import Verdict, changes_site
@@ -47,6 +49,10 @@ class FailureWords:
     only_link = msg_in("what fails", "the link between the sites")
     mechanisms = _MECHANISMS
     data_of_stranded_vms = msg("restore from backup")
+
+    def production_vms(self, design: Design) -> tuple[VirtualMachine, ...]:
+        """Return the VMs that the design is for, without those that only serve a standby site."""
+        return design.vms
 
     def count_of_all(self, _count: Message) -> Message | None:
         """Return what a cell says of the number of VMs where all fare alike. The note on data needs the room."""
@@ -92,6 +98,9 @@ class _TwoClusters(FailureWords):
         Cause.STALE_COPY: msg("The VMs are failed over to replicas that have fallen behind."),
         Cause.MANUAL_FAILOVER: msg("The VMs are failed over to the standby site."),
     }
+
+    def production_vms(self, design: Design) -> tuple[VirtualMachine, ...]:
+        return production_vms(design)
 
     def exposure(self, protection_notes: Iterable[Message | None]) -> Message | None:
         return next(filter(None, protection_notes), None)

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from math import inf
 
 from designer.assessment.assess import Assessment
+from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_lines import TierLine, lines_of_tiers
@@ -15,7 +16,6 @@ from designer.base.record import evolve
 from designer.base.texts import Message, msg, sentence_of, sentences
 from designer.model.design import Design
 from designer.model.tiers import ranked_tiers
-from designer.replica.sizing import production_vms
 from designer.resilience.cluster.fault_syntax import parse_target
 
 
@@ -62,7 +62,7 @@ def telling_failure(variant: Assessment) -> Effect | None:
 
 def failure_clause(design: Design, effect: Effect) -> Message:
     """Say what one failure does to the VMs that the design covers, or to the others if it covers none."""
-    covers_none = len(effect.left_out) == len(production_vms(design) if design.replica else design.vms)
+    covers_none = len(effect.left_out) == len(failure_words_of(design).production_vms(design))
     return TierLine((), WorstCase((effect,)), is_left_out=covers_none).clause(design)
 
 

@@ -13,7 +13,6 @@ from designer.drawing.views.view import View
 from designer.model.design import Design
 from designer.model.link import Network
 from designer.model.products import products_of
-from designer.model.workload import VirtualMachine
 from designer.replica.clusters import local_pools
 from designer.report.by_kind import texts_for
 from designer.report.citations import citations
@@ -90,10 +89,6 @@ class ArchitectureWriter(ABC):
     @abstractmethod
     def headline(self, design: Design) -> Message:
         """Describe the design in one clause, for a slide's title and the opening of the architecture."""
-
-    def production_vms(self, design: Design) -> tuple[VirtualMachine, ...]:
-        """Return the VMs that the design is for, without those that only serve a standby site."""
-        return design.vms
 
     def other_data_losses(self, causes: Sequence[Message]) -> Message:
         """Summary: name the ways to lose data that its risks leave out."""

@@ -9,7 +9,6 @@ from designer.base.texts import Message, msg, msg_n, sentences, site_text
 from designer.base.units import exact_duration_text, rate_text
 from designer.model.design import Design
 from designer.model.site import SiteRole
-from designer.model.workload import VirtualMachine
 from designer.replica.clusters import clusters_of, each_cluster, is_single_host
 from designer.replica.sizing import production_vms, replica_load
 from designer.report.clusters import by_cluster, real_clusters, servers_text, with_replicas
@@ -71,9 +70,6 @@ class TwoClustersWriter(ArchitectureWriter):
 
     def introduction(self, assessment: Assessment) -> Message:
         return _protection(assessment.design)
-
-    def production_vms(self, design: Design) -> tuple[VirtualMachine, ...]:
-        return production_vms(design)
 
     def other_data_losses(self, causes: Sequence[Message]) -> Message:
         del causes  # any loss of the primary site loses some

@@ -5,6 +5,7 @@ figures from the assessment, as Compare does. It is None where the design has no
 """
 
 from designer.assessment.assess import Assessment
+from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
@@ -34,13 +35,13 @@ def needed_case(design: Design) -> FailureCase:
 
 
 def _count_for_site_loss(design: Design) -> int:
-    vms = writer_of(design).production_vms(design)
+    vms = failure_words_of(design).production_vms(design)
     return sum(tier_targets(design, tier_of(design, vm), FailureCase.SITE) is not None for vm in vms)
 
 
 def need_headline(design: Design) -> Message | None:
     """Say how many VMs must survive the gravest failure for which the client has a target."""
-    vms = writer_of(design).production_vms(design)
+    vms = failure_words_of(design).production_vms(design)
     if not vms:
         return None
     count = _count_for_site_loss(design)

@@ -1,19 +1,19 @@
 """What the client needs, in a director's words: the targets of the most important tier, for its gravest failure."""
 
+from designer.assessment.by_architecture import failure_words_of
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
 from designer.base.units import US_PER_S, exact_duration_text
 from designer.help.role_texts import has_only_vms, role_counts
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.tiers import TierGroup, ranked_tiers, tier_groups, tier_targets
-from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.headlines import needed_case
 from designer.runbook.steps import is_plain_host
 from designer.storage.racks import SiteText
 
 
 def need_text(design: Design) -> Message:
-    vms = writer_of(design).production_vms(design)
+    vms = failure_words_of(design).production_vms(design)
     case = needed_case(design)
     groups = {group.name: group for group in tier_groups(design)} or {"": TierGroup(None, vms)}
     required = {name: tier_targets(design, group.tier, case) for name, group in groups.items()}

@@ -12,6 +12,7 @@ from collections.abc import Sequence
 from math import ceil, fsum
 
 from designer.analysis.figures.replication_link import link_loads, rack_loads
+from designer.assessment.by_architecture import failure_words_of
 from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -22,7 +23,6 @@ from designer.model.tiers import tier_groups
 from designer.model.workload import StartPriority, VirtualMachine
 from designer.model.write_load import write_load
 from designer.replica.sizing import replica_load, replicated_vms
-from designer.report.sections.by_architecture.lookup import writer_of
 from designer.storage.copies import has_second_copy
 from designer.topology.carriers import management_network, mbit_on
 
@@ -166,7 +166,7 @@ def _groups(design: Design, moves: dict[str, VmMove]) -> list[tuple[Message, Seq
 def _vm_moves(design: Design) -> dict[str, VmMove]:
     """Return the moves by VM id. A VM's disks are divided evenly among its volumes."""
     # A clustered role that is no VM has no disks to copy.
-    vms = [vm for vm in writer_of(design).production_vms(design) if vm.is_vm]
+    vms = [vm for vm in failure_words_of(design).production_vms(design) if vm.is_vm]
     disks_gib = write_load(design).disks_gib
     with_replica = {vm.id for vm in replicated_vms(design)}
     copied = [lun for lun in design.luns if has_second_copy(design, lun)]
