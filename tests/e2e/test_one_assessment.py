@@ -8,6 +8,8 @@ import docx
 import pypdfium2
 import pytest
 
+from designer.assessment.effects import FailureKind
+from designer.assessment.risks import Risk
 from designer.assessment.targets import TargetCheck
 from designer.base.texts import ENGLISH
 from designer.cli.main import main
@@ -26,6 +28,14 @@ def squeezed(text: object) -> str:
 
 def capitalised(text: object) -> str:
     return squeezed(text)[:1].upper() + squeezed(text)[1:]
+
+
+def as_in_summary(risk: Risk) -> str:
+    """A lost site is told with the recommendation, in one sentence. Other risks have their cause as a label."""
+    consequence = squeezed(risk.consequence) + squeezed(risk.advice)
+    if risk.kind is FailureKind.SITE:
+        return f"If{squeezed(risk.cause)},{consequence[0].lower()}{consequence[1:]}"
+    return f"{capitalised(risk.cause)}.{consequence}"
 
 
 def compliance_row(check: TargetCheck) -> str:
@@ -63,7 +73,7 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
     in_json = [[squeezed(row["text"][id_]) + squeezed(row["note"][id_]) for id_ in ids] for row in shown_rows]
     assert in_json == in_compare
     greatest = next(risk for risk in assessment.risks if not risk.is_repetition)  # the summary always has room for it
-    expected = [capitalised(greatest.cause) + "." + squeezed(greatest.consequence) + squeezed(greatest.advice)]
+    expected = [as_in_summary(greatest)]
     expected += [compliance_row(check) for check in assessment.targets if check.target is not None]
     if len(ids) > 1:
         expected += ["".join(cells) for cells in in_json]

@@ -155,7 +155,11 @@ def test_generating_drops_copies_and_brings_them_back(product):
 
 def test_the_card_names_the_tier_that_loses_data():
     # 300 s × (1 + 358 ÷ 400 Mbit/s) = 569 s.
-    assert card(tiered(plain(HYPER_V_REPLICA), (ERP, slice(4))))[1].startswith("Large enough, but ERP would lose 9.")
+    _, text = card(tiered(plain(HYPER_V_REPLICA), (ERP, slice(4))))
+
+    assert text.startswith("Large enough, but misses a target.")
+    assert "the 4 ERP VMs" in text
+    assert text.endswith("up to 9.5 min of data is lost.")
 
 
 def sizes(design):
