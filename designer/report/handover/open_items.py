@@ -37,7 +37,7 @@ class OpenItem:
 
 def open_items(subject: DocumentSubject, today: str = "") -> tuple[OpenItem, ...]:
     """Stale values come first, then errors. Waivers count on the document's date, or else ``today``."""
-    return tuple(_items(subject, today))
+    return tuple(dict.fromkeys(_items(subject, today)))  # equal parts, such as two routes, give equal items
 
 
 def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:

@@ -12,6 +12,7 @@ from unittest.mock import Mock
 import pytest
 
 from designer.base.errors import DesignerError
+from designer.costs.parts import parts_of
 from designer.costs.price_rows import price_rows
 from designer.model.design import Design
 from designer.model.prices import ListedPrice, Price, PriceList
@@ -33,6 +34,7 @@ from tests.support.client_facts import RESIZE, edited, unnamed
 from tests.support.commands import in_process
 from tests.support.designs import changed_all
 from tests.support.prices import enter
+from tests.support.switched import switched
 
 SEPARATE = (
     *(("report", "--profile", name, "-o", f"{name}.{kind}") for name in ("hld", "lld") for kind in ("pdf", "docx")),
@@ -197,3 +199,14 @@ def test_outdated_sizes_are_open_items():
 
     assert texts(limited)[0] == outdated
     assert outdated not in texts(edited(limited, RESIZE))
+
+
+def test_two_equal_routes_whose_price_is_lost_are_one_open_item():
+    design = switched()
+    route = next(part for part in parts_of(design) if "link-lan" in part.subjects)
+    quoted = enter(project_of(design), route.kind, 0.0, 9000.0)
+    slower = quoted.with_design(changed_all(design, "network_links", rate_mbit=2000))
+
+    items = open_items(subject.find_subject(slower, with_comparison=False))
+
+    assert sum("Inter-site network link" in str(item.text) for item in items) == 1
