@@ -14,6 +14,7 @@ from designer.costs.parts import (
     FABRIC,
     MEDIATOR,
     OTHER,
+    OWN_DISKS,
     REPOSITORY,
     WITNESS_LINK,
     BomItem,
@@ -42,6 +43,7 @@ GROUP_NAMES = {
 _OTHER_NAMES = {
     FABRIC: msg("storage fabrics"),
     MEDIATOR: msg("mediator"),
+    OWN_DISKS: msg("local disks"),
     "witness": msg("witness"),
     WITNESS_LINK: msg("links to the witness"),
     REPOSITORY: msg("backup repositories"),
@@ -137,7 +139,7 @@ def billed_costs(design: Design, prices: PriceList) -> CostFigure | None:
     missing = [cost.part for cost in estimated if not cost.price.is_entered]
     half_priced = [cost for cost in estimated if cost.price.is_entered]
     excluded = [part for part in parts_of(design) if is_outside_bill(part, prices)] if prices.outside_bill else []
-    priced_groups = {item.part.group for item in priced}
+    priced_groups = {part_name(item.part) for item in priced}
     return CostFigure(
         currency,
         years,
@@ -217,22 +219,25 @@ def excluded_text(figure: CostFigure | None) -> Message | None:
     return msg("Not priced, and not in the total: {parts}.", parts=figure.excluded)
 
 
-def _omitted(design: Design, unpriced: Sequence[BomItem], priced_groups: set[PartGroup]) -> Iterator[Message | str]:
+def part_name(part: BomItem) -> Message:
+    """Name the parts of this sort, such as "servers" or "local disks"."""
+    return _OTHER_NAMES.get(product_word(part.kind), GROUP_NAMES[part.group])
+
+
+def _omitted(design: Design, unpriced: Sequence[BomItem], priced_groups: set[Message]) -> Iterator[Message | str]:
     """Name a whole group if nothing in it has a price, and otherwise its first few parts without one."""
-    for group, parts in group_by(unpriced, lambda part: part.group).items():
-        if group in {PartGroup.OTHER, PartGroup.BACKUP}:
-            yield from dict.fromkeys(_OTHER_NAMES[product_word(part.kind)] for part in parts)
-        elif group in priced_groups:
+    for name, parts in group_by(unpriced, part_name).items():
+        if name in priced_groups and name not in _OTHER_NAMES.values():
             yield from abbreviated_list(_names(design, [subject for part in parts for subject in part.subjects]))
         else:
-            yield GROUP_NAMES[group]
+            yield name
 
 
 def _empty_cells(half_priced: Sequence[PartCost]) -> list[Message]:
     """Name what is missing of the parts that have only one of their two cells typed."""
     names = []
     for cost in half_priced:
-        parts = _OTHER_NAMES.get(product_word(cost.part.kind), GROUP_NAMES[cost.part.group])
+        parts = part_name(cost.part)
         if cost.is_estimated(PriceColumn.YEARLY):
             names.append(msg("{parts} (yearly cost)", parts=parts))
         else:
@@ -245,6 +250,8 @@ def _names(design: Design, subjects: Sequence[str]) -> tuple[str, ...]:
 
 
 def _lines(priced: Sequence[PartCost]) -> Iterator[CostLine]:
-    for group, name in GROUP_NAMES.items():
+    for group, group_name in GROUP_NAMES.items():
         if members := [item for item in priced if item.part.group is group]:
+            has_local_disks = any(product_word(item.part.kind) == OWN_DISKS for item in members)
+            name = msg_in("cost category", "storage") if has_local_disks else group_name
             yield CostLine(name, sum(item.amount for item in members), sum(item.yearly for item in members))

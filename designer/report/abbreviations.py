@@ -1,4 +1,4 @@
-"""Explain RTO and RPO where the body of a document first uses them. Which chapter that is depends on the design."""
+"""Explain abbreviations where the body of a document first uses them. Which chapter that is depends on the design."""
 
 import re
 from collections.abc import Mapping
@@ -8,35 +8,35 @@ from designer.base.texts import Translator, msg
 from designer.report.chapter import Chapter
 from designer.report.content import Block, Paragraph, Prose, Section, texts_in
 
-_ABBREVIATION = re.compile(r"\bR[TP]O\b")
-_EXPLANATION = Paragraph(
-    msg(
+_EXPLANATIONS = {
+    r"\bR[TP]O\b": msg(
         "The recovery time objective (RTO) is the longest acceptable outage. The recovery point objective (RPO) is "
         "the longest period whose data may be lost."
-    )
-)
+    ),
+    r"\bS2D\b": msg("S2D stands for Storage Spaces Direct, which builds shared storage from the servers' own drives."),
+}
 
 
-def with_rto_and_rpo_explained(
+def with_abbreviations_explained(
     chapters: Mapping[str, tuple[Block, ...]], translator: Translator
 ) -> dict[str, tuple[Block, ...]]:
-    """Add the explanation to the first chapter that needs it. The summary has no room for it."""
-    for key, blocks in chapters.items():
-        for place, section in enumerate(blocks):
-            if key != Chapter.SUMMARY and isinstance(section, Section) and _uses_them(section.blocks, translator):
-                explained = (*blocks[:place], _explained(section, translator), *blocks[place + 1 :])
-                return {**chapters, key: explained}
-    return dict(chapters)
+    """Add each explanation to the first chapter that needs it. The summary has no room for them."""
+    explained = dict(chapters)
+    for pattern in _EXPLANATIONS:
+        for key, blocks in explained.items():
+            if key != Chapter.SUMMARY and (longer := _explained(blocks, pattern, translator)):
+                explained[key] = longer
+                break
+    return explained
 
 
-def _explained(section: Section, translator: Translator) -> Section:
-    """The explanation follows a paragraph that uses the terms, and precedes a table or a list."""
-    blocks = section.blocks
-    place = next(place for place, block in enumerate(blocks) if _uses_them((block,), translator))
-    if isinstance(blocks[place], Paragraph | Prose):
-        place += 1
-    return replace(section, blocks=(*blocks[:place], _EXPLANATION, *blocks[place:]))
-
-
-def _uses_them(blocks: tuple[Block, ...], translator: Translator) -> bool:
-    return any(_ABBREVIATION.search(translator.render(text)) for text in texts_in(blocks))
+def _explained(blocks: tuple[Block, ...], pattern: str, translator: Translator) -> tuple[Block, ...] | None:
+    """The explanation follows a paragraph that uses the term, and precedes a table or a list. None if none uses it."""
+    for place, block in enumerate(blocks):
+        if isinstance(block, Section):
+            if inner := _explained(block.blocks, pattern, translator):
+                return (*blocks[:place], replace(block, blocks=inner), *blocks[place + 1 :])
+        elif any(re.search(pattern, translator.render(text)) for text in texts_in((block,))):
+            end = place + 1 if isinstance(block, Paragraph | Prose) else place
+            return (*blocks[:end], Paragraph(_EXPLANATIONS[pattern]), *blocks[end:])
+    return None

@@ -14,7 +14,7 @@ from designer.drawing.views.view import View
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.persistence.codec import encode
-from designer.report.abbreviations import with_rto_and_rpo_explained
+from designer.report.abbreviations import with_abbreviations_explained
 from designer.report.appendices import LONG_ROWS, with_appendices
 from designer.report.authored import authored_chapter
 from designer.report.chapter import Chapter
@@ -54,7 +54,7 @@ from designer.report.sections.runbook import runbook_section
 from designer.report.sections.storage_details import storage_chapter
 from designer.report.sections.summary import summary_blocks
 from designer.report.sections.variants import target_section
-from designer.report.sections.views import view_figure
+from designer.report.sections.views import view_figures
 from designer.report.whole_figures import with_whole_figures
 
 PROGRAM = f"Geocluster Designer {__version__}"
@@ -144,7 +144,7 @@ def _body(
         if progress is not None:
             progress(len(chapters) / len(keys))
     if profile is Profile.HLD:
-        chapters = with_rto_and_rpo_explained(chapters, translator)
+        chapters = with_abbreviations_explained(chapters, translator)
     if Chapter.GLOSSARY in wanted:  # built last, from the text of all other chapters
         others = tuple(chain.from_iterable(chapters.values()))
         glossary = glossary_section(map(translator.render, texts_in(others)), evidence.chosen.design)
@@ -229,9 +229,7 @@ def _criteria(evidence: Evidence) -> Block | None:
 
 
 def _networks(evidence: Evidence) -> Block | None:
-    design = evidence.chosen.design
-    view = (view_figure(evidence, View.NETWORK),) if design.switches else ()
-    return networks.networks_section(design, view)
+    return networks.networks_section(evidence.chosen.design, view_figures(evidence, View.NETWORK))
 
 
 _TEST_PLANS: dict[Profile, Callable[[AnalysedDesign], Block | None]] = {

@@ -446,6 +446,15 @@ def walk(blocks: tuple[Block, ...]) -> Iterator[Block]:
             yield from walk(block.blocks)
 
 
+def sections_with_levels(blocks: tuple[Block, ...], level: int = 1) -> Iterator[tuple[Section, int]]:
+    for block in blocks:
+        if isinstance(block, Section):
+            yield block, level
+            yield from sections_with_levels(block.blocks, level + 1)
+        elif isinstance(block, Landscape):
+            yield from sections_with_levels(block.blocks, level)
+
+
 def texts_of(document: Document) -> Iterator[Text]:
     """Yield the document's texts in reading order, except those inside diagrams."""
     cover = document.cover

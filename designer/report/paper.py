@@ -8,6 +8,8 @@ from designer.model.project_data.authoring import Paper
 A4_WIDTH, A4_HEIGHT = 595.276, 841.89
 LETTER_WIDTH, LETTER_HEIGHT = 612.0, 792.0
 IMAGE_SHARE = 0.7
+MOST_REDUCED = 0.7
+STORY_TEXT_WIDTH = 176.0
 
 
 @record

@@ -10,7 +10,7 @@ from designer.analysis.lookups import ordered_gib
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import MIB_PER_GIB, duration_text, gib_text, memory_text, microseconds
-from designer.costs.bill import GROUP_NAMES
+from designer.costs.bill import part_name
 from designer.costs.lost_prices import LostPrice, lost_prices
 from designer.model.design import Design
 from designer.model.drives import drive_size_text
@@ -110,5 +110,5 @@ def _circuit_rates(design: Design) -> dict[str, Message]:
 def lost_prices_text(lost: Sequence[LostPrice]) -> Message | None:
     if not lost:
         return None
-    groups = tuple(dict.fromkeys(GROUP_NAMES[price.part.group] for price in lost))
+    groups = tuple(dict.fromkeys(part_name(price.part) for price in lost))
     return msg("The quotation no longer applies to the changed {parts}.", parts=groups)

@@ -110,9 +110,7 @@ def _among_equals(first: Assessment, rivals: Sequence[Assessment]) -> tuple[Over
     if not all(difference.withstands_any_estimate for difference in differences):
         return OverviewTopic.COST, msg("{claim}, by the quotations and our estimates.", claim=sentence)
     if any(difference.estimated_kinds for difference in differences):
-        firm = msg(
-            "{claim}, even if all servers, or all arrays, cost a third more or less than we estimate.", claim=sentence
-        )
+        firm = msg("{claim}, even if our estimate for any one kind of part is a third off.", claim=sentence)
         return OverviewTopic.COST, firm
     return OverviewTopic.COST, msg("{title}.", title=sentence)
 

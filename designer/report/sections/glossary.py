@@ -55,6 +55,7 @@ _TERMS = (
     ),
     _Term("RPO", msg("recovery point objective: the maximum acceptable data loss, expressed as time")),
     _Term("RTO", msg("recovery time objective: the longest acceptable outage")),
+    _Term("S2D", msg("Storage Spaces Direct: shared storage on the nodes' own drives")),
     _Term("Storage Replica", msg("the Windows feature with which servers replicate volumes to other servers")),
     _Term("Storage Spaces Direct", msg("the Windows feature that builds shared storage from the nodes' own drives")),
     _Term("VM", msg("virtual machine")),

@@ -2,15 +2,14 @@
 
 from designer.drawing.views.view import View
 from designer.report.chapter import Chapter, heading_in
-from designer.report.content import Block, Section
+from designer.report.content import Section
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.lld.san import san_sections
-from designer.report.sections.views import view_figure
+from designer.report.sections.views import view_figures
 
 
 def storage_chapter(evidence: Evidence) -> Section:
     design = evidence.chosen.design
-    view: tuple[Block, ...] = (view_figure(evidence, View.STORAGE),) if design.luns and design.nodes else ()
-    blocks = writer_of(design).storage_details(evidence.chosen, view)
+    blocks = writer_of(design).storage_details(evidence.chosen, view_figures(evidence, View.STORAGE))
     return Section(heading_in(design, Chapter.STORAGE), (*blocks, *san_sections(design)))

@@ -12,14 +12,17 @@ from designer.report.sections.variants import caption_of, overview_figure
 _CAPTION_ROOM, _OVERVIEW_HEIGHT = 50.0, 400.0
 
 
-def view_figure(evidence: Evidence, view: View) -> Block:
-    """Fit the view into the text column, in a form that is legible there."""
-    chosen = evidence.chosen
+def view_figures(evidence: Evidence, view: View) -> tuple[Block, ...]:
+    """Fit the view into the text column, in a form that is legible there. An empty view gives no figure."""
+    design = evidence.chosen.design
+    shown = {View.OVERVIEW: design.nodes, View.NETWORK: design.switches, View.STORAGE: design.nodes and design.luns}
+    if not shown[view]:
+        return ()
     if view is View.OVERVIEW:
-        return overview_figure(chosen, caption_of(chosen.design), _OVERVIEW_HEIGHT, legend=True)
+        return (overview_figure(evidence.chosen, caption_of(design), _OVERVIEW_HEIGHT, legend=True),)
     options = PictureOptions(least_text=LARGEST_TEXT)
-    scene = compose_view(chosen.design, view, evidence.ruler, evidence.translator, options=options)
-    largest = writer_of(chosen.design).largest_view_scale
+    scene = compose_view(design, view, evidence.ruler, evidence.translator, options=options)
+    largest = writer_of(design).largest_view_scale
     scale = min(largest, fitting_scale(scene.bounds, PORTRAIT.room_width, PORTRAIT.room_height - _CAPTION_ROOM))
-    caption = writer_of(chosen.design).view_captions[view]
-    return Figure(scene, caption, caption, scale)
+    caption = writer_of(design).view_captions[view]
+    return (Figure(scene, caption, caption, scale),)

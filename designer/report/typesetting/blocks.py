@@ -38,7 +38,9 @@ from designer.report.content import (
     Table,
     TableOfContents,
     Text,
+    sections_with_levels,
 )
+from designer.report.paper import STORY_TEXT_WIDTH
 from designer.report.typesetting.brand import Brand
 from designer.report.typesetting.commands import checklist_flowable, commands_flowable
 from designer.report.typesetting.floats import Floating
@@ -74,7 +76,6 @@ from designer.report.typesetting.tables import (
 )
 from designer.report.typesetting.text import Typesetter
 
-_STORY_TEXT_WIDTH = 176.0
 _STORY_CAPTION, _FRAME_PADDING = 32.0, 15.0
 _LAST_POINTS_TOGETHER = 2
 _AFTER_LIST = 7.0
@@ -190,12 +191,12 @@ class BlockSetter:
         return [*groups[:-1], Kept(groups[-1:])]
 
     def _table(self, table: Table) -> list[Flowable]:
-        if not table.caption:
-            return table_flowables(table, None, self._setter, self._sheet.room_width)
-        self._tables += 1
-        number = msg("Table {number}", number=self._tables)
-        caption = self._caption(number, table.caption, TABLE_CAPTION, f"table-{self._tables}")
-        return table_flowables(table, caption, self._setter, self._sheet.room_width)
+        caption = None
+        if table.caption:
+            self._tables += 1
+            number = msg("Table {number}", number=self._tables)
+            caption = self._caption(number, table.caption, TABLE_CAPTION, f"table-{self._tables}")
+        return table_flowables(table, caption, self._setter, self._sheet.room_width, height=self._sheet.room_height)
 
     def _figure(self, figure: Figure) -> Flowable:
         sheet = self._sheet
@@ -220,7 +221,7 @@ class BlockSetter:
             loose = 0 if storyboard.whole else len(rows) - 1
             return [*rows[:loose], Kept([*rows[loose:], self._figure_caption(storyboard.caption)])]
         room = (sheet.room_height - _STORY_CAPTION) / 2 - _FRAME_PADDING
-        scale = min((sheet.room_width - _STORY_TEXT_WIDTH) / widest, room / highest, 1.0)
+        scale = min((sheet.room_width - STORY_TEXT_WIDTH) / widest, room / highest, 1.0)
         frames = [story_frame(frame, self._setter, scale=scale, width=sheet.room_width) for frame in storyboard.frames]
         return [keep_with_next(self._figure_caption(storyboard.caption), frames[0]), *frames[1:]]
 
@@ -252,7 +253,7 @@ class BlockSetter:
                 level=level - 1,
                 setter=setter,
             )
-            for number, (section, level) in enumerate(_leveled(self._document.blocks, 1), start=1)
+            for number, (section, level) in enumerate(sections_with_levels(self._document.blocks), start=1)
             if section.number and level <= levels
         ]
 
@@ -267,15 +268,3 @@ def _points(items: list[ListItem], first: int, *, numbered: bool) -> Flowable:
         bulletFontSize=BULLET.fontSize,
         bulletColor=BULLET.bulletColor,
     )
-
-
-def _leveled(blocks: tuple[Block, ...], level: int) -> "list[tuple[Section, int]]":
-    """Return every section with its level, in reading order."""
-    sections: list[tuple[Section, int]] = []
-    for block in blocks:
-        if isinstance(block, Section):
-            sections.append((block, level))
-            sections += _leveled(block.blocks, level + 1)
-        elif isinstance(block, Landscape):
-            sections += _leveled(block.blocks, level)
-    return sections

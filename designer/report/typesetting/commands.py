@@ -1,12 +1,13 @@
 """Flowables for command listings and checklists."""
 
 from reportlab.lib.colors import Color
-from reportlab.platypus import Flowable, TableStyle
+from reportlab.platypus import Flowable
 from reportlab.platypus import Table as PdfTable
 
 from designer.drawing.graphics.ink import PRINT, Face, Role
 from designer.report.content import Checklist, Commands
-from designer.report.typesetting.styles import BULLET, TABLE_SIZE, colour
+from designer.report.typesetting.flowables import styled
+from designer.report.typesetting.styles import BULLET, colour
 from designer.report.typesetting.text import Typesetter
 from designer.report.typesetting.typography import without_missing
 from designer.runbook.writers.line_breaks import wrap_command
@@ -38,22 +39,18 @@ def commands_flowable(block: Commands, setter: Typesetter, width: float, *, is_p
         spaceBefore=2,
         spaceAfter=3,
     )
-    made.setStyle(
-        TableStyle(
-            [
-                ("FONT", (0, 0), (-1, -1), Face.MONO.value, size),
-                ("TEXTCOLOR", (0, 0), (-1, -1), colour(Role.TEXT)),
-                ("BACKGROUND", (0, 0), (-1, -1), _BACKGROUND),
-                ("LINEBEFORE", (0, 0), (0, -1), 1.5, colour(Role.LINE), "butt"),
-                ("LEFTPADDING", (0, 0), (-1, -1), _SIDE),
-                ("RIGHTPADDING", (0, 0), (-1, -1), 0),
-                ("TOPPADDING", (0, 0), (-1, -1), 0),
-                ("BOTTOMPADDING", (0, 0), (-1, -1), 1.2),
-                ("BOTTOMPADDING", (0, -1), (-1, -1), 1.2 + _PADDING),
-            ]
-        )
+    return styled(
+        made,
+        ("FONT", (0, 0), (-1, -1), Face.MONO.value, size),
+        ("TEXTCOLOR", (0, 0), (-1, -1), colour(Role.TEXT)),
+        ("BACKGROUND", (0, 0), (-1, -1), _BACKGROUND),
+        ("LINEBEFORE", (0, 0), (0, -1), 1.5, colour(Role.LINE), "butt"),
+        ("LEFTPADDING", (0, 0), (-1, -1), _SIDE),
+        ("RIGHTPADDING", (0, 0), (-1, -1), 0),
+        ("TOPPADDING", (0, 0), (-1, -1), 0),
+        ("BOTTOMPADDING", (0, 0), (-1, -1), 1.2),
+        ("BOTTOMPADDING", (0, -1), (-1, -1), 1.2 + _PADDING),
     )
-    return made
 
 
 def _broken(text: str, columns: int) -> list[str]:
@@ -70,20 +67,15 @@ def checklist_flowable(block: Checklist, setter: Typesetter, width: float) -> Fl
         spaceAfter=2,
         splitInRow=1,
     )
-    made.setStyle(
-        TableStyle(
-            [
-                ("FONT", (0, 0), (-1, -1), Face.REGULAR.value, TABLE_SIZE),
-                ("VALIGN", (0, 0), (-1, -1), "TOP"),
-                ("LEFTPADDING", (0, 0), (-1, -1), 0),
-                ("RIGHTPADDING", (0, 0), (-1, -1), 0),
-                ("TOPPADDING", (0, 0), (-1, -1), 0),
-                ("TOPPADDING", (0, 0), (0, -1), 3),
-                ("BOTTOMPADDING", (0, 0), (-1, -1), 1.5),
-            ]
-        )
+    return styled(
+        made,
+        ("VALIGN", (0, 0), (-1, -1), "TOP"),
+        ("LEFTPADDING", (0, 0), (-1, -1), 0),
+        ("RIGHTPADDING", (0, 0), (-1, -1), 0),
+        ("TOPPADDING", (0, 0), (-1, -1), 0),
+        ("TOPPADDING", (0, 0), (0, -1), 3),
+        ("BOTTOMPADDING", (0, 0), (-1, -1), 1.5),
     )
-    return made
 
 
 class _Box(Flowable):  # type: ignore[misc]  # reportlab has no types

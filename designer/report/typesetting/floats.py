@@ -10,8 +10,8 @@ from reportlab.platypus import CondPageBreak, Flowable, FrameBreak, NextPageTemp
 from designer.report.typesetting.flowables import Anchored, Kept, Picture, parts_in, stacked_height
 from designer.report.typesetting.frames import TextFrame
 
-_SMALL_GAP, _LARGE_GAP = 0.2, 0.45
-"""Shares of a page. A small gap is left empty, and only a large one is filled from the next chapter."""
+_SMALL_GAP = 0.2
+"""The share of a page that is left empty rather than filled."""
 
 
 class Floating(Kept):
@@ -40,7 +40,7 @@ class Floats:
             is_new_page = page != self._waiting_since_page
             if is_new_page and queue[0] is self._last_offered:
                 self._put_off = queue[0]
-            if is_new_page or not _may_overtake(queue, self._waiting, area):
+            if is_new_page or not _may_overtake(queue, self._waiting):
                 queue.insert(0, self._waiting)
                 self._waiting = None
 
@@ -98,10 +98,10 @@ def _should_first_wait(queue: list[Flowable], area: TextFrame) -> bool:
     if stacked_height(first.parts, area.sheet) <= area.room_left:
         return False
     is_gap_worth_filling = area.room_left > _SMALL_GAP * area.sheet.room_height
-    return is_gap_worth_filling and _may_overtake(queue[1:], first, area)
+    return is_gap_worth_filling and _may_overtake(queue[1:], first)
 
 
-def _may_overtake(queue: list[Flowable], waiting: Floating, area: TextFrame) -> bool:
+def _may_overtake(queue: list[Flowable], waiting: Floating) -> bool:
     """Whether the first flowable of the queue may be placed before the one that waits."""
     # ReportLab stops at an empty queue, so the waiting one must be back before the last flowable is taken.
     if len(queue) < 2:
@@ -110,7 +110,7 @@ def _may_overtake(queue: list[Flowable], waiting: Floating, area: TextFrame) -> 
         return False
     if isinstance(waiting, FloatingTable):
         return _may_overtake_table(queue[0])
-    return _may_overtake_figure(queue, area)
+    return _may_overtake_figure(queue)
 
 
 def _may_overtake_table(following: Flowable) -> bool:
@@ -121,16 +121,13 @@ def _may_overtake_table(following: Flowable) -> bool:
     return all(_is_figure_caption(anchor) for anchor in anchors)
 
 
-def _may_overtake_figure(queue: list[Flowable], area: TextFrame) -> bool:
+def _may_overtake_figure(queue: list[Flowable]) -> bool:
+    """A figure stays in its chapter, and before the next figure."""
     if isinstance(queue[0], Floating):
         return False
     following = queue[1] if isinstance(queue[0], CondPageBreak) else queue[0]
     parts = parts_in(following)
-    if any(_is_figure_caption(part) for part in parts):
-        return False  # the figures stay in the order of their numbers
-    if _is_chapter_heading(parts[0]):
-        return area.room_left >= _LARGE_GAP * area.sheet.room_height
-    return True
+    return not _is_chapter_heading(parts[0]) and not any(map(_is_figure_caption, parts))
 
 
 def _is_figure_caption(flowable: Flowable) -> bool:

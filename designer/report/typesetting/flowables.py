@@ -18,7 +18,7 @@ from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.scene import Scene
 from designer.report.content import Callout, StoryFrame, Tone
 from designer.report.images import Bitmap
-from designer.report.paper import SMALLEST_TEXT, Sheet
+from designer.report.paper import MOST_REDUCED, SMALLEST_TEXT, Sheet
 from designer.report.typesetting.marks import draw_marks
 from designer.report.typesetting.styles import (
     CALLOUT_TEXT,
@@ -38,7 +38,6 @@ _BARS = {Tone.BAD: Role.FAILED, Tone.CAUTION: Role.REPLICATION, Tone.GOOD: Role.
 _FRAME_GAP, _COLUMN_GAP = 18.0, 22.0
 _DOT_STEP, _DOT_SIZE = 4.0, 0.7
 _ROUND_CAP = 1
-_MOST_REDUCED = 0.7
 _TIGHTEST_CONTENTS = 0.84
 """The tightest acceptable line spacing of the table of contents, as a factor."""
 
@@ -180,9 +179,7 @@ def fitted_contents(lines: Sequence[ContentsLine], sheet: Sheet, *, taken: float
         if ends[half - 1] <= room:
             made = PdfTable([[lines[:half], "", lines[half:]]], colWidths=[width, _COLUMN_GAP, width])
             flush = [(f"{side}PADDING", (0, 0), (-1, -1), 0) for side in ("LEFT", "RIGHT", "TOP", "BOTTOM")]
-            font = ("FONT", (0, 0), (-1, -1), Face.REGULAR.value, TABLE_SIZE)
-            made.setStyle(TableStyle([font, ("VALIGN", (0, 0), (-1, -1), "TOP"), *flush]))
-            return [made]
+            return [styled(made, ("VALIGN", (0, 0), (-1, -1), "TOP"), *flush)]
     tighten_contents(lines, sheet, taken=taken)
     return list(lines)
 
@@ -216,7 +213,7 @@ class Picture(Flowable):  # type: ignore[misc]  # reportlab has no types
             return True
         scale = self._full_scale - (height + 1) / self._scene.bounds.height
         sizes = (text.size * transform.a for text, transform in texts_of(self._scene.marks))
-        if scale < _MOST_REDUCED * self._full_scale or any(size * scale < SMALLEST_TEXT for size in sizes):
+        if scale < MOST_REDUCED * self._full_scale or any(size * scale < SMALLEST_TEXT for size in sizes):
             return False
         self._scale = scale
         return True
@@ -260,25 +257,26 @@ class BitmapPicture(Flowable):  # type: ignore[misc]  # reportlab has no types
         self.canv.addLiteral("EMC")
 
 
+def styled(table: PdfTable, *commands: tuple[object, ...]) -> Flowable:
+    """Apply ReportLab's style commands, and replace its default font, which is not embedded."""
+    table.setStyle(TableStyle([("FONT", (0, 0), (-1, -1), Face.REGULAR.value, TABLE_SIZE), *commands]))
+    return table
+
+
 def callout(block: Callout, setter: Typesetter, width: float) -> Flowable:
     """A tinted box with a bar at its left."""
     content = [setter.paragraph(block.title, CALLOUT_TITLE), setter.paragraph(block.text, CALLOUT_TEXT)]
     made = PdfTable([[content]], colWidths=[width], hAlign="LEFT", spaceBefore=6, spaceAfter=12, splitInRow=1)
     tint = GROUNDS.get(block.tone, Role.SECONDARY_TINT if block.tone is Tone.GOOD else Role.PRIMARY_TINT)
-    made.setStyle(
-        TableStyle(
-            [
-                ("FONT", (0, 0), (-1, -1), Face.REGULAR.value, TABLE_SIZE),
-                ("BACKGROUND", (0, 0), (-1, -1), colour(tint)),
-                ("LINEBEFORE", (0, 0), (0, -1), 3, colour(_BARS.get(block.tone, Role.PRIMARY)), "butt"),
-                ("LEFTPADDING", (0, 0), (-1, -1), 14),
-                ("RIGHTPADDING", (0, 0), (-1, -1), 12),
-                ("TOPPADDING", (0, 0), (-1, -1), 9),
-                ("BOTTOMPADDING", (0, 0), (-1, -1), 10),
-            ]
-        )
+    return styled(
+        made,
+        ("BACKGROUND", (0, 0), (-1, -1), colour(tint)),
+        ("LINEBEFORE", (0, 0), (0, -1), 3, colour(_BARS.get(block.tone, Role.PRIMARY)), "butt"),
+        ("LEFTPADDING", (0, 0), (-1, -1), 14),
+        ("RIGHTPADDING", (0, 0), (-1, -1), 12),
+        ("TOPPADDING", (0, 0), (-1, -1), 9),
+        ("BOTTOMPADDING", (0, 0), (-1, -1), 10),
     )
-    return made
 
 
 class StoryPicture(PdfTable):  # type: ignore[misc]  # reportlab has no types
@@ -292,20 +290,15 @@ def story_frame(frame: StoryFrame, setter: Typesetter, *, scale: float, width: f
     words = _frame_words(frame, setter)
     left = box.width * scale
     made = StoryPicture([[picture, "", words]], colWidths=[left, _FRAME_GAP, width - left - _FRAME_GAP], hAlign="LEFT")
-    made.setStyle(
-        TableStyle(
-            [
-                ("FONT", (0, 0), (-1, -1), Face.REGULAR.value, TABLE_SIZE),
-                ("VALIGN", (0, 0), (-1, -1), "TOP"),
-                ("LEFTPADDING", (0, 0), (-1, -1), 0),
-                ("RIGHTPADDING", (0, 0), (-1, -1), 0),
-                ("TOPPADDING", (0, 0), (-1, -1), 6),
-                ("BOTTOMPADDING", (0, 0), (-1, -1), 8),
-                ("LINEABOVE", (0, 0), (-1, 0), 0.5, colour(Role.LINE)),
-            ]
-        )
+    return styled(
+        made,
+        ("VALIGN", (0, 0), (-1, -1), "TOP"),
+        ("LEFTPADDING", (0, 0), (-1, -1), 0),
+        ("RIGHTPADDING", (0, 0), (-1, -1), 0),
+        ("TOPPADDING", (0, 0), (-1, -1), 6),
+        ("BOTTOMPADDING", (0, 0), (-1, -1), 8),
+        ("LINEABOVE", (0, 0), (-1, 0), 0.5, colour(Role.LINE)),
     )
-    return made
 
 
 def story_row(frames: Sequence[StoryFrame], setter: Typesetter, *, scale: float, pitch: float) -> Flowable:
@@ -316,17 +309,12 @@ def story_row(frames: Sequence[StoryFrame], setter: Typesetter, *, scale: float,
         for frame, width in zip(frames, widths, strict=True)
     ]
     made = PdfTable([cells], colWidths=[pitch] * len(cells), hAlign="LEFT", spaceBefore=6)
-    made.setStyle(
-        TableStyle(
-            [
-                ("FONT", (0, 0), (-1, -1), Face.REGULAR.value, TABLE_SIZE),
-                ("VALIGN", (0, 0), (-1, -1), "TOP"),
-                ("LEFTPADDING", (0, 0), (-1, -1), 0),
-                ("RIGHTPADDING", (0, 0), (-1, -1), pitch - max(widths)),
-            ]
-        )
+    return styled(
+        made,
+        ("VALIGN", (0, 0), (-1, -1), "TOP"),
+        ("LEFTPADDING", (0, 0), (-1, -1), 0),
+        ("RIGHTPADDING", (0, 0), (-1, -1), pitch - max(widths)),
     )
-    return made
 
 
 def _frame_words(frame: StoryFrame, setter: Typesetter) -> list[Flowable]:

@@ -8,7 +8,7 @@ So a heading is grouped with a short paragraph, but asks only for some room abov
 from reportlab.platypus import CondPageBreak, Flowable, NextPageTemplate
 from reportlab.platypus import PageBreak as PdfPageBreak
 
-from designer.report.content import Figure, Paragraph, Section, Storyboard, TableOfContents
+from designer.report.content import Block, Callout, Figure, Paragraph, Section, Storyboard, TableOfContents
 from designer.report.paper import Sheet
 from designer.report.typesetting.flowables import Kept, keep_with_next, parts_in, stacked_height
 from designer.report.typesetting.styles import HEADINGS
@@ -24,7 +24,6 @@ _ROOM_FROM_HEADING = {1: 150.0, 2: 110.0, 3: 65.0}
 _TALLEST_UNBROKEN_SECTION = {1: 340.0, 2: 340.0, 3: 110.0}
 _FEW_FLOWABLES = 6
 """A section of so few parts may be shorter than the room that its heading asks for."""
-_SHORT_OPENING = 300.0
 
 
 def section_flowables(
@@ -57,6 +56,14 @@ def without_double_breaks(flowables: list[Flowable]) -> list[Flowable]:
     return merged
 
 
+def count_before_figure(blocks: tuple[Block, ...]) -> int:
+    """Count the opening paragraphs and callouts, if a figure follows them."""
+    for count, block in enumerate(blocks):
+        if not isinstance(block, Paragraph | Callout):
+            return count if isinstance(block, Figure) else 0
+    return 0
+
+
 def _as_one_group(flowables: list[Flowable]) -> Kept:
     parts: list[Flowable] = []
     for flowable in flowables:
@@ -84,15 +91,15 @@ def _keep_introduction(body: list[Flowable], sheet: Sheet) -> list[Flowable]:
 
 
 def _keep_opening_figure(section: Section, body: list[Flowable], sheet: Sheet) -> list[Flowable]:
-    """Keep the paragraphs that open a section with the figure after them, if they are short together."""
-    paragraph_count = next((at for at, block in enumerate(section.blocks) if not isinstance(block, Paragraph)), 0)
-    if paragraph_count == 0 or not isinstance(section.blocks[paragraph_count], Figure):
+    """Keep the paragraphs that open a section with the figure after them, if one page holds them."""
+    paragraph_count = count_before_figure(section.blocks)
+    if paragraph_count == 0:
         return body
     paragraphs = body[:paragraph_count]
     figure, *rest = body[paragraph_count:]
-    if stacked_height([*paragraphs, figure], sheet) > _SHORT_OPENING:
+    if stacked_height([*paragraphs, figure], sheet) > sheet.room_height - HEADING_HEIGHT[1]:
         return body
-    return [Kept([*paragraphs, *figure.parts]), *rest]
+    return [_as_one_group([*paragraphs, figure]), *rest]
 
 
 def _keep_heading(

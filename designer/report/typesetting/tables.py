@@ -4,15 +4,16 @@ from collections.abc import Sequence
 from math import fsum
 
 from reportlab.lib.styles import ParagraphStyle
-from reportlab.platypus import CondPageBreak, Flowable, TableStyle
+from reportlab.platypus import CondPageBreak, Flowable
 from reportlab.platypus import Table as PdfTable
 
 from designer.base.record import record
 from designer.drawing.graphics.ink import Face, Role
 from designer.report.content import Align, Cell, Column, Facts, FigureOrigin, GroupRow, KeyFigures, Table, Text
 from designer.report.origins import ASSUMED
+from designer.report.paper import PORTRAIT
 from designer.report.typesetting.floats import FloatingTable
-from designer.report.typesetting.flowables import Kept
+from designer.report.typesetting.flowables import Kept, styled
 from designer.report.typesetting.grid import (
     HAIRLINE,
     ROW_PADDING,
@@ -37,35 +38,37 @@ from designer.report.typesetting.styles import (
 )
 from designer.report.typesetting.text import Typesetter
 
-_SHORT_TABLE, WHOLE_TABLE = 170.0, 520.0
+SHORT_TABLE = 170.0
 ROOM_FOR_START = 110.0
 _CAPTION_ROOM = 36.0
 _LAST_TOGETHER = 2
 """The minimum number of rows on a table's last page."""
 _WIDE_WORD = 120.0
 _MOST_OF_ROOM = 0.6
-_HEAD_IN_TWO_LINES = 0.62
+HEAD_IN_TWO_LINES = 0.62
 _MARK_BESIDE_FIGURE = 12
 _AFTER_FIGURES = 7.0
 _BEFORE_TABLE, _AFTER_TABLE = 6.0, 16.0
-_FACT_NAME_WIDTH = 130.0
+FACT_NAME_WIDTH = 130.0
 _ABOVE_GROUP = 6.0
 
 
-def table_flowables(table: Table, caption: Flowable | None, setter: Typesetter, width: float) -> list[Flowable]:
-    """Return the caption, if any, and the table with its notes; a short table stays on one page."""
+def table_flowables(
+    table: Table, caption: Flowable | None, setter: Typesetter, width: float, *, height: float = PORTRAIT.room_height
+) -> list[Flowable]:
+    """Return the caption, if any, and the table with its notes; ``width`` and ``height`` are a page's text area."""
     made = _table(table, setter, width)
     if caption is None:
         made.spaceBefore = _BEFORE_TABLE
     above = [] if caption is None else [caption]
-    if table.whole and made.height <= WHOLE_TABLE:
+    if table.whole and made.height + _CAPTION_ROOM <= height:
         return [FloatingTable([*above, made])]
     return placed_whole_if_short(made, *above)
 
 
 def placed_whole_if_short(grid: Grid, *above: Flowable) -> list[Flowable]:
     """Keep a short table on one page, and begin a long one only where a few rows fit."""
-    if grid.height <= _SHORT_TABLE:
+    if grid.height <= SHORT_TABLE:
         return [Kept([*above, grid])]
     room = max(ROOM_FOR_START, grid.start_height + _CAPTION_ROOM * len(above))
     return [CondPageBreak(room), *above, grid]
@@ -74,7 +77,7 @@ def placed_whole_if_short(grid: Grid, *above: Flowable) -> list[Flowable]:
 def facts_flowable(facts: Facts, setter: Typesetter, width: float) -> Grid:
     """Names and values in two columns with hairlines between."""
     names = [setter.width(setter.plain(name), FACT_NAME.fontSize, Face.REGULAR) for name, _ in facts.items]
-    first = min(max([_FACT_NAME_WIDTH, *(name + 2 * CELL_PADDING + 8 for name in names)]), width * 0.45)
+    first = min(max([FACT_NAME_WIDTH, *(name + 2 * CELL_PADDING + 8 for name in names)]), width * 0.45)
     count = len(facts.items)
     rows = [
         GridRow(
@@ -100,22 +103,17 @@ def key_figures_flowable(figures: KeyFigures, setter: Typesetter, width: float) 
     share = width / len(figures.items)
     made = PdfTable([values, labels], colWidths=[share] * len(values), hAlign="LEFT", spaceBefore=9, spaceAfter=12)
     rules = [("LINEBEFORE", (column, 0), (column, -1), 0.6, colour(Role.LINE)) for column in range(1, len(values))]
-    made.setStyle(
-        TableStyle(
-            [
-                ("FONT", (0, 0), (-1, -1), Face.REGULAR.value, TABLE_SIZE),  # the default font is not embedded
-                ("RIGHTPADDING", (0, 0), (-1, -1), CELL_PADDING),
-                ("VALIGN", (0, 0), (-1, 0), "BOTTOM"),
-                ("VALIGN", (0, 1), (-1, 1), "TOP"),
-                ("LEFTPADDING", (0, 0), (-1, -1), 12),
-                ("LEFTPADDING", (0, 0), (0, -1), 0),
-                ("TOPPADDING", (0, 0), (-1, -1), 1),
-                ("BOTTOMPADDING", (0, 0), (-1, -1), 2),
-                *rules,
-            ]
-        )
+    return styled(
+        made,
+        ("RIGHTPADDING", (0, 0), (-1, -1), CELL_PADDING),
+        ("VALIGN", (0, 0), (-1, 0), "BOTTOM"),
+        ("VALIGN", (0, 1), (-1, 1), "TOP"),
+        ("LEFTPADDING", (0, 0), (-1, -1), 12),
+        ("LEFTPADDING", (0, 0), (0, -1), 0),
+        ("TOPPADDING", (0, 0), (-1, -1), 1),
+        ("BOTTOMPADDING", (0, 0), (-1, -1), 2),
+        *rules,
     )
-    return made
 
 
 def column_widths(
@@ -244,8 +242,7 @@ def _has_mark(table: Table, at: int) -> bool:
     """Whether a value in this right-aligned column has the assumption mark, so the others must leave space."""
     if table.columns[at].align is not Align.RIGHT:
         return False
-    cells = (_as_cell(row[at]) for row in table.rows if isinstance(row, tuple))
-    return any(cell.origin is FigureOrigin.ASSUMED for cell in cells)
+    return any(_is_assumed(row[at]) for row in table.rows if isinstance(row, tuple))
 
 
 def _cell(cell: Cell, column: Column, setter: Typesetter, *, hang: bool) -> Flowable:
@@ -265,11 +262,7 @@ def _head(column: Column, setter: Typesetter, *, hang: bool) -> Flowable:
 
 def _hanging(style: ParagraphStyle, setter: Typesetter) -> ParagraphStyle:
     """Indent the style on the right by the width of the assumption mark."""
-    return _indented(style, setter.width(ASSUMED, TABLE_SIZE, Face.REGULAR))
-
-
-def _indented(style: ParagraphStyle, room: float) -> ParagraphStyle:
-    return style.clone(f"{style.name}-hanging", rightIndent=room)
+    return style.clone(f"{style.name}-hanging", rightIndent=setter.width(ASSUMED, TABLE_SIZE, Face.REGULAR))
 
 
 def _is_assumed(cell: Cell | Text) -> bool:
@@ -289,10 +282,7 @@ def _style_of(cell: Cell, align: Align) -> ParagraphStyle:
 
 
 def _fact_value(value: Cell | Text, setter: Typesetter) -> Flowable:
-    if isinstance(value, Cell):
-        mark = ASSUMED if value.origin is FigureOrigin.ASSUMED else ""
-        return setter.paragraph(value.text, FACT_VALUE, mark=mark)
-    return setter.paragraph(value, FACT_VALUE)
+    return setter.paragraph(_as_cell(value).text, FACT_VALUE, mark=ASSUMED if _is_assumed(value) else "")
 
 
 def _measured(table: Table, setter: Typesetter) -> list[list[tuple[float, float]]]:
@@ -301,7 +291,7 @@ def _measured(table: Table, setter: Typesetter) -> list[list[tuple[float, float]
     for at, column in enumerate(table.columns):
         hangs = _has_mark(table, at)
         word, whole = _extent(column.title, head_style(column.align), setter, ASSUMED if hangs else "")
-        texts = [(max(word, whole * _HEAD_IN_TWO_LINES), whole)]
+        texts = [(max(word, whole * HEAD_IN_TWO_LINES), whole)]
         for row in table.rows:
             if isinstance(row, tuple):
                 cell = _as_cell(row[at])

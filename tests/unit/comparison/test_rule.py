@@ -133,7 +133,7 @@ def test_without_prices_ten_more_servers_do_not_pay_for_fewer_licences():
 
     assert plain(found.deciding) == (
         "Of those compared, 2+2 is the least costly variant that meets every target, "
-        "even if all servers, or all arrays, cost a third more or less than we estimate."
+        "even if our estimate for any one kind of part is a third off."
     )
     assert plain(found.runner_up.text).startswith("It has 10 servers more and costs about ")
     assert "by our estimate" in plain(found.runner_up.text)

@@ -2,7 +2,7 @@
 
 from designer.base.texts import ENGLISH
 from designer.comparison.sweep import evaluate_shape, sweep_of
-from designer.costs.bill import costs, missing_prices, money_text
+from designer.costs.bill import cost_reason, costs, missing_prices, money_text
 from designer.costs.parts import PartGroup, parts_of
 from designer.costs.price_rows import price_rows
 from designer.editing.commands.network import SetNetworkLayout
@@ -13,6 +13,7 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.reshape import Shape
 from designer.revision.revise import revise
 from tests.support.designs import changed, changed_all, with_settings
+from tests.support.pool_designs import on_site_pools
 from tests.support.prices import enter, row, totals
 from tests.support.switched import on_iscsi, replicating_over_route_a, switched
 
@@ -192,3 +193,13 @@ def test_the_price_of_a_fabric_is_that_of_its_switch_and_iscsi_has_none():
 
 def test_amounts_are_in_euros_while_the_project_names_no_currency():
     assert [str(money_text(900, currency)) for currency in ("", "CZK", None)] == ["900\u00a0EUR", "900\u00a0CZK", "900"]
+
+
+def test_the_disks_of_a_standby_host_are_not_called_arrays():
+    unpriced = enter(Project(designs=(on_site_pools(2, 1),)), "licence/Windows", 800.0)
+    (design,) = unpriced.designs
+    priced = enter(unpriced, "own-disks", 5000.0)
+
+    assert "local disks" in str(missing_prices(design, costs(design, unpriced.prices)))
+    for project in (unpriced, priced):
+        assert "arrays" not in str(cost_reason(design, costs(design, project.prices)))

@@ -11,8 +11,9 @@ from designer.model.value_kind import ValueKind
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.sizing.links import with_set_rate, with_sized_links
 from designer.planning.sizing.nodes import with_sized_nodes
-from designer.report.abbreviations import with_rto_and_rpo_explained
+from designer.report.abbreviations import with_abbreviations_explained
 from designer.report.content import Bullets, Paragraph, Section, Table
+from designer.report.sections.glossary import glossary_section
 from designer.report.sections.hld.conclusions.assumptions import assumptions_conclusion
 from designer.report.sections.hld.conclusions.links import link_conclusions
 from designer.report.sections.hld.conclusions.networks import network_conclusion
@@ -138,7 +139,17 @@ def test_an_inventory_without_clusters_says_nothing_about_them_and_empty_columns
 def test_rto_and_rpo_are_explained_once_before_the_first_list_after_the_summary():
     uses = Section("Title", (Paragraph("Opening"), Bullets((msg("Recovery time (RTO)"),))))
 
-    chapters = with_rto_and_rpo_explained(dict.fromkeys(("summary", "variants", "outages"), (uses,)), ENGLISH)
+    chapters = with_abbreviations_explained(dict.fromkeys(("summary", "variants", "outages"), (uses,)), ENGLISH)
 
     assert chapters["summary"] == chapters["outages"] == (uses,)
     assert "longest acceptable outage" in shown(chapters["variants"][0].blocks[1].text)
+
+
+def test_s2d_is_explained_where_it_is_first_used_and_in_the_glossary():
+    uses = Section("Title", (Paragraph("2+1 Replica S2D"),))
+
+    (section,) = with_abbreviations_explained({"variants": (uses,)}, ENGLISH)["variants"]
+    glossary = dict(glossary_section(["2+1 Replica S2D"]).blocks[1].items)
+
+    assert "Storage Spaces Direct" in shown(section.blocks[1].text)
+    assert "Storage Spaces Direct" in shown(glossary["S2D"])

@@ -2,6 +2,7 @@
 
 import io
 from collections.abc import Callable
+from itertools import takewhile
 from typing import assert_never
 
 from docx.document import Document as WordFile
@@ -52,9 +53,11 @@ from designer.report.office.word.tables import (
     add_key_figures,
     add_plain_table,
     add_table,
+    table_height,
 )
-from designer.report.paper import IMAGE_SHARE, LANDSCAPE
+from designer.report.paper import IMAGE_SHARE, LANDSCAPE, MOST_REDUCED, STORY_TEXT_WIDTH
 from designer.report.picture import images
+from designer.report.typesetting.page_breaks import count_before_figure
 
 _DPI = 288
 _LOOKS = {Look.BODY: "Body Text", Look.LEAD: "Lead", Look.NOTE: "Note"}
@@ -62,8 +65,8 @@ _CALLOUTS = {Tone.GOOD: "Callout Good", Tone.CAUTION: "Callout Caution", Tone.BA
 _SUMMARY_STYLES = {"Body Text": "Summary Text", "List Bullet": "Summary Bullet", "List Number": "Summary Number"}
 """The summary is fitted to one page, so its text has a fixed size whatever the template's is."""
 _ROOM_AROUND_FIGURE = 100.0
-_MOST_REDUCED = 0.7
-_STORY_TEXT_WIDTH = 176.0
+_PARAGRAPH_ROOM = 60.0
+_LARGE_GAP = 280.0
 _ROOM_AROUND_FRAME, _FRAME_PADDING = 44.0, 8.0
 _COVER_LOGO = (150.0, 44.0)
 _COVER_TEXTS, _COVER_FACT = 380.0, 18.0
@@ -114,32 +117,26 @@ class Body:
             flow.add("Table Gap", "")
 
     def _blocks(self, blocks: tuple[Block, ...], level: int) -> None:
-        for block, following in zip(blocks, (*blocks[1:], None), strict=False):
+        for place, block in enumerate(blocks):
             self._progress(self._done / self._total)
             self._done += 1
-            if isinstance(block, Paragraph) and _introduces(block, following, is_first=block is blocks[0]):
-                self._flow.add_text(
-                    self._style(_LOOKS[block.look]), block.text, label=block.label, properties=KEEP_WITH_NEXT
-                )
-            else:
-                self._block(block, level)
+            self._block(block, level, KEEP_WITH_NEXT if _introduces(blocks, place) else "")
 
-    def _block(self, block: Block, level: int) -> None:  # noqa: C901, PLR0912, PLR0915 - one case for each kind
+    def _block(self, block: Block, level: int, keep: str) -> None:  # noqa: C901, PLR0912, PLR0915 - one case a kind
         flow = self._flow
         match block:
             case Section():
                 self._section(block, level)
             case Paragraph():
-                flow.add_text(self._style(_LOOKS[block.look]), block.text, label=block.label)
+                flow.add_text(self._style(_LOOKS[block.look]), block.text, label=block.label, properties=keep)
             case Prose():
                 flow.add_spans("Quote" if block.quoted else self._style("Body Text"), block.spans)
             case Bullets():
                 numbers = flow.styles.new_numbers() if block.numbered else ""
+                style = self._style("List Number" if block.numbered else "List Bullet")
                 for at, item in enumerate(block.items, start=1):
-                    keep = KEEP_WITH_NEXT if at == len(block.items) - 1 else ""
-                    flow.add_text(
-                        self._style("List Number" if block.numbered else "List Bullet"), item, properties=keep + numbers
-                    )
+                    with_last = KEEP_WITH_NEXT if at == len(block.items) - 1 else ""
+                    flow.add_text(style, item, properties=with_last + numbers)
             case NestedList():
                 self._nested_list(block)
             case Checklist():
@@ -149,7 +146,7 @@ class Body:
                 flow.add("Commands", run(block.text), block.text)
             case Callout():
                 runs = flow.run(block.title, "Strong") + run("\n") + flow.run(block.text)
-                flow.add(_CALLOUTS.get(block.tone, "Callout"), runs, f"\n\n{flow.text(block.text)}")
+                flow.add(_CALLOUTS.get(block.tone, "Callout"), runs, f"\n\n{flow.text(block.text)}", properties=keep)
             case KeyFigures():
                 add_key_figures(flow, block)
             case Table():
@@ -191,7 +188,20 @@ class Body:
             title = f"{section.number}\t{title}" if section.number else title
         runs = flow.bookmark(heading_bookmark(self._sections), run(title))
         flow.add(f"{kind} {min(level, HEADING_LEVELS)}", runs, title)
-        self._blocks(section.blocks, level + 1)
+        self._blocks(self._in_filling_order(section.blocks), level + 1)
+
+    def _in_filling_order(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
+        """Word floats nothing. If the opening table needs the next page, the text and figure after it fill this one."""
+        flow = self._flow
+        opening = tuple(takewhile(lambda block: isinstance(block, Paragraph), blocks))
+        match blocks[len(opening) :]:
+            case (Table(whole=True) as table, *rest):
+                others = (*opening, *rest)
+                figure_place = count_before_figure(others)
+                needed = table_height(flow, table) + _PARAGRAPH_ROOM * len(opening)
+                if figure_place and _LARGE_GAP < flow.room_left < needed:
+                    return (*others[: figure_place + 1], table, *others[figure_place + 1 :])
+        return blocks
 
     def _nested_list(self, block: NestedList) -> None:
         flow = self._flow
@@ -224,7 +234,7 @@ class Body:
         most = figure.scale or 1.0
         if width > height:  # the page is composed for the PDF's text area, so the figure gives up what a template lacks
             lacking = max(LANDSCAPE.room_height - height, 0.0)
-            most = max(most - lacking / figure.scene.bounds.height, most * _MOST_REDUCED)
+            most = max(most - lacking / figure.scene.bounds.height, most * MOST_REDUCED)
         scale = _fitting([figure.scene], width, height - _ROOM_AROUND_FIGURE, most=most)
         drawn = self._picture(figure.scene, scale, figure.alt)
         self._flow.add("Figure", drawn, height=figure.scene.bounds.height * scale)
@@ -250,7 +260,7 @@ class Body:
             self._caption(self._figures, "caption", story.caption)
             return
         self._caption(self._figures, "Table Caption", story.caption)
-        scale = _fitting(scenes, width - _STORY_TEXT_WIDTH - 12, height / 2 - _ROOM_AROUND_FRAME)
+        scale = _fitting(scenes, width - STORY_TEXT_WIDTH - 12, height / 2 - _ROOM_AROUND_FRAME)
         frames = (self._frame(story, frame, scale) for frame in story.frames)
         left = max((scene.bounds.width for scene in scenes), default=0) * scale + 12
         add_grid(flow, "Design Storyboard", [left, width - left], [[lines[:1], lines[1:]] for lines in frames])
@@ -283,13 +293,17 @@ class Body:
         return picture(key, 1000 + self._pictures, size, alt)
 
 
-def _introduces(paragraph: Paragraph, following: Block | None, *, is_first: bool) -> bool:
-    """Whether the paragraph must stay on the page of the following block."""
-    if is_first and following is not None and paragraph.look is Look.NOTE:
+def _introduces(blocks: tuple[Block, ...], place: int) -> bool:
+    """Whether the block at this place is a text that must stay on the page of the following block."""
+    if place < count_before_figure(blocks):
         return True
-    return isinstance(following, Bullets | Commands) or (
-        is_first and isinstance(following, Table | Facts | Figure | Storyboard | Section)
-    )
+    block = blocks[place]
+    if not isinstance(block, Paragraph) or place == len(blocks) - 1:
+        return False
+    following = blocks[place + 1]
+    if isinstance(following, Bullets | Commands):
+        return True
+    return place == 0 and (block.look is Look.NOTE or isinstance(following, Table | Facts | Storyboard | Section))
 
 
 def _fitting(scenes: list[Scene], width: float, height: float, *, most: float = 1.0) -> float:

@@ -1,10 +1,8 @@
 """The table of contents, as a field with its entries filled in, and the series of captions."""
 
-from collections.abc import Iterator
-
 from designer.base.record import record
 from designer.base.texts import Translator, msg
-from designer.report.content import Block, Landscape, Section
+from designer.report.content import Block, sections_with_levels
 from designer.report.office.word.flow import KEEP_WITH_NEXT, BodyWriter
 from designer.report.office.word.markup import FIELD_END, TAB, field, field_start, run
 
@@ -48,7 +46,7 @@ class ContentsWriter:
         flow = self._flow
         headings = [
             (f"toc {level}", heading_bookmark(count), run(section.number) + TAB + flow.run(section.title))
-            for count, (section, level) in enumerate(_leveled(self._blocks, 1), start=1)
+            for count, (section, level) in enumerate(sections_with_levels(self._blocks), start=1)
             if section.number and level <= levels
         ]
         self._add_field(f'TOC \\o "1-{levels}" \\h \\z \\u', headings)
@@ -71,11 +69,3 @@ class ContentsWriter:
 
 def _page_field(bookmark: str, page: str) -> str:
     return field(f"PAGEREF {bookmark} \\h", page)
-
-
-def _leveled(blocks: tuple[Block, ...], level: int) -> Iterator[tuple[Section, int]]:
-    for block in blocks:
-        if isinstance(block, Section):
-            yield block, level
-        if isinstance(block, Section | Landscape):
-            yield from _leveled(block.blocks, level + isinstance(block, Section))

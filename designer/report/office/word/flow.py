@@ -59,6 +59,10 @@ class BodyWriter:
         sheet = (self._next_setup or self.setup).sheet
         return sheet.room_width, sheet.room_height
 
+    @property
+    def room_left(self) -> float:
+        return self.room[1] - self._used
+
     def text(self, text: Text) -> str:
         return with_no_break_spaces(self.translator.render(text), self.translator.language)
 
@@ -112,7 +116,8 @@ class BodyWriter:
     def break_page(self, if_full: float = 0.0) -> None:
         """Start a new page, unless this one would hold only a few overflowing lines, or less than ``if_full``."""
         is_overflow = self.page != self._started_page and self._used <= self.room[1] * _NEARLY_EMPTY
-        if not is_overflow and self._used >= self.room[1] * if_full:
+        may_overflow = if_full > 0 and self.room_left < self.room[1] * _NEARLY_EMPTY  # Word may need more room
+        if not is_overflow and not may_overflow and self._used >= self.room[1] * if_full:
             self._breaks = True
 
     def turn(self, setup: PageSetup) -> None:

@@ -24,7 +24,7 @@ from designer.report.office.word.flow import KEEP_WITH_NEXT, BodyWriter
 from designer.report.office.word.markup import attribute, paragraph, run, twips
 from designer.report.office.word.styles import INSET, shading
 from designer.report.origins import ASSUMED, assumed_note
-from designer.report.typesetting.tables import WHOLE_TABLE, column_widths
+from designer.report.typesetting.tables import FACT_NAME_WIDTH, HEAD_IN_TWO_LINES, SHORT_TABLE, column_widths
 
 _ALIGNED = {Align.LEFT: "", Align.RIGHT: " Right", Align.CENTRE: " Centre"}
 _STATUS = {Tone.FAINT: "Status Faint", Tone.GOOD: "Status Good", Tone.CAUTION: "Status Caution", Tone.BAD: "Status Bad"}
@@ -32,10 +32,7 @@ _PADDING, _ROW_PADDING = 8.0, 4.5
 _SIZE, _MONO_SIZE = 8.5, 7.5
 _USUAL_FONT, _WIDEST_FONT = 1.06, 1.26
 """How much wider Word's font may be than the measured one. A company's template may name one as wide as Verdana."""
-_HEAD_IN_TWO_LINES = 0.62
-_SHORT_TABLE = 170.0
 _HIGH_ROW = 200.0
-_FACT_NAME_WIDTH = 130.0
 
 
 @record
@@ -56,22 +53,23 @@ Row = Sequence[Sequence[CellLine]]
 
 def add_table(flow: BodyWriter, table: Table) -> None:
     """Add the table and its notes."""
-    looks = _looks(table.columns)
-    head = [[_line(flow, column.title, f"Table Head{look}")] for column, look in zip(table.columns, looks, strict=True)]
-    rows: list[Row] = [
-        [[_line(flow, row.text, "Table Group")]]
-        if isinstance(row, GroupRow)
-        else [[_line(flow, cell, f"Table Text{look}")] for cell, look in zip(row, looks, strict=True)]
-        for row in table.rows
-    ]
+    head, rows = _head_and_rows(flow, table)
     is_explained = table.has_assumed() and flow.footnote_page != flow.page
     notes = (table.note, assumed_note() if is_explained else "")
     widths = _widths(flow, table.columns, head, rows)
     note = " ".join(filter(None, map(flow.text, notes)))
-    texts, height = (flow.text(table.caption), note), WHOLE_TABLE if table.whole else _SHORT_TABLE
+    texts, height = (flow.text(table.caption), note), flow.room[1] if table.whole else SHORT_TABLE
     add_grid(flow, "Design Table", widths, rows, head=head, texts=texts, whole_up_to=height)
     if is_explained:
         flow.footnote_page = flow.page
+
+
+def table_height(flow: BodyWriter, table: Table) -> float:
+    """Estimate the height of the rows and the note."""
+    head, rows = _head_and_rows(flow, table)
+    widths = _widths(flow, table.columns, head, rows)
+    note_height = flow.height("Table Note", flow.text(table.note), flow.room[0])
+    return fsum(_height(flow, row, widths) for row in (head, *rows)) + note_height
 
 
 def add_plain_table(flow: BodyWriter, table: PlainTable) -> None:
@@ -89,7 +87,7 @@ def add_plain_table(flow: BodyWriter, table: PlainTable) -> None:
 def add_facts(flow: BodyWriter, facts: Facts) -> None:
     rows = [[[_line(flow, name, "Fact Name")], [_line(flow, value, "Fact Value")]] for name, value in facts.items]
     names = (flow.ruler.width(row[0][0].text, 9) * _font_allowance(flow) + 2 * _PADDING for row in rows)
-    first = min(max([_FACT_NAME_WIDTH, *names]), flow.room[0] * 0.45)
+    first = min(max([FACT_NAME_WIDTH, *names]), flow.room[0] * 0.45)
     add_grid(flow, "Design Facts", [first, flow.room[0] - first], rows)
 
 
@@ -114,7 +112,7 @@ def add_grid(  # noqa: PLR0913 - the table and its options
     head: Row = (),
     texts: tuple[str, str] = ("", ""),
     is_figure: bool = False,
-    whole_up_to: float = _SHORT_TABLE,
+    whole_up_to: float = SHORT_TABLE,
 ) -> None:
     """Add a table in a table style. ``texts`` are its title for screen readers and the note below it.
 
@@ -149,6 +147,18 @@ def add_grid(  # noqa: PLR0913 - the table and its options
     flow.parts.append("".join(xml) + "</w:tbl>")
     if not is_figure:
         flow.add("Table Note" if note else "Table Gap", run(note), note)
+
+
+def _head_and_rows(flow: BodyWriter, table: Table) -> tuple[Row, list[Row]]:
+    looks = _looks(table.columns)
+    head = [[_line(flow, column.title, f"Table Head{look}")] for column, look in zip(table.columns, looks, strict=True)]
+    rows: list[Row] = [
+        [[_line(flow, row.text, "Table Group")]]
+        if isinstance(row, GroupRow)
+        else [[_line(flow, cell, f"Table Text{look}")] for cell, look in zip(row, looks, strict=True)]
+        for row in table.rows
+    ]
+    return head, rows
 
 
 def _looks(columns: Sequence[Column]) -> list[str]:
@@ -200,7 +210,7 @@ def _widths(flow: BodyWriter, columns: Sequence[Column], head: Row, rows: Sequen
         word, whole = _extent(flow, head[at][0])
         lines = dict.fromkeys(row[at][0] for row in rows if len(row) == len(columns))
         # In a wide font, a head takes a third line before a word below it breaks.
-        least = word if flow.has_own_font else max(word, whole * _HEAD_IN_TWO_LINES)
+        least = word if flow.has_own_font else max(word, whole * HEAD_IN_TWO_LINES)
         measured.append([(least, whole), *(_extent(flow, line) for line in lines)])
     return column_widths(columns, measured, flow.room[0])
 

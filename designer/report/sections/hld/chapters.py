@@ -15,20 +15,18 @@ from designer.report.sections.hld.options import options_chapter
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.hld.servers import servers_section
 from designer.report.sections.hld.storage import storage_section
-from designer.report.sections.views import view_figure
+from designer.report.sections.views import view_figures
 
 
 def architecture_chapter(evidence: Evidence) -> Block:
-    diagram = (view_figure(evidence, View.OVERVIEW),) if evidence.chosen.design.nodes else ()
+    diagram = view_figures(evidence, View.OVERVIEW)
     return architecture_section(evidence.chosen, diagram, with_description=not evidence.is_comparison)
 
 
 def storage_chapter(evidence: Evidence) -> Block | None:
-    design = evidence.chosen.design
-    view = (view_figure(evidence, View.STORAGE),) if design.luns and design.nodes else ()
     # A single variant has no chapter on options to say this.
     alternatives = () if evidence.is_comparison else storage_alternatives(evidence)
-    return storage_section(evidence.chosen.assessment, (*alternatives, *view))
+    return storage_section(evidence.chosen.assessment, (*alternatives, *view_figures(evidence, View.STORAGE)))
 
 
 def purchase_chapter(evidence: Evidence) -> Block | None:
@@ -37,9 +35,7 @@ def purchase_chapter(evidence: Evidence) -> Block | None:
 
 
 def networks_chapter(evidence: Evidence) -> Block | None:
-    design = evidence.chosen.design
-    view = (view_figure(evidence, View.NETWORK),) if design.switches else ()
-    return short_networks_section(evidence.chosen.assessment, view)
+    return short_networks_section(evidence.chosen.assessment, view_figures(evidence, View.NETWORK))
 
 
 HLD_WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
@@ -54,7 +50,7 @@ HLD_WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
 
 OPENS_PAGE = {
     Chapter.VARIANTS: 0.7,
-    Chapter.ARCHITECTURE: 0.7,
+    Chapter.ARCHITECTURE: 0.6,
     Chapter.STORAGE: 0.7,
     Chapter.NETWORKS: 0.7,
     Chapter.MIGRATION: 0.7,

@@ -54,7 +54,7 @@ def short_networks_section(assessment: Assessment, view: tuple[Block, ...] = ())
     note = sentences(*guides) if guides else ""
     table = topics_table(msg("Part"), msg("Design"), topics, note, caption=msg("Routing and addresses"))
     rate = route_rate_blocks(design, slower_routes(assessment))
-    return Section(msg("Networks"), (opening, *rate, *traffic, table, *view))
+    return Section(msg("Networks"), (opening, *view, *rate, *traffic, table))
 
 
 def _switching(design: Design) -> Iterator[Message]:

@@ -311,3 +311,23 @@ def test_a_price_fits_its_column_in_a_wide_company_font():
 
     cell = docx.Document(io.BytesIO(data)).tables[-1].cell(1, 1)
     assert cell.width.pt >= ems_in_dejavu_sans_bold * size + padding
+
+
+def test_all_that_opens_a_chapter_stays_with_its_diagram():
+    blocks = (c.Paragraph("one"), c.Paragraph("two"), c.Callout("Mind", "this"), c.Figure(box_scene(), "Sites", ""))
+
+    file = read(document_of(c.Section("Architecture", (*blocks, c.Paragraph("end")))))
+
+    kept = [paragraph.text for paragraph in file.paragraphs if paragraph.paragraph_format.keep_with_next]
+    assert kept == ["one", "two", "Mind\nthis"]
+
+
+@pytest.mark.parametrize(("lines_before", "order"), [(0, ["Compared", "Costs"]), (12, ["Costs", "Compared"])])
+def test_a_tall_table_stays_whole_and_a_figure_fills_the_gap_before_it(lines_before, order):
+    table = c.Table("Compared", (c.Column("A"),), (("row",),) * 34, whole=True)
+    chapter = c.Section("Options", (c.Paragraph("opening"), table, c.Figure(box_scene(), "Costs", "")))
+
+    file = read(document_of(*[c.Paragraph("before")] * lines_before, chapter))
+
+    assert [name for paragraph in file.paragraphs for name in order if paragraph.text.endswith(name)] == order
+    assert all(row.cells[0].paragraphs[0].paragraph_format.keep_with_next for row in file.tables[-1].rows[:-1])

@@ -362,23 +362,33 @@ def test_a_short_table_that_follows_a_waiting_figure_keeps_its_caption() -> None
     assert "row" in next(text for text in pages if "Table 1" in text)
 
 
-def test_a_chapter_that_opens_with_a_sentence_and_a_figure_begins_on_the_figure_s_page() -> None:
-    chapter = Section("Architecture", (Paragraph("A sentence."), _figure(200, 7), Paragraph("end")))
+@pytest.mark.parametrize("height", [200, 400, 550])
+def test_a_chapter_that_opens_with_a_sentence_and_a_figure_begins_on_the_figure_s_page(height: float) -> None:
+    chapter = Section("Architecture", (Paragraph("A sentence."), _figure(height, 7), Paragraph("end")))
 
     pages = page_texts(drawn(tree(*[Paragraph("before")] * 24, chapter)))
 
     assert "Figure 1" in next(text for text in pages if "1 Architecture" in text)
 
 
-def test_a_whole_table_lets_text_and_figures_go_first_rather_than_being_split() -> None:
-    table = Table("Long", (Column("A"),), (("row",),) * 24, whole=True)
+def test_the_next_chapter_does_not_overtake_a_figure() -> None:
+    first = Section("Storage", (*[Paragraph("before")] * 12, _figure(550, 7)))
+
+    text = " ".join(page_texts(drawn(tree(first, Section("Networks", (Paragraph("after"),) * 3)))))
+
+    assert text.index("Figure 1") < text.index("Networks")
+
+
+@pytest.mark.parametrize("rows", [24, 32])
+def test_a_whole_table_lets_text_and_figures_go_first_rather_than_being_split(rows: int) -> None:
+    table = Table("Long", (Column("A"),), (("row",),) * rows, whole=True)
     blocks = (*[Paragraph("before")] * 18, table, Paragraph("between"), _figure(60, 7), Paragraph("end"))
 
     _, first, second = page_texts(drawn(tree(*blocks)))
 
     assert "between" in first
     assert "Figure 1" in first
-    assert second.count("row") == 24
+    assert second.count("row") == rows
 
 
 @pytest.mark.parametrize("lines", [27, 28, 29])
