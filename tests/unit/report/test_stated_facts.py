@@ -133,7 +133,7 @@ def test_an_edited_sentence_is_printed_with_a_warning(edit):
     ("true", "untrue"),
     [
         ("Eight virtual servers", "Six virtual servers"),
-        ("8 VMs, of which 2 VMs", "9 virtuálních počítačů"),
+        ("8 VMs, of which 2 VMs", "9 virtuálních strojů"),
         ("1,500 km", "30 km"),
         ("růst o 30 %", "20 % growth"),
         ("Pure ActiveCluster, not Storage Replica", "Storage Replica"),
