@@ -123,7 +123,8 @@ class Effect:
             sums = {name: getattr(joined, name) + getattr(other, name) for name in _SUMS_OF_TIERS}
             joined = evolve(joined, **longest, **sums)
         restore = self.restore and self.restore.of_vms({*joined.left_off, *joined.left_out})
-        return evolve(joined, by_tier=by_tier, restore=restore)
+        lossiest = WorstCase(tuple(effect for _, effect in by_tier)).lossiest
+        return evolve(joined, by_tier=by_tier, restore=restore, lost_data=lossiest.lost_data)
 
     @property
     def recovery(self) -> Recovery:

@@ -16,7 +16,7 @@ from designer.assessment.recovery import Certainty, Means
 from designer.assessment.recovery_texts import loss_note, outage_cell, outage_clause
 from designer.assessment.targets import exceeds_rto
 from designer.base.record import evolve, record
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_in, msg_n, with_commas
 from designer.model.design import Design
 from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, worded_for
@@ -79,9 +79,7 @@ def brief_answer(kind: FailureKind, worst: WorstCase) -> Message:
         how = msg_n("{n} VM", "{n} VMs", recovery.count)
     else:
         how = msg_in("recovery", "automatic")
-    text = msg("{first}, {second}", first=how, second=outage_cell(recovery))
-    loss = loss_note(recovery)
-    return msg("{first}, {second}", first=text, second=loss) if loss else text
+    return with_commas(how, outage_cell(recovery), loss_note(recovery))
 
 
 def attack_answer(attack: Attack | None) -> OverviewAnswer:

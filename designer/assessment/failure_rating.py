@@ -13,7 +13,7 @@ from designer.assessment.recovery import Means
 from designer.assessment.recovery_texts import BACKUPS_LOST
 from designer.assessment.targets import exceeds_rpo, exceeds_rto, is_restored_as_required, lacks_only_wait
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_commas
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.verdict import Verdict
@@ -78,5 +78,5 @@ def with_missed_rto(design: Design, effects: Iterable[Effect], time: Message) ->
     if not late:
         return None
     if all(lacks_only_wait(design, effect) for effect in late):
-        return msg("{first}, {second}", first=time, second=msg("RTO not proven"))
+        return with_commas(time, msg("RTO not proven"))
     return msg("{value}, target missed", value=time)

@@ -7,14 +7,15 @@ from math import inf
 from designer.analysis.caveats import has_synchronous_replica
 from designer.assessment.by_architecture import failure_words_of
 from designer.base.record import evolve, record
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_in, msg_n, with_semicolons
 from designer.base.units import duration_text, microseconds
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.model.tiers import is_from_backup
 from designer.replica.clusters import clusters_of
 from designer.replica.sizing import replicated_vms, schedule_of
-from designer.resilience.cluster.outcome import RANK, Outcome
+from designer.resilience.cluster.outcome import Outcome
+from designer.resilience.evaluation.single_failures import worse_ending
 from designer.resilience.evaluation.summary import changes_site
 from designer.resilience.evaluation.verdict import Verdict
 from designer.resilience.failover.replica_failover import load_after
@@ -190,7 +191,7 @@ def left_out_note(count: int, planned: int = 0) -> Message:
     if not planned:
         return bare
     as_planned = msg_n("{n} VM stays off as planned", "{n} VMs stay off as planned", planned)
-    return as_planned if planned == count else msg("{first}; {second}", first=bare, second=as_planned)
+    return as_planned if planned == count else with_semicolons(bare, as_planned)
 
 
 def stay_off_note(design: Design, count: int) -> Message:
@@ -220,19 +221,15 @@ def lost_data_note(rpo_s: float) -> Message:
     return msg("{time} of data lost", time=duration_text(microseconds(rpo_s)))
 
 
+def data_loss_note(design: Design, verdict: Verdict) -> Message | None:
+    if verdict.data_loss is DataLoss.INTERVAL:
+        return lost_data_note(replica_lag_s(design, verdict))
+    return ASSUMED_LOSS if is_loss_assumed(design, verdict) else _DATA_LOSS_NOTES.get(verdict.data_loss)
+
+
 def joined(*parts: Message | None) -> Message | None:
     """Join phrases with semicolons, leaving out None; None if nothing remains."""
-    whole = None
-    for part in parts:
-        if part is not None:
-            whole = part if whole is None else msg("{first}; {second}", first=whole, second=part)
-    return whole
-
-
-def worse_ending(verdict: Verdict) -> Verdict:
-    """Return the worse ending of a race, or the verdict itself if it has only one."""
-    endings = (branch for _, branch in verdict.branches)
-    return max(endings, key=lambda ending: (RANK[ending.outcome], len(ending.not_started)), default=verdict)
+    return with_semicolons(*parts) if any(parts) else None
 
 
 def _race_impact(design: Design, verdict: Verdict) -> Impact:
@@ -250,10 +247,8 @@ def _notes(design: Design, verdict: Verdict) -> tuple[Message, ...]:
     stranded = verdict.affected if fails_over_in_part(design, verdict) else ()
     if off := len(verdict.left_out) + sum(vm.outcome is Outcome.O and not vm.never_ran for vm in stranded):
         notes.append(left_out_note(off, planned_off_count(design, verdict)))
-    if verdict.data_loss is DataLoss.INTERVAL:
-        notes.append(lost_data_note(replica_lag_s(design, verdict)))
-    elif verdict.data_loss is not DataLoss.NONE:
-        notes.append(ASSUMED_LOSS if is_loss_assumed(design, verdict) else _DATA_LOSS_NOTES[verdict.data_loss])
+    if (loss := data_loss_note(design, verdict)) is not None:
+        notes.append(loss)
     if verdict.outcome in {Outcome.Q, Outcome.QX, Outcome.QT}:
         notes.append(msg_in("outcome note", "quorum lost"))
     if (pause := _io_pause_note(verdict)) is not None:

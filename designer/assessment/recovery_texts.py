@@ -8,7 +8,7 @@ from math import inf
 
 from designer.assessment.recovery import Certainty, LostData, Means, Recovery, recovery_by
 from designer.backup.restore import Restore, estimate_text
-from designer.base.texts import Message, msg, msg_in, msg_n, sentence_of, sentences
+from designer.base.texts import Message, msg, msg_in, msg_n, sentence_of, sentences, with_commas
 from designer.base.units import exact_duration_text, microseconds
 from designer.model.policy import RecoveryTargets
 
@@ -146,5 +146,5 @@ def _limits(targets: RecoveryTargets) -> tuple[Message | None, Message | None]:
 def _with_times(text: Message, rto: Message | None, rpo: Message | None) -> Message:
     for name, time in (("RTO", rto), ("RPO", rpo)):
         if time is not None:
-            text = msg("{first}, {second}", first=text, second=msg("{name} {time}", name=name, time=time))
+            text = with_commas(text, msg("{name} {time}", name=name, time=time))
     return text

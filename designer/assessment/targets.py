@@ -18,7 +18,7 @@ from designer.assessment.recovery_texts import BACKUPS_LOST, outage_cell, recove
 from designer.assessment.site_link import worst_blackout
 from designer.backup.restore import estimate_text
 from designer.base.record import evolve, record
-from designer.base.texts import Decimal, Message, msg, msg_in
+from designer.base.texts import Decimal, Message, msg, msg_in, with_commas
 from designer.base.units import duration_text, exact_duration_text, microseconds, milliseconds_text, percent_text
 from designer.model.array import ReplicationMode
 from designer.model.defaults.names import link_text
@@ -125,7 +125,7 @@ def _case_checks(
 
 def _of_tier(check: TargetCheck, name: str) -> TargetCheck:
     title = msg("Recovery") if check.id == "recovery" else check.title
-    return evolve(check, tier=name, title=msg("{first}, {second}", first=title, second=tier_text(name)))
+    return evolve(check, tier=name, title=with_commas(title, tier_text(name)))
 
 
 def tier_text(name: str) -> Message:
@@ -277,8 +277,8 @@ def _blackout(design: Design, blackout: Blackout) -> TargetCheck:
         worded_for(
             SiteText(msg("Cross-site live migration blackout"), msg("Cross-rack live migration blackout")), design
         ),
-        None if target_ms is None else _time_text(target_ms / 1000),
-        blackout.reason if time_s is None else _time_text(time_s),
+        None if target_ms is None else duration_text(microseconds(target_ms / 1000)),
+        blackout.reason if time_s is None else duration_text(microseconds(time_s)),
         None if target_ms is None else time_s is not None and time_s <= target_ms / 1000,
         msg("the VM that pauses longest"),
     )
@@ -422,10 +422,6 @@ def _windows_version(design: Design) -> Iterator[TargetCheck]:
             covers=msg("{name}", name=product),
             gap=msg("{product} needs {first} or later", product=product, first=first),
         )
-
-
-def _time_text(time_s: float) -> Message:
-    return duration_text(microseconds(time_s))
 
 
 def _milliseconds_text(time_ms: float) -> Message:

@@ -31,10 +31,6 @@ class Encryption:
     more_recent: Restore | None = None
 
     @property
-    def survives(self) -> bool:
-        return self.restore is not None
-
-    @property
     def least_s(self) -> float:
         """The least time until every VM runs again."""
         return inf if self.restore is None else (self.clean_up_s or 0) + self.restore.last.work_s

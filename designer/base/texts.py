@@ -83,15 +83,35 @@ def msg_in(context: str, text: str, /, **params: Param) -> Message:
 
 def sentences(*parts: "Message | None") -> Message:
     """The messages one after the other, with a space between; None is left out."""
+    return _separated(" ", parts)
+
+
+def with_commas(*parts: Message | str | None) -> Message:
+    return _separated(", ", parts)
+
+
+def with_semicolons(*parts: Message | str | None) -> Message:
+    return _separated("; ", parts)
+
+
+def _separated(separator: str, parts: tuple[Message | str | None, ...]) -> Message:
     kept = [part for part in parts if part is not None]
-    if len(kept) == 1:
+    if len(kept) == 1 and isinstance(kept[0], Message):
         return kept[0]
-    return Message(_joining(len(kept)), tuple((f"part{number}", part) for number, part in enumerate(kept)))
+    return Message(_joining(len(kept), separator), tuple((f"part{number}", part) for number, part in enumerate(kept)))
 
 
 def capitalised(message: Message) -> Message:
     """The message with a capital first letter, for a phrase that is also used inside sentences."""
     return Message(_CAPITALISED, (("phrase", message),))
+
+
+def yes_or_no(value: object) -> Message:
+    return msg("yes") if value else msg("no")
+
+
+def truncated(text: str, most: int) -> str:
+    return text if len(text) <= most else text[: most - 1] + "…"
 
 
 def site_text(name: Message | str) -> Message:
@@ -119,8 +139,8 @@ def sentences_in(message: Message) -> tuple[Message, ...]:
     return tuple(sentence for _, part in message.params if isinstance(part, Message) for sentence in sentences_in(part))
 
 
-def _joining(count: int) -> str:
-    return " ".join(f"{{part{number}}}" for number in range(count))
+def _joining(count: int, separator: str = " ") -> str:
+    return separator.join(f"{{part{number}}}" for number in range(count))
 
 
 class Translator:

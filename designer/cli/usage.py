@@ -8,7 +8,7 @@ from typing import NoReturn
 
 from designer.base import quantities as q
 from designer.base.errors import DesignerError
-from designer.base.texts import LANGUAGES, Message, Translator, msg, msg_in
+from designer.base.texts import LANGUAGES, Message, Translator, msg, msg_in, truncated
 
 PROGRAM = "geocluster"
 
@@ -188,8 +188,7 @@ def one_of(name: str, *known: str) -> Callable[[str], str]:
 
 def shortened(text: str) -> str:
     """Collapse whitespace and truncate to 60 characters, for quoting in a message."""
-    line = " ".join(text.split())
-    return line if len(line) <= 60 else line[:59] + "…"
+    return truncated(" ".join(text.split()), 60)
 
 
 def needs(command: str, what: str) -> Message:

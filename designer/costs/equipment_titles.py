@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from designer.analysis.lookups import ordered_gib
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_commas
 from designer.base.units import gib_text, rate_text
 from designer.model.array import Array, model_name
 from designer.model.design import Design
@@ -24,13 +24,6 @@ from designer.planning.network.routing import Router, router_of
 _FIBRE_CHANNEL = "Fibre Channel"
 
 
-def with_details(title: Message, *details: Message | str | None) -> Message:
-    for detail in details:
-        if detail is not None:
-            title = msg("{first}, {second}", first=title, second=detail)
-    return title
-
-
 def model_text(array: Array) -> Message | str:
     """Name the array's model. A product that is tied to no array has the placeholder "SAN"."""
     return msg("(vendor-neutral)") if array.model == "SAN" else model_name(array) or "–"
@@ -39,7 +32,7 @@ def model_text(array: Array) -> Message | str:
 def array_text(design: Design, array: Array) -> Message:
     size = gib_text(ordered_gib(design, array))
     is_automatic = array.usable_gib is None
-    return with_details(
+    return with_commas(
         msg("Array {model}", model=model_text(array)),
         msg_n("{n} storage processor", "{n} storage processors", array.storage_processors),
         msg("at least {size} usable", size=size) if is_automatic else msg("{size} usable", size=size),
@@ -55,7 +48,7 @@ def switch_text(design: Design, alike: Sequence[Switch]) -> Message:
     rates = {cable.port_mbit for cable in ethernet_cables(design) if ids & {cable.a.element, cable.b.element}}
     has_peer = any(ids.intersection(peers) for peers in design.peer_links)
     is_router = any(router_of(design, network) is Router.SWITCHES for network in design.networks)
-    return with_details(
+    return with_commas(
         msg_n("Ethernet switch with {n} port", "Ethernet switch with {n} ports", switch.ports),
         switch.model or None,
         *map(rate_text, sorted(rates, reverse=True)),
@@ -68,7 +61,7 @@ def switch_text(design: Design, alike: Sequence[Switch]) -> Message:
 def fabric_switch_text(design: Design, alike: Sequence[FabricSwitch]) -> Message:
     """Describe switches that have one price. In a design of an earlier release they may differ: the largest counts."""
     ports = max(switch.ports for switch in alike)
-    return with_details(
+    return with_commas(
         msg_n("Fibre Channel switch with {n} port", "Fibre Channel switch with {n} ports", ports),
         rate_text(max(switch.rate_mbit for switch in alike)),
         msg("with long-distance buffer credits and licence") if needs_long_distance_mode(design) else None,

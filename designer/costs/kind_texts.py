@@ -3,7 +3,7 @@
 from collections import Counter
 from typing import assert_never
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_commas
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
 from designer.costs.backup import LINE_TITLE, REPOSITORY_TITLE, repository_details
 from designer.costs.licences import unit_name
@@ -83,10 +83,7 @@ def kind_text(kind: str) -> Message:
     title = PRODUCT_NAMES[product_word(kind)]
     spec = specification_of(kind)
     details: list[Message | str] = [kind] if spec is None else _details(spec)
-    for detail in details:
-        if detail:
-            title = msg("{first}, {second}", first=title, second=detail)
-    return title
+    return with_commas(title, *filter(None, details))
 
 
 def _details(spec: PartSpec) -> list[Message | str]:  # noqa: C901, PLR0912 - one case a kind

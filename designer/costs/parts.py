@@ -10,7 +10,7 @@ from designer.backup.connection import repository_ports_text
 from designer.backup.plan import backup_plan
 from designer.base.grouping import group_by
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_commas
 from designer.base.units import MIB_PER_GIB, memory_text, rate_text
 from designer.costs.backup import (
     LINE_TITLE,
@@ -19,7 +19,7 @@ from designer.costs.backup import (
     repository_details,
     repository_spec,
 )
-from designer.costs.equipment_titles import array_text, fabric_switch_text, switch_text, with_details
+from designer.costs.equipment_titles import array_text, fabric_switch_text, switch_text
 from designer.costs.licences import licence_counts, unit_name
 from designer.costs.materials import (
     arrays,
@@ -133,7 +133,7 @@ def listed_parts(design: Design) -> tuple[BomItem, ...]:
 def box_parts(design: Design) -> Iterator[BomItem]:
     """Yield the boxes around the cluster. Only those with a price are bought."""
     for box in design.client_boxes:
-        title = with_details(msg("{name}", name=box.name), box.detail or None)
+        title = with_commas(msg("{name}", name=box.name), box.detail or None)
         is_replaced = is_replaced_by_repositories(design, box.name, box.icon)
         yield BomItem(box_kind(box), PartGroup.BOXES, title, 1, (box.id,), box.price, is_replaced=is_replaced)
 
@@ -155,7 +155,7 @@ def server_text(node: Node) -> Message:
 def server_with_rdma_text(design: Design, node: Node) -> Message:
     """Add what the node's networks demand of its adapters."""
     kinds = {design.network(nic.network).rdma for nic in node.nics}
-    return with_details(
+    return with_commas(
         server_text(node),
         msg("NICs with RDMA (RoCEv2) and DCB") if Rdma.ROCE in kinds else None,
         msg("NICs with RDMA (iWARP)") if Rdma.IWARP in kinds else None,
@@ -200,7 +200,7 @@ def server_parts(design: Design) -> Iterator[BomItem]:
         node = lot.example
         title = server_with_rdma_text(design, node)
         if node.drives and node.id in design.pool_by_node:
-            title = with_details(title, drives_text(node))
+            title = with_commas(title, drives_text(node))
         kind = server_kind(design, node)
         yield BomItem(kind, PartGroup.SERVERS, title, len(lot.parts), lot.ids, Price(once=node.cost), owned=node.owned)
 
@@ -211,7 +211,7 @@ def array_parts(design: Design) -> Iterator[BomItem]:
         title = array_text(design, array)
         unsized_kind = _array_kind(array, None) if array.usable_gib is None else None
         if holds_only_survivors(design, array):
-            title = with_details(title, FOR_SURVIVORS)
+            title = with_commas(title, FOR_SURVIVORS)
             unsized_kind = _array_kind(array, SURVIVORS)
         kind = _array_kind(array, ordered_gib(design, array))
         if includes_mirroring(design, array.id):
@@ -232,7 +232,7 @@ def own_disk_parts(design: Design) -> Iterator[BomItem]:
     """Yield the local storage of each single host, with its drives if they are known."""
     for node_id, gib in local_storage(design).items():
         node = design.node(node_id)
-        title = with_details(own_disks_text(gib), drives_text(node) if node.drives else None)
+        title = with_commas(own_disks_text(gib), drives_text(node) if node.drives else None)
         yield BomItem(
             spelled_kind(OWN_DISKS, gib), PartGroup.ARRAYS, title, 1, (node_id,), owned=node.owned and node.drives > 0
         )
@@ -261,7 +261,7 @@ def switch_parts(design: Design) -> Iterator[BomItem]:
         )
     if assumed := assumed_switches(design):
         rate = rate_text(_sold_nic_mbit(max(map(port_rate_mbit, design.nodes))))
-        title = with_details(switch_text(design, assumed), rate, msg("assumed until the network is designed"))
+        title = with_commas(switch_text(design, assumed), rate, msg("assumed until the network is designed"))
         sites = tuple(switch.site for switch in assumed)
         yield BomItem(switch_kind(assumed[0]), PartGroup.SWITCHES, title, len(sites), sites=sites)
 
@@ -293,14 +293,14 @@ def _links(design: Design) -> Iterator[BomItem]:
         yield BomItem(
             spelled_kind(FIBRE, kind) if is_fibre else kind,
             PartGroup.LINKS,
-            with_details(title, bandwidth_text(design, link), _supply(link.distance_km, is_fibre=is_fibre)),
+            with_commas(title, bandwidth_text(design, link), _supply(link.distance_km, is_fibre=is_fibre)),
             1,
             lot.ids,
             Price(once=link.cost, yearly=link.cost_per_year),
             owned=link.owned,
         )
     for (rate, km), circuits in host_circuits(design).items():
-        title = with_details(
+        title = with_commas(
             msg("Inter-switch link for host paths"), rate_text(rate), _supply(km, is_fibre=is_own_fibre(design))
         )
         names = tuple(f"ISL {circuit.fabric}" for circuit in circuits)
@@ -357,15 +357,15 @@ def backup_parts(design: Design) -> Iterator[BomItem]:
     for spec, alike in group_by(plan.repositories, lambda repository: repository_spec(plan, repository)).items():
         # What the client owns may as well be a NAS or a cloud service.
         if owned:
-            title = with_details(msg("Backup repository"), *repository_details(spec))
+            title = with_commas(msg("Backup repository"), *repository_details(spec))
         else:
-            title = with_details(REPOSITORY_TITLE, *repository_details(spec), repository_ports_text(plan))
+            title = with_commas(REPOSITORY_TITLE, *repository_details(spec), repository_ports_text(plan))
         subjects = tuple(repository.id for repository in alike)
         sites = tuple(repository.site or "" for repository in alike)
         yield BomItem(repository_kind(spec), PartGroup.BACKUP, title, len(alike), subjects, owned=owned, sites=sites)
     if plan.has_outside_copy:
         kind = spelled_kind(BACKUP_LINE, plan.link_mbit)
-        title = with_details(LINE_TITLE, rate_text(plan.link_mbit))
+        title = with_commas(LINE_TITLE, rate_text(plan.link_mbit))
         yield BomItem(
             kind, PartGroup.BACKUP, title, 1, (BACKUP_LINE,), owned=owned, sites=(plan.repository.site or "",)
         )

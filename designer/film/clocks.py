@@ -26,7 +26,7 @@ def clock_readings(timeline: Timeline, step: int, time_us: int) -> tuple[ClockRe
     elapsed = ClockReading(ELAPSED, time_us)
     if not timeline.rounds:
         return (elapsed,)
-    state = timeline.steps[step].state if step >= 0 else timeline.start
+    state = timeline.state_after(step)
     return elapsed, ClockReading(outage_name(timeline), blackout_so_far_us(state, time_us, timeline.planned_off))
 
 

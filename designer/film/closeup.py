@@ -90,7 +90,7 @@ class CloseUp:
 
     def _items(self, cue: Cue, *, reduced_motion: bool) -> Iterator[SceneItem]:
         design, migration, layout, lettering = self._design, self._migration, self._layout, self._lettering
-        state, before = self._state(cue.step), self._state(cue.step - 1)
+        state, before = self._timeline.state_after(cue.step), self._timeline.state_after(cue.step - 1)
         progress = 1.0 if reduced_motion else cue.progress
         yield from self._surroundings(cue.step)
         maps = memory_maps(migration, state, cue.time_us, self._volumes)
@@ -112,19 +112,16 @@ class CloseUp:
         yield self._legend
 
     def _compose_surroundings(self, step: int) -> tuple[SceneItem, ...]:
-        return tuple(surroundings(self._design, self._layout, self._state(step), self._lettering))
+        return tuple(surroundings(self._design, self._layout, self._timeline.state_after(step), self._lettering))
 
     def _compose_resources(self, step: int, progress: float) -> tuple[SceneItem, ...]:
         """Return the stack of the VM's resources, and its storage."""
-        state, before = self._state(step), self._state(step - 1)
+        state, before = self._timeline.state_after(step), self._timeline.state_after(step - 1)
         came_from = self._group(before).owner
         upwards = step >= 0 and self._upwards[step]
         is_paused = state.vm(self._migration.vm).condition in _FROZEN
         stack = self._stack.items(self._group(state), came_from, progress, upwards=upwards, is_paused=is_paused)
         return *stack, *self._storage.items(state, before, progress)
-
-    def _state(self, step: int) -> ClusterState:
-        return self._timeline.steps[step].state if step >= 0 else self._timeline.start
 
     def _group(self, state: ClusterState) -> GroupState:
         return next(group for group in state.groups if group.vm == self._migration.vm)

@@ -12,7 +12,6 @@ from designer.drawing.graphics.scene import SITE_Z, Scene, SceneItem, ordered
 from designer.drawing.overlays.overlay import condition_in
 from designer.drawing.symbols.display_state import DisplayState, Health
 from designer.drawing.views.view import View, compose_view
-from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Timeline
 from designer.film.beat import Cue
@@ -52,14 +51,14 @@ class NetworkFrames:
         position = 0 if reduced_motion else int(self._glides.screen_time(cue) * POSITIONS) % POSITIONS
         items = self._flowing(self._failed(cue.step), position)
         if self._strip is not None:
-            items += (*self._strip.counts(self._state(cue.step)), self._strip.clocks(cue.step, cue.time_us))
+            items += (
+                *self._strip.counts(self._timeline.state_after(cue.step)),
+                self._strip.clocks(cue.step, cue.time_us),
+            )
         return ordered(items)
 
-    def _state(self, step: int) -> ClusterState:
-        return self._timeline.steps[step].state if step >= 0 else self._timeline.start
-
     def _failed(self, step: int) -> frozenset[str]:
-        health = condition_in(self._design, self._state(step)).health
+        health = condition_in(self._design, self._timeline.state_after(step)).health
         return frozenset(key for key in health if health[key] is Health.DOWN)
 
     def _with_traffic(self, failed: frozenset[str], position: int) -> tuple[SceneItem, ...]:

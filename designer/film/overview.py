@@ -86,7 +86,7 @@ class FilmOverview:
 
     def _compose(self, step: int, intervals: tuple[Interval, ...]) -> tuple[tuple[SceneItem, ...], ...]:
         """Return all items but the clock, at rest, and the arrows that carry changes."""
-        state, lettering = self._timeline.steps[step].state if step >= 0 else self._timeline.start, self._lettering
+        state, lettering = self._timeline.state_after(step), self._lettering
         condition = condition_in(self._design, state, intervals, self._timeline.planned_off)
         condition = replace(condition, flows=condition.flows[:_MOST_FLOWS])
         diagram = compose(

@@ -10,7 +10,7 @@ from pydantic import ValidationError
 from pydantic_core import ErrorDetails
 
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_in, truncated
 from designer.base.units import with_unit
 
 _LONGEST = 60
@@ -541,7 +541,7 @@ class FieldError:
         """The innermost field's label, with the entry number for a list; an unknown name is quoted."""
         name = next((step for step in reversed(self.location) if isinstance(step, str)), "")
         if self.is_unknown:
-            return msg("the field “{field}”", field=name if len(name) <= _LONGEST else name[: _LONGEST - 1] + "…")
+            return msg("the field “{field}”", field=truncated(name, _LONGEST))
         if self.location and isinstance(self.location[-1], int):
             return msg("{field} (entry {n})", field=field_label(name), n=self.location[-1] + 1)
         return field_label(name)

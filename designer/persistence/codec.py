@@ -15,7 +15,7 @@ from pydantic import ValidationError
 from pydantic_core import to_json
 
 from designer.base.errors import DesignerError, ProjectUnreadable
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, truncated
 from designer.model.project import Project
 from designer.persistence.baseline_delta import compress_baselines, expand_baselines
 from designer.persistence.migrations.chain import SCHEMA, upgraded
@@ -203,7 +203,9 @@ def _reject_duplicates(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
     members = dict(pairs)
     if len(members) != len(pairs):
         twice = Counter(key for key, _ in pairs).most_common(1)[0][0]
-        raise _StrictJsonError(msg("the field “{field}” appears twice in the same object.", field=_shortened(twice)))
+        raise _StrictJsonError(
+            msg("the field “{field}” appears twice in the same object.", field=truncated(twice, _MAX_QUOTED))
+        )
     return members
 
 
@@ -214,12 +216,8 @@ def _refuse_constant(constant: str) -> NoReturn:
 def _finite(text: str) -> float:
     value = float(text)
     if value - value != 0:
-        raise _StrictJsonError(msg("“{value}” is not a number.", value=_shortened(text)))
+        raise _StrictJsonError(msg("“{value}” is not a number.", value=truncated(text, _MAX_QUOTED)))
     return value
-
-
-def _shortened(text: str) -> str:
-    return text if len(text) <= _MAX_QUOTED else text[: _MAX_QUOTED - 1] + "…"
 
 
 def _depth(text: str) -> int:

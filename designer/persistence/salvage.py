@@ -14,7 +14,7 @@ from pydantic import ValidationError
 
 from designer.base.errors import IntegrityBroken, ProjectUnreadable
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, truncated
 from designer.help.field_labels import field_label
 from designer.model.design import COLLECTIONS, Design
 from designer.model.project import Project
@@ -446,4 +446,4 @@ def _name(value: object) -> str:
 
 
 def _short(text: str) -> str:
-    return text if len(text) <= _MAX_QUOTED else text[: _MAX_QUOTED - 1] + "…"
+    return truncated(text, _MAX_QUOTED)

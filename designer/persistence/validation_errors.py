@@ -5,7 +5,7 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, truncated
 from designer.help.field_labels import FieldError, field_error_of, field_label
 
 _MAX_QUOTED = 60
@@ -31,7 +31,7 @@ def _where(misfit: FieldError, document: Mapping[str, Any]) -> Message | str:
         value = _inside(value, step)
         called = _name_of(value)
         if called:
-            names.append(_shortened(called))
+            names.append(truncated(called, _MAX_QUOTED))  # a name in the file may be of any length
         elif isinstance(step, str) and isinstance(value, Mapping):
             names.append(field_label(step))
     if not names:
@@ -52,10 +52,3 @@ def _name_of(value: Any) -> str:  # noqa: ANN401 - the parts of any JSON documen
         return ""
     candidates = (value.get(key) for key in ("name", "label", "id", "element"))
     return next((name for name in candidates if isinstance(name, str) and name), "")
-
-
-def _shortened(text: Message | str) -> Message | str:
-    """Names come from the file and may be of any length."""
-    if isinstance(text, Message) or len(text) <= _MAX_QUOTED:
-        return text
-    return text[: _MAX_QUOTED - 1] + "…"

@@ -8,7 +8,7 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.replica.clusters import clusters_of, each_cluster, is_single_host
 from designer.report.content import Block, Section
-from designer.runbook.steps import is_plain_host
+from designer.runbook.steps import is_plain_host, name_of
 
 
 def real_clusters(design: Design) -> tuple[Design, ...]:
@@ -26,16 +26,12 @@ def with_replicas(design: Design) -> tuple[Design, ...]:
 
 
 def cluster_title(cluster: Design) -> Message:
-    return msg("{value} ({origin})", value=_name(cluster), origin=tuple(site.name for site in cluster.sites[:1]))
+    return msg("{value} ({origin})", value=name_of(cluster), origin=tuple(site.name for site in cluster.sites[:1]))
 
 
 def cluster_at_site(cluster: Design) -> Message:
     """Name a cluster that has nodes inside a sentence: "HVCLUSTER at the primary site"."""
-    return msg("{what} {where}", what=_name(cluster), where=at_site_text(cluster.name_of(cluster.nodes[0].site)))
-
-
-def _name(cluster: Design) -> str:
-    return cluster.nodes[0].name if is_plain_host(cluster) else cluster.cluster.name
+    return msg("{what} {where}", what=name_of(cluster), where=at_site_text(cluster.name_of(cluster.nodes[0].site)))
 
 
 def by_cluster(

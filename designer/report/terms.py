@@ -2,7 +2,7 @@
 
 from designer.analysis.finding import Severity
 from designer.assessment.outcome_words import Judgement
-from designer.base.texts import Message, msg, msg_in
+from designer.base.texts import Message, msg, msg_in, with_commas
 from designer.base.units import duration_text, rate_text
 from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import RunOutcome, Timeline
@@ -149,9 +149,7 @@ def date_text(date: str) -> Message | str:
 
 
 def medium_text(rate_mbit: int, *, is_fibre_channel: bool) -> Message:
-    return msg(
-        "{first}, {second}", first="Fibre Channel" if is_fibre_channel else "Ethernet", second=rate_text(rate_mbit)
-    )
+    return with_commas("Fibre Channel" if is_fibre_channel else "Ethernet", rate_text(rate_mbit))
 
 
 def pair_state_text(lun: LunPair) -> Message | str:

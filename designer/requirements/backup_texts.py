@@ -1,10 +1,9 @@
 """The backup policy in words: its summary, and the settings in which policies differ."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from enum import Enum
-from functools import reduce
 
-from designer.base.texts import Decimal, Message, msg, msg_n
+from designer.base.texts import Decimal, Message, msg, msg_n, with_commas, yes_or_no
 from designer.base.units import with_unit
 from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
@@ -23,7 +22,7 @@ _COPIES = {
 
 def policy_summary(policy: BackupPolicy) -> Message:
     """Such as: kept for 14 days, repository at the primary site, no backup copy, nothing immutable or offline."""
-    return _joined(_summary_parts(policy))
+    return with_commas(*_summary_parts(policy))
 
 
 def policy_contrast(policy: BackupPolicy | None, policies: Sequence[BackupPolicy | None]) -> Message:
@@ -33,7 +32,7 @@ def policy_contrast(policy: BackupPolicy | None, policies: Sequence[BackupPolicy
     names = differing_settings([other for other in policies if other is not None])
     if not names:
         return policy_summary(policy)
-    return _joined(_labelled_setting(policy, name) for name in names)
+    return with_commas(*(_labelled_setting(policy, name) for name in names))
 
 
 def retention_text(policy: BackupPolicy) -> Message:
@@ -54,7 +53,7 @@ def setting_text(policy: BackupPolicy, name: str) -> Message | str:
     if value is None:
         return msg("not set")
     if isinstance(value, bool):
-        return msg("yes") if value else msg("no")
+        return yes_or_no(value)
     if isinstance(value, Enum):
         return name_of_choice(value)
     if name == "reduction":
@@ -94,7 +93,3 @@ def _lock_parts(policy: BackupPolicy) -> Iterator[Message]:
         yield msg_n("repository immutable for {n} day", "repository immutable for {n} days", repository_days)
     if copy_days:
         yield msg_n("copy immutable for {n} day", "copy immutable for {n} days", copy_days)
-
-
-def _joined(parts: Iterable[Message]) -> Message:
-    return reduce(lambda first, second: msg("{first}, {second}", first=first, second=second), parts)

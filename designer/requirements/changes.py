@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 
 from designer.analysis.lookups import ordered_gib
 from designer.base.grouping import group_by
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, yes_or_no
 from designer.base.units import duration_text, gib_text, memory_text, microseconds, milliseconds_text
 from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
@@ -142,7 +142,7 @@ def _memory(node: Node) -> Message:
 
 
 def _compatibility(node: Node) -> Message:
-    return msg("yes") if node.processor_compatibility else msg("no")
+    return yes_or_no(node.processor_compatibility)
 
 
 def _cores(node: Node) -> Message:

@@ -2,13 +2,12 @@
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from enum import Enum
-from functools import reduce
 from operator import attrgetter
 from typing import Any
 
 from designer.base.grouping import group_by
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_semicolons, yes_or_no
 from designer.base.units import memory_text, with_unit
 from designer.help.choice_labels import name_of_choice
 from designer.help.field_labels import field_label
@@ -51,8 +50,7 @@ class FactDifference:
             )
             for ids in group_by(self.values, lambda key: str(self.values[key])).values()
         )
-        values = reduce(lambda first, second: msg("{first}; {second}", first=first, second=second), parts)
-        return msg("{title}: {values}.", title=self.title, values=values)
+        return msg("{title}: {values}.", title=self.title, values=with_semicolons(*parts))
 
 
 def differences(designs: Sequence[Design]) -> tuple[FactDifference, ...]:
@@ -152,7 +150,7 @@ def _value_text(name: str, value: object) -> Message | str:
         case None | "":
             return msg("not set")
         case bool():
-            return msg("yes") if value else msg("no")
+            return yes_or_no(value)
         case Enum():
             return name_of_choice(value)
         case int() if name == "memory":

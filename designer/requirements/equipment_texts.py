@@ -2,9 +2,8 @@
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from functools import reduce
 
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_in, msg_n, with_commas, with_semicolons
 from designer.base.units import gib_text, memory_text, rate_text
 from designer.help.choice_labels import name_of_choice
 from designer.model.defaults.names import ENGLISH_NAMES, at_site_text
@@ -31,7 +30,7 @@ def equipment_text(items: Iterable[Equipment], designs: Sequence[Design] = ()) -
         parts.append(what if specification is None else msg("{title} ({subject})", title=what, subject=specification))
     if not parts:
         return msg("none")
-    return reduce(lambda first, second: msg("{first}; {second}", first=first, second=second), parts)
+    return with_semicolons(*parts)
 
 
 def unused_equipment_text(design: Design, others: Sequence[Design] = ()) -> Message | None:
@@ -101,5 +100,4 @@ def _specification(item: Equipment) -> Message | None:
             parts = [rate_text(item.rate_mbit)]
     if not parts:
         return None
-    first = msg("{value}", value=parts[0])
-    return reduce(lambda start, part: msg("{first}, {second}", first=start, second=part), parts[1:], first)
+    return with_commas(*parts)

@@ -9,7 +9,7 @@ from operator import attrgetter
 from typing import Any
 
 from designer.assessment.recovery_texts import limits_text
-from designer.base.texts import Decimal, Message, msg
+from designer.base.texts import Decimal, Message, msg, yes_or_no
 from designer.base.units import exact_duration_text, microseconds, milliseconds_text, percent_text, rate_text
 from designer.editing.commands.elements import renamed
 from designer.editing.commands.properties import replaced, with_setting
@@ -79,7 +79,7 @@ def _setting(fact_id: str, path: str, text: Callable[[Any], Message | str] = str
 
 def _demand(fact_id: str, path: str) -> ClientFact:
     """The program drops such a target from a project in which no variant is stretched."""
-    fact = _setting(fact_id, path, _yes_or_no)
+    fact = _setting(fact_id, path, yes_or_no)
     return replace(fact, is_default=lambda design, _key, value: value or not design.is_stretched)
 
 
@@ -231,10 +231,6 @@ def _with_confirmed(design: Design, values: Values) -> Design:
     return with_setting(design, "requirements.confirmed", sorted(key for key in marks if marks[key]))
 
 
-def _yes_or_no(value: object) -> Message:
-    return msg("yes") if value else msg("no")
-
-
 def _number(value: float) -> Message:
     return msg("{value}", value=Decimal(value, 6, keep_zeros=False))
 
@@ -322,7 +318,7 @@ OWNED = ClientFact(
 
 DOMAIN = _setting("domain", "requirements.domain")
 DNS = _setting("dns-servers", "requirements.dns_servers")
-NAME_SERVICES = _setting("name-services-outside", "name_services_outside", _yes_or_no)
+NAME_SERVICES = _setting("name-services-outside", "name_services_outside", yes_or_no)
 CLUSTER_NAME = replace(_setting("cluster-name", "name"), title=msg("Cluster name"))
 HOST_NAME = ClientFact(
     "host-name",

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 
 from designer.assessment.effects import single_effects
 from designer.assessment.ransomware import RANSOMWARE, attack_on
-from designer.assessment.recovery import recovery_by
+from designer.assessment.recovery import Means, recovery_by
 from designer.assessment.recovery_texts import outage_cell, recovery_clause, restore_explanation, restore_sentence
 from designer.backup.plan import Repository, backup_plan
 from designer.backup.restore import Restore
@@ -41,7 +41,7 @@ def restore_step(design: Design, site_id: str, stopped: Iterable[VirtualMachine]
     """End the procedure for a lost site, if it leaves VMs of a backup tier off or others without a copy."""
     planned = backup_names(design, stopped)
     restore = _restore_after_loss(design, site_id)
-    if restore and not restore.is_possible:
+    if restore and recovery_by(restore).means is Means.LOST:
         warning = msg("If the site is destroyed, {harm}.", harm=recovery_clause(recovery_by(restore)))
         yield RunbookStep(msg("Notify users that no backup is within reach"), notes=(warning,), owner=StaffRole.USERS)
         return

@@ -209,30 +209,20 @@ def never_converges(design: Design) -> Iterator[Observation]:
     hot = [move for vm in design.vms if (move := estimates.overrun(vm)) is not None]
     if hot:
         worst = max(hot, key=lambda move: move.load)
+        overrun = msg(
+            "{vm} dirties memory at {dirty}\u00a0MiB/s and its live migration throughput is {rate}\u00a0MiB/s. "
+            "Pre-copy does not converge: after all {rounds} rounds, {rest}\u00a0MiB remain to be copied during "
+            "the blackout.",
+            vm=worst.vm.name,
+            dirty=Decimal(worst.vm.dirty_mib_s),
+            rate=Decimal(worst.rate_mib_s),
+            rounds=len(worst.copied.rounds),
+            rest=Decimal(worst.copied.rest_mib, 0),
+        )
+        others = [move.vm.id for move in hot if move is not worst]
         yield Observation(
             tuple(move.vm.id for move in hot),
-            msg(
-                "{vm} dirties memory at {dirty}\u00a0MiB/s and its live migration throughput is {rate}\u00a0MiB/s. "
-                "Pre-copy does not converge: after all {rounds} rounds, {rest}\u00a0MiB remain to be copied during "
-                "the blackout. Also affected: {vms}.",
-                vm=worst.vm.name,
-                dirty=Decimal(worst.vm.dirty_mib_s),
-                rate=Decimal(worst.rate_mib_s),
-                rounds=len(worst.copied.rounds),
-                rest=Decimal(worst.copied.rest_mib, 0),
-                vms=named(design, (move.vm.id for move in hot if move is not worst)),
-            )
-            if len(hot) > 1
-            else msg(
-                "{vm} dirties memory at {dirty}\u00a0MiB/s and its live migration throughput is {rate}\u00a0MiB/s. "
-                "Pre-copy does not converge: after all {rounds} rounds, {rest}\u00a0MiB remain to be copied during "
-                "the blackout.",
-                vm=worst.vm.name,
-                dirty=Decimal(worst.vm.dirty_mib_s),
-                rate=Decimal(worst.rate_mib_s),
-                rounds=len(worst.copied.rounds),
-                rest=Decimal(worst.copied.rest_mib, 0),
-            ),
+            sentences(overrun, msg("Also affected: {vms}.", vms=named(design, others)) if others else None),
             _migration_remedy(
                 design,
                 worst.vm,

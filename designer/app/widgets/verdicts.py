@@ -8,6 +8,7 @@ from designer.app.widgets.fact_table import FactCell
 from designer.assessment.failure_rating import rate_verdict
 from designer.assessment.outcome_words import (
     Judgement,
+    data_loss_note,
     impact_of,
     joined,
     left_out_note,
@@ -22,7 +23,6 @@ from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.verdict import Verdict
-from designer.storage.failover_table import DataLoss
 
 TONE_ROLES: Mapping[Judgement, Role] = MappingProxyType(
     {Judgement.GOOD: Role.ONLINE, Judgement.DOUBTFUL: Role.PENDING, Judgement.BAD: Role.FAILED}
@@ -65,7 +65,7 @@ def hint_facts(design: Design, verdict: Verdict) -> tuple[Message, ...]:
     if verdict.left_out:
         all_start = left_out_note(len(verdict.left_out), planned_off_count(design, verdict))
     off = msg("Not started: {vms}", vms=names) if names else all_start
-    return time, msg("Data: {loss}", loss=data_loss_text(verdict.data_loss)), off
+    return time, msg("Data: {loss}", loss=data_loss_note(design, verdict) or msg("no data lost")), off
 
 
 def verdict_facts(design: Design, verdict: Verdict) -> tuple[Message, ...]:
@@ -83,13 +83,3 @@ def verdict_facts(design: Design, verdict: Verdict) -> tuple[Message, ...]:
         winner = msg("if the primary site wins") if side == "primary" else msg("if the secondary site wins")
         facts.append(msg("{winner}: {outcome}", winner=winner, outcome=impact_of(design, branch).text))
     return tuple(facts)
-
-
-def data_loss_text(loss: DataLoss) -> Message:
-    return {
-        DataLoss.NONE: msg("no data lost"),
-        DataLoss.SECONDS: msg("the last few seconds of writes are lost"),
-        DataLoss.INTERVAL: msg("the changes of the last interval are lost"),
-        DataLoss.SINCE_SUSPEND: msg("writes since the pair was suspended are lost"),
-        DataLoss.POSSIBLE: msg("data may be lost"),
-    }[loss]

@@ -6,8 +6,8 @@ from math import inf
 from designer.analysis.caveats import Result, caveats, caveats_note
 from designer.analysis.rules.products import figures_note
 from designer.assessment.effects import recovery_point_s
-from designer.assessment.outcome_words import impact_of, lost_data_note
-from designer.base.texts import Message, capitalised, msg, msg_n, sentences
+from designer.assessment.outcome_words import data_loss_note, impact_of
+from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
 from designer.base.units import duration_text
 from designer.cli.console import Console, in_seconds
 from designer.cli.projects import add_project_options, open_design
@@ -19,8 +19,6 @@ from designer.resilience.cluster.outcome import RANK
 from designer.resilience.cluster.votes import initial_quorum, initial_votes, reachable_witness_vote, uses_dynamic_votes
 from designer.resilience.evaluation.matrix import Row, matrix
 from designer.resilience.evaluation.verdict import Verdict
-from designer.resilience.failover.replica_failover import load_after
-from designer.storage.failover_table import DataLoss
 
 FORMAT = "geocluster/failures/1"
 
@@ -148,12 +146,8 @@ def outcome_text(verdict: Verdict) -> str:
 
 def _reason(design: Design, verdict: Verdict) -> Message:
     """Return the reason, followed by the data loss if there is any."""
-    if verdict.data_loss is DataLoss.INTERVAL:
-        lost = lost_data_note(load_after(design, verdict.after).rpo_s)
-        return sentences(verdict.reason, msg("{title}.", title=capitalised(lost)))
-    if verdict.data_loss is DataLoss.SINCE_SUSPEND and design.replica:
-        return sentences(verdict.reason, msg("Writes since replication stopped are lost."))
-    return sentences(verdict.reason, _DATA_LOSS_TEXTS.get(verdict.data_loss))
+    loss = data_loss_note(design, verdict)
+    return sentences(verdict.reason, sentence_of(loss) if loss else None)
 
 
 def _legend(design: Design, rows: tuple[Row, ...]) -> list[tuple[str, Message]]:
@@ -161,13 +155,6 @@ def _legend(design: Design, rows: tuple[Row, ...]) -> list[tuple[str, Message]]:
     verdicts = [verdict for row in rows for verdict in (row.verdict, *dict(row.verdict.branches).values())]
     verdicts.sort(key=lambda verdict: RANK[verdict.outcome])
     return list(dict.fromkeys((verdict.outcome.value, impact_of(design, verdict).label) for verdict in verdicts))
-
-
-_DATA_LOSS_TEXTS = {
-    DataLoss.SECONDS: msg("A few seconds of writes are lost."),
-    DataLoss.SINCE_SUSPEND: msg("Data written since the pair was suspended is lost."),
-    DataLoss.POSSIBLE: msg("Data may be lost."),
-}
 
 
 def _time(verdict: Verdict) -> Message | str:

@@ -18,7 +18,7 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.memory_left import Fit
 from designer.assessment.recovery import Means
 from designer.base.record import record
-from designer.base.texts import Decimal, Message, msg
+from designer.base.texts import Decimal, Message, msg, with_commas
 from designer.base.units import duration_text, microseconds, rounded_s
 from designer.model.site import SiteRole
 from designer.storage.racks import SiteText, worded_for
@@ -82,7 +82,7 @@ class Measure:
     def advantage(self, variant: Assessment, rival: Assessment) -> Message:
         claim = worded_for(self.claim(variant), variant.design, rival.design)
         if self.topic is OverviewTopic.SITE_THEN_NODE and (basis := todays_load_note(variant.design)):
-            claim = msg("{first}, {second}", first=claim, second=basis)
+            claim = with_commas(claim, basis)
         if self.shown is None:
             return claim
         mine, theirs = self.shown(self.figure(variant)), self.shown(self.figure(rival))

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from functools import reduce
 
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, Param, msg
 from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
 from designer.model.workload import FurtherKind, ResourceGroup
@@ -68,19 +68,11 @@ class DependencyTree:
 
     def describe(self, resource: ResourceBox) -> Message:
         """One resource in words, for tooltips and screen readers."""
+        subject: dict[str, Param] = {"number": resource.number, "name": resource.name, "kind": resource.caption}
         if not resource.dependencies:
-            return msg(
-                "{number}. {name} ({kind}) has no dependencies.",
-                number=resource.number,
-                name=resource.name,
-                kind=resource.caption,
-            )
+            return msg("{number}. {name} ({kind}) has no dependencies.", **subject)
         return msg(
-            "{number}. {name} ({kind}) depends on {expression}.",
-            number=resource.number,
-            name=resource.name,
-            kind=resource.caption,
-            expression=self.expression(resource),
+            "{number}. {name} ({kind}) depends on {expression}.", expression=self.expression(resource), **subject
         )
 
 

@@ -13,7 +13,7 @@ from designer.drawing.diagram.excerpt import ends_in_order
 from designer.drawing.diagram.placement import members_of
 from designer.drawing.graphics.geometry import Curve, Point, Rect, polyline, translation
 from designer.drawing.graphics.ink import Stroke
-from designer.drawing.graphics.marks import Group, Mark, Path
+from designer.drawing.graphics.marks import Group, Mark, Path, first_stroke
 from designer.drawing.graphics.scene import Scene, SceneItem
 from designer.model.design import Design
 from designer.model.site import Site
@@ -56,7 +56,7 @@ class DragPreview:
             pair = (item.ends or ends.get(item.element_id)) if item.is_line else None
             if pair is None or moved.issuperset(pair) or not moved.intersection(pair):
                 continue
-            stroke = _stroke_of(item.marks)
+            stroke = first_stroke(item.marks)
             if stroke is not None:
                 points = item.outline.flattened()[0]
                 rubber.append(_RubberBand(index, points[0], points[-1], pair[0] in moved, stroke))
@@ -129,12 +129,3 @@ def _is_dragged(scene: Scene, item: SceneItem, moved: set[str]) -> bool:
         bearer = scene.by_key.get(item.key.removeprefix(_BADGE))
         return bearer is not None and _is_dragged(scene, bearer, moved)
     return False
-
-
-def _stroke_of(marks: Iterable[Mark]) -> Stroke | None:
-    for mark in marks:
-        if isinstance(mark, Path) and mark.stroke is not None:
-            return mark.stroke
-        if isinstance(mark, Group) and (stroke := _stroke_of(mark.marks)) is not None:
-            return stroke
-    return None

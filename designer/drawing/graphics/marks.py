@@ -116,6 +116,11 @@ def texts_of(marks: Iterable[Mark]) -> Iterator[tuple[Text, Transform]]:
     return ((mark, transform) for mark, transform in flattened(marks) if isinstance(mark, Text))
 
 
+def first_stroke(marks: Iterable[Mark]) -> Stroke | None:
+    strokes = (mark.stroke for mark, _ in flattened(marks) if isinstance(mark, Path))
+    return next(filter(None, strokes), None)
+
+
 def flattened(marks: Iterable[Mark], transform: Transform = IDENTITY) -> Iterator[tuple[Path | Text, Transform]]:
     """Every path and text with the transform it is drawn under, in drawing order."""
     for mark in marks:

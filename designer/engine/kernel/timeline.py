@@ -153,6 +153,10 @@ class Timeline:
         """Return a resource's display name: its type, or its own name if it is an additional resource."""
         return next((name for vm, resource, name in self.further if (vm, resource) == (vm_id, key)), str(key))
 
+    def state_after(self, step: int) -> ClusterState:
+        """A negative step stands for the start."""
+        return self.steps[step].state if step >= 0 else self.start
+
     @property
     def end(self) -> ClusterState:
         """The state after the last step."""

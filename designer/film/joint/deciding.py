@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 
 from designer.assessment.assess import Assessment
-from designer.assessment.effect import WorstCase
 from designer.assessment.effects import FailureKind
 from designer.base.texts import Message, msg
 from designer.comparison.ranking.common_targets import on_common_targets
@@ -57,6 +56,6 @@ def _variety(variants: Sequence[AssessedDesign], target: str | None) -> tuple[in
     """Count the different endings, first in kind and then in degree."""
     effects = [] if target is None else effects_in_all(variants, target)
     return (
-        len({(effect.response, WorstCase((effect,)).off_count) for effect in effects}),
+        len({(effect.response, len(effect.left_off)) for effect in effects}),
         len({(effect.stopped_count, round(effect.rto_s, -1)) for effect in effects}),
     )

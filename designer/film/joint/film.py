@@ -1,7 +1,7 @@
 """The film of one event in all variants: its pace, and the layout of a frame."""
 
 from bisect import bisect_right
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from functools import cache, partial
 from itertools import accumulate, pairwise
 from math import ceil, isclose, sqrt
@@ -9,13 +9,14 @@ from math import ceil, isclose, sqrt
 from designer.assessment.outcome_words import joined
 from designer.base.texts import Message, Translator, msg, sentences
 from designer.base.units import US_PER_S, duration_text
-from designer.drawing.graphics.geometry import Point, Rect, rectangle
+from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style
-from designer.drawing.graphics.marks import Mark, bounds_of, card
+from designer.drawing.graphics.marks import bounds_of, card
 from designer.drawing.graphics.ruler import TextRuler
-from designer.drawing.graphics.scene import SYMBOL_Z, Scene, SceneItem, placed
+from designer.drawing.graphics.scene import Scene, SceneItem, placed
 from designer.film.beat import Beat, BeatKind, Cue
+from designer.film.closeup_layout import item
 from designer.film.joint.cards import card_content
 from designer.film.joint.census import Census
 from designer.film.joint.chart import RunningChart, least_chart_height
@@ -43,7 +44,7 @@ class JointFilm:
         top = self._places[-1].bottom + _GAP
         self._chart = RunningChart(courses, self._lettering, Rect(0, top, self.bounds.width, self.bounds.bottom - top))
         title = self._lettering.line(self.title, Point(0, 30), Style(24, Face.SEMIBOLD), room=self.bounds.width - 140)
-        self._fixed = _item("title", (title,)), _item("axes", self._chart.axes())
+        self._fixed = item("title", "", (title,)), item("axes", "", self._chart.axes())
         self._card = cache(self._drawn_card)
         turns = _turns_us(courses)
         self._times_us = (-1, 0, *turns, courses.end_us)
@@ -77,7 +78,7 @@ class JointFilm:
             _clock(self.courses, now_us), Point(self.bounds.right, 32), Style(30, Face.SEMIBOLD), anchor="end"
         )
         curves = self._chart.curves(self._times_us[cue.beat] if reduced_motion else now_us, is_finished=is_closing)
-        return Scene((*self._fixed, _item("clock", (clock,)), *cards, _item("curves", curves)))
+        return Scene((*self._fixed, item("clock", "", (clock,)), *cards, item("curves", "", curves)))
 
     captioned = frame
 
@@ -122,12 +123,6 @@ def _clock(courses: JointCourses, time_us: int) -> Message:
     if isclose(assessed, courses.end_us, rel_tol=0.005):
         time_us = min(time_us, assessed)
     return duration_text(time_us if time_us >= US_PER_S else 0)
-
-
-def _item(key: str, marks: Iterable[Mark]) -> SceneItem:
-    drawn = tuple(marks)
-    bounds = bounds_of(drawn)
-    return SceneItem(key, "", SYMBOL_Z, drawn, rectangle(bounds), bounds)
 
 
 def _turns_us(courses: JointCourses) -> list[int]:

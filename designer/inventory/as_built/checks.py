@@ -5,7 +5,7 @@ from enum import StrEnum
 from typing import TypeVar
 
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, yes_or_no
 from designer.base.units import US_PER_MS, exact_duration_text, memory_text
 
 Text = Message | str
@@ -67,7 +67,7 @@ class ElementChecker:
         return Check(self.topic, self.name, item, designed, built, is_equal and built is not None)
 
     def flag(self, item: Text, *, designed: bool, built: bool | None) -> Check:
-        return self.value(item, designed, built, lambda value: msg("yes") if value else msg("no"))
+        return self.value(item, designed, built, yes_or_no)
 
     def exists(self, *, designed: bool = True, built: bool | None) -> Check:
         return self.flag(msg("Exists"), designed=designed, built=built)

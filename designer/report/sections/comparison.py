@@ -3,11 +3,10 @@
 from designer.analysis.availability.texts import minutes_text
 from designer.assessment.outcome_words import Judgement, outcome_impact
 from designer.base.texts import Message, msg, sentences
-from designer.base.units import duration_text, microseconds
 from designer.comparison.annual_downtime import yearly
 from designer.comparison.compare import Comparison, in_detail
 from designer.comparison.criteria import ESTIMATED_COST
-from designer.comparison.criterion import HEADROOM, Criterion, CriterionValue, figure_text
+from designer.comparison.criterion import HEADROOM, Criterion, CriterionValue, figure_text, with_its_unit
 from designer.comparison.summary.failure_groups import failure_groups
 from designer.drawing.charts.downtime_bars import yearly_bars
 from designer.drawing.graphics.lettering import Lettering
@@ -91,7 +90,8 @@ def criterion_cell(criterion: Criterion, figure: CriterionValue, *, strong: bool
         impact = outcome_impact(Outcome(value))
         return Cell(figure.told or impact.label, JUDGEMENT[figure.judgement or impact.tone])
     origin = FigureOrigin.ASSUMED if criterion.id in _ASSUMED and value else FigureOrigin.COMPUTED
-    shown = _value_text(criterion, figure, value)
+    is_time = criterion.unit in {"s", "min"}
+    shown = with_its_unit(value, criterion.unit) if is_time else figure_text(criterion, figure)
     return Cell(_against_target(criterion, figure, shown), JUDGEMENT[figure.judgement], origin, strong=strong)
 
 
@@ -104,17 +104,6 @@ def _against_target(criterion: Criterion, figure: CriterionValue, shown: Message
     if figure.is_met is None:
         return shown
     return msg("{value}, target met", value=shown) if figure.is_met else msg("{value}, target missed", value=shown)
-
-
-def _value_text(criterion: Criterion, figure: CriterionValue, value: float) -> Message:
-    """Format the value with the precision used elsewhere in the document."""
-    match criterion.unit:
-        case "s":
-            return duration_text(microseconds(value))
-        case "min":
-            return minutes_text(value)
-        case _:
-            return figure_text(criterion, figure)
 
 
 def failures_table(comparison: Comparison) -> Table:

@@ -12,7 +12,7 @@ from designer.assessment.failure_lines import TierLine, failure_lines
 from designer.assessment.failure_rating import rate_failure, rate_verdict
 from designer.assessment.outcome_words import Judgement, impact_of
 from designer.assessment.ransomware import RANSOMWARE
-from designer.assessment.recovery import Certainty, Means
+from designer.assessment.recovery import Certainty, Means, Recovery
 from designer.assessment.recovery_texts import outage_cell, outage_clause
 from designer.assessment.targets import exceeds_rto, lacks_only_wait
 from designer.base.record import evolve, record
@@ -53,6 +53,8 @@ from designer.storage.failover_table import DataLoss
 from designer.topology.carriers import cable_routes, runs_on_host_fabrics
 from designer.topology.down import Down
 
+_ATTACK = Cell(RANSOMWARE, strong=True)
+
 
 @record
 class _Result:
@@ -91,8 +93,7 @@ def recovery_section(variant: AnalysedDesign, *, opening: tuple[Block, ...] = ()
                 rows.append((title, result.outcome, result.outage, result.data_lost, result.procedure))
                 title = ""
     if attack := variant.assessment.attack:
-        procedure = RESTORE if attack.source else "–"
-        rows.append((Cell(RANSOMWARE, strong=True), attack.sentence, *recovery_cells(attack.recovery), procedure))
+        rows.append((_ATTACK, attack.sentence, *recovery_cells(attack.recovery), _restore_procedure(attack.recovery)))
     columns = (
         Column(msg("Failure"), share=3),
         Column(msg("Outcome"), share=3, least=100),
@@ -122,9 +123,8 @@ def failure_list(variant: AnalysedDesign) -> Table:
             )
     if attack := variant.assessment.attack:
         outage, data_lost = recovery_cells(attack.recovery)
-        procedure = RESTORE if attack.source else "–"
-        title = Cell(RANSOMWARE, strong=True)
-        rows.append((title, attack.sentence, outage, "", data_lost, "0", procedure, attack.explanation))
+        procedure = _restore_procedure(attack.recovery)
+        rows.append((_ATTACK, attack.sentence, outage, "", data_lost, "0", procedure, attack.explanation))
     columns = (
         Column(msg("Failure")),
         Column(msg("Outcome")),
@@ -178,6 +178,10 @@ def _procedure(design: Design, verdict: Verdict, effect: Effect) -> Text:
     )
 
 
+def _restore_procedure(recovery: Recovery) -> Text:
+    return RESTORE if recovery.means is Means.RESTORE else "–"
+
+
 def _partition_procedure(design: Design, verdict: Verdict) -> Message | None:
     """Return its title if every IP link between the sites has failed, and nothing but links."""
     down = verdict.after.down
@@ -195,10 +199,9 @@ def _failures_table(variant: AnalysedDesign) -> Table:
         if (row := group.rows[0]) is not None:
             rows.extend(_explained_rows(variant.design, group, row, leaves_off=leaves_off))
     if attack := variant.assessment.attack:
-        outcome = RESTORE if attack.source else msg("Nothing is sure to survive")
+        outcome = RESTORE if attack.recovery.means is Means.RESTORE else msg("Nothing is sure to survive")
         left_off = ("",) if leaves_off else ()
-        title = Cell(RANSOMWARE, strong=True)
-        rows.append((title, outcome, *recovery_cells(attack.recovery), *left_off, attack.explanation))
+        rows.append((_ATTACK, outcome, *recovery_cells(attack.recovery), *left_off, attack.explanation))
     return Table(
         msg("Failure modes of variant {label}", label=variant.design.label),
         (
@@ -265,7 +268,7 @@ def _results(design: Design, row: FailureRow, effect: Effect) -> Iterator[_Resul
 
 def _left_out_result(line: TierLine) -> _Result:
     outcome = Cell(line.named(line.effect.left_out_note or outage_clause(line.recovery)), Tone.CAUTION)
-    return _Result(outcome, *recovery_cells(line.recovery), RESTORE if line.recovery.means is Means.RESTORE else "–")
+    return _Result(outcome, *recovery_cells(line.recovery), _restore_procedure(line.recovery))
 
 
 def _example(design: Design, group: FailureGroup, row: FailureRow) -> Message:

@@ -17,11 +17,6 @@ def topics_table(
     return Table(caption, (Column(first, least=105), Column(second, share=6)), rows, note)
 
 
-def clauses(*parts: Text) -> Text:
-    """Join one or more parts with semicolons."""
-    return reduce(lambda first, second: msg("{first}; {second}", first=first, second=second), parts)
-
-
 def lines(*parts: Text) -> Text:
     """Set each of one or more parts on a line of its own."""
     return reduce(lambda first, second: msg("{first}\n{second}", first=first, second=second), parts)

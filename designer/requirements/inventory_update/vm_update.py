@@ -9,7 +9,7 @@ from statistics import mode
 
 from designer.base.grouping import multimap
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, yes_or_no
 from designer.base.units import MIB_PER_GIB, memory_text
 from designer.editing.support.removal import without
 from designer.inventory.inventory import Inventory, Machine, TierOrder
@@ -272,7 +272,7 @@ def _change(before: VirtualMachine, after: VirtualMachine) -> Iterator[Message]:
         | {msg("Operating system"): vm.guest_os, msg("IP address"): vm.address, msg("Tier"): vm.tier or "–"}
         | {msg("Generation"): vm.generation or "", msg("Networks"): vm.networks}
         | {msg("Disconnected adapters"): vm.disconnected_adapters or "–"}
-        | {msg("Shared disks"): vm.shared_disks or "–", msg("Raw disks"): msg("yes") if vm.has_raw_disk else msg("no")}
+        | {msg("Shared disks"): vm.shared_disks or "–", msg("Raw disks"): yes_or_no(vm.has_raw_disk)}
         | {msg("Startup memory"): memory_text(vm.memory.startup_mib) if vm.memory.is_dynamic else ""}
         for vm in (before, after)
     )

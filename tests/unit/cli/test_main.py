@@ -110,7 +110,7 @@ def test_the_readable_matrix_tells_what_an_event_costs_in_data(ask: Ask, tmp_pat
 
     told = " ".join(ask("failures", rolling)[1].split())
 
-    assert "Data written since the pair was suspended is lost." in told
+    assert "Unreplicated data lost." in told
     assert "Data may be lost." in told
 
 

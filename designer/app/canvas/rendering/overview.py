@@ -14,7 +14,7 @@ from designer.app.canvas.rendering.qt_marks import colour, rect_f
 from designer.drawing.diagram.level_of_detail import READABLE, site_names
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Face, Palette, Role
-from designer.drawing.graphics.marks import Group, Mark, Path
+from designer.drawing.graphics.marks import Mark, first_stroke
 from designer.drawing.graphics.ruler import BundledRuler, elided
 from designer.drawing.graphics.scene import SITE_Z, SYMBOL_Z, Scene, SceneItem
 
@@ -152,9 +152,5 @@ def _hairline_pen(shade: QColor) -> QPen:
 
 def _role_of(marks: Iterable[Mark]) -> Role:
     """Return the colour role of the first stroke."""
-    for mark in marks:
-        if isinstance(mark, Path) and mark.stroke is not None:
-            return mark.stroke.role
-        if isinstance(mark, Group):
-            return _role_of(mark.marks)
-    return Role.LINE
+    stroke = first_stroke(marks)
+    return Role.LINE if stroke is None else stroke.role

@@ -11,13 +11,14 @@ from PySide6.QtWidgets import QCheckBox, QColorDialog, QComboBox, QLabel, QLineE
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import container, form
+from designer.app.modes.document.document_job import read_word_template
 from designer.app.modes.document.file_choice import FileChoice, ask_file
 from designer.app.modes.document.start_template import FOR_NEW_PROJECTS, TEMPLATES, StartTemplateChoice
 from designer.app.modes.document.template_ticks import TemplateTicks
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
 from designer.app.widgets.parts import hint_label, push_button, separator, show_or_hide
-from designer.base.errors import DesignerError, ReportFailed
+from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import PRINT, Role
 from designer.editing.commands.properties import SetDocumentDetail
@@ -26,7 +27,6 @@ from designer.editing.undo.macro import MacroCommand
 from designer.help.field_labels import field_label
 from designer.model.project import Project
 from designer.model.project_data.authoring import MAX_COMPANY, MAX_FOOTER, MAX_LOGO_BYTES, Paper, Template
-from designer.persistence.codec import MAX_BYTES
 from designer.persistence.files import read_bytes, shown_name
 from designer.persistence.template_file import load_company_template, save_template
 from designer.report.branding import logo_of, logo_too_large, read_logo
@@ -186,9 +186,7 @@ class TemplateDialog(Dialog):
         if path is None:
             self._context.preferences.word_template = ""
         with self._showing_refusal():
-            self._show_word_styles(
-                stored_styles(read_bytes(path, shown_name(path), MAX_BYTES, _too_large)) if path else ""
-            )
+            self._show_word_styles(stored_styles(read_word_template(path)) if path else "")
 
     @contextmanager
     def _showing_refusal(self) -> Iterator[None]:
@@ -247,8 +245,3 @@ class TemplateDialog(Dialog):
         if (template := self._template()) is not None:
             self._controller.run(self._command(SetDocumentDetail("template", template)))
             self.accept()
-
-
-def _too_large(name: str) -> ReportFailed:
-    text = msg("The Word template {name} is larger than {most}\u00a0MiB.", name=name, most=MAX_BYTES >> 20)
-    return ReportFailed("template-unreadable", text)

@@ -4,7 +4,6 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt, Signal
-from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLabel, QPushButton, QToolTip, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
@@ -108,6 +107,7 @@ class FailureCard(QPushButton):
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setAccessibleName(context.text(title))
         self.setEnabled(False)
+        self.setAutoDefault(True)  # Enter clicks, as Space does
         self._sign, self._play = QLabel(), QLabel()
         self._play.setPixmap(context.icons.pixmap("player-play", Role.DIM, 14))
         self.title, self.outcome, self.note = ElidedLabel(context.text(title)), ElidedLabel(), ElidedLabel()
@@ -144,12 +144,6 @@ class FailureCard(QPushButton):
         self.setEnabled(bool(answer.event or answer.tone))
         self._play.setVisible(bool(answer.event))
         self._show_tone(answer.tone or "")
-
-    def keyPressEvent(self, event: QKeyEvent) -> None:
-        if event.key() in {Qt.Key.Key_Return, Qt.Key.Key_Enter}:
-            self.click()
-        else:
-            super().keyPressEvent(event)
 
     def _show_tone(self, tone: str) -> None:
         (icon, role), ink = SIGNS[tone], self._context.ink

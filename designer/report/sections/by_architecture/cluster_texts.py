@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from designer.analysis.lookups import cluster_sites, oldest_era
 from designer.analysis.rule import eras_before
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_commas, with_semicolons
 from designer.base.units import rate_text
 from designer.help.network_names import name_service_texts
 from designer.help.role_texts import role_counts
@@ -17,7 +17,6 @@ from designer.model.witness import WitnessKind
 from designer.replica.clusters import each_cluster
 from designer.report.clusters import cluster_at_site, real_clusters
 from designer.report.content import Text
-from designer.report.sections.topics import clauses
 from designer.report.terms import QUORUM_MODE
 from designer.resilience.cluster.votes import initial_votes
 from designer.resilience.evaluation.name_lists import named
@@ -52,12 +51,12 @@ def quorum_text(design: Design, *remarks: Message, unplaced: Message = _SHARE) -
     votes = initial_votes(design)
     voters = msg_n("{n} voting node", "{n} voting nodes", votes.total - votes.witness)
     parts = [
-        msg("{first}, {second}", first=voters, second=witness_phrase(design, unplaced)),
+        with_commas(voters, witness_phrase(design, unplaced)),
         msg("votes needed: {need} of {total}", need=votes.need, total=votes.total),
     ]
     if design.witness is not None and not votes.witness:
         parts.append(msg("the witness has no vote in normal operation"))
-    return clauses(*parts, *remarks)
+    return with_semicolons(*parts, *remarks)
 
 
 def witness_phrase(design: Design, unplaced: Message) -> Message:

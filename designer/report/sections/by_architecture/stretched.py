@@ -7,7 +7,7 @@ from designer.analysis.lookups import cluster_sites, swaps_roles
 from designer.assessment.assess import Assessment
 from designer.assessment.memory_left import Fit
 from designer.assessment.recovery import Means
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_semicolons
 from designer.base.units import US_PER_MS, US_PER_S, duration_text, exact_duration_text, microseconds, rate_text
 from designer.drawing.views.view import View
 from designer.model.array import ReplicationMode
@@ -32,7 +32,7 @@ from designer.report.sections.by_architecture.cluster_texts import (
 )
 from designer.report.sections.by_architecture.stretched_failback import stretched_failback
 from designer.report.sections.latency import stretched_latency
-from designer.report.sections.topics import Topic, clauses
+from designer.report.sections.topics import Topic
 from designer.report.terms import QUORUM_MODE
 from designer.requirements.table import DISTANCE
 from designer.resilience.cluster.second_site import copies_any_data
@@ -227,7 +227,7 @@ def _links(design: Design) -> Iterator[Topic]:
     elif design.replication_links:
         parts.append(msg("replication shares the LAN"))
     if parts:
-        yield SiteText(msg("Between the sites"), msg("Between the racks")).in_document(design), clauses(*parts)
+        yield SiteText(msg("Between the sites"), msg("Between the racks")).in_document(design), with_semicolons(*parts)
 
 
 def _routes(design: Design) -> Iterator[Topic]:

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from designer.assessment.settings import ChangedSetting
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_semicolons
 from designer.costs.equipment_titles import model_text
 from designer.costs.materials import arrays
 from designer.model.era import facts
@@ -18,7 +18,7 @@ from designer.report.sections.hld.open_findings import findings_tables
 from designer.report.sections.inventory.infrastructure import operating_settings
 from designer.report.sections.missing_copy import missing_copy_warning
 from designer.report.sections.story.headlines import as_sentence, design_headline
-from designer.report.sections.topics import Topic, clauses, lines, topics_table
+from designer.report.sections.topics import Topic, lines, topics_table
 from designer.report.terms import EDITION, ENABLER
 from designer.requirements.stored_texts import current_description
 from designer.storage.selection import enabler_pairs
@@ -52,7 +52,7 @@ def _equipment(variant: AnalysedDesign) -> Iterator[Topic]:
     systems = dict.fromkeys(
         msg("{system}, {edition}", system=facts(node.os).label, edition=EDITION[node.edition]) for node in design.nodes
     )
-    yield msg("Servers"), clauses(variant.assessment.hardware.size_text, *systems)
+    yield msg("Servers"), with_semicolons(variant.assessment.hardware.size_text, *systems)
     counts = Counter[Text]()
     for lot in arrays(design):
         counts[model_text(lot.example)] += len(lot.parts)
@@ -69,7 +69,7 @@ def _equipment(variant: AnalysedDesign) -> Iterator[Topic]:
     if hosts_with_own_disks(design):
         stores.append(msg("the host's own disks"))
     if stores:
-        yield msg("Storage"), clauses(*stores, *writer_of(design).product_names(design), *enabler)
+        yield msg("Storage"), with_semicolons(*stores, *writer_of(design).product_names(design), *enabler)
 
 
 def _defaults(variant: AnalysedDesign) -> Iterator[Topic]:

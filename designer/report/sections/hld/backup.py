@@ -6,7 +6,7 @@ from math import ceil, inf
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.ransomware import RANSOMWARE, Attack
-from designer.assessment.recovery import recovery_by
+from designer.assessment.recovery import Means, recovery_by
 from designer.assessment.risks import campus_loss
 from designer.backup.mirrors import mirrors_of
 from designer.backup.plan import BackupPlan, backup_plan
@@ -212,9 +212,10 @@ def _tier_rows(design: Design, title: Text, restore: Restore) -> Iterator[Row]:
         vms = msg_n("{n} VM", "{n} VMs", len(tier.vms))
         if tier_groups(design):
             vms = msg("{value} ({origin})", value=tier_title(tier.last.tier), origin=vms)
-        if not restore.is_possible:
+        recovery = recovery_by(tier)
+        if recovery.means is Means.LOST:
             vms = msg("No backup is left for {vms}", vms=vms)
-        yield Cell(title, strong=True), vms, *recovery_cells(recovery_by(tier))
+        yield Cell(title, strong=True), vms, *recovery_cells(recovery)
         title = ""
 
 

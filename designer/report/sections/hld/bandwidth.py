@@ -11,7 +11,7 @@ from designer.analysis.figures.replication_link import (
     write_budget,
 )
 from designer.analysis.lookups import pairs_by_arrays
-from designer.base.texts import Decimal, Message, msg, sentences
+from designer.base.texts import Decimal, Message, msg, sentences, with_commas, with_semicolons
 from designer.base.units import BITS_PER_MIB, US_PER_MS, duration_text, microseconds, milliseconds_text, rate_text
 from designer.model.array import LunPair, ReplicationMode
 from designer.model.design import Design
@@ -122,11 +122,9 @@ def _host_io(load: LinkLoad, far: FarLoad, margins: float) -> _Step:
         reads=READ_PERCENT,
     )
     if is_normal and writes:
-        how = msg("{first}, {second}", first=how, second=msg("plus the row above"))
+        how = with_commas(how, msg("plus the row above"))
     if far.capacity_mbit != load.capacity_mbit or not far.is_shared:
-        how = msg(
-            "{first}; {second}", first=how, second=msg("its paths have {rate}", rate=rate_text(far.capacity_mbit))
-        )
+        how = with_semicolons(how, msg("its paths have {rate}", rate=rate_text(far.capacity_mbit)))
     return (
         msg("Needed with host I/O") if is_normal else msg("Needed if an array fails"),
         how,

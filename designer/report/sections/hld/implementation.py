@@ -4,7 +4,8 @@ from collections.abc import Iterator, Sequence
 from math import fsum
 
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import duration_text, gib_text, microseconds, rate_text
+from designer.base.units import gib_text, rate_text
+from designer.comparison.ranking.measures import time_text
 from designer.model.design import Design
 from designer.report.chapter import Chapter
 from designer.report.content import Align, Block, Cell, Column, FigureOrigin, Paragraph, Row, Section, Table
@@ -81,8 +82,8 @@ def _window(vm_count: int) -> Message:
     window = msg(
         "We assume a maintenance window of {window} for each batch: up to {copying} for copying, and the rest for "
         "checks and the way back.",
-        window=_time(WINDOW_S),
-        copying=_time(MOST_COPY_S),
+        window=time_text(WINDOW_S),
+        copying=time_text(MOST_COPY_S),
     )
     size = msg("We also assume that at most {count} VMs can be checked in one window.", count=MOST_BATCH_VMS)
     return sentences(window, size if vm_count > MOST_BATCH_VMS else None)
@@ -91,7 +92,7 @@ def _window(vm_count: int) -> Message:
 def _too_large(moves: Sequence[VmMove]) -> Message | None:
     slowest_first = sorted(moves, key=lambda move: move.copy_s, reverse=True)
     too_slow = [move for move in slowest_first if move.copy_s > MOST_COPY_S]
-    names = [msg("{title} ({subject})", title=move.vm.name, subject=_time(move.copy_s)) for move in too_slow]
+    names = [msg("{title} ({subject})", title=move.vm.name, subject=time_text(move.copy_s)) for move in too_slow]
     if not names:
         return None
     return msg_n(
@@ -146,7 +147,7 @@ def _waves_table(design: Design, all_waves: Sequence[MoveWave], note: Message) -
         ]
         for title in time_titles:
             time_s = times[title]
-            cells.append(Cell(_time(time_s), origin=origin) if time_s else Cell("–"))
+            cells.append(Cell(time_text(time_s), origin=origin) if time_s else Cell("–"))
         rows.append(tuple(cells))
     titles = (msg("VMs"), msg("Batches"), msg("Data"), *time_titles)
     columns = (Column(msg("Wave"), share=2), *(Column(title, Align.RIGHT) for title in titles))
@@ -160,10 +161,6 @@ def _times_s(wave: MoveWave, replication_rate: float) -> dict[Message, float]:
         _LONGEST_BATCH: max(map(total_copy_s, wave.batches)),
         msg("Least replication time"): least_time_s(replicated_gib, replication_rate),
     }
-
-
-def _time(time_s: float) -> Message:
-    return duration_text(microseconds(time_s))
 
 
 def _about_times(design: Design) -> Message:

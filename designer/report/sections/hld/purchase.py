@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterator
 
 from designer.assessment.assess import Assessment
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, with_commas
 from designer.costs.bill import (
     EACH_YEAR,
     PURCHASE,
@@ -112,13 +112,9 @@ def _position(part: BomItem) -> int:
 
 def _title(design: Design, part: BomItem) -> Message:
     """Add what a quotation needs and the price list does not distinguish."""
-    details: list[Message] = []
     if part.group is PartGroup.LINKS:
-        details += _circuits(design, part)
-    title = part.title
-    for detail in details:
-        title = msg("{first}, {second}", first=title, second=detail)
-    return title
+        return with_commas(part.title, *_circuits(design, part))
+    return part.title
 
 
 def _circuits(design: Design, part: BomItem) -> Iterator[Message]:

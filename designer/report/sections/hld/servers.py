@@ -19,6 +19,7 @@ from designer.report.clusters import with_replicas
 from designer.report.content import Align, Block, Cell, Column, GroupRow, Paragraph, Row, Section, Table, Text, Tone
 from designer.report.row_grouping import name_ranges
 from designer.report.sections.hld.conclusions.servers import servers_conclusion
+from designer.report.sections.inventory.infrastructure import processors_text
 from designer.report.sections.tier_texts import capacity_note
 from designer.storage.capacity.usage import fullest_volume, total_usage
 from designer.storage.racks import SiteText
@@ -38,12 +39,7 @@ def servers_section(assessment: Assessment) -> Section | None:
 def _nodes_table(design: Design) -> Table:
     alike: defaultdict[tuple[Text, ...], list[str]] = defaultdict(list)
     for node in (node for site in design.sites for node in design.nodes_in(site.id)):
-        cpus = msg(
-            "{sockets} × {cores} cores, {family}",
-            sockets=node.sockets,
-            cores=node.cores_per_socket,
-            family=node.cpu_family or msg("model not known"),
-        )
+        cpus = processors_text(node)
         alike[cpus, memory_text(node.memory_mib), memory_text(node.kept_by_parent_mib)].append(node.id)
     columns = (
         Column(msg("Nodes"), share=2),

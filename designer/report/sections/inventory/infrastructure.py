@@ -6,7 +6,7 @@ from itertools import compress
 
 from designer.assessment.settings import ChangedSetting
 from designer.base.grouping import multimap
-from designer.base.texts import Message, msg, msg_in, sentences
+from designer.base.texts import Message, msg, msg_in, sentences, with_semicolons, yes_or_no
 from designer.base.units import (
     US_PER_S,
     exact_duration_text,
@@ -35,7 +35,6 @@ from designer.report.sections.inventory.addresses import has_vlans
 from designer.report.sections.inventory.roles import roles_table
 from designer.report.sections.inventory.vms import memory_cells, vm_tables
 from designer.report.sections.tier_texts import tier_members
-from designer.report.sections.topics import clauses
 from designer.report.terms import EDITION, NETWORK_ROLE, PRIORITY, RDMA, SITE_ROLE
 from designer.resilience.cluster.isolation import isolation_us, supports_resiliency
 from designer.resilience.cluster.votes import initial_votes
@@ -84,7 +83,7 @@ def traffic_table(design: Design) -> Table:
             Cell(network.name, strong=True),
             msg("{roles}", roles=tuple(NETWORK_ROLE[role] for role in carried_roles(design, network)) or "–"),
             vlans_text(design, network),
-            msg("yes") if network.stretched else msg("no"),
+            yes_or_no(network.stretched),
         )
         for network in design.networks
     )
@@ -137,7 +136,7 @@ def _groups(design: Design) -> tuple[Block, ...]:
             _owners(design, group),
             str(len(design.nodes) - 1 if group.failover_threshold is None else group.failover_threshold),
             msg("{value}\u00a0h", value=group.failover_period_h),
-            msg("yes") if group.auto_failback else msg("no"),
+            yes_or_no(group.auto_failback),
         )
         alike[cells].append(group.name)
     rows = rows_of_equals(alike)
@@ -193,7 +192,7 @@ def _shared_settings(design: Design) -> tuple[tuple[Text, Text], ...]:
     for cluster in real_clusters(design):
         for name, value in _settings(cluster):
             values[name][value] = None
-    return tuple((name, clauses(*own)) for name, own in values.items())
+    return tuple((name, with_semicolons(*own)) for name, own in values.items())
 
 
 def operating_settings(design: Design) -> Iterator[ChangedSetting]:
@@ -247,8 +246,8 @@ def _settings(design: Design) -> Iterator[tuple[Text, Text]]:
         yield msg("SMB bandwidth limit of live migration"), msg("{names}", names=tuple(map(rate_text, limits_mbit)))
     yield msg("Maximum pre-copy rounds"), msg("Windows default") if rounds is None else str(rounds)
     if cluster.enabler.product is not EnablerProduct.NONE:
-        yield msg("Delay failback"), msg("yes") if cluster.enabler.delay_failback else msg("no")
-    yield msg("Start Cluster service automatically"), msg("yes") if cluster.auto_start else msg("no")
+        yield msg("Delay failback"), yes_or_no(cluster.enabler.delay_failback)
+    yield msg("Start Cluster service automatically"), yes_or_no(cluster.auto_start)
 
 
 def _resiliency(design: Design) -> tuple[tuple[Text, Text], ...]:
@@ -311,7 +310,7 @@ def _nodes(design: Design, *, briefly: bool) -> Table:
 def _node_cells(design: Design, node: Node) -> tuple[Cell | Text, ...]:
     return (
         design.name_of(node.site),
-        _processors(node),
+        processors_text(node),
         memory_text(node.memory_mib),
         f"{node.hbas}\u2009/\u2009{len(node.ports or node.nics)}"
         if _has_hbas(design)
@@ -325,7 +324,7 @@ def _has_hbas(design: Design) -> bool:
     return bool(design.arrays) and not design.uses_iscsi
 
 
-def _processors(node: Node) -> Message:
+def processors_text(node: Node) -> Message:
     return msg(
         "{sockets} × {cores} cores, {family}",
         sockets=node.sockets,
@@ -376,7 +375,7 @@ def _networks(design: Design, *, with_subnets: bool) -> Table:
             str(network.mtu),
             RDMA[network.rdma],
             ", ".join(map(str, network.subnets)) or network.subnet or "–",
-            msg("yes") if network.stretched else msg("no"),
+            yes_or_no(network.stretched),
         )
         for network in design.networks
     )
@@ -453,7 +452,7 @@ def _record(design: Design, node: Node) -> _Record:
             msg("Operating system"),
             msg("{system}, {edition}", system=facts(node.os).label, edition=EDITION[node.edition]),
         ),
-        (msg("CPUs"), _processors(node)),
+        (msg("CPUs"), processors_text(node)),
         (msg("Logical processors"), str(node.logical_processors)),
         (msg("Memory"), memory_text(node.memory_mib)),
         (msg("Host reserve"), memory_text(node.kept_by_parent_mib)),

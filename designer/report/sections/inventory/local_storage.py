@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from itertools import permutations
 
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, sentences, with_semicolons
 from designer.base.units import gib_text
 from designer.model.design import Design
 from designer.model.drives import drives_text
@@ -14,7 +14,6 @@ from designer.report.citations import citations
 from designer.report.clusters import hosts_with_own_disks
 from designer.report.content import Block, Cell, Column, Paragraph, Table, Text, Tone
 from designer.report.row_grouping import name_ranges
-from designer.report.sections.topics import clauses
 from designer.resilience.cluster.votes import count_votes, initial_votes
 from designer.storage.capacity.pool_capacity import capacity_of
 from designer.storage.pool_quorum import copies_per_node, serves_pool
@@ -67,7 +66,7 @@ def pool_notes(design: Design) -> Iterator[Message]:
 def _pool_facts(cluster: Design, pool: StoragePool) -> Iterator[tuple[Message, Cell | Text]]:
     size = capacity_of(cluster, pool)
     yield msg("Nodes"), name_ranges(cluster, [node.id for node in cluster.nodes])
-    yield msg("Drives per node"), clauses(*dict.fromkeys(map(drives_text, cluster.nodes)))
+    yield msg("Drives per node"), with_semicolons(*dict.fromkeys(map(drives_text, cluster.nodes)))
     is_nested = copies_per_node(cluster) > 1
     yield msg("Copies"), msg("4 (nested mirror, two in each node)") if is_nested else str(pool.copies)
     yield msg("Raw capacity"), gib_text(size.raw_gib)

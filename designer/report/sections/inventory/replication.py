@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator
 
 from designer.assessment.sizing_table import SizingRow, replica_sizes
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences
+from designer.base.texts import Decimal, Message, msg, msg_n, sentences, with_commas
 from designer.base.units import US_PER_S, exact_duration_text, rate_text
 from designer.model.design import Design
 from designer.model.tiers import is_from_backup
@@ -52,7 +52,7 @@ def change_rate_text(design: Design) -> Message:
     writes = replica_writes(design)
     if writes.assumed_mib_s == writes.average_mib_s:
         return writes.text
-    return msg("{first}, {second}", first=writes.text, second=change_text(replica_load(design).change_percent))
+    return with_commas(writes.text, change_text(replica_load(design).change_percent))
 
 
 def addresses_text(design: Design) -> Message:

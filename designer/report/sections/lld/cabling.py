@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from designer.backup.connection import connection_text
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, sentences, yes_or_no
 from designer.base.units import rate_text
 from designer.model.design import Design
 from designer.model.link import LinkProtocol
@@ -192,7 +192,7 @@ def _switch_ports(design: Design) -> Table:
             ", ".join(map(str, needs.vlans)) or "–",
             ", ".join(networks[network] for network in needs.untagged) or "–",
             str(mtu),
-            _yes_or_no(needs.pfc),
+            yes_or_no(needs.pfc),
         )
         for (needs, ranges, mtu), names in sorted(alike.items(), key=lambda item: list(_PEERS).index(item[0][0].use))
     )
@@ -210,7 +210,3 @@ def _switch_ports(design: Design) -> Table:
         msg("Where an array does not tag, use an access port of its VLAN.") if design.arrays else None,
     )
     return Table(msg("Switch port configuration"), columns, rows, note)
-
-
-def _yes_or_no(value: object) -> Message:
-    return msg("yes") if value else msg("no")

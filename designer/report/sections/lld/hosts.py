@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from designer.assessment.site_link import route_priority_text
 from designer.base.grouping import multimap
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, sentences, yes_or_no
 from designer.base.units import percent_text, rate_text
 from designer.help.network_names import vm_network_texts
 from designer.model.design import Design
@@ -116,7 +116,7 @@ def _qos(design: Design) -> Block:
             Cell(_TRAFFIC[kind.traffic], strong=True),
             str(kind.priority),
             percent_text(kind.percent),
-            msg("yes") if kind.pfc else msg("no"),
+            yes_or_no(kind.pfc),
         )
         for kind in classes
     )

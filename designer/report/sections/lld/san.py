@@ -4,7 +4,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator
 
 from designer.base.grouping import group_by, multimap
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, sentences, with_semicolons
 from designer.model.array import ArrayFamily
 from designer.model.defaults.names import unique_names
 from designer.model.design import Design
@@ -16,7 +16,6 @@ from designer.report.citations import citations
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Row, Section, Table
 from designer.report.row_grouping import name_ranges
 from designer.report.sections.lld.hosts import vlan_text
-from designer.report.sections.topics import clauses
 from designer.resilience.evaluation.name_lists import named
 from designer.topology.iscsi import iscsi_networks
 
@@ -138,7 +137,7 @@ def _zone_row(design: Design, zones: list[Zone]) -> Row:
 def _targets(design: Design, targets: tuple[SanPort, ...]) -> Message | str:
     ports = multimap((target.element, target.name) for target in targets)
     parts = [msg("{name}: {value}", name=design.name_of(key), value=", ".join(names)) for key, names in ports.items()]
-    return clauses(*parts) if parts else "–"
+    return with_semicolons(*parts) if parts else "–"
 
 
 def _multipathing(design: Design) -> Iterator[Message]:

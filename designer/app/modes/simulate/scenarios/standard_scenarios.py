@@ -7,7 +7,7 @@ from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
 from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
 from designer.base.errors import UnknownElement
 from designer.base.record import evolve, record
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_semicolons
 from designer.engine.scripted_failover import with_failover
 from designer.help.choice_labels import movement_kind_name
 from designer.model.design import Design
@@ -142,9 +142,7 @@ def _summary(design: Design, scenario: Scenario) -> Message:
         parts.append(describe(design, ((Loss(LossKind.FAILOVER),),)))
     elif len(scenario.actions) > 1:
         parts.append(msg_n("and {n} more event", "and {n} more events", len(scenario.actions) - 1))
-    if len(parts) > 1:
-        return msg("{first}; {second}", first=parts[0], second=parts[1])
-    return parts[0] if parts else msg("{name}", name=scenario.name)
+    return with_semicolons(*parts[:2]) if parts else msg("{name}", name=scenario.name)
 
 
 def _movement_title(design: Design, movement: Movement) -> Message:

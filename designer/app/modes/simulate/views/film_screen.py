@@ -189,9 +189,7 @@ class FilmScreen(QWidget):
     def _show_counts(self, film: Film, cue: Cue) -> None:
         """Show the counters and the clocks, except with a close-up, which draws its own clocks."""
         timeline = film.timeline
-        self.counters.show_counts(
-            counts_in(timeline.steps[cue.step].state if cue.step >= 0 else timeline.start, timeline.planned_off)
-        )
+        self.counters.show_counts(counts_in(timeline.state_after(cue.step), timeline.planned_off))
         self.counters.setVisible(not film.is_closeup)
         self.caption.show_clocks(() if film.is_closeup else clock_readings(timeline, cue.step, cue.time_us))
 

@@ -19,7 +19,7 @@ class StateTable(FactTable):
 
     def show_state(self, facts: RunFacts, state: ClusterState, place: int) -> None:
         """Show the state after step ``place``, highlighting changes from the previous step."""
-        earlier = facts.timeline.steps[place - 1].state if place else facts.timeline.start
+        earlier = facts.timeline.state_after(place - 1)
         before = {item.id: item for item in facts.objects(earlier)}
         text = self._context.text
         rows = []
