@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from designer.analysis.lookups import oldest_era
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import US_PER_MS, US_PER_S, duration_text
+from designer.base.units import US_PER_MS, US_PER_S, duration_text, seconds_text
 from designer.help.choice_labels import name_of_choice
 from designer.model.defaults.heartbeat import default_heartbeat, delay_ms, is_published_default, tolerance_ms
 from designer.model.design import Design
@@ -47,7 +47,7 @@ def _resiliency(design: Design) -> Iterator[ChangedSetting]:
         )
         if actual.isolation is Isolation.ALWAYS:
             yield ChangedSetting(
-                "ResiliencyDefaultPeriod", _seconds(actual.period_s), _seconds(default.period_s), restart
+                "ResiliencyDefaultPeriod", seconds_text(actual.period_s, 0), seconds_text(default.period_s, 0), restart
             )
         else:
             yield ChangedSetting("ResiliencyLevel", "1", "2", restart)
@@ -61,7 +61,10 @@ def _resiliency(design: Design) -> Iterator[ChangedSetting]:
         yield ChangedSetting("QuarantineThreshold", *counts, quarantine)
     if actual.quarantine_s != default.quarantine_s:
         yield ChangedSetting(
-            "QuarantineDuration", _seconds(actual.quarantine_s), _seconds(default.quarantine_s), quarantine
+            "QuarantineDuration",
+            seconds_text(actual.quarantine_s, 0),
+            seconds_text(default.quarantine_s, 0),
+            quarantine,
         )
     if actual.storage_timeout_s != default.storage_timeout_s and any(lun.csv for lun in design.luns):
         time = duration_text(default.storage_timeout_s * US_PER_S)
@@ -71,11 +74,6 @@ def _resiliency(design: Design) -> Iterator[ChangedSetting]:
             time,
             msg("A VM whose CSV does not respond would be paused for up to {time} before it fails.", time=time),
         )
-
-
-def _seconds(value: int) -> Message:
-    """Write a value in the unit in which Windows takes it."""
-    return msg("{value}\u00a0s", value=value)
 
 
 def _heartbeats(design: Design) -> Iterator[ChangedSetting]:

@@ -9,7 +9,7 @@ from dataclasses import replace
 from markdown_it import MarkdownIt
 from markdown_it.tree import SyntaxTreeNode as Node
 
-from designer.base.texts import msg
+from designer.base.texts import msg, truncated
 from designer.model.project_data.authoring import StoredImage
 from designer.report.content import (
     Align,
@@ -52,7 +52,7 @@ def missing_images(markdown: str, images: Sequence[StoredImage]) -> tuple[str, .
         names = dict.fromkeys(str(node.attrs["src"]) for node in _image_nodes(_tree(markdown)))
     except RecursionError:
         return ()
-    return tuple(_shortened(name) for name in names if _bitmap(name, images) is None)
+    return tuple(truncated(name, _LONGEST_NAME) for name in names if _bitmap(name, images) is None)
 
 
 def _tree(markdown: str) -> Node:
@@ -73,10 +73,6 @@ def _describe_missing_images(tree: Node, images: Sequence[StoredImage]) -> None:
 
 def _bitmap(name: str, images: Sequence[StoredImage]) -> Bitmap | None:
     return next((bitmap_of(image) for image in images if image.name == name), None)
-
-
-def _shortened(text: str) -> str:
-    return text if len(text) <= _LONGEST_NAME else text[:_LONGEST_NAME] + "…"
 
 
 def _illustrations(parent: Node, images: Sequence[StoredImage]) -> Iterator[Block]:

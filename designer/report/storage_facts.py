@@ -5,10 +5,9 @@ from typing import TypeVar
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import (
-    MIB_PER_GIB,
     US_PER_MS,
     US_PER_S,
-    memory_text,
+    gib_text,
 )
 from designer.model.array import LunPair
 from designer.model.defaults.names import at_site_text
@@ -104,10 +103,10 @@ def capacity_facts(design: Design, pool: StoragePool) -> Iterator[Fact]:
     drives = msg_n(
         "{n} drive", "{n} drives", sum(node.drives for node in design.nodes if pool.site in {None, node.site})
     )
-    yield msg("Raw capacity"), msg("{size} ({drives})", size=_size(capacity.raw_gib), drives=drives)
-    yield msg("Reserve for repairs"), _size(capacity.reserve_gib)
-    yield msg("Usable capacity"), _size(capacity.usable_gib)
-    yield msg("Allocated to volumes"), _size(capacity.volumes_gib)
+    yield msg("Raw capacity"), msg("{size} ({drives})", size=gib_text(capacity.raw_gib), drives=drives)
+    yield msg("Reserve for repairs"), gib_text(capacity.reserve_gib)
+    yield msg("Usable capacity"), gib_text(capacity.usable_gib)
+    yield msg("Allocated to volumes"), gib_text(capacity.volumes_gib)
 
 
 def graded(value: Text, limit: Limit[_Value]) -> Message:
@@ -121,7 +120,3 @@ def graded(value: Text, limit: Limit[_Value]) -> Message:
 
 def _assumed(value: Text) -> Message:
     return msg("{value} ({origin})", value=value, origin=msg("assumed"))
-
-
-def _size(gib: int) -> Message:
-    return memory_text(gib * MIB_PER_GIB)

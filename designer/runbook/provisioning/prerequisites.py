@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator
 from designer.analysis.product_labels import replication_label
 from designer.assessment.site_link import route_priority_text
 from designer.base.texts import Message, msg, msg_n, sentences, site_text
-from designer.base.units import exact_duration_text, memory_text, milliseconds_text, rate_text
+from designer.base.units import exact_duration_text, gib_text, memory_text, milliseconds_text, rate_text
 from designer.help.choice_labels import name_of_choice
 from designer.help.network_names import vm_network_texts
 from designer.model.addresses import Subnet
@@ -275,7 +275,7 @@ def _array(design: Design, array: Array) -> Message:
         msg("Storage processors: {n}.", n=array.storage_processors)
         if design.uses_iscsi
         else msg("Storage processors: {n}. SAN fabrics: {fabrics}.", n=array.storage_processors, fabrics=site.fabrics),
-        msg("Usable capacity: {size}.", size=_size(array.usable_gib)) if array.usable_gib else None,
+        msg("Usable capacity: {size}.", size=gib_text(array.usable_gib)) if array.usable_gib else None,
         msg("Licences: {names}.", names=tuple(map(name_of_choice, array.licences))) if array.licences else None,
         _intent_log(design, array),
     )
@@ -303,7 +303,7 @@ def _with_devices(lun: LunPair) -> str:
 
 def _copies(design: Design, lun: LunPair) -> Message:
     copies = tuple(
-        msg("{size} on {array}", size=_size(copy.size_gib), array=design.name_of(copy.array)) for copy in lun.copies
+        msg("{size} on {array}", size=gib_text(copy.size_gib), array=design.name_of(copy.array)) for copy in lun.copies
     )
     if lun.r2 is None:
         return msg("{copies}.", copies=copies)
@@ -328,7 +328,3 @@ def _replication(design: Design, lun: LunPair) -> Message:
         msg("Link limbo: {time}.", time=exact_duration_text(lun.link_limbo_ms * 1000)) if lun.link_limbo_ms else None,
         msg("Automatic link recovery is on.") if lun.autolink_recovery else None,
     )
-
-
-def _size(gib: int) -> Message:
-    return memory_text(gib * 1024)

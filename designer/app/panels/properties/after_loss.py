@@ -99,23 +99,19 @@ def _node_load(design: Design, node: Node, lost: str) -> _NodeLoad:
 
 def sentences(design: Design, node: Node, shares: tuple[Share, ...], waiting: tuple[str, ...]) -> tuple[Message, ...]:
     """Describe the load: VM count, memory, VMs under pressure and VMs that cannot start."""
-    target = sum(share.target_mib + design.vm(share.vm).memory.overhead_mib for share in shares)
-    messages = [
-        msg_n(
+    target_mib = sum(share.target_mib + design.vm(share.vm).memory.overhead_mib for share in shares)
+    memory = {"available": memory_text(node.available_mib), "target": memory_text(target_mib)}
+    if has_only_vms(design):
+        load = msg_n(
             "{n} VM runs here; {available} available, {target} target memory.",
             "{n} VMs run here; {available} available, {target} target memory.",
             len(shares),
-            available=memory_text(node.available_mib),
-            target=memory_text(target),
+            **memory,
         )
-        if has_only_vms(design)
-        else msg(
-            "Running here: {roles}; {available} available, {target} target memory.",
-            roles=role_counts(design.vm(share.vm) for share in shares),
-            available=memory_text(node.available_mib),
-            target=memory_text(target),
-        ),
-    ]
+    else:
+        roles = role_counts(design.vm(share.vm) for share in shares)
+        load = msg("Running here: {roles}; {available} available, {target} target memory.", roles=roles, **memory)
+    messages = [load]
     squeezed = tuple(
         msg("{vm} at {pressure}", vm=design.name_of(share.vm), pressure=percent_text(share.pressure_percent))
         for share in sorted(shares, key=lambda share: -share.pressure_percent)
