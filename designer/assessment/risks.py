@@ -65,9 +65,14 @@ class Risk:
         return self.remedy
 
     @property
+    def statement(self) -> Message:
+        return msg(
+            "{title}: {value}", title=capitalised(self.cause), value=sentences(self.consequence, self.other_tiers)
+        )
+
+    @property
     def sentence(self) -> Message:
-        statement = msg("{title}: {value}", title=capitalised(self.cause), value=self.consequence)
-        return sentences(statement, self.other_tiers, self.remedy)
+        return sentences(self.statement, self.remedy)
 
 
 def remaining_risks(
