@@ -158,8 +158,7 @@ def test_the_card_names_the_tier_that_loses_data():
     _, text = card(tiered(plain(HYPER_V_REPLICA), (ERP, slice(4))))
 
     assert text.startswith("Large enough, but misses a target.")
-    assert "the 4 ERP VMs" in text
-    assert text.endswith("up to 9.5 min of data is lost.")
+    assert text.endswith("up to 9.5 min of data is lost, and targets are missed for ERP and other VMs.")
 
 
 def sizes(design):

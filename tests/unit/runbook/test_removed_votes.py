@@ -74,9 +74,12 @@ def test_each_cause_of_a_class_is_told_with_its_own_sequence() -> None:
     told = {failure.parts: str(what_happens(design, failure)) for failure in failure_classes(design)}
 
     assert re.search(
-        r"S1: No server is left\. .*P1: The cluster loses quorum", told[(PartClass.SITE,), (PartClass.SERVER,)]
+        r"No server is left if [^.]* S1 fails\. The cluster loses quorum if [^.]* P1 fails",
+        told[(PartClass.SITE,), (PartClass.SERVER,)],
     )
-    assert re.search(r"P1, then [^:]+: The cluster loses quorum", told[(PartClass.SERVER,), (PartClass.SITE,)])
+    assert re.search(
+        r"The cluster loses quorum if node P1 fails and then", told[(PartClass.SERVER,), (PartClass.SITE,)]
+    )
 
 
 def test_the_client_is_told_what_microsoft_advises() -> None:
