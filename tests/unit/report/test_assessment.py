@@ -51,8 +51,10 @@ def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidenc
     (rpo,) = (list(map(plain, row)) for row in targets.rows if plain(row[0]) == "Data loss (RPO): a failed component")
     (cut,) = (row for row in rows_of(failures_section(replica.chosen), "Failure modes") if row[0] == "LAN link")
     (test,) = (test for test in replica.chosen.planned_tests if test.event == "link:link-lan")
+    summary = text_of(summary_section(replica, ()))
 
-    assert "If a link or switch fails, data can be lost." in text_of(summary_section(replica, ()))
+    assert "The design misses the target for data loss after a failed component." in summary
+    assert "seconds of data are assumed to be lost" in summary.partition("The LAN link fails.\n")[2].splitlines()[0]
     assert "seconds (assumed), target missed" in text_of(outages_chapter(replica))
     assert rpo[-2:] == [test.id, "not met"]
     assert cut[3].endswith("target missed")
