@@ -10,7 +10,7 @@ from designer.analysis.lookups import oldest_era
 from designer.analysis.rules.products import figures_note
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
-from designer.assessment.conclusion import status_sentence
+from designer.assessment.conclusion import shortage_sentences, status_sentence
 from designer.assessment.drawbacks import memory_drawback
 from designer.assessment.target_texts import target_names, the_targets_text
 from designer.base.lazy import cached_property
@@ -99,7 +99,7 @@ class ClientAdvice:
             yield from filter(None, (ranking.price_request, ranking.depends_on))
 
     def _shortfalls(self) -> Iterator[Message]:
-        """What the failures do is told apart, so this only names the missed targets and a lack of memory."""
+        """What the failures do is told apart, so this only names the missed targets and what is too small."""
         chosen = self.chosen
         if chosen.idle_count:
             yield never_running_text(chosen.idle_count)
@@ -110,6 +110,7 @@ class ClientAdvice:
                 names = target_names(chosen.design, missed, plainly=True)
                 targets = msg_n("{n} target for {targets}", "{n} targets for {targets}", len(missed), targets=names)
             yield msg("The design misses {targets}.", targets=targets)
+            yield from shortage_sentences(chosen)
         if memory := memory_drawback(chosen):
             yield msg("After the worst failure, {what}.", what=memory)
 
