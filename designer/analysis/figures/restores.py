@@ -68,7 +68,8 @@ def restore_figures(restore: Restore) -> Message:
     time = estimate_text(last.least_s)
     if last.wait_s == inf:
         time = msg("{time} after new hardware arrives", time=time)
-    return msg("the restore of {vms} takes {time} (RPO: {loss})", vms=vms, time=time, loss=estimate_text(last.rpo_s))
+    loss = estimate_text(last.rpo_s)
+    return msg("the restore of {vms} takes {time} (data loss: {loss})", vms=vms, time=time, loss=loss)
 
 
 def restore_advice(restore: Restore | None) -> Message:
