@@ -155,6 +155,11 @@ def test_links_on_one_route_fail_together_as_often_as_its_cable(event):
 
 @pytest.mark.slow
 def test_an_array_that_differs_from_its_site_only_by_a_fresher_backup_is_not_told_again():
+    """The first tier fails over in the same way if only the switches or the paths to that array are lost."""
     risks = Assessment(sample_project("stretch-or-replicate").designs[1]).risks
 
-    assert [str(risk.cause) for risk in risks if risk.is_repetition] == ["an array fails"]
+    assert [str(risk.cause) for risk in risks if risk.is_repetition] == [
+        "an array fails",
+        "all switches of a site fail",
+        "a site's storage network fails",
+    ]

@@ -61,7 +61,7 @@ def test_the_compromise_is_recommended_with_reasons_and_its_price():
     assert first.design == "two-plus-one"
     assert second.design == "adjusted"  # the cheapest that fails over by itself
     assert len(first.reasons) == 1
-    assert str(first.price[0]).startswith("If a site is lost, recovery needs an administrator")
+    assert str(first.price[0]).startswith("If a site is lost, an administrator restarts")
 
 
 def test_an_event_that_a_design_cannot_have_is_empty_in_its_column():

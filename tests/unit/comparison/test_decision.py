@@ -47,4 +47,4 @@ def test_the_record_tells_the_story_of_the_recommendation():
     assert "restarts the VMs on site when a node fails" in sides["2+1"][0]
     assert "restarts the VMs on site when a node fails" in sides["1+1"][1]
     assert "Compared with “2+1”, “1+1” costs about 7\u00a0% less by our estimate" in sides["1+1"][0]
-    assert all("If a site is lost, recovery needs an administrator" in against for _, against in sides.values())
+    assert all("If a site is lost, an administrator restarts" in against for _, against in sides.values())

@@ -62,10 +62,10 @@ def skeleton(value):
 @pytest.mark.parametrize(
     ("design", "site"),
     [
-        (lambda: build(Blueprint(2, 2, vms=2)), r"\d+ min, manual\|kept"),
-        (campus, r"[\d.]+ (s|min)\|kept"),
-        (lambda: replicated(2, 2, vms=2), r"\d+ min, manual\|[\d.]+ min lost"),
-        (lambda: single_site(2, vms=2), r"until repair\|may be lost"),
+        (lambda: build(Blueprint(2, 2, vms=2)), r"\d+ min, manual\|none"),
+        (campus, r"[\d.]+ (s|min)\|none"),
+        (lambda: replicated(2, 2, vms=2), r"\d+ min, manual\|[\d.]+ min\|"),
+        (lambda: single_site(2, vms=2), r"until repair\|possible"),
     ],
 )
 def test_the_achieved_rto_and_rpo_need_no_targets(design, site):

@@ -3,6 +3,8 @@
 import pytest
 
 from designer.assessment.outcome_words import OUTCOME_WORDS
+from designer.assessment.recovery import LostData, Means, Recovery
+from designer.assessment.recovery_texts import loss_cell, outage_cell
 from designer.base.texts import ENGLISH
 from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import RunOutcome
@@ -10,7 +12,6 @@ from designer.model.policy import QuorumMode
 from designer.model.workload import StartPriority
 from designer.report import terms
 from designer.resilience.cluster.outcome import Outcome
-from designer.storage.failover_table import DataLoss
 
 
 @pytest.mark.parametrize(
@@ -19,7 +20,6 @@ from designer.storage.failover_table import DataLoss
         (OUTCOME_WORDS, Outcome),
         (terms.RUN_OUTCOME, RunOutcome),
         (terms.PHASE, Phase),
-        (terms.DATA_LOSS, DataLoss),
         (terms.QUORUM_MODE, QuorumMode),
         (terms.PRIORITY, StartPriority),
     ],
@@ -28,9 +28,15 @@ def test_no_value_is_without_a_name(named: dict[object, object], kind: type) -> 
     assert set(named) == set(kind)
 
 
+def test_every_kind_of_lost_data_has_its_own_words() -> None:
+    cells = {ENGLISH.render(loss_cell(Recovery(Means.MANUAL, 1, loss=loss, loss_s=300))) for loss in LostData}
+
+    assert len(cells) == len(LostData)
+
+
 def test_an_outage_without_end_is_said_in_words() -> None:
-    assert ENGLISH.render(terms.outage_text(None)) == "until repair"
-    assert ENGLISH.render(terms.outage_text(0)) == "none"
+    assert ENGLISH.render(outage_cell(Recovery(Means.OUTAGE, 1))) == "until repair"
+    assert ENGLISH.render(outage_cell(Recovery(Means.UNAFFECTED, 0, time_s=0))) == "none"
 
 
 @pytest.mark.parametrize(

@@ -85,7 +85,10 @@ def test_one_site_is_documented_without_a_word_about_a_second(name, profile):
 
 
 def test_the_summary_of_one_site_says_what_its_loss_means():
-    assert "Losing the site or its array means a restore from backup." in chapter("3+0", Profile.HLD, Chapter.SUMMARY)
+    assert (
+        "If the site is lost, 4 VMs stay off until the repair, and the data may have to be restored from a backup. "
+        "The loss of a storage array has much the same effect."
+    ) in chapter("3+0", Profile.HLD, Chapter.SUMMARY)
 
 
 @pytest.mark.sweep

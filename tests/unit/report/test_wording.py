@@ -46,7 +46,8 @@ def test_the_summary_names_no_rule_and_words_missed_targets_as_sentences():
     assert "ST01" not in text
     assert "Targets missed" not in text
     missed = text_of(summary_section(gathered("small-survivor"), ()))
-    assert "If a site is lost, " in missed
+    assert "The design misses 2 targets for automatic recovery and memory headroom." in missed
+    assert "If the primary site is lost, an administrator restarts" in missed
 
 
 @pytest.mark.slow
