@@ -170,7 +170,8 @@ def test_availability_is_judged_against_its_target(percent, status):
     targets, _ = tables(registers_section(evidence))
 
     assert [row[-1] for row in targets if row[0] == "Availability"] == [status]
-    assert ("misses the target for availability" in text_of(summary_section(evidence))) == (status == "not met")
+    missed = text_of(summary_section(evidence)).partition("The design misses")[2].partition(".")[0]
+    assert ("availability" in missed) == (status == "not met")
 
 
 @pytest.mark.slow
