@@ -7,7 +7,7 @@ target" alone would then mislead. So every output takes the conclusion from here
 from collections.abc import Iterable, Iterator
 
 from designer.assessment.assess import Assessment
-from designer.assessment.target_texts import result_sentence
+from designer.assessment.target_texts import result_sentence, target_names, the_targets_text
 from designer.base.texts import Message, msg, msg_n, sentences, with_clause
 
 
@@ -62,6 +62,15 @@ def targets_label(variant: Assessment) -> Message:
     if variant.errors:
         return msg_n("Met, {n} error", "Met, {n} errors", len(variant.errors))
     return msg("All met")
+
+
+def missed_targets_text(variant: Assessment) -> Message:
+    """Name them as the object of "misses". With several cases and their tiers, the list would run on."""
+    missed = variant.missed_targets
+    if len({check.case for check in missed}) == 1:
+        return the_targets_text(variant.design, missed)
+    names = target_names(variant.design, missed, plainly=True)
+    return msg_n("{n} target for {targets}", "{n} targets for {targets}", len(missed), targets=names)
 
 
 def shortage_sentences(variant: Assessment) -> tuple[Message, ...]:

@@ -92,9 +92,7 @@ def _harm(design: Design, failure: FailureClass) -> Message:
         if example.tier is None and example.cause not in causes:
             # The table's figure is that of the worst case.
             time = rto_text(example.effect)
-            outage = (
-                msg("In this case the outage is {time}.", time=time) if 0 < example.effect.rto_s < worst.rto_s else None
-            )
+            outage = msg("That outage is only {time}.", time=time) if 0 < example.effect.rto_s < worst.rto_s else None
             mechanism = _in_case(design, example.effect, mechanisms[example.cause])
             others.setdefault(example.cause, sentences(mechanism, outage))
     if others and harm:

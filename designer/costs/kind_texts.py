@@ -83,7 +83,7 @@ def kind_text(kind: str) -> Message:
     title = PRODUCT_NAMES[product_word(kind)]
     spec = specification_of(kind)
     details: list[Message | str] = [kind] if spec is None else _details(spec)
-    return with_commas(title, *filter(None, details))
+    return with_commas(title, *(detail for detail in details if detail))
 
 
 def _details(spec: PartSpec) -> list[Message | str]:  # noqa: C901, PLR0912 - one case a kind

@@ -10,7 +10,7 @@ small. A variant with one site misses a target for a lost site at any size, so i
 from enum import Enum, auto
 
 from designer.assessment.assess import Assessment
-from designer.assessment.conclusion import shortage_sentences
+from designer.assessment.conclusion import missed_targets_text, shortage_sentences
 from designer.assessment.drawbacks import drawbacks, tier_miss
 from designer.assessment.shortages import vms_without_copy
 from designer.assessment.target_texts import result_sentence
@@ -90,9 +90,10 @@ def _miss_lines(variant: Assessment) -> list[Message]:
     """Say why a variant misses a target although larger parts would not improve it."""
     if variant.short_parts or variant.idle_count:
         return [msg("Larger parts alone do not help."), *drawbacks(variant)]
-    is_one_miss = len({(check.tier, check.case) for check in variant.missed_targets}) == 1
-    miss = tier_miss(variant) if is_one_miss else None
-    return [msg("Large enough, but misses a target."), *([miss] if miss else drawbacks(variant))]
+    miss = tier_miss(variant)
+    if miss is None:
+        return [msg("Large enough, but misses a target."), *drawbacks(variant)]
+    return [msg("Large enough, but misses {targets}.", targets=missed_targets_text(variant)), miss]
 
 
 def _unconfined_text(design: Design) -> Message | None:

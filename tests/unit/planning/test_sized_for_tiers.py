@@ -157,8 +157,9 @@ def test_the_card_names_the_tier_that_loses_data():
     # 300 s × (1 + 358 ÷ 400 Mbit/s) = 569 s.
     _, text = card(tiered(plain(HYPER_V_REPLICA), (ERP, slice(4))))
 
-    assert text.startswith("Large enough, but misses a target.")
-    assert text.endswith("up to 9.5 min of data is lost, and targets are missed for ERP and other VMs.")
+    assert text.startswith("Large enough, but misses")
+    assert "restarts the 4 ERP VMs" in text
+    assert text.endswith("up to 9.5 min of data is lost.")
 
 
 def sizes(design):

@@ -10,9 +10,8 @@ from designer.analysis.lookups import oldest_era
 from designer.analysis.rules.products import figures_note
 from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
-from designer.assessment.conclusion import shortage_sentences, status_sentence
+from designer.assessment.conclusion import missed_targets_text, shortage_sentences, status_sentence
 from designer.assessment.drawbacks import memory_drawback
-from designer.assessment.target_texts import target_names, the_targets_text
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.ranking.steps import CostStep
@@ -104,12 +103,8 @@ class ClientAdvice:
         if chosen.idle_count:
             yield never_running_text(chosen.idle_count)
             return
-        if missed := chosen.missed_targets:
-            targets = the_targets_text(chosen.design, missed)
-            if len({check.case for check in missed}) > 1:  # with each case and its tiers, the list would run on
-                names = target_names(chosen.design, missed, plainly=True)
-                targets = msg_n("{n} target for {targets}", "{n} targets for {targets}", len(missed), targets=names)
-            yield msg("The design misses {targets}.", targets=targets)
+        if chosen.missed_targets:
+            yield msg("The design misses {targets}.", targets=missed_targets_text(chosen))
             yield from shortage_sentences(chosen)
         if memory := memory_drawback(chosen):
             yield msg("After the worst failure, {what}.", what=memory)
