@@ -32,12 +32,11 @@ from designer.report.evidence import Evidence
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.price import price_sentence
 from designer.report.sections.story.storage_reason import storage_sentence
-from designer.report.sections.story.told_risks import ATTACK, told_risks
+from designer.report.sections.story.told_risks import ATTACK, MAIN_FAILURES, told_risks
 from designer.report.sections.story.variant_figures import VariantFigures, outcome_cell, targets_cell
 from designer.report.sections.variants import overview_figure
 from designer.report.versions.history import changed_recommendation
 
-_MAIN_FAILURES = (FailureKind.NODE, FailureKind.SITE)
 _DIAGRAM_HEIGHT = 140.0
 _LABEL_WIDTH = 96.0
 """Keeps a generated label, such as "2+2 Storage Replica", on one line."""
@@ -79,7 +78,7 @@ def _main_failures(chosen: Assessment) -> Iterator[Paragraph]:
         return
     is_array_alike = any(risk.is_repetition and risk.kind is FailureKind.ARRAY for risk in chosen.risks)
     array = msg("The loss of a storage array has much the same effect.") if is_array_alike else None
-    remedies = dict.fromkeys(risk.advice for risk in chosen.risks if risk.kind in _MAIN_FAILURES)
+    remedies = dict.fromkeys(risk.advice for risk in chosen.risks if risk.kind in MAIN_FAILURES)
     yield Paragraph(sentences(server_failure_text(chosen), site_loss_text(chosen), array, *remedies))
 
 
@@ -138,7 +137,7 @@ def _cost_parts(variant: Assessment) -> tuple[Cell, Cell]:
 
 def _risks(chosen: Assessment) -> Iterator[Paragraph]:
     told = told_risks(chosen)
-    risks = [risk for risk in told.risks if risk.kind not in _MAIN_FAILURES]
+    risks = [risk for risk in told.risks if risk.kind not in MAIN_FAILURES]
     if risks or told.remarks or chosen.attack:
         yield Paragraph("", Look.LEAD, label=msg("What can still go wrong"))
     for risk in risks:

@@ -1,6 +1,7 @@
-"""The few risks that a director is told of. Any other way to lose data is at least named."""
+"""The few risks that a director is told of. Any other way to lose data, or single failure, is at least named."""
 
 from designer.assessment.assess import Assessment
+from designer.assessment.effects import FailureKind
 from designer.assessment.risks import Risk, main_risks
 from designer.assessment.stopped_replication import lone_replicators_text
 from designer.base.record import record
@@ -8,6 +9,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.report.sections.by_architecture.lookup import writer_of
 
 ATTACK = msg("ransomware encrypts the data")
+MAIN_FAILURES = (FailureKind.NODE, FailureKind.SITE)
 _MOST_RISKS = 3
 
 
@@ -23,6 +25,9 @@ def told_risks(assessment: Assessment) -> ToldRisks:
     remarks = []
     if causes := [risk.cause for risk in risks if risk.data_rank and risk not in told]:
         remarks.append(writer_of(assessment.design).other_data_losses(causes))
+    for risk in risks:
+        if risk.kind not in {None, *MAIN_FAILURES} and risk not in told and not risk.data_rank:
+            remarks.append(msg("VMs also stay down if {cause}.", cause=risk.cause))
     if exposure := lone_replicators_text(assessment.design, assessment.singles.of()):
         remarks.append(exposure)
     if any(risk.other_tiers for risk in told):
