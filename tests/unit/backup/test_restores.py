@@ -266,11 +266,13 @@ def test_a_document_says_that_every_backup_is_lost_only_without_offline_media(of
     assert ("every backup" in str(writer_of(design).phrases(design).option)) == is_all_lost
 
 
-@pytest.mark.parametrize("rto_s", [HOUR, 2 * DAY], ids=["both tiers miss", "the last tier misses"])
-def test_the_card_of_a_single_site_states_its_restore_once(rto_s):
-    """With a day's wait, the tiers are back after 34 h and 71 h."""
+@pytest.mark.parametrize(
+    ("rto_s", "time"), [(HOUR, "34 h"), (2 * DAY, "71 h")], ids=["both tiers miss", "the last tier misses"]
+)
+def test_the_card_of_a_single_site_states_its_restore_once(rto_s, time):
+    """With a day's wait, the tiers are back after 34 h and 71 h. The card tells of the first that misses."""
     design = accepting(two_tiers(replacement_wait_s=DAY), rto_s)
 
     card = " ".join(map(plain, fit_of(design, TypedReliability()).lines))
 
-    assert (card.count("restored from backup"), card.count("71 h")) == (1, 1)
+    assert (card.count("restored from backup"), card.count(time)) == (1, 1)

@@ -25,9 +25,8 @@ def told_risks(assessment: Assessment) -> ToldRisks:
     remarks = []
     if causes := [risk.cause for risk in risks if risk.data_rank and risk not in told]:
         remarks.append(writer_of(assessment.design).other_data_losses(causes))
-    for risk in risks:
-        if risk.kind not in {None, *MAIN_FAILURES} and risk not in told and not risk.data_rank:
-            remarks.append(msg("VMs also stay down if {cause}.", cause=risk.cause))
+    singles = [risk for risk in risks if risk.kind not in {None, *MAIN_FAILURES} and risk not in told]
+    remarks += [msg("VMs also stay down if {cause}.", cause=risk.cause) for risk in singles if not risk.data_rank]
     if exposure := lone_replicators_text(assessment.design, assessment.singles.of()):
         remarks.append(exposure)
     if any(risk.other_tiers for risk in told):
