@@ -25,6 +25,7 @@ from designer.costs.pricing import PartCost, cost_terms, is_outside_bill, part_c
 from designer.costs.specifications import product_word
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, Price, PriceColumn, PriceList
+from designer.model.project_data.baseline import PrintedBudget, PrintedCost
 from designer.model.project_data.currency import RATES_CURRENCY
 from designer.model.project_data.part_kinds import named_cost_place
 from designer.resilience.evaluation.name_lists import abbreviated_list
@@ -176,6 +177,24 @@ def money_text(amount: float, currency: str | None) -> Message:
     if currency is None:
         return msg("{value}", value=number)
     return msg("{total}\u00a0{currency}", total=number, currency=currency or RATES_CURRENCY)
+
+
+def money_range_text(low: float, high: float, currency: str | None) -> Message:
+    """``300,000 to 520,000 EUR``, or one amount if the ends are equal."""
+    if low == high:
+        return money_text(high, currency)
+    return msg("{low} to {high}", low=money_text(low, None), high=money_text(high, currency))
+
+
+def issued_cost_text(cost: PrintedCost | None, budget: PrintedBudget | None) -> Message | None:
+    """Quote a version's budget or total. The sum of an incomplete bill is neither."""
+    if budget is not None:
+        period = msg_n("over {n} year", "over {n} years", budget.years)
+        amount = sentences(money_range_text(budget.low, budget.high, budget.currency), period)
+        return msg("{value} ({origin})", value=amount, origin=msg("indicative"))
+    if cost is not None and cost.is_complete:
+        return sentences(money_text(cost.total, cost.currency), msg_n("over {n} year", "over {n} years", cost.years))
+    return None
 
 
 def price_text(price: Price, currency: str) -> Message:

@@ -52,6 +52,7 @@ from designer.report.sections.quorum import quorum_section
 from designer.report.sections.registers import registers_section
 from designer.report.sections.runbook import runbook_section
 from designer.report.sections.storage_details import storage_chapter
+from designer.report.sections.story.price import indicative_budget
 from designer.report.sections.summary import summary_blocks
 from designer.report.sections.variants import target_section
 from designer.report.sections.views import view_figures
@@ -275,7 +276,9 @@ _WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.CAPACITY: lambda evidence: capacity_section(
         evidence.chosen, Lettering(evidence.ruler, evidence.translator)
     ),
-    Chapter.MATERIALS: lambda evidence: materials_section(evidence.chosen, evidence.project.prices),
+    Chapter.MATERIALS: lambda evidence: materials_section(
+        evidence.chosen, evidence.project.prices, indicative_budget(evidence)
+    ),
     Chapter.SINGLE_POINTS: single_points_section,
     Chapter.ASSUMPTIONS: lambda evidence: assumptions_section(evidence.chosen),
     Chapter.INSTALLED_STATE: _installed_state,

@@ -21,7 +21,7 @@ def add_options(options: Options) -> None:
     options.option("--design", metavar="ID", about=msg("design to use (default: the one that report documents)"))
     options.option("--issue", metavar="VERSION", about=msg("issue the files as this version, and record it in FILE"))
     options.flag("--slides", about=msg("also write slides.pptx"))
-    options.flag("--budget", about=msg("give the estimated cost as a range in the summary and the slides"))
+    options.flag("--budget", about=msg("give the estimated cost as a range in the documents and the slides"))
     about = msg("produce byte-identical output for the same input; no dates except the document's own")
     options.flag("--reproducible", about=about)
 
@@ -49,6 +49,8 @@ def run(arguments: Namespace, console: Console) -> int:
     for item in handover.open_items:
         if item.text != out_of_date_text(out_of_date):
             console.note(msg("Still open: {item}", item=item.text))
+        if item.offers_budget:
+            console.note(msg("Add --budget to give an indicative budget."))
     for warning in handover.warnings:
         console.note(warning)
     if handover.moved is not None:

@@ -57,7 +57,7 @@ def add_options(options: Options) -> None:
         metavar="FILE",
         about=msg("output of the Hyper-V collector to compare with the design; needs --profile as-built"),
     )
-    options.flag("--budget", about=msg("give the estimated cost as a range in the summary and the slides"))
+    options.flag("--budget", about=msg("give the estimated cost as a range in the documents and the slides"))
     options.flag(
         "--reproducible",
         about=msg("produce byte-identical output for the same input; no dates except the document's own"),

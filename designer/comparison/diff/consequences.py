@@ -11,7 +11,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.compare import FailureLine, tabulate
 from designer.comparison.criteria import ESTIMATED_COST, OTHER_COSTS
 from designer.comparison.criterion import Criterion
-from designer.costs.bill import money_text
+from designer.costs.bill import issued_cost_text, money_text
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.baseline import Baseline
@@ -43,9 +43,11 @@ def issued_text(baseline: Baseline, design_id: str, language: str) -> Message | 
     if (issued := baseline.issued) is None or issued.design != design_id:
         return None
     told = [msg("{value}", value=result) for result in issued.results_in(language).values()]
-    if cost := issued.cost:
-        total = sentences(money_text(cost.total, cost.currency), msg_n("over {n} year", "over {n} years", cost.years))
-        total = total if cost.is_complete else msg("{total} (prices missing)", total=total)
+    total = issued_cost_text(issued.cost, issued.budget)
+    if total is None and (bill := issued.cost):
+        priced = sentences(money_text(bill.total, bill.currency), msg_n("over {n} year", "over {n} years", bill.years))
+        total = msg("{total} (prices missing)", total=priced)
+    if total is not None:
         told.insert(0, msg("{title}: {values}.", title=msg("Cost"), values=total))
     return sentences(msg("Issued as version {version}.", version=baseline.name), *told)
 

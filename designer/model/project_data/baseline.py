@@ -40,10 +40,20 @@ class PrintedCost(Frozen):
     is_complete: bool = True
 
 
+class PrintedBudget(Frozen):
+    """An indicative budget as it was printed: from ``low`` to ``high`` over ``years``."""
+
+    currency: str
+    years: int
+    low: float
+    high: float
+
+
 class IssuedDocument(Frozen):
     """What was sent about the variant ``design``. Nothing here is computed again.
 
     ``changes`` are the lines that told it from the version before. ``fingerprint`` is that of the project's content.
+    ``cost`` is the sum of the bill. Before format 13, a version did not keep its ``budget``, even if it printed one.
     """
 
     design: IdText
@@ -53,6 +63,7 @@ class IssuedDocument(Frozen):
     prices: PriceList = PriceList()
     reliability: TypedReliability = TypedReliability()
     cost: PrintedCost | None = None
+    budget: PrintedBudget | None = None
     results: tuple[PrintedText, ...] = ()
     changes: tuple[PrintedText, ...] = ()
 

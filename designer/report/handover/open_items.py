@@ -10,6 +10,7 @@ from designer.costs.lost_prices import quoted_in_other_size
 from designer.costs.price_rows import price_rows
 from designer.report.open_points import open_errors, placeholders_in
 from designer.report.profile import Profile
+from designer.report.stated_cost import stated_budget
 from designer.report.stated_facts import text_warnings
 from designer.report.subject import DocumentSubject
 from designer.report.versions.history import current_version, history, printed_details
@@ -33,6 +34,7 @@ class OpenItem:
     text: Message
     place: CheckPlace
     key: str = ""
+    offers_budget: bool = False
 
 
 def open_items(subject: DocumentSubject, today: str = "") -> tuple[OpenItem, ...]:
@@ -70,6 +72,10 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
 
 def _price_items(subject: DocumentSubject) -> Iterator[OpenItem]:
     project, designs = subject.project, [variant.design for variant in subject.variants]
+    has_prices = bool(project.prices.items) or subject.assessment.cost is not None
+    if has_prices and not project.document.indicative_budget and stated_budget(subject.assessment, with_budget=True):
+        text = msg("Some prices are missing, so the documents give no amount for the whole design.")
+        yield OpenItem(text, CheckPlace.PRICES, offers_budget=True)
     for row in price_rows(project):
         if row.not_counted:
             yield OpenItem(row.not_counted, CheckPlace.PRICES, row.kind)

@@ -5,7 +5,7 @@ from designer.assessment.outcome_words import Judgement, outcome_impact
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.annual_downtime import yearly
 from designer.comparison.compare import Comparison, in_detail
-from designer.comparison.criteria import ESTIMATED_COST
+from designer.comparison.criteria import ESTIMATED_COST, OTHER_COSTS
 from designer.comparison.criterion import HEADROOM, Criterion, CriterionValue, figure_text, with_its_unit
 from designer.comparison.summary.failure_groups import failure_groups
 from designer.drawing.charts.downtime_bars import yearly_bars
@@ -24,6 +24,7 @@ from designer.report.content import (
 )
 from designer.report.evidence import Evidence
 from designer.report.sections.failures import failure_cell
+from designer.report.sections.story.price import ComparedCosts
 from designer.report.terms import JUDGEMENT
 from designer.resilience.cluster.outcome import Outcome
 
@@ -41,20 +42,27 @@ def criteria_section(evidence: Evidence) -> Section:
     comparison = in_detail(evidence.compared)
     blocks = (
         *_downtime_chart(evidence),
-        _criteria(comparison),
+        _criteria(comparison, ComparedCosts(evidence, comparison.assessments)),
         failures_table(comparison),
     )
     return Section(Chapter.CRITERIA.heading, blocks)
 
 
-def _criteria(comparison: Comparison) -> Table:
+def _criteria(comparison: Comparison, costs: ComparedCosts) -> Table:
     columns = (
         Column(msg("Criterion"), share=2),
         *(Column(column.design.label, Align.RIGHT) for column in comparison.columns),
     )
-    printed = [criterion for criterion in comparison.criteria if criterion.id != ESTIMATED_COST]
+    # The criteria on cost add up the typed prices, which are the cost only if nothing is estimated.
+    has_estimates = any(variant.total.is_estimated for variant in comparison.assessments)
+    omitted = {"cost", *OTHER_COSTS} if has_estimates else {ESTIMATED_COST}
+    printed = [criterion for criterion in comparison.criteria if criterion.id not in omitted]
     known = [criterion for criterion in printed if any(cell.value is not None for cell in criterion.cells)]
     rows = tuple((Cell(criterion.title), *_cells(criterion)) for criterion in known)
+    if has_estimates and any(map(costs.stated, comparison.assessments)):
+        title = msg("{value} ({origin})", value=msg("Cost"), origin=msg("estimated"))
+        cells = [Cell(costs.text(variant)) for variant in comparison.assessments]
+        rows += ((Cell(title), *cells),)
     return Table(msg("Comparison criteria"), columns, rows)
 
 

@@ -13,7 +13,7 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.main_failures import server_failure_text, site_loss_text
 from designer.base.texts import Message, msg, sentence_of, sentences
 from designer.comparison.proposal.start import product_of
-from designer.costs.bill import EACH_YEAR, PURCHASE, money_text
+from designer.costs.bill import EACH_YEAR, PURCHASE
 from designer.report.chapter import Chapter
 from designer.report.content import (
     Block,
@@ -35,6 +35,7 @@ from designer.report.sections.story.storage_reason import storage_sentence
 from designer.report.sections.story.told_risks import ATTACK, MAIN_FAILURES, told_risks
 from designer.report.sections.story.variant_figures import VariantFigures, outcome_cell, targets_cell
 from designer.report.sections.variants import overview_figure
+from designer.report.stated_cost import StatedCost
 from designer.report.versions.history import changed_recommendation
 
 _DIAGRAM_HEIGHT = 140.0
@@ -105,7 +106,9 @@ def _costs(advice: ClientAdvice, *, names_errors: bool) -> Iterator[Block]:
     if len(variants) == 1:
         yield Paragraph(note, Look.NOTE)
         return
-    has_yearly_costs = any(other.cost and other.cost.yearly and not other.total.is_estimated for other in variants)
+    costs = [cost for cost in map(figures.costs.stated, variants) if cost]
+    # Three ranges would not fit a row; the bill divides the budget.
+    has_yearly_costs = any(cost.yearly.priced for cost in costs) and not any(cost.is_budget for cost in costs)
     titles = (
         *((PURCHASE, EACH_YEAR) if has_yearly_costs else ()),
         figures.cost_title,
@@ -115,7 +118,7 @@ def _costs(advice: ClientAdvice, *, names_errors: bool) -> Iterator[Block]:
     rows = [
         (
             Cell(variant.design.label, strong=True),
-            *(_cost_parts(variant) if has_yearly_costs else ()),
+            *(_cost_parts(figures.costs.stated(variant)) if has_yearly_costs else ()),
             figures.cost(variant),
             outcome_cell(variant, FailureKind.SITE),
             targets_cell(variant),
@@ -127,12 +130,10 @@ def _costs(advice: ClientAdvice, *, names_errors: bool) -> Iterator[Block]:
     yield Table(msg("Variants"), (label_column, *map(Column, titles)), tuple(rows), note)
 
 
-def _cost_parts(variant: Assessment) -> tuple[Cell, Cell]:
-    """The purchase and the yearly cost, wherever the total is an amount."""
-    if variant.cost is None or variant.total.is_estimated:
+def _cost_parts(cost: StatedCost | None) -> tuple[Cell, Cell]:
+    if cost is None:
         return Cell("–"), Cell("–")
-    total = variant.total
-    return Cell(money_text(total.purchase, total.currency)), Cell(money_text(total.yearly, total.currency))
+    return Cell(cost.purchase.text(cost.currency)), Cell(cost.yearly.text(cost.currency))
 
 
 def _risks(chosen: Assessment) -> Iterator[Paragraph]:

@@ -35,7 +35,7 @@ def change_lines(subject: DocumentSubject) -> tuple[Message, ...]:
     ]
     if not opening and not lines:
         lines += minor_changes(before, after)
-    lines += result_lines(earlier[-1], subject.assessment)
+    lines += result_lines(earlier[-1], subject)
     rows = [line for line in lines if cells_of(line)]
     remarks = [line for line in lines if not cells_of(line)]
     lines = [*opening, *rows, *remarks]

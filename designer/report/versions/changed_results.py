@@ -8,20 +8,25 @@ changed it.
 from collections.abc import Iterator
 
 from designer.assessment.assess import Assessment
-from designer.base.texts import KeptWording, Message, msg, msg_n, sentences
-from designer.costs.bill import CostFigure, money_text
-from designer.model.project_data.baseline import Baseline, IssuedDocument, PrintedCost
+from designer.assessment.outcome_words import joined
+from designer.base.texts import KeptWording, Message, msg
+from designer.costs.bill import issued_cost_text, money_text
+from designer.costs.difference import cost_difference
+from designer.model.project_data.baseline import Baseline, IssuedDocument
+from designer.model.project_data.currency import RATES_CURRENCY
+from designer.report.subject import DocumentSubject
 from designer.report.versions.change_rows import change_row
-from designer.report.versions.history import printed_cost, printed_results, titled_results
+from designer.report.versions.history import is_as_issued, printed_budget, printed_cost, printed_results, titled_results
 
-_COST = msg("Cost")
+_NO_AMOUNT = msg("not fully priced")
 
 
-def result_lines(version: Baseline, present: Assessment) -> list[Message]:
+def result_lines(version: Baseline, subject: DocumentSubject) -> list[Message]:
     """Return the architect's changes of results and of cost, and the program's corrections."""
     issued = version.issued
     if issued is None:
         return []
+    present = subject.assessment
     reassessed = Assessment(
         version.issued_design or version.designs[0], issued.reliability, issued.prices, today=version.date
     )
@@ -41,8 +46,8 @@ def result_lines(version: Baseline, present: Assessment) -> list[Message]:
             corrections.append(change_row(_recalculated(title), _issued_value(issued, key), value))
         else:
             edits.append(change_row(title, _issued_value(issued, key), value))
-    edits += _edited_cost(reassessed, present)
-    corrections += _corrected_cost(issued.cost, printed_cost(reassessed))
+    edits += _edited_cost(issued, reassessed, subject)
+    corrections += _corrected_cost(issued, reassessed)
     if corrections:
         corrections.append(
             msg(
@@ -67,45 +72,46 @@ def _issued_value(issued: IssuedDocument, key: str) -> KeptWording | str:
     return KeptWording(tuple(wordings)) if wordings else ""
 
 
-def _corrected_cost(printed: PrintedCost | None, recounted: PrintedCost | None) -> Iterator[Message]:
-    if printed is not None and recounted is not None and _total(printed) != _total(recounted):
-        yield change_row(_recalculated(msg("Cost of the previous design")), _total(printed), _total(recounted))
+def _corrected_cost(issued: IssuedDocument, reassessed: Assessment) -> Iterator[Message]:
+    printed = issued_cost_text(issued.cost, issued.budget)
+    recounted = _cost_text(reassessed, with_budget=issued.budget is not None)
+    if printed != recounted:
+        title = _recalculated(msg("Cost of the previous design"))
+        yield change_row(title, printed or _NO_AMOUNT, recounted or _NO_AMOUNT)
 
 
-def _edited_cost(earlier: Assessment, present: Assessment) -> Iterator[Message]:
-    """A sum that has lost prices never stands beside the old one, where it would read as a saving."""
-    old = printed_cost(earlier)
-    bill = present.cost
-    if old and bill and earlier.cost and _has_lost_prices(earlier.cost, bill):
-        yield change_row(_COST, _total(old), msg("{total} (some prices missing)", total=msg("not known yet")))
-    else:
-        yield from _cost(old, printed_cost(present))
+def _edited_cost(issued: IssuedDocument, reassessed: Assessment, subject: DocumentSubject) -> Iterator[Message]:
+    """Whether the cost has changed is judged by today's rules, but the version is quoted only with what it printed."""
+    if subject.design.id == issued.design and is_as_issued(subject.project, issued):
+        return
+    present = subject.assessment
+    before = _cost_text(reassessed, with_budget=issued.budget is not None)
+    after = _cost_text(present, with_budget=subject.project.document.indicative_budget)
+    change = _estimated_change(reassessed, present)
+    if change or before != after:
+        printed = issued_cost_text(issued.cost, issued.budget)
+        yield change_row(msg("Cost"), printed or _NO_AMOUNT, joined(after, change) or _NO_AMOUNT)
+        return
 
-
-def _has_lost_prices(earlier: CostFigure, present: CostFigure) -> bool:
-    newly_incomplete = set(present.unpriced) - set(earlier.unpriced)
-    # A part with only its purchase typed was incomplete already, and may now have lost that too.
-    no_longer_priced = _priced_subjects(earlier) - _priced_subjects(present)
-    return bool(newly_incomplete or no_longer_priced.intersection(present.unpriced))
-
-
-def _priced_subjects(bill: CostFigure) -> set[str]:
-    return {subject for cost in bill.parts for subject in cost.part.subjects}
-
-
-def _cost(old: PrintedCost | None, new: PrintedCost | None) -> Iterator[Message]:
-    before = _total(old) if old else ""
-    after = _total(new) if new else ""
-    if before != after:
-        yield change_row(_COST, before, after)
-    elif old and new and round(old.once) != round(new.once):
+    # An equal total may be divided differently between the purchase and the years.
+    old = issued.cost
+    new = printed_cost(present)
+    if old and new and old.is_complete and old.total == new.total and round(old.once) != round(new.once):
         yield change_row(msg("Purchase"), money_text(old.once, old.currency), money_text(new.once, new.currency))
 
 
-def _total(cost: PrintedCost) -> Message:
-    total = sentences(money_text(round(cost.total), cost.currency), _period(cost))
-    return total if cost.is_complete else msg("{total} (some prices missing)", total=total)
+def _cost_text(variant: Assessment, *, with_budget: bool) -> Message | None:
+    """Word the variant's cost as a version that was issued now would keep it."""
+    return issued_cost_text(printed_cost(variant), printed_budget(variant, with_budget=with_budget))
 
 
-def _period(cost: PrintedCost) -> Message:
-    return msg_n("over {n} year", "over {n} years", cost.years)
+def _estimated_change(earlier: Assessment, present: Assessment) -> Message | None:
+    """Give the change in per cent where estimates take part. Two totals speak for themselves."""
+    old = earlier.total
+    new = present.total
+    has_same_terms = old.years == new.years and (old.currency or RATES_CURRENCY) == (new.currency or RATES_CURRENCY)
+    has_estimates = old.is_estimated or new.is_estimated
+    if not has_same_terms or not has_estimates:
+        return None
+    difference = cost_difference(new, old)
+    return msg("{difference} by our estimate", difference=difference.percent_text) if difference.percent else None

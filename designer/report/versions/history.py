@@ -15,10 +15,11 @@ from designer.model.prices import ListedPrice, PriceList
 from designer.model.products import products_of
 from designer.model.project import Project
 from designer.model.project_data.authoring import Paper
-from designer.model.project_data.baseline import Baseline, IssuedDocument, PrintedCost
+from designer.model.project_data.baseline import Baseline, IssuedDocument, PrintedBudget, PrintedCost
 from designer.model.project_data.last_import import ImportAnswers
 from designer.model.project_data.part_kinds import MIRRORING
 from designer.model.project_data.register import DocumentDetails, DocumentStatus
+from designer.report.stated_cost import stated_budget
 from designer.report.subject import DocumentSubject, draft_date
 from designer.storage.racks import SiteText, worded_for
 
@@ -121,7 +122,8 @@ def current_version(subject: DocumentSubject) -> Baseline | None:
         return None
     results = {key: str(text) for key, text in printed_results(subject.assessment).items()}
     is_same = results == latest.issued.results_in("en") and printed_cost(subject.assessment) == latest.issued.cost
-    return latest if is_same else None
+    budget = printed_budget(subject.assessment, with_budget=latest.issued.budget is not None)
+    return latest if is_same and budget == latest.issued.budget else None
 
 
 def subject_of(evidence: "Evidence") -> DocumentSubject:
@@ -195,6 +197,14 @@ def titled_results(assessment: Assessment) -> dict[str, tuple[Message, Message |
         if worst := assessment.singles.worst_case(kind):
             cells[kind.value] = worded_for(title, design), failure_answer(design, kind, worst)
     return {key: (title, joined(cell.text, cell.note) or "") for key, (title, cell) in cells.items()}
+
+
+def printed_budget(assessment: Assessment, *, with_budget: bool) -> PrintedBudget | None:
+    budget = stated_budget(assessment, with_budget=with_budget)
+    if budget is None:
+        return None
+    low, high = budget.total.limits
+    return PrintedBudget(currency=budget.currency, years=budget.years, low=low, high=high)
 
 
 def printed_cost(assessment: Assessment) -> PrintedCost | None:

@@ -14,6 +14,7 @@ from designer.report.versions.history import (
     content_fingerprint,
     issued_versions,
     next_version,
+    printed_budget,
     printed_cost,
     printed_results,
 )
@@ -44,6 +45,7 @@ def issue_command(subject: DocumentSubject, version: str, date: str, changes: Se
         prices=project.prices,
         reliability=project.reliability,
         cost=printed_cost(subject.assessment),
+        budget=printed_budget(subject.assessment, with_budget=project.document.indicative_budget),
         results=_rendered(plain, printed_results(subject.assessment).items()),
         changes=_rendered(knowing, (("", line) for line in changes)),
     )

@@ -12,8 +12,11 @@ from designer.app.document.document_controller import Mode
 from designer.app.widgets.message_box import Answer, QuestionBox
 from designer.assets.translations import translator
 from designer.base.texts import msg
+from designer.editing.commands.prices import PriceChange, SetPrices
 from designer.editing.commands.properties import SetDocumentDetail
+from designer.model.prices import Price
 from designer.report.handover.open_items import CheckPlace, OpenItem
+from tests.support.prices import row
 
 pytestmark = [pytest.mark.mostly_slow, pytest.mark.qt_log_ignore("does not support")]
 
@@ -96,6 +99,22 @@ def test_other_files_are_replaced_only_after_a_question_and_are_kept(ask, worksp
     assert own.read_bytes() != b"my own"
     assert (tmp_path / "runbook.kept-1.md").read_bytes() == b"my own"
     assert "runbook.kept-1.md" in str(notices[-1].message)
+
+
+def test_the_budget_is_offered_beside_missing_prices(ask, workspace):
+    def offers():
+        return [link for link in dialog.open_list.findChildren(QPushButton) if "budget" in link.text()]
+
+    controller = workspace.controller
+    controller.run(SetPrices((PriceChange(row(controller.project, "server").kind, Price(once=9000)),)))
+    dialog = _issuing(ask())
+
+    offers()[0].click()
+
+    assert controller.project.document.indicative_budget
+    assert not any(link.isVisible() for link in offers())
+    assert dialog.isVisible()
+    assert (dialog.version.text(), dialog.changes.text()) == ("2.0", "A zebra moved in.")
 
 
 @pytest.mark.parametrize("place", CheckPlace)

@@ -175,9 +175,10 @@ def test_a_part_whose_price_was_typed_for_another_size_is_open():
 
     items = open_items(subject.find_subject(resized, with_comparison=False))
 
-    assert CheckPlace.PRICES not in places(quoted)
-    (text,) = (str(item.text) for item in items if item.place is CheckPlace.PRICES)
-    assert text.endswith("The bill has no amount for it: the price was typed for another specification.")
+    assert CheckPlace.PRICES not in places(quoted.evolve(document=quoted.document.evolve(indicative_budget=True)))
+    missing, lost = (item for item in items if item.place is CheckPlace.PRICES)
+    assert missing.offers_budget
+    assert str(lost.text).endswith("The bill has no amount for it: the price was typed for another specification.")
 
 
 def test_the_history_of_another_customer_is_open(tmp_path):

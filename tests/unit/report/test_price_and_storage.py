@@ -18,12 +18,13 @@ from designer.report.sections.hld.chapters import storage_chapter
 from designer.report.sections.hld.cost_chart import cost_chart
 from designer.report.sections.hld.options import options_chapter
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.sections.story.price import budget_range, indicative_budget
+from designer.report.sections.story.price import indicative_budget
 from designer.report.sections.story.storage_reason import storage_reason
 from designer.report.sections.summary import summary_section
 from designer.report.slides.decision import decision_slide
 from designer.report.slides.options import options_slide
 from designer.report.slides.typesetter import SlideTypesetter
+from designer.report.stated_cost import budget_range
 from tests.support.shipped import gathered
 
 TYPESETTER = SlideTypesetter(ENGLISH, BundledRuler())

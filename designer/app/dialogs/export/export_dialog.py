@@ -26,6 +26,7 @@ from designer.assets.translations import translator
 from designer.base.errors import DesignerError
 from designer.base.texts import msg, msg_in, sentences
 from designer.drawing.graphics.ink import Face, Role
+from designer.editing.commands.properties import SetDocumentDetail
 from designer.report.handover.open_items import OpenItem
 from designer.report.handover.order import Handover, HandoverOrder
 from designer.report.versions.history import next_version
@@ -115,14 +116,23 @@ class ExportDialog(Dialog):
             icon, text = QLabel(), parts.compact_label(context)
             text.setText(context.text(item.text))
             icon.setPixmap(context.icons.pixmap("alert-triangle", Role.PENDING, parts.ICON))
-            link = parts.secondary_button(context, msg_in("action", "Check"), partial(self._check, item, review))
-            link.setProperty("kind", "link")
-            link.setAccessibleDescription(text.text())
-            self._open_rows.addLayout(row(icon, grows(text), link, spacing=8))
-            self.setTabOrder(previous, link)
-            previous = link
+            links = [parts.secondary_button(context, msg_in("action", "Check"), partial(self._check, item, review))]
+            if item.offers_budget:
+                links.insert(0, parts.secondary_button(context, msg("Give indicative budget"), self._give_budget))
+            self._open_rows.addLayout(row(icon, grows(text), *links, spacing=8))
+            for link in links:
+                link.setProperty("kind", "link")
+                link.setAccessibleDescription(text.text())
+                self.setTabOrder(previous, link)
+                previous = link
         self.open_list.setVisible(bool(review.open_items))
         self._refresh()
+
+    def _give_budget(self) -> None:
+        """Tick the document's budget, and review again, because the changes then name it."""
+        self._controller.run(SetDocumentDetail("indicative_budget", value=True))
+        self._controller.break_merging()
+        self.ask(self._document)
 
     def _check(self, item: OpenItem, review: ExportReview) -> None:
         self.reject()

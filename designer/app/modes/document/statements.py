@@ -42,7 +42,7 @@ class Statements(QWidget):
             extend(layout, self._labels[name], area)
         self.budget = QCheckBox(context.text(field_label(_BUDGET)))
         self.budget.setObjectName(f"document:{_BUDGET}")
-        self.budget.setToolTip(context.text(msg("Give the estimated cost as a range in the summary and the slides")))
+        self.budget.setToolTip(context.text(msg("Give the estimated cost as a range in the documents and the slides")))
         self.budget.clicked.connect(self._store_budget)
         layout.addWidget(self.budget)
         controller.open_field.wanted.connect(self._commit)

@@ -1,13 +1,21 @@
 """The options: Compare's overview, the costs, the storage, the deciding failure, and the variants' diagrams."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from math import ceil
 
 from designer.assessment.outcome_words import joined
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.automatic_failover import vote_trade_off
 from designer.comparison.recommend import architects_choice
-from designer.comparison.summary.key_rows import OverviewAnswer, basis_note, key_caveats, key_rows
+from designer.comparison.summary.key_rows import (
+    KeyRow,
+    OverviewAnswer,
+    OverviewTopic,
+    basis_note,
+    key_caveats,
+    key_rows,
+)
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.lettering import Lettering
 from designer.film.joint.chart import joint_chart
@@ -35,6 +43,7 @@ from designer.report.sections.hld.alternatives import storage_alternatives
 from designer.report.sections.hld.conclusions.requirements import errors_sentence
 from designer.report.sections.hld.cost_chart import cost_chart
 from designer.report.sections.story.headlines import as_sentence, options_headline
+from designer.report.sections.story.price import ComparedCosts
 from designer.report.terms import JUDGEMENT
 from designer.requirements.stored_texts import current_description
 
@@ -148,7 +157,10 @@ def _overview(evidence: Evidence) -> Iterator[Table]:
     if comparison.suggestion is not None:
         titles.append(msg("Suggested: {label}", label=comparison.suggestion.label))
     chosen = [variant.design.id for variant in comparison.assessments].index(evidence.chosen.design.id)
-    rows = key_rows(comparison, with_suggestion=True)
+    rows = [
+        _with_stated_costs(row, evidence) if row.topic is OverviewTopic.COST else row
+        for row in key_rows(comparison, with_suggestion=True)
+    ]
     note = sentences(
         msg("Each row shows the worst of the failures that it names; times are estimates."),
         basis_note([variant.design for variant in comparison.assessments]),
@@ -165,6 +177,17 @@ def _overview(evidence: Evidence) -> Iterator[Table]:
         )
         caption = msg("The variants compared, continued") if start else msg("The variants compared")
         yield Table(caption, columns, cells, note if places.stop == len(titles) else "", whole=True)
+
+
+def _with_stated_costs(row: KeyRow, evidence: Evidence) -> KeyRow:
+    variants = list(evidence.compared.assessments)
+    if suggestion := evidence.compared.suggestion:
+        variants.append(suggestion.assessment)
+    costs = ComparedCosts(evidence, variants)
+    answers = []
+    for variant, in_compare in zip(variants, row.answers, strict=True):
+        answers.append(replace(costs.answer(variant), is_best=in_compare.is_best))
+    return replace(row, answers=tuple(answers))
 
 
 def _answer(answer: OverviewAnswer, *, is_chosen: bool) -> Cell:

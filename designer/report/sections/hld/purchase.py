@@ -25,15 +25,19 @@ from designer.model.prices import NO_PRICE, Price
 from designer.planning.network.fabrics import fabric_switches
 from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.content import Align, Cell, Column, Figure, Paragraph, Row, Section, Table, Text, highlighted
+from designer.report.sections.budget import budget_sentence, budget_table
 from designer.report.sections.hld.circuits import circuit_orders, circuits_text
 from designer.report.sections.hld.core_network import client_topics
 from designer.report.sections.inventory.materials import bill_note, left_out_text
 from designer.report.sections.topics import topics_table
+from designer.report.stated_cost import StatedCost
 
 _Items = Counter[tuple[Message, Price]]
 
 
-def purchase_section(assessment: Assessment, chart: tuple[Figure, ...] = ()) -> Section | None:
+def purchase_section(
+    assessment: Assessment, chart: tuple[Figure, ...] = (), budget: StatedCost | None = None
+) -> Section | None:
     """Return None if the design has no nodes and no arrays."""
     design = assessment.design
     if not design.nodes and not design.arrays:
@@ -55,8 +59,10 @@ def purchase_section(assessment: Assessment, chart: tuple[Figure, ...] = ()) -> 
     provided = topics_table(
         msg("You provide"), msg("Requirement"), client_topics(design), caption=msg("What the client provides")
     )
-    opener = sentences(_equipment_text(design), _total_text(cost), left_out_text(design, cost))
-    return Section(HLD_TITLES[Chapter.MATERIALS], (Paragraph(opener), bill, *chart, provided))
+    amount = budget_sentence(budget) if budget else _total_text(cost)
+    tables = (bill, budget_table(budget)) if budget else (bill,)
+    opener = sentences(_equipment_text(design), amount, left_out_text(design, cost))
+    return Section(HLD_TITLES[Chapter.MATERIALS], (Paragraph(opener), *tables, *chart, provided))
 
 
 def _equipment_text(design: Design) -> Message:

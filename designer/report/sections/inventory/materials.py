@@ -58,9 +58,11 @@ from designer.planning.network.fabrics import switch_id
 from designer.planning.network.gateways import fcip_gateways
 from designer.planning.sizing.distance import is_own_fibre
 from designer.replica.clusters import each_cluster, used_witness_paths
-from designer.report.content import Align, Cell, Column, Formula, GroupRow, Row, Section, Table, Text
+from designer.report.content import Align, Cell, Column, Formula, GroupRow, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.left_out import left_out_of, may_list_more
+from designer.report.sections.budget import budget_sentence, budget_table
+from designer.report.stated_cost import StatedCost
 from designer.report.terms import medium_text
 from designer.storage.pool_texts import pool_hardware_text
 from designer.topology.carriers import is_on_routes
@@ -90,7 +92,9 @@ class _Item:
         return _Item(self.count, marked_existing(self.what), self.where, _EXISTING) if owned else self
 
 
-def materials_section(studied: AnalysedDesign, prices: PriceList = NO_PRICES) -> Section | None:
+def materials_section(
+    studied: AnalysedDesign, prices: PriceList = NO_PRICES, budget: StatedCost | None = None
+) -> Section | None:
     """Servers, arrays, fabrics, switches, links and licences; None if the variant has no nodes and no arrays."""
     design = studied.design
     if not design.nodes and not design.arrays:
@@ -110,10 +114,11 @@ def materials_section(studied: AnalysedDesign, prices: PriceList = NO_PRICES) ->
         rows.append(("", Cell(_total_title(cost), strong=True), "", *(Cell(text, strong=True) for text in sums)))
     note = sentences(left_out_text(design, cost), bill_note(design, cost))
     table = Table(msg("Equipment, links and licences"), tuple(columns), tuple(rows), note)
-    return Section(msg("Bill of materials"), (table,))
+    to_budget = (Paragraph(budget_sentence(budget)), budget_table(budget)) if budget else ()
+    return Section(msg("Bill of materials"), (table, *to_budget))
 
 
-def bill_list(design: Design, prices: PriceList) -> Table:
+def bill_list(design: Design, prices: PriceList, budget: StatedCost | None = None) -> Table:
     """The bill with unit costs, whose amounts and total a workbook calculates. A missing price is left to fill in."""
     cost = billed_costs(design, prices)
     entered = None if cost is None else cost.currency or RATES_CURRENCY
@@ -147,7 +152,8 @@ def bill_list(design: Design, prices: PriceList) -> Table:
         *(Column(title, Align.RIGHT) for title in (msg("Unit cost per year"), PURCHASE, EACH_YEAR, msg("Years"))),
     )
     variant = msg("{title}: {values}.", title=msg("Variant"), values=design.label)
-    return Table("", columns, tuple(rows), sentences(variant, left_out_text(design, cost), bill_note(design, cost)))
+    notes = (variant, left_out_text(design, cost), bill_note(design, cost), budget_sentence(budget) if budget else None)
+    return Table("", columns, tuple(rows), sentences(*notes))
 
 
 def _groups(design: Design, cost: CostFigure | None) -> tuple[tuple[Message, tuple[_Item, ...]], ...]:

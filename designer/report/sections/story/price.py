@@ -1,68 +1,77 @@
-"""What the client is told about the price, in the summary and on the last slide.
+"""A variant's stated cost as a sentence, and as a cell beside other variants."""
 
-An estimate is never given as an amount, and the typed part of a total would be taken for the whole. So a design with
-estimates has no price, unless the architect asks for the indicative budget. That is a range: typed prices count as
-they are, and estimates a third lower and higher. 100,000 typed and 310,000 estimated give 300,000 to 520,000.
-"""
-
-from math import ceil, floor, log10
+from collections.abc import Sequence
+from dataclasses import replace
 
 from designer.assessment.assess import Assessment
+from designer.assessment.failure_answers import OverviewAnswer
+from designer.assessment.outcome_words import joined
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.costs.bill import marked_as_example, money_text
-from designer.costs.difference import ESTIMATE_ERROR
+from designer.base.units import percent_text
+from designer.comparison.summary import answers
+from designer.comparison.summary.key_rows import cost_reference
+from designer.costs.difference import cost_difference
 from designer.report.evidence import Evidence
+from designer.report.sections.budget import budget_sentence, period_text
+from designer.report.stated_cost import CostSum, StatedCost, stated_budget, stated_cost
+
+
+class ComparedCosts:
+    """The costs of variants that stand in one table."""
+
+    def __init__(self, evidence: Evidence, variants: Sequence[Assessment]) -> None:
+        first_ranked = cost_reference(evidence.compared) if evidence.is_comparison else None
+        self._reference = first_ranked or evidence.chosen.assessment
+        self._variants = variants
+        self._with_budget = evidence.project.document.indicative_budget
+
+    def stated(self, variant: Assessment) -> StatedCost | None:
+        return stated_cost(variant, with_budget=self._with_budget)
+
+    def text(self, variant: Assessment) -> Message:
+        """Give the cost alone. Beside a reference of "100 %", an amount needs its percentage to be comparable."""
+        text = self.answer(variant).text
+        if self.stated(variant) and not self.stated(self._reference):
+            return msg("{value} ({origin})", value=text, origin=self._share(variant))
+        return text
+
+    def answer(self, variant: Assessment) -> OverviewAnswer:
+        """Give the cost with a second line that says what it is."""
+        in_percent = answers.cost(variant, self._reference, self._variants)
+        cost = self.stated(variant)
+        if cost is None:
+            return in_percent
+        has_estimates = any(other.total.is_estimated for other in self._variants)
+        needs_share = has_estimates and not (self._with_budget and variant is self._reference)
+        note = joined(
+            self._share(variant) if needs_share else None,
+            msg("indicative") if cost.is_budget else None,
+            msg_n("over {n} year", "over {n} years", cost.years),
+            msg("example prices") if cost.is_example else None,
+        )
+        return replace(in_percent, text=cost.text, note=note)
+
+    def _share(self, variant: Assessment) -> Message:
+        if variant is self._reference:
+            return percent_text(100)
+        return cost_difference(variant.total, self._reference.total).percent_text
 
 
 def price_sentence(evidence: Evidence) -> Message:
-    price = _billed_price(evidence.chosen.assessment) or indicative_budget(evidence)
-    return price or msg("The price awaits the suppliers' quotations.")
-
-
-def indicative_budget(evidence: Evidence) -> Message | None:
-    """Return None unless the architect has asked for it, and where a complete bill gives the price."""
-    chosen = evidence.chosen.assessment
-    if not evidence.project.document.indicative_budget or _billed_price(chosen):
-        return None
-    total = chosen.total
-    if not total.estimated_amount:
-        return None
-    low, high = budget_range(total.amount, total.estimated_amount)
-    budget = msg(
-        "The indicative budget is {low} to {high} {period}; this is an estimate, not a quotation.",
-        low=money_text(low, None),
-        high=money_text(high, total.currency),
-        period=_period(total.years, is_example=total.is_example and total.typed_amount > 0),
+    cost = stated_cost(evidence.chosen.assessment, with_budget=evidence.project.document.indicative_budget)
+    if cost is None or cost.total == CostSum(0):
+        return msg("The price awaits the suppliers' quotations.")
+    if cost.is_budget:
+        return budget_sentence(cost)
+    total = msg("The design costs {amount} {period}.", amount=cost.text, period=period_text(cost))
+    parts = msg(
+        "That is {purchase} to buy, and {yearly} a year.",
+        purchase=cost.purchase.text(cost.currency),
+        yearly=cost.yearly.text(cost.currency),
     )
-    if total.lacks_exchange_rate and chosen.cost is not None:
-        return sentences(budget, msg("It does not use the bill's prices, which are in another currency."))
-    return budget
+    return sentences(total, parts if cost.yearly.priced else None)
 
 
-def budget_range(amount: float, estimated_amount: float) -> tuple[int, int]:
-    """Vary the estimated part of a positive amount, and round both ends outwards to two significant digits."""
-    error = estimated_amount * ESTIMATE_ERROR
-    low = round(amount - error)
-    high = round(amount + error)
-    return floor(low / _step(low)) * _step(low), ceil(high / _step(high)) * _step(high)
-
-
-def _step(amount: int) -> int:
-    """Return the place value of the amount's second digit."""
-    return int(10 ** (floor(log10(max(amount, 10))) - 1))
-
-
-def _billed_price(chosen: Assessment) -> Message | None:
-    bill = chosen.cost
-    if bill is None or not bill.is_complete or not bill.total:
-        return None
-    period = _period(bill.years, is_example=bill.is_example)
-    total = msg("The design costs {amount} {period}.", amount=money_text(bill.total, bill.currency), period=period)
-    purchase, yearly = money_text(bill.purchase, bill.currency), money_text(bill.yearly, bill.currency)
-    parts = msg("That is {purchase} to buy, and {yearly} a year.", purchase=purchase, yearly=yearly)
-    return sentences(total, parts if bill.yearly else None)
-
-
-def _period(years: int, *, is_example: bool) -> Message:
-    period = msg_n("over {n} year", "over {n} years", years)
-    return marked_as_example(period) if is_example else period
+def indicative_budget(evidence: Evidence) -> StatedCost | None:
+    """Return the budget of the variant that the document describes, if that is its stated cost."""
+    return stated_budget(evidence.chosen.assessment, with_budget=evidence.project.document.indicative_budget)

@@ -11,14 +11,12 @@ from designer.assessment.failure_rating import rate_worst
 from designer.assessment.target_texts import target_names
 from designer.base.texts import Message, msg, msg_n
 from designer.comparison.ranking.order import can_be_ranked, ranked
-from designer.comparison.summary import answers
-from designer.comparison.summary.key_rows import cost_reference
 from designer.costs.bill import excluded_text
 from designer.report.content import Cell, Tone
 from designer.report.left_out import bill_may_list_more, left_out_of_bill
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.sections.story.price import indicative_budget
+from designer.report.sections.story.price import ComparedCosts
 from designer.report.terms import JUDGEMENT
 from designer.requirements.equipment_texts import uncounted_cost_text
 from designer.storage.racks import SiteText, is_campus_among_sites, worded_for
@@ -47,9 +45,8 @@ class VariantFigures:
         shown_ids = {rival.design.id for rival in steps_first[: _MOST_VARIANTS - 1]}
         self.variants: Sequence[Assessment] = (chosen, *(rival for rival in rivals if rival.design.id in shown_ids))
         self._chosen = chosen
-        is_priced = chosen.cost is not None and not chosen.total.is_estimated
-        self._names_amount = is_priced or indicative_budget(evidence) is not None
-        self._reference = (cost_reference(evidence.compared) if evidence.is_comparison else None) or chosen
+        self.costs = ComparedCosts(evidence, self.variants)
+        self._names_amount = self.costs.stated(chosen) is not None
 
     @property
     def cost_title(self) -> Message:
@@ -99,8 +96,7 @@ class VariantFigures:
         return tuple(notes)
 
     def cost(self, variant: Assessment) -> Cell:
-        """Give the whole cost or a percentage, never the typed part of a total."""
-        return Cell(answers.cost(variant, self._reference, self.variants).text)
+        return Cell(self.costs.text(variant))
 
 
 def _extras_note(chosen: Assessment) -> Message:

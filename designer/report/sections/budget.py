@@ -1,0 +1,41 @@
+"""The indicative budget as a sentence, and as the table that follows the bill."""
+
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.costs.bill import EACH_YEAR, PURCHASE, marked_as_example, money_text
+from designer.report.content import Align, Cell, Column, Row, Table, highlighted
+from designer.report.stated_cost import CostSum, StatedCost
+
+
+def budget_sentence(budget: StatedCost) -> Message:
+    sentence = msg(
+        "The indicative budget is {amount} {period}; this is an estimate, not a quotation.",
+        amount=budget.text,
+        period=period_text(budget),
+    )
+    if budget.omits_bill:
+        return sentences(sentence, msg("It does not use the bill's prices, which are in another currency."))
+    return sentence
+
+
+def budget_table(budget: StatedCost) -> Table:
+    """Lead from the bill's priced items to the budget."""
+    currency = budget.currency
+    sums = (budget.purchase, budget.yearly, budget.total)
+    rows: list[Row] = []
+    if budget.total.priced:
+        priced = [money_text(part.priced, currency) if part.priced else "–" for part in sums]
+        estimated = [CostSum(0, part.estimated).text(currency) if part.estimated else "–" for part in sums]
+        rows.append((msg("Priced items"), *priced))
+        rows.append((msg("Estimate for the rest"), *estimated))
+    ranges = [Cell(part.text(currency), strong=True) for part in sums]
+    rows.append(highlighted(Cell(msg("Indicative budget"), strong=True), *ranges))
+
+    titles = (PURCHASE, EACH_YEAR, msg_n("Over {n} year", "Over {n} years", budget.years))
+    columns = (Column(msg("Item")), *(Column(title, Align.RIGHT) for title in titles))
+    note = msg("Estimates are taken a third lower and higher. Each range is rounded outwards, so sums are approximate.")
+    return Table(msg("Indicative budget"), columns, tuple(rows), note, whole=True)
+
+
+def period_text(cost: StatedCost) -> Message:
+    period = msg_n("over {n} year", "over {n} years", cost.years)
+    return marked_as_example(period) if cost.is_example else period

@@ -1,0 +1,116 @@
+"""A variant has one cost in every part of a document, and from one version to the next."""
+
+from functools import cache
+
+import pytest
+
+from designer.base.texts import ENGLISH
+from designer.costs.price_rows import price_rows
+from designer.drawing.graphics.ruler import BundledRuler
+from designer.model.prices import Price, PriceList
+from designer.model.project import Project
+from designer.persistence.codec import decode, encode
+from designer.planning.blueprint import Blueprint, build
+from designer.report.content import texts_in
+from designer.report.evidence import gather
+from designer.report.sections.budget import budget_table
+from designer.report.sections.comparison import criteria_section
+from designer.report.sections.hld.chapters import purchase_chapter
+from designer.report.sections.hld.options import options_chapter
+from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.summary import summary_section
+from designer.report.slides.options import options_slide
+from designer.report.slides.typesetter import SlideTypesetter
+from designer.report.stated_cost import CostSum, StatedCost
+from designer.report.subject import find_subject
+from designer.report.versions.change_lines import change_lines
+from designer.report.versions.history import current_version
+from designer.report.versions.issuing import issue_command
+
+BUDGET = "20,000,000 to 21,000,000 EUR"
+"""Two servers of 10,000,000, and an estimate for the arrays that disappears in the rounding."""
+NEXT_BUDGET = "30,000,000 to 31,000,000 EUR over 5 years (indicative)"
+
+
+def priced(project, server=10_000_000, *, with_budget=True):
+    """The arrays are estimated, and all but the servers is free."""
+    prices = PriceList(currency="EUR", years=5)
+    for row in price_rows(project):
+        if not row.kind.startswith("array"):
+            prices = prices.with_price(row.kind, Price(once=server if row.kind.startswith("server") else 0, yearly=0))
+    return project.evolve(prices=prices, document=project.document.evolve(indicative_budget=with_budget))
+
+
+def subject(project):
+    return find_subject(project, with_comparison=False)
+
+
+@cache
+def issued(*, with_budget=True):
+    project = priced(Project(designs=(build(Blueprint(1, 1, vms=2)),)), with_budget=with_budget)
+    return decode(encode(issue_command(subject(project), "1.0", "2026-01-31", ()).apply(project)), "saved")
+
+
+def with_kept_budget(budget):
+    (version,) = issued().kept_baselines
+    return issued().evolve(kept_baselines=(version.evolve(issued=version.issued.evolve(budget=budget)),))
+
+
+def plain(texts):
+    return " | ".join(map(ENGLISH.render, texts)).replace("\u00a0", " ")
+
+
+def changes(project):
+    return plain(change_lines(subject(project)))
+
+
+@pytest.mark.slow
+def test_every_part_of_the_document_gives_the_budget():
+    designs = (build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 2, vms=2)))
+    evidence = gather(priced(Project(designs=designs, recommended=designs[0].id)), ENGLISH, BundledRuler())
+    slide = options_slide(ClientAdvice(evidence), SlideTypesetter(ENGLISH, BundledRuler()))
+
+    for chapter in (summary_section, options_chapter, criteria_section, purchase_chapter):
+        text = plain(texts_in((chapter(evidence),)))
+        assert f"| {BUDGET}" in text
+        assert "prices missing" not in text
+    assert plain(cell.text for cell in slide.parts[0].rows[2][1:]) == f"{BUDGET} | 40,000,000 to 41,000,000 EUR"
+
+
+def test_the_bill_leads_from_the_priced_items_to_the_budget():
+    sums = (CostSum(100_000, 30_000), CostSum(0, 6_000), CostSum(100_000, 60_000))
+
+    text = plain(texts_in((budget_table(StatedCost("EUR", 5, *sums, is_example=False)),)))
+
+    assert "Priced items | 100,000 EUR | – | 100,000 EUR" in text
+    assert "the rest | 20,000 to 40,000 EUR | 4,000 to 8,000 EUR | 40,000 to 80,000 EUR" in text
+    assert "budget | 120,000 to 140,000 EUR | 4,000 to 8,000 EUR | 140,000 to 180,000 EUR" in text
+
+
+def test_changes_give_both_budgets_and_the_change():
+    assert current_version(subject(issued()))
+    assert changes(priced(issued(), 15_000_000)) == (
+        f"Cost: {BUDGET} over 5 years (indicative) → {NEXT_BUDGET}; about 50 % more by our estimate."
+    )
+
+
+def test_without_the_budget_changes_give_no_amount():
+    project = priced(issued(with_budget=False), 11_000_000, with_budget=False)
+
+    assert changes(project) == "Cost: not fully priced → about 10 % more by our estimate."
+
+
+def test_a_version_that_did_not_keep_its_budget_stays_issued_and_is_quoted_without_one():
+    project = with_kept_budget(None)
+
+    assert current_version(subject(project))
+    assert not changes(project)
+    assert changes(priced(project, 15_000_000)).startswith(f"Cost: not fully priced → {NEXT_BUDGET}")
+
+
+def test_a_budget_from_other_rates_is_quoted_as_printed():
+    project = with_kept_budget(issued().kept_baselines[0].issued.budget.evolve(low=19_000_000))
+
+    assert current_version(subject(project)) is None
+    assert f"(recalculated): 19,000,000 to 21,000,000 EUR over 5 years (indicative) → {BUDGET}" in changes(project)
+    assert changes(priced(project, 15_000_000)).startswith("Cost: 19,000,000 to 21,000,000 EUR")
