@@ -86,7 +86,7 @@ def test_the_document_goes_from_issued_to_draft_to_issued():
     assert "1.0 5 January 2027 – Initial version 1.1 1 February 2027 – Cost:" in two
     # two servers, and five years of 100 for each
     assert "31,000 EUR" in two
-    assert "Cost: 21,000 EUR" in two
+    assert "Cost: not fully priced" in two
 
 
 def test_a_later_calculation_makes_a_draft_and_leaves_the_record(monkeypatch):
