@@ -412,6 +412,10 @@ SOURCES: dict[str, Source] = {
         "Microsoft: Azure Stack HCI, stretched clusters overview",
         "github.com/MicrosoftDocs/azure-stack-docs azure-stack/hci/concepts/stretched-clusters.md",
     ),
+    "S202": Source(
+        "Microsoft: Compare Azure Local to Windows Server (April 2025)",
+        "github.com/MicrosoftDocs/azure-stack-docs azure-local/concepts/compare-windows-server.md",
+    ),
     "S240": Source(
         "Microsoft: Host network requirements for Azure Local",
         "learn.microsoft.com/azure/azure-local/concepts/host-network-requirements",

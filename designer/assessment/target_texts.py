@@ -37,6 +37,7 @@ _NAMES = {
     "latency-limit": msg_in("target for", "link latency"),
     "distance": msg_in("target for", "the distance"),
     "windows-version": msg_in("target for", "the Windows version"),
+    "accepted-storage": msg_in("target for", "accepted storage"),
     "available-bandwidth": msg_in("target for", "available bandwidth"),
     "bandwidth": msg_in("target for", "link bandwidth"),
     "spare-bandwidth": msg_in("target for", "link bandwidth after a path failure"),

@@ -20,6 +20,7 @@ from designer.backup.restore import estimate_text
 from designer.base.record import evolve, record
 from designer.base.texts import Decimal, Message, msg, msg_in, with_commas
 from designer.base.units import duration_text, exact_duration_text, microseconds, milliseconds_text, percent_text
+from designer.help.choice_labels import name_of_choice
 from designer.model.array import ReplicationMode
 from designer.model.defaults.names import link_text
 from designer.model.design import Design
@@ -28,10 +29,11 @@ from designer.model.policy import FailureCase, RecoveryTargets
 from designer.model.products import product_of, products_of
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.reference.limits import Standing
+from designer.model.requirements import AcceptedStorage
 from designer.model.tiers import tier_groups, tier_targets
 from designer.planning.extent import inter_site_links, oldest_era
 from designer.planning.sizing.distance import exceeds_one_location, is_latency_assumed, site_distance_km
-from designer.planning.storage_choice import runs_on, storage_choice_of
+from designer.planning.storage_choice import excluded_storage, runs_on, storage_choice_of
 from designer.storage.capacity.usage import fullest_volume
 from designer.storage.racks import SiteText, rack_links, worded_for
 from designer.storage.selection import protected_volumes
@@ -85,6 +87,7 @@ def check_targets(
         *_latency_limits(design),
         *_distance(design),
         *_windows_version(design),
+        *_accepted_storage(design),
     )
 
 
@@ -422,6 +425,23 @@ def _windows_version(design: Design) -> Iterator[TargetCheck]:
             covers=msg("{name}", name=product),
             gap=msg("{product} needs {first} or later", product=product, first=first),
         )
+
+
+def _accepted_storage(design: Design) -> Iterator[TargetCheck]:
+    """A variant keeps its storage when the client excludes that kind. It then cannot be offered."""
+    excluded = excluded_storage(design)
+    if excluded is None:
+        return
+    storage = msg("array storage") if excluded is AcceptedStorage.ARRAYS else msg("Storage Spaces Direct")
+    yield TargetCheck(
+        "accepted-storage",
+        msg("Accepted storage"),
+        msg("{name}", name=name_of_choice(design.cluster.requirements.accepted_storage)),
+        storage,
+        is_met=False,
+        covers=storage,
+        gap=msg("the requirements exclude {storage}", storage=storage),
+    )
 
 
 def _milliseconds_text(time_ms: float) -> Message:

@@ -149,7 +149,7 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "Requirements.domain": Meaning(msg("The Active Directory domain that the nodes join.")),
     "Requirements.accepted_storage": Meaning(
-        msg("Whether Propose variants tries arrays, Storage Spaces Direct (S2D), or both.")
+        msg("Whether the client accepts arrays, Storage Spaces Direct (S2D), or both. Other storage is ruled out.")
     ),
     "Requirements.dns_servers": Meaning(msg("The IP addresses of the nodes' DNS servers, separated by commas.")),
     "BackupPolicy.retention_days": Meaning(msg("How long each daily backup is kept."), standing=JUDGEMENT),

@@ -28,7 +28,7 @@ class FactOrigin(StrEnum):
 
 
 class AcceptedStorage(StrEnum):
-    """The kinds of storage that Propose variants may try."""
+    """The kinds of storage that the client accepts."""
 
     ANY = "any"
     ARRAYS = "arrays"

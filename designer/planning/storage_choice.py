@@ -12,6 +12,7 @@ from designer.model.era import Era, facts
 from designer.model.pool import Copies
 from designer.model.products import mediator_of, on_pools, product_named, products_of, unstretched_product
 from designer.model.replica import INTERVALS_S, USUAL_INTERVAL_S, ReplicaProduct
+from designer.model.requirements import AcceptedStorage
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths, StorageProduct
@@ -89,6 +90,16 @@ def usual_choice(product: StorageProduct, primary: int, secondary: int) -> Stora
 def runs_on(product: StorageProduct, era: Era) -> bool:
     order = list(Era)
     return order.index(era) >= order.index(product.first_era)
+
+
+def excluded_storage(design: Design) -> AcceptedStorage | None:
+    """Return the storage that the design has and the client excluded. A single host's own disks are neither kind."""
+    accepted = design.cluster.requirements.accepted_storage
+    if accepted is AcceptedStorage.ARRAYS and design.pools:
+        return AcceptedStorage.S2D
+    if accepted is AcceptedStorage.S2D and design.arrays:
+        return AcceptedStorage.ARRAYS
+    return None
 
 
 def misfit(choice: StorageChoice, era: Era) -> Message | None:

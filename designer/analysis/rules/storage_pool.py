@@ -295,18 +295,18 @@ def two_copies(design: Design, pool: StoragePool) -> Iterator[Observation]:
 
 
 def stretch_on_old_windows(design: Design) -> Iterator[Observation]:
-    """SD12: Microsoft lists the topology for Windows Server without a version; 2025 is assumed."""
+    """SD12: Windows Server 2022 and earlier have no stretch cluster with Storage Spaces Direct."""
     order, first = tuple(Era), STRETCH_PRODUCT.first_era
     old = [node for node in design.nodes if order.index(node.os) < order.index(first)]
     if old and _site_pools(design):
         yield Observation(
             ids(old),
             msg(
-                "A pool at each site is assumed to require {system}, which is not installed on {nodes}.",
+                "A pool at each site requires {system}, which is not installed on {nodes}.",
                 system=facts(first).label,
                 nodes=named(design, ids(old)),
             ),
-            msg("Use {system}, or have Microsoft confirm support for the older version.", system=facts(first).label),
+            msg("Use {system}, or choose other storage.", system=facts(first).label),
         )
 
 
@@ -422,14 +422,7 @@ RULES: tuple[Rule, ...] = (
         Standing.JUDGEMENT,
     ),
     Rule("SD11", Severity.INFO, msg("Two copies and the loss of a rack"), _for_campus(two_copies), _CAMPUS),
-    Rule(
-        "SD12",
-        Severity.WARNING,
-        msg("Windows version without a pool at each site"),
-        stretch_on_old_windows,
-        ("S87",),
-        Standing.TO_VERIFY,
-    ),
+    Rule("SD12", _ERROR, msg("Windows version without a pool at each site"), stretch_on_old_windows, ("S202",)),
     Rule("SD13", _ERROR, msg("Unsupported sites for a pool at each"), unsupported_sites, ("S200",)),
     Rule("SD14", _ERROR, msg("Mirror does not suit the nodes"), unsuitable_mirror, ("S100", "S110")),
     Rule("SD15", _ERROR, msg("Disk witness with a pool"), disk_witness, ("S87", "S101")),

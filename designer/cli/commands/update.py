@@ -104,7 +104,7 @@ def add_options(options: Options) -> None:
         "--max-link-mbit", 1, 10_000_000, metavar="RATE", about=msg("most bandwidth that can be had between the sites")
     )
     options.choice("--era", Era, about=msg("Windows Server version"))
-    options.choice("--accept-storage", AcceptedStorage, about=msg("storage that --propose may try"))
+    options.choice("--accept-storage", AcceptedStorage, about=msg("storage that the client accepts"))
     options.flag("--swap-sites", about=msg("make the secondary site the primary"))
     options.repeatable(
         "--tier", metavar="NAME=RTO_S,RPO_S|backup", read=_tier, about=msg("a tier and its targets for a lost site")

@@ -39,12 +39,12 @@ class VariantStanding:
     """
 
     has_no_vms: bool
-    misses_windows_version: bool
-    """Whether its storage product needs a later Windows Server than the design has."""
+    has_unsuitable_storage: bool
+    """Whether the client has excluded its storage, or its Windows version lacks it."""
     idle_count: int
     """The number of VMs that cannot run even before a failure."""
     is_ruled_out: bool
-    """Whether its replication cannot work over the distance or the available bandwidth."""
+    """Whether its storage is unsuitable, or cannot replicate over the distance or the available bandwidth."""
     missed_counts: tuple[int, ...]
     """The missed targets for a component failure, for a lost site, for restart on site, and for anything else."""
     lacks_local_node: bool
@@ -56,7 +56,7 @@ class VariantStanding:
 
     @property
     def is_faultless(self) -> bool:
-        cannot_work = self.has_no_vms or self.misses_windows_version or self.idle_count or self.is_ruled_out
+        cannot_work = self.has_no_vms or self.idle_count or self.is_ruled_out
         return not (cannot_work or any(self.missed_counts) or self.lacks_local_node or self.error_count)
 
 
@@ -132,7 +132,7 @@ def standing(variant: Assessment) -> VariantStanding:
     """Return the sort key for the first step of the rule."""
     return VariantStanding(
         has_no_vms=not variant.design.vms,
-        misses_windows_version=_misses(variant, "windows-version"),
+        has_unsuitable_storage=has_unsuitable_storage(variant),
         idle_count=variant.idle_count,
         is_ruled_out=is_ruled_out(variant),
         missed_counts=missed_counts(variant),
@@ -143,8 +143,20 @@ def standing(variant: Assessment) -> VariantStanding:
 
 
 def is_ruled_out(variant: Assessment) -> bool:
-    """Whether the variant's replication cannot work between these sites, which makes its results worthless."""
-    return is_too_far(variant) or variant.cannot_mirror
+    """Whether the variant's storage cannot be used, or cannot replicate between these sites."""
+    return has_unsuitable_storage(variant) or is_too_far(variant) or variant.cannot_mirror
+
+
+def has_unsuitable_storage(variant: Assessment) -> bool:
+    return has_excluded_storage(variant) or needs_later_windows(variant)
+
+
+def has_excluded_storage(variant: Assessment) -> bool:
+    return _misses(variant, "accepted-storage")
+
+
+def needs_later_windows(variant: Assessment) -> bool:
+    return _misses(variant, "windows-version")
 
 
 def is_too_far(variant: Assessment) -> bool:
@@ -193,6 +205,10 @@ def is_cheaper_and_better(variant: Assessment, rival: Assessment) -> bool:
     """Whether the variant costs less, by however little, wins a row of outcomes, and loses none."""
     is_cheaper = difference_of(variant, rival).amount < 0
     return is_cheaper and recovers_better(variant, rival) and not any(better_outcomes(rival, variant))
+
+
+def is_worse_in_nothing(variant: Assessment, rival: Assessment) -> bool:
+    return not any(measure.is_ahead(rival, variant) for measure in OUTCOMES)
 
 
 def is_close_call(first: Assessment, rival: Assessment) -> bool:

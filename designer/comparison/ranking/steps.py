@@ -14,8 +14,10 @@ from designer.comparison.ranking.cost_wording import explained_difference
 from designer.comparison.ranking.order import (
     better_outcomes,
     difference_of,
+    has_unsuitable_storage,
     is_ruled_out,
     is_too_far,
+    is_worse_in_nothing,
     lacks_local_node,
     missed_only_by,
     recovers_better,
@@ -37,7 +39,7 @@ class CostStep:
 
 def step_down(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
     """Describe the next cheaper variant and the target that it misses. The rivals must not be tied with the first."""
-    cheaper = [rival for rival in rivals if difference_of(rival, first).amount < 0]
+    cheaper = [rival for rival in _suitable(rivals) if difference_of(rival, first).amount < 0]
     if not cheaper:
         return None
     working = [rival for rival in cheaper if not rival.idle_count and not is_ruled_out(rival)]
@@ -50,16 +52,14 @@ def step_down(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | Non
 
 
 def step_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
-    """Describe the next dearer variant that is as sound and has a better outcome; None if more money buys nothing."""
-    rival = next((rival for rival in _dearer_equals(first, rivals) if any(better_outcomes(rival, first))), None)
+    """Describe the next dearer variant that is as sound, has a better outcome and no worse one; None if none has."""
+    no_worse = (rival for rival in _dearer_equals(first, rivals) if is_worse_in_nothing(rival, first))
+    rival = next((rival for rival in no_worse if any(better_outcomes(rival, first))), None)
     if rival is None:
         return None
     gains = [measure.advantage(rival, first) for measure in islice(better_outcomes(rival, first), _MOST_GAINS)]
     text = msg("It {cost}. In return, it {gain}.", cost=_cost_clause(rival, first), gain=gains[0])
     further = [msg("It also {gain}.", gain=gain) for gain in (*gains[1:], *_protection_gains(rival, first))]
-    if recovers_better(first, rival):  # it loses something that matters more than what it buys
-        lead = next(better_outcomes(first, rival)).advantage(first, rival)
-        further.append(msg("But the cheaper variant {claim}.", claim=lead))
     title = msg("One step up: {label}", label=rival.design.label)
     return CostStep(rival.design.id, title, sentences(text, *further))
 
@@ -91,9 +91,13 @@ def runner_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | Non
     return CostStep(rival.design.id, msg("Runner-up: {label}", label=rival.design.label), text)
 
 
+def _suitable(rivals: Sequence[Assessment]) -> list[Assessment]:
+    return [rival for rival in rivals if not has_unsuitable_storage(rival)]
+
+
 def _dearer_equals(first: Assessment, rivals: Sequence[Assessment]) -> list[Assessment]:
     """Return the dearer variants that do as well on targets and errors, the cheapest first."""
-    equals = [rival for rival in rivals if standing(rival) == standing(first)]
+    equals = [rival for rival in _suitable(rivals) if standing(rival) == standing(first)]
     dearer = [rival for rival in equals if difference_of(rival, first).amount > 0]
     return sorted(dearer, key=lambda rival: rival.total.amount)
 

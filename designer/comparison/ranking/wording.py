@@ -1,6 +1,6 @@
 """The ranking in sentences: why a variant is first, how firm that is, and what would settle a tie."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from designer.assessment.assess import Assessment
@@ -21,6 +21,8 @@ from designer.comparison.ranking.order import (
     deciding_measure,
     difference_of,
     exact_figures,
+    has_excluded_storage,
+    has_unsuitable_storage,
     is_clearly_cheaper,
     is_close_call,
     is_ruled_out,
@@ -28,6 +30,7 @@ from designer.comparison.ranking.order import (
     lacks_local_node,
     missed_counts,
     missed_only_by,
+    needs_later_windows,
     standing,
 )
 from designer.costs.estimates import KIND_NAMES, EstimateKind
@@ -43,17 +46,38 @@ def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Messa
 
     The caller adds the open errors.
     """
-    ruled_out = [variant for variant in order if is_ruled_out(variant)]
-    if not ruled_out or is_ruled_out(order[0]):
+    if has_unsuitable_storage(order[0]):
+        topic, reason = _deciding(order)
+        return topic, sentences(*_ruling_out(order), reason)
+    # A link that rules out the first variant too does not explain its lead.
+    is_out = has_unsuitable_storage if is_ruled_out(order[0]) else is_ruled_out
+    ruled_out = [variant for variant in order if is_out(variant)]
+    if not ruled_out:
         return _deciding(order)
-    topic, reason = _deciding([variant for variant in order if not is_ruled_out(variant)], ruled_out)
-    far = tuple(variant.design.label for variant in ruled_out if is_too_far(variant))
-    narrow = tuple(variant.design.label for variant in ruled_out if not is_too_far(variant))
-    if narrow:
-        reason = sentences(msg("The available bandwidth rules out {labels}.", labels=narrow), reason)
+    topic, reason = _deciding([variant for variant in order if not is_out(variant)], ruled_out)
+    return topic, sentences(*_ruling_out(ruled_out), reason)
+
+
+def _ruling_out(ruled_out: Sequence[Assessment]) -> Iterator[Message]:
+    """Say what rules these variants out, with one cause for each."""
+    excluded, too_new, far, narrow = [], [], [], []
+    for variant in ruled_out:
+        if has_excluded_storage(variant):
+            excluded.append(variant.design.label)
+        elif needs_later_windows(variant):
+            too_new.append(variant.design.label)
+        elif is_too_far(variant):
+            far.append(variant.design.label)
+        else:
+            narrow.append(variant.design.label)
+    if excluded:
+        yield msg("The requirements exclude the storage of {labels}.", labels=tuple(excluded))
+    if too_new:
+        yield msg("The Windows version rules out {labels}.", labels=tuple(too_new))
     if far:
-        reason = sentences(msg("The distance or latency between the sites rules out {labels}.", labels=far), reason)
-    return topic, reason
+        yield msg("The distance or latency between the sites rules out {labels}.", labels=tuple(far))
+    if narrow:
+        yield msg("The available bandwidth rules out {labels}.", labels=tuple(narrow))
 
 
 def _deciding(order: Sequence[Assessment], ruled_out: Sequence[Assessment] = ()) -> tuple[OverviewTopic, Message]:
@@ -255,7 +279,7 @@ def advantages(variant: Assessment, rival: Assessment) -> tuple[Message, ...]:
 
 def _by_targets(first: Assessment, rivals: Sequence[Assessment], ruled_out: Sequence[Assessment]) -> Message:
     """Name a target that the next variant misses, if possible one that all the others miss too."""
-    if ruled_out and first.meets_targets:  # the link is the reason, and the caller has given it
+    if ruled_out and first.meets_targets:  # the caller has said what rules them out
         return msg("Of the rest, only {label} meets every target.", label=first.design.label)
     ahead = missed_only_by(rivals[0], first)
     unique = [
