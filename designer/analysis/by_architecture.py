@@ -37,7 +37,7 @@ def across_sites(check: Callable[[Design], Iterator[_Found]]) -> Callable[[Desig
 class OneSiteAnalysis:
     """A cluster or a single host at one site. Each of two clusters is checked as one."""
 
-    foreign_rules: tuple[str, ...] = ("HR", "SD12", "SD13")
+    foreign_rules: tuple[str, ...] = ("HR", "SD12", "SD13", "SD26")
     """The ids, or their beginnings, of the rules for other architectures."""
     switches_remedy = msg("Choose a network layout to add switches, ports and VLANs.")
     vm_lun_remedy = msg("Give every VM of the cluster a LUN.")
@@ -130,7 +130,7 @@ class StretchedAnalysis(OneSiteAnalysis):
 class TwoClustersAnalysis(OneSiteAnalysis):
     """Two clusters with Hyper-V Replica."""
 
-    foreign_rules: tuple[str, ...] = ("SD12", "SD13")
+    foreign_rules: tuple[str, ...] = ("SD12", "SD13", "SD26")
     rpo_remedy = msg(
         "Shorten the interval, add bandwidth, or change the target. Hyper-V Replica is always asynchronous."
     )

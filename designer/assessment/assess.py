@@ -53,6 +53,8 @@ from designer.resilience.evaluation.matrix import Row
 from designer.topology.carriers import cable_routes
 
 _Result = TypeVar("_Result")
+_VENDOR_RULES = ("ST58", "SD26")
+_FAR_MIRROR_RULE = "ST59"
 
 
 @record
@@ -261,13 +263,24 @@ class Assessment:
         broken = {finding.rule for finding in self._open_findings if finding.severity is Severity.ERROR}
         return tuple(rule.title for rule in RULES if rule.id in broken)
 
+    @property
+    def vendor_conditions(self) -> tuple[Message, ...]:
+        """What a vendor has yet to confirm. The architect records a confirmation by accepting the finding."""
+        return tuple(finding.remedy for finding in self._open_findings if finding.rule in _VENDOR_RULES)
+
+    @property
+    def slower_writes(self) -> Message | None:
+        """What a far synchronous mirror adds to a write; None without one, or once that is accepted."""
+        return next((finding.message for finding in self._open_findings if finding.rule == _FAR_MIRROR_RULE), None)
+
     @cached_property
     def _open_findings(self) -> tuple[Finding, ...]:
-        """The errors, and the warnings about sizes, that are not waived."""
+        """The errors, the warnings about sizes, and what the advice must mention, unless they are waived."""
         counted = []
         for finding in analyse(self.design, self.today):
             is_about_size = finding.rule in PART_BY_RULE and finding.severity is Severity.WARNING
-            if finding.is_open_error or (is_about_size and not finding.waived):
+            is_for_advice = finding.rule in {*_VENDOR_RULES, _FAR_MIRROR_RULE}
+            if finding.is_open_error or ((is_about_size or is_for_advice) and not finding.waived):
                 counted.append(finding)
         return tuple(counted)
 

@@ -155,12 +155,13 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
     others = [rival for rival in rivals if not is_close_call(first, rival)]
     working = [rival for rival in as_stated[1:] if not rival.idle_count and not is_ruled_out(rival)]
     for_votes = _given_up_for_votes(as_stated[0], working)
+    for_mirror = _given_up_for_mirror(as_stated[0], working)
     dearer = step_up(first, others)
     return replace(
         first_place,
         grounds=tuple(_with_runner_up(reason, order) for reason in first_place.grounds),
-        price=(*drawbacks(as_stated[0]), *for_votes) if rivals else _trade_offs(as_stated[0]),
-        gives_up=(*drawbacks(as_stated[0], working), *for_votes),
+        price=(*drawbacks(as_stated[0]), *for_votes, *for_mirror) if rivals else _trade_offs(as_stated[0]),
+        gives_up=(*drawbacks(as_stated[0], working), *for_votes, *for_mirror),
         dismissed=dismissed_questions(dismissed),
         takeover=None if any(map(_fails_over, order)) else first.derived(_advice),
         runner_up=None if first_place.tied_with else runner_up(first, others),
@@ -277,6 +278,13 @@ def _given_up_for_votes(variant: Assessment, rivals: Sequence[Assessment]) -> tu
         if cut is not None and not cut.is_race and cut.stopped_count < variant.lan_cut.stopped_count:
             return (trade_off,)
     return ()
+
+
+def _given_up_for_mirror(variant: Assessment, rivals: Sequence[Assessment]) -> tuple[Message, ...]:
+    """Say what a far mirror adds to a write, unless every rival has one too."""
+    if variant.slower_writes is None or all(rival.slower_writes for rival in rivals):
+        return ()
+    return (variant.slower_writes,)
 
 
 def _trade_offs(variant: Assessment) -> tuple[Message, ...]:

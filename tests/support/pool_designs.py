@@ -97,5 +97,6 @@ POOL_CASES = {
     "SD23": (lambda: with_stated_distance(campus(), 3), lambda: with_stated_distance(campus(), 2)),
     "SD24": (campus, lambda: with_stated_distance(campus(), 0)),
     "SD25": (lambda: stretch(volumes=17), lambda: stretch(volumes=16)),  # each with a copy and two logs
+    "SD26": (stretch, lambda: on_site_pools(2, 2)),
     "ST56": (lambda: standby_drives(499), lambda: standby_drives(500)),
 }

@@ -62,6 +62,10 @@ PRODUCT_CASES: dict[str, tuple[Callable[[], Design], Callable[[], Design]]] = {
         lambda: changed_all(_replica(), "replication_links", protocol=LinkProtocol.FC),
         lambda: changed_all(_replica(), "replication_links", protocol=LinkProtocol.ISCSI),
     ),
+    "ST59": (
+        lambda: changed_all(_replica(), "replication_links", distance_km=101),
+        lambda: changed_all(_replica(), "replication_links", distance_km=100),
+    ),
     "ST37": (_crossed, _replica),
     "ST38": (lambda: changed_all(_pure(), "arrays", family=ArrayFamily.ONTAP), _pure),
     "ST39": (lambda: preferring("site-s"), lambda: preferring("site-p")),

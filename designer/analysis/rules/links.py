@@ -189,6 +189,31 @@ def slow_writes(design: Design) -> Iterator[Observation]:
             )
 
 
+def far_mirror(design: Design) -> Iterator[Observation]:
+    """ST59: beyond 100 km, a synchronous mirror slows every write. A write latency target that is met settles it."""
+    far_links = []
+    for arrays, luns in pairs_by_arrays(design).items():
+        if _any_synchronous(luns):
+            links = links_between(design, arrays)
+            far_links += [link for link in links if link.distance_km > limits.FAR_MIRROR_KM.value]
+    if not far_links:
+        return
+    slowest = max(far_links, key=lambda link: write_budget(design, link).total_ms)
+    budget = write_budget(design, slowest)
+    if not budget.is_bound_assumed and budget.left_ms >= 0:
+        return
+    yield Observation(
+        ids(far_links),
+        msg(
+            "Mirroring over {km}\u00a0km slows every write from about {local} to {mirrored}\u00a0ms.",
+            km=slowest.distance_km,
+            local=Decimal(budget.local_ms),
+            mirrored=Decimal(budget.total_ms),
+        ),
+        msg("Agree on a write latency target with the application owners, or choose asynchronous replication."),
+    )
+
+
 def insufficient_bandwidth(design: Design) -> Iterator[Observation]:
     """ST16: bandwidth must cover peak writes plus growth and safety margin; below the average it is an error.
 
@@ -425,4 +450,5 @@ RULES: tuple[Rule, ...] = (
     Rule("ST25", _W, msg("Replication over the host fabric"), replication_over_host_fabric, (), _ASSUMED),
     Rule("ST27", _W, msg("Slow resync"), slow_resync, (), _ASSUMED, heeds=OWNERSHIP),
     Rule("ST51", _W, msg("Latency too low for the distance"), latency_below_distance, ("S57",)),
+    Rule("ST59", _W, msg("Synchronous mirror over a long distance"), far_mirror, ("S57",), _ASSUMED),
 )

@@ -310,6 +310,16 @@ def stretch_on_old_windows(design: Design) -> Iterator[Observation]:
         )
 
 
+def stretch_support_unconfirmed(design: Design) -> Iterator[Observation]:
+    """SD26: the topology is new in Windows Server, so we advise having the server vendor's support in writing."""
+    if pools := _site_pools(design):
+        yield Observation(
+            ids(pools.values()),
+            msg("S2D stretch is new in Windows Server 2025, and the server vendor's support is unconfirmed."),
+            msg("Before ordering, get the server vendor's written support for S2D stretch."),
+        )
+
+
 def unsupported_sites(design: Design) -> Iterator[Observation]:
     """SD13: two sites with the same number of nodes and of drives, from 2+2 to 8+8 nodes."""
     pools, sizes = _site_pools(design), _rack_sizes(design)
@@ -431,4 +441,12 @@ RULES: tuple[Rule, ...] = (
     Rule("SD23", _ERROR, msg("Campus cluster between distant sites"), _for_campus(distant_racks), ("S87",)),
     Rule("SD24", Severity.INFO, msg("One location is not confirmed"), _for_campus(unstated_location), ("S87",)),
     Rule("SD25", Severity.WARNING, msg("More volumes than advised"), many_volumes, ("S100",)),
+    Rule(
+        "SD26",
+        Severity.INFO,
+        msg("S2D stretch needs the server vendor's support"),
+        stretch_support_unconfirmed,
+        ("S202",),
+        Standing.JUDGEMENT,
+    ),
 )

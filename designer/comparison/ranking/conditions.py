@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 
-from designer.analysis.rules.products import enabler_support_unconfirmed
 from designer.assessment.assess import Assessment
 from designer.assessment.target_texts import the_targets_text
 from designer.assessment.targets import TargetCheck
@@ -39,7 +38,7 @@ def conditions_text(first: Assessment, rivals: Sequence[Assessment]) -> Message 
     needs = tuple(filter(None, conditions))
     depends = msg("The design depends on {needs}.", needs=needs) if needs else None
     defaults = _deciding_defaults(first, rivals)
-    support = [observation.remedy for observation in enabler_support_unconfirmed(first.design)]
+    support = first.vendor_conditions
     return sentences(depends, *support, defaults) if depends or support or defaults else None
 
 

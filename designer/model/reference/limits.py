@@ -52,6 +52,9 @@ SRDF_USUAL_KM = Limit(200, (), _VERIFY)
 SRDF_QUOTED_KM = Limit(300, ("S38",), _VERIFY)
 """The usual design distance for SRDF/S, and the longest that a third party quotes."""
 
+FAR_MIRROR_KM = Limit(100, (), _ASSUMED)
+"""The distance beyond which the client should know what a synchronous mirror adds to a write."""
+
 WRITE_WARNING_MS = Limit(5.0, (), _ASSUMED)
 WRITE_ERROR_MS = Limit(10.0, (), _ASSUMED)
 """Write latency at which users begin to notice, and at which applications fail."""

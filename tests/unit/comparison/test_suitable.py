@@ -4,7 +4,9 @@ import pytest
 
 from designer.assessment.assess import Assessment
 from designer.comparison.recommend import recommendation_of
+from designer.model.array import ReplicationMode
 from designer.model.era import Era
+from designer.model.note import Waiver
 from designer.planning.storage_choice import excluded_storage
 from designer.requirements.table import ACCEPTED_STORAGE
 from tests.support.designs import changed_all, with_settings
@@ -40,3 +42,31 @@ def test_excluded_storage_is_named_even_without_an_alternative():
 @pytest.mark.parametrize("accepted", ["arrays", "s2d"])
 def test_the_own_disks_of_single_hosts_are_always_accepted(accepted):
     assert excluded_storage(ACCEPTED_STORAGE.write(on("hyper-v-replica", (1, 1)), {"": accepted})) is None
+
+
+def far(product):
+    return changed_all(on(product), "replication_links", distance_km=250, rtt_us=2600, rate_mbit=10_000)
+
+
+@pytest.mark.parametrize("product", ["storage-replica", "s2d-stretch"])
+def test_a_far_mirror_gives_the_time_of_a_write_with_and_without_it(product):
+    """A write of 0.5 ms at each site, and a round trip of 2.6 ms."""
+    assert str(Assessment(far(product)).slower_writes).endswith("from about 0.5 to 3.6\u00a0ms.")
+
+
+@pytest.mark.parametrize(("target_ms", "warns"), [(3, True), (4, False)])
+def test_only_a_write_latency_target_that_is_met_settles_a_far_mirror(target_ms, warns):
+    design = with_settings(far("storage-replica"), "targets", write_ms=target_ms)
+
+    assert bool(Assessment(design).slower_writes) is warns
+
+
+def test_asynchronous_writes_do_not_wait_for_a_far_site():
+    assert Assessment(changed_all(far("storage-replica"), "luns", mode=ReplicationMode.ASYNC)).slower_writes is None
+
+
+@pytest.mark.parametrize("waivers", [(), (Waiver(rule="SD26", reason="Confirmed", owner="Architect"),)])
+def test_s2d_stretch_depends_on_the_server_vendor_until_that_is_confirmed(waivers):
+    advice = recommendation_of([Assessment(on("s2d-stretch").evolve(waivers=waivers))])
+
+    assert ("server vendor's written support" in str(advice.depends_on)) == (not waivers)

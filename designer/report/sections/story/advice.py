@@ -8,7 +8,6 @@ from collections.abc import Iterator
 
 from designer.analysis.lookups import oldest_era
 from designer.analysis.rules.products import figures_note
-from designer.analysis.run import analyse
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import missed_targets_text, shortage_sentences, status_sentence
 from designer.assessment.drawbacks import memory_drawback
@@ -129,10 +128,10 @@ class ClientAdvice:
 
     @property
     def design_caveats(self) -> tuple[Message, ...]:
-        """The errors that the reasons do not name, and a Windows version whose support has ended."""
+        """The errors that the reasons do not name, slower writes, and a Windows version whose support has ended."""
         chosen = self.chosen
         errors = figures_note(chosen.design) if chosen.meets_targets else errors_note(chosen)
-        return tuple(filter(None, (errors, self._support_note())))
+        return tuple(filter(None, (errors, chosen.slower_writes, self._support_note())))
 
     def _support_note(self) -> Message | None:
         """A document that is dated earlier cannot know of the end of support."""
@@ -163,14 +162,10 @@ class ClientAdvice:
             parts = [msg("Approve variant {label}, provided that quotations confirm the ranking.", label=label)]
         else:
             parts = [self.plain_approval]
-        parts += self._vendor_conditions()
+        if self.ranking is None or self.is_overruled:  # otherwise the ranking's conditions have them
+            parts += self.chosen.vendor_conditions
         if missed:
             parts.append(msg_n("Accept that it misses {n} target.", "Accept that it misses {n} targets.", missed))
         if self.suggestion is not None:
             parts.append(msg("Or ask for a revised design: {label}.", label=self.suggestion.label))
         return sentences(*parts)
-
-    def _vendor_conditions(self) -> list[Message]:
-        """What the vendor has yet to confirm. The architect records a confirmation by accepting the finding."""
-        findings = analyse(self.chosen.design, self.chosen.today)
-        return [finding.remedy for finding in findings if finding.rule == "ST58" and not finding.waived]
