@@ -16,13 +16,14 @@ from designer.comparison.proposal.products import is_for_own_disks, obstacle, pr
 from designer.comparison.proposal.search import CountSearch, SearchTerms, best_of, is_replaceable
 from designer.comparison.proposal.shortfalls import shortfall_text, too_far_text
 from designer.comparison.proposal.start import agreeing_designs, counts_of, product_of, sizable_designs
-from designer.comparison.ranking.order import first_ranked, is_too_far
+from designer.comparison.ranking.order import first_ranked, is_too_far, standing
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.considered import ConsideredOption, Rejection
 from designer.model.storage.product import StorageProduct
 from designer.planning.blueprint import WitnessPlace
+from designer.planning.storage_plans import CAMPUS_PRODUCT, STRETCH_PRODUCT
 from designer.requirements.upgrade import upgrade
 from designer.revision.proposals import ReplaceProposals
 
@@ -95,6 +96,8 @@ def propose(
         rejection = None if scope.products else obstacle(product, designs[0])
         results[product] = _Refusal(rejection) if rejection else _searched(terms, product)
         meter.end_part()
+    if not scope.products and _campus_suffices(results):
+        del results[STRETCH_PRODUCT]
     searches = [result for result in results.values() if isinstance(result, CountSearch)]
 
     # 2. Let Compare's order choose, and fit the result into the project.
@@ -168,6 +171,15 @@ def _searched(terms: SearchTerms, product: StorageProduct) -> CountSearch | _Ref
     if is_too_far(cheapest):
         return _Refusal(Rejection.TOO_FAR, too_far_text(cheapest.design, product))
     return search
+
+
+def _campus_suffices(results: dict[StorageProduct, CountSearch | _Refusal]) -> bool:
+    """In one location, one pool is simpler than two with replication. So S2D stretch must be sounder, not cheaper."""
+    campus = results.get(CAMPUS_PRODUCT)
+    stretch = results.get(STRETCH_PRODUCT)
+    if not isinstance(campus, CountSearch) or not isinstance(stretch, CountSearch):
+        return False
+    return standing(campus.cheapest) <= standing(stretch.cheapest)
 
 
 def _shortlist(searches: Sequence[CountSearch]) -> _Chosen:

@@ -84,6 +84,15 @@ def test_a_campus_is_tried_only_in_one_location(km, why):
     assert obstacle(S2D_CAMPUS, DISTANCE.write(own(), {"": km})) is why
 
 
+def test_one_location_gets_a_campus_in_place_of_s2d_stretch():
+    design = DISTANCE.write(ACCEPTED_STORAGE.write(own(), {"": "s2d"}), {"": 0})
+
+    products = [result.product for result in propose(Project(designs=(design,))) if result.design]
+
+    assert S2D_CAMPUS in products
+    assert S2D_STRETCH not in products
+
+
 def test_a_client_who_accepts_no_array_is_offered_single_hosts_on_their_own_disks():
     design = RESTART_ON_SITE.write(ACCEPTED_STORAGE.write(own(), {"": "s2d"}), {"": False})
     design = AUTOMATIC_RECOVERY.write(design, {"": False})
