@@ -175,7 +175,7 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
 def first_place_of(variants: Sequence[Assessment]) -> Recommendation | None:
     """Return the opening of the recommendation: which variant is first, why, and the step down.
 
-    That needs the annual downtime only for a target or a tie. The rest says what a dearer variant would buy and which
+    That needs the annual downtime only for a target. The rest says what a dearer variant would buy and which
     risks remain, and takes much longer.
     """
     as_stated = _ranked_with_vms(variants)

@@ -237,6 +237,15 @@ SERVERS = Measure(
     offsets=lambda variant: len(variant.design.arrays),
 )
 """Fewer servers are less to look after, unless arrays take their place."""
+DOWNTIME = Measure(
+    OverviewTopic.DOWNTIME,
+    downtime_s,
+    lambda _: msg("has less annual downtime"),
+    time_text,
+    is_noticeably_shorter,
+    _downtime_error_s,
+)
+"""The annual downtime rests on assumed failure rates, so it is shown, but breaks no tie and justifies no step."""
 OUTCOMES: tuple[Measure, ...] = (
     *_NODE.in_kind(),
     *_SITE.in_kind(),
@@ -250,14 +259,6 @@ OUTCOMES: tuple[Measure, ...] = (
     ),
     *_LINK.in_kind(),
     _SITE_THEN_NODE.protected_off(),
-    Measure(
-        OverviewTopic.DOWNTIME,
-        downtime_s,
-        lambda _: msg("has less annual downtime"),
-        time_text,
-        is_noticeably_shorter,
-        _downtime_error_s,
-    ),
     _NODE.recovery_time(),
     _SITE.recovery_time(),
     _LINK.recovery_time(),

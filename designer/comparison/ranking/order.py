@@ -96,7 +96,7 @@ def _best_of(variants: Sequence[Assessment]) -> Assessment:
 
 
 def leaders(variants: Sequence[Assessment], measures: Iterable[Measure]) -> list[Assessment]:
-    """Keep the best by each measure in turn. Later figures, such as the downtime, are computed only if needed."""
+    """Keep the best by each measure in turn. Later figures are computed only if needed."""
     remaining = list(variants)
     for measure in measures:
         if len(remaining) > 1:
@@ -219,7 +219,7 @@ def is_close_call(first: Assessment, rival: Assessment) -> bool:
 def better_outcomes(variant: Assessment, rival: Assessment) -> Iterator[Measure]:
     """Yield the measure by which a variant wins each row of outcomes, the most important first.
 
-    A caller that stops early saves the later figures, such as the downtime.
+    A caller that stops early saves the later figures.
     """
     decided: set[OverviewTopic] = set()
     for measure in OUTCOMES:
@@ -233,8 +233,8 @@ def better_outcomes(variant: Assessment, rival: Assessment) -> Iterator[Measure]
 
 
 def exact_figures(variant: Assessment) -> list[float]:
-    """At the same total even a small gain is worth having, unless it may be an estimate's error."""
-    return [measure.figure(variant) for measure in OUTCOMES if measure.error is None]
+    """At the same total even a small gain is worth having."""
+    return [measure.figure(variant) for measure in OUTCOMES]
 
 
 def _misses(variant: Assessment, target_id: str) -> bool:

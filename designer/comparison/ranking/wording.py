@@ -12,6 +12,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
 from designer.comparison.ranking.cost_wording import explained_difference
 from designer.comparison.ranking.measures import (
+    DOWNTIME,
     SERVERS,
     OverviewTopic,
 )
@@ -272,6 +273,7 @@ def advantages(variant: Assessment, rival: Assessment) -> tuple[Message, ...]:
         *_saving(variant, rival),
         *(measure.advantage(variant, rival) for measure in (SERVERS,) if measure.is_ahead(variant, rival)),
         *(measure.advantage(variant, rival) for measure in better_outcomes(variant, rival)),
+        *(measure.advantage(variant, rival) for measure in (DOWNTIME,) if measure.is_ahead(variant, rival)),
     )
     names = {"label": variant.design.label, "rival": rival.design.label}
     return (msg("Compared with “{rival}”, “{label}” {claims}.", claims=claims, **names),) if claims else ()

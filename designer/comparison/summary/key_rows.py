@@ -19,7 +19,7 @@ from designer.base.units import rounded_s
 from designer.comparison.by_architecture import flattering_topics, hardware_scope, moot_topics
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.ranking.common_targets import have_different_targets, on_common_targets
-from designer.comparison.ranking.measures import OUTCOMES, OverviewTopic, is_noticeably_shorter
+from designer.comparison.ranking.measures import DOWNTIME, OUTCOMES, OverviewTopic, is_noticeably_shorter
 from designer.comparison.ranking.order import is_clearly_cheaper, leaders, standing
 from designer.comparison.summary import answers
 from designer.costs.circuits import lots_between_sites
@@ -224,6 +224,7 @@ def _best_in_row(topic: OverviewTopic, variants: Sequence[Assessment]) -> list[A
     """As in the ranking, a difference that a client would not notice makes no variant the better one."""
     is_ahead = {
         OverviewTopic.COST: is_clearly_cheaper,
+        OverviewTopic.DOWNTIME: DOWNTIME.is_ahead,
         OverviewTopic.SITE_SWITCH: _switches_sooner,
         OverviewTopic.CIRCUITS: _orders_less_bandwidth,
     }.get(topic)

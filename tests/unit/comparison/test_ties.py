@@ -12,17 +12,17 @@ from designer.assessment.assess import Assessment
 from designer.assessment.downtime import SHIPPED
 from designer.base.texts import msg
 from designer.comparison.criterion import Criterion, CriterionValue
-from designer.comparison.ranking.measures import is_noticeably_shorter
-from designer.comparison.ranking.order import better_outcomes, ranked
+from designer.comparison.ranking.measures import DOWNTIME, is_noticeably_shorter
+from designer.comparison.ranking.order import ranked
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.ties import tied
 from designer.costs.difference import cost_difference
 from designer.costs.parts import parts_of
 from designer.model.prices import Price, PriceList
 from designer.planning.blueprint import Blueprint, build
-from tests.support.designs import with_settings
+from tests.support.designs import changed_all, with_settings
 
-DESIGN = build(Blueprint(1, 1, vms=1))
+DESIGN = build(Blueprint(1, 1, vms=3))
 
 
 def down_for(minutes, error):
@@ -31,13 +31,13 @@ def down_for(minutes, error):
     return variant
 
 
-def quoted(server_price, minutes=100, design=DESIGN):
-    """Two servers at this price; all other parts are the same in every variant."""
+def quoted(server_price, off_count=3, design=DESIGN):
+    """Two servers at this price; all other parts are the same. A double failure leaves ``off_count`` VMs off."""
     prices = PriceList()
     for part in parts_of(design):
         prices = prices.with_price(part.kind, Price(once=1000, yearly=0))
     variant = Assessment(design, prices=prices.with_price(parts_of(design)[0].kind, Price(once=server_price, yearly=0)))
-    variant.downtime = Minutes(repair=minutes)
+    variant.site_then_node = replace(variant.site_then_node, left_off=tuple(vm.id for vm in design.vms[:off_count]))
     return variant
 
 
@@ -51,8 +51,8 @@ def test_totals_are_tied_below_three_per_cent_of_the_differing_parts_of_both(pri
 
 
 def test_a_chain_of_ties_lets_no_clearly_dearer_variant_win_in_any_order():
-    """Neighbours are 2.4 % apart, and the ends 4.8 %. Each dearer variant has half the downtime."""
-    cheap, middle, dear = quoted(10_000, minutes=100), quoted(10_500, minutes=50), quoted(11_000, minutes=25)
+    """Neighbours are 2.4 % apart, and the ends 4.8 %. Each dearer variant leaves one VM fewer off."""
+    cheap, middle, dear = quoted(10_000, off_count=3), quoted(10_500, off_count=2), quoted(11_000, off_count=1)
 
     for variants in permutations((cheap, middle, dear)):
         assert ranked(variants) == (middle, cheap, dear)
@@ -64,21 +64,19 @@ def test_a_chain_of_ties_lets_no_clearly_dearer_variant_win_in_any_order():
 def test_more_vms_that_run_are_worth_money_from_a_tenth_of_all(price, off_count, wins):
     """The rival costs 10,000 a server, and leaves 16 of 30 VMs off after a double failure."""
     design = build(Blueprint(1, 1, vms=30, vm_memory_mib=1024))
-    better, rival = quoted(price, design=design), quoted(10_000, design=design)
-    for variant, count in ((better, off_count), (rival, 16)):
-        variant.site_then_node = replace(variant.site_then_node, left_off=tuple(vm.id for vm in design.vms[:count]))
+    better, rival = quoted(price, off_count, design), quoted(10_000, 16, design)
 
     for variants in permutations((better, rival)):
         assert (ranked(variants)[0] is better) is wins
 
 
 @pytest.mark.parametrize(("error", "decides"), [(1.4, True), (1.6, False)])
-def test_less_downtime_ranks_first_only_beyond_both_errors(error, decides):
+def test_less_downtime_breaks_no_tie_and_is_marked_only_beyond_both_errors(error, decides):
     worse, better = down_for(8, error), down_for(5, error)
     cells = tuple(CriterionValue(minutes, msg("Availability"), error=error) for minutes in (8, 5))
 
-    assert (ranked((worse, better))[0] is better) is decides
-    assert any(better_outcomes(better, worse)) is decides
+    assert ranked((worse, better))[0] is worse
+    assert DOWNTIME.is_ahead(better, worse) is decides
     assert Criterion("minutes-per-year", msg("Availability"), "min", "lower", cells).best == ((1,) if decides else ())
 
 
@@ -110,8 +108,18 @@ def test_a_target_is_met_only_with_the_whole_error(monkeypatch, error, is_met):
 
 
 def test_a_variant_that_is_slightly_cheaper_and_better_is_called_that():
-    found = recommendation_of((quoted(10_100, minutes=100), quoted(10_000, minutes=50)))
+    found = recommendation_of((quoted(10_100, off_count=3), quoted(10_000, off_count=2)))
 
-    assert "is cheaper and better: it has less annual downtime" in str(found.deciding)
+    assert "is cheaper and better: it leaves fewer VMs off" in str(found.deciding)
     assert str(found.runner_up.text) == "It costs 200\u00a0EUR more, mainly for servers, yet recovers less well."
     assert (found.tied_with, found.price_request, found.step_up) == ((), None, None)
+
+
+@pytest.mark.parametrize("is_slower", [False, True])
+def test_a_step_up_is_worse_in_nothing(is_slower):
+    """The dearer variant leaves fewer VMs off after a double failure, but its VMs may take ten minutes to start."""
+    design = changed_all(DESIGN, "vms", boot_s=600) if is_slower else DESIGN
+
+    found = recommendation_of((quoted(10_000), quoted(20_000, off_count=1, design=design)))
+
+    assert (found.step_up is None) is is_slower
