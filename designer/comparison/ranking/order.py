@@ -207,8 +207,9 @@ def is_cheaper_and_better(variant: Assessment, rival: Assessment) -> bool:
     return is_cheaper and recovers_better(variant, rival) and not any(better_outcomes(rival, variant))
 
 
-def is_worse_in_nothing(variant: Assessment, rival: Assessment) -> bool:
-    return not any(measure.is_ahead(rival, variant) for measure in OUTCOMES)
+def first_lead(variant: Assessment, rival: Assessment) -> Measure | None:
+    """Return the most important outcome in which the variant is ahead; None if the rival is worse in nothing."""
+    return next((measure for measure in OUTCOMES if measure.is_ahead(variant, rival)), None)
 
 
 def is_close_call(first: Assessment, rival: Assessment) -> bool:

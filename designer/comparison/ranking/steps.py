@@ -14,10 +14,10 @@ from designer.comparison.ranking.cost_wording import explained_difference
 from designer.comparison.ranking.order import (
     better_outcomes,
     difference_of,
+    first_lead,
     has_unsuitable_storage,
     is_ruled_out,
     is_too_far,
-    is_worse_in_nothing,
     lacks_local_node,
     missed_only_by,
     recovers_better,
@@ -53,15 +53,19 @@ def step_down(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | Non
 
 def step_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
     """Describe the next dearer variant that is as sound, has a better outcome and no worse one; None if none has."""
-    no_worse = (rival for rival in _dearer_equals(first, rivals) if is_worse_in_nothing(rival, first))
+    no_worse = (rival for rival in _dearer_equals(first, rivals) if first_lead(first, rival) is None)
     rival = next((rival for rival in no_worse if any(better_outcomes(rival, first))), None)
     if rival is None:
         return None
+    title = msg("One step up: {label}", label=rival.design.label)
+    return CostStep(rival.design.id, title, _gains_text(rival, first))
+
+
+def _gains_text(rival: Assessment, first: Assessment) -> Message:
     gains = [measure.advantage(rival, first) for measure in islice(better_outcomes(rival, first), _MOST_GAINS)]
     text = msg("It {cost}. In return, it {gain}.", cost=_cost_clause(rival, first), gain=gains[0])
     further = [msg("It also {gain}.", gain=gain) for gain in (*gains[1:], *_protection_gains(rival, first))]
-    title = msg("One step up: {label}", label=rival.design.label)
-    return CostStep(rival.design.id, title, sentences(text, *further))
+    return sentences(text, *further)
 
 
 def _protection_gains(rival: Assessment, first: Assessment) -> Iterator[Message]:
@@ -78,17 +82,22 @@ def _protection_gains(rival: Assessment, first: Assessment) -> Iterator[Message]
 
 
 def runner_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
-    """Describe the second in rank if it is as sound and dearer, but buys nothing. The rivals must be ranked."""
+    """Describe the second in rank if it is as sound and dearer, but no step up. The rivals must be ranked."""
     if not _dearer_equals(first, rivals[:1]):
         return None
     rival = rivals[0]
-    if any(better_outcomes(rival, first)):
-        return None
+    title = msg("Runner-up: {label}", label=rival.design.label)
+    if recovers_better(rival, first):
+        lead = first_lead(first, rival)
+        if lead is None:
+            return None
+        drawback = msg("But the cheaper variant {claim}.", claim=lead.advantage(first, rival))
+        return CostStep(rival.design.id, title, sentences(_gains_text(rival, first), drawback))
     loss = msg("does not recover noticeably better")
     if recovers_better(first, rival):
         loss = msg("recovers less well")
     text = msg("It {cost}, yet {loss}.", cost=_cost_clause(rival, first), loss=loss)
-    return CostStep(rival.design.id, msg("Runner-up: {label}", label=rival.design.label), text)
+    return CostStep(rival.design.id, title, text)
 
 
 def _suitable(rivals: Sequence[Assessment]) -> list[Assessment]:

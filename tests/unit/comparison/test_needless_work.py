@@ -30,10 +30,10 @@ def test_the_cost_decides_without_any_downtime():
     assert downtime_of.cache_info().misses == 0
 
 
-def test_a_tie_and_a_target_need_it():
+def test_a_target_needs_it_but_a_tie_does_not():
     twin = SMALL.evolve(id="twin", label="Twin")
 
-    assert ranked_by(rank_early, SMALL, twin, LARGE)[1] == 2
+    assert ranked_by(rank_early, SMALL, twin, LARGE)[1] == 0
     assert ranked_by(rank_early, with_settings(SMALL, "targets", availability_percent=99.0))[1] == 1
 
 

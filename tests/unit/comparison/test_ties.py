@@ -20,7 +20,7 @@ from designer.costs.difference import cost_difference
 from designer.costs.parts import parts_of
 from designer.model.prices import Price, PriceList
 from designer.planning.blueprint import Blueprint, build
-from tests.support.designs import changed_all, with_settings
+from tests.support.designs import with_settings
 
 DESIGN = build(Blueprint(1, 1, vms=3))
 
@@ -118,7 +118,7 @@ def test_a_variant_that_is_slightly_cheaper_and_better_is_called_that():
 @pytest.mark.parametrize("is_slower", [False, True])
 def test_a_step_up_is_worse_in_nothing(is_slower):
     """The dearer variant leaves fewer VMs off after a double failure, but its VMs may take ten minutes to start."""
-    design = changed_all(DESIGN, "vms", boot_s=600) if is_slower else DESIGN
+    design = with_settings(DESIGN, "timings", vm_boot_ms=600_000) if is_slower else DESIGN
 
     found = recommendation_of((quoted(10_000), quoted(20_000, off_count=1, design=design)))
 

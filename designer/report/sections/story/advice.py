@@ -97,7 +97,7 @@ class ClientAdvice:
             yield from filter(None, (ranking.price_request, ranking.depends_on))
 
     def _shortfalls(self) -> Iterator[Message]:
-        """What the failures do is told apart, so this only names the missed targets and what is too small."""
+        """What the failures do is told apart, so this only names the missed targets and what is too small or slow."""
         chosen = self.chosen
         if chosen.idle_count:
             yield never_running_text(chosen.idle_count)
@@ -107,6 +107,8 @@ class ClientAdvice:
             yield from shortage_sentences(chosen)
         if memory := memory_drawback(chosen):
             yield msg("After the worst failure, {what}.", what=memory)
+        if chosen.slower_writes:
+            yield chosen.slower_writes
 
     @property
     def steps(self) -> tuple[CostStep, ...]:
@@ -128,10 +130,10 @@ class ClientAdvice:
 
     @property
     def design_caveats(self) -> tuple[Message, ...]:
-        """The errors that the reasons do not name, slower writes, and a Windows version whose support has ended."""
+        """The errors that the reasons do not name, and a Windows version whose support has ended."""
         chosen = self.chosen
         errors = figures_note(chosen.design) if chosen.meets_targets else errors_note(chosen)
-        return tuple(filter(None, (errors, chosen.slower_writes, self._support_note())))
+        return tuple(filter(None, (errors, self._support_note())))
 
     def _support_note(self) -> Message | None:
         """A document that is dated earlier cannot know of the end of support."""
