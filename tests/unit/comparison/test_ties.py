@@ -117,8 +117,8 @@ def test_a_variant_that_is_slightly_cheaper_and_better_is_called_that():
 
 @pytest.mark.parametrize("is_slower", [False, True])
 def test_a_step_up_is_worse_in_nothing(is_slower):
-    """The dearer variant leaves fewer VMs off after a double failure, but its VMs may take ten minutes to start."""
-    design = with_settings(DESIGN, "timings", vm_boot_ms=600_000) if is_slower else DESIGN
+    """The dearer variant leaves fewer VMs off after a double failure, but its VMs may take an hour to start."""
+    design = with_settings(DESIGN, "timings", vm_boot_ms=3_600_000) if is_slower else DESIGN
 
     found = recommendation_of((quoted(10_000), quoted(20_000, off_count=1, design=design)))
 
