@@ -5,7 +5,7 @@ specification, such as ``switch/48/``, and is the key of the project's price lis
 back into its figures.
 
 ``pricing`` makes one list of those parts, each with a purchase and a yearly cell. An empty cell comes from
-``estimates`` and ``corrections``. The ``total`` is the sum of the list, by which variants are ranked and proposed. The
+``estimates`` and ``known_prices``. The ``total`` is the sum of the list, by which variants are ranked and proposed. The
 ``bill`` is what the client sees of it: the typed cells. ``difference`` says how far two totals are apart, and whether
 that is firm. ``price_rows`` arranges the list for the table in which prices are typed, and ``lost_prices`` finds the
 parts that an edit has left without theirs.

@@ -1,7 +1,7 @@
 """Estimate the price of a part from its specification.
 
 A plain estimate comes from the rates alone: a server with 32 cores and 512 GiB is 6,000 + 32 × 150 + 512 × 20 = 21,040
-EUR, plus its yearly costs. ``pricing`` then converts and corrects it.
+EUR, plus its yearly costs. ``pricing`` then converts it, and lets it follow the known prices.
 """
 
 from dataclasses import replace
@@ -66,6 +66,9 @@ class EstimateKind(StrEnum):
     BACKUP_LINE = "backup-line"
 
 
+KINDS_WITH_SUPPORT = frozenset(
+    {EstimateKind.SERVERS, EstimateKind.ARRAYS, EstimateKind.LOCAL_DISKS, EstimateKind.REPOSITORIES}
+)
 KIND_NAMES: dict[EstimateKind, Message] = {
     EstimateKind.SERVERS: msg_in("quotations for", "servers"),
     EstimateKind.WINDOWS: msg_in("quotations for", "Windows Server licences"),
@@ -119,6 +122,10 @@ def drives_shares(part_kind: str, rates: Rates) -> tuple[float, float]:
     return purchase_share, yearly_share
 
 
+def support_for(rates: Rates, purchase: float) -> float:
+    return purchase * rates[Rate.SUPPORT_PERCENT] / 100
+
+
 def _from_rates(spec: PartSpec, rates: Rates, protected_vms: int | None) -> PriceEstimate | None:  # noqa: C901, PLR0912 - one case a kind
     estimate: PriceEstimate | None
     match spec:
@@ -169,25 +176,21 @@ def _server(rates: Rates, server: ServerSpec) -> PriceEstimate:
         purchase += purchase * rates[Rate.FOUR_SOCKET_PERCENT] / 100
     if server.drives is not None:
         purchase += _drives(rates, server.drives.count, server.drives.size)
-    return PriceEstimate(EstimateKind.SERVERS, purchase, _support(rates, purchase) + rates[Rate.SERVER_YEARLY])
+    return PriceEstimate(EstimateKind.SERVERS, purchase, support_for(rates, purchase) + rates[Rate.SERVER_YEARLY])
 
 
 def _array(rates: Rates, capacity_gib: int) -> PriceEstimate:
     purchase = rates[Rate.ARRAY] + rates[Rate.ARRAY_TIB] * capacity_gib / _GIB_PER_TIB
-    return PriceEstimate(EstimateKind.ARRAYS, purchase, _support(rates, purchase))
+    return PriceEstimate(EstimateKind.ARRAYS, purchase, support_for(rates, purchase))
 
 
 def _local_disks(rates: Rates, usable_gib: int) -> PriceEstimate:
     purchase = _drives(rates, *mirrored_drives_for(usable_gib))
-    return PriceEstimate(EstimateKind.LOCAL_DISKS, purchase, _support(rates, purchase))
+    return PriceEstimate(EstimateKind.LOCAL_DISKS, purchase, support_for(rates, purchase))
 
 
 def _drives(rates: Rates, count: int, drive_gib: int) -> float:
     return count * (rates[Rate.DRIVE] + rates[Rate.DRIVE_TIB] * drive_gib / _GIB_PER_TIB)
-
-
-def _support(rates: Rates, purchase: float) -> float:
-    return purchase * rates[Rate.SUPPORT_PERCENT] / 100
 
 
 def _circuits(rates: Rates, link: CircuitSpec) -> PriceEstimate:
@@ -228,7 +231,7 @@ def _replication_product(rates: Rates, protected_vms: int) -> PriceEstimate:
 
 def _repository(rates: Rates, usable_tib: int) -> PriceEstimate:
     purchase = rates[Rate.REPOSITORY] + rates[Rate.REPOSITORY_TIB] * usable_tib
-    return PriceEstimate(EstimateKind.REPOSITORIES, purchase, _support(rates, purchase))
+    return PriceEstimate(EstimateKind.REPOSITORIES, purchase, support_for(rates, purchase))
 
 
 def _backup_line(rates: Rates, rate_mbit: int) -> PriceEstimate:

@@ -13,7 +13,7 @@ from designer.costs.pricing import (
 )
 from designer.costs.specifications import product_word
 from designer.model.design import Design
-from designer.model.prices import Price, PriceColumn, StoredPrice
+from designer.model.prices import Price, StoredPrice
 from designer.model.project import Project
 
 
@@ -23,7 +23,7 @@ class PriceRow:
 
     ``prices`` holds the different unit prices in use: one, unless designs store their own, as ``stored`` lists.
     ``to_check`` says what a price that is to be checked was entered for. ``estimate`` is what the total counts for the
-    empty cells, and ``factors`` are the corrections in it, by column.
+    empty cells, and ``follows_prices`` if it rests on typed ones. A price ``is_odd`` if it is far from the rates.
     """
 
     kind: str
@@ -33,9 +33,10 @@ class PriceRow:
     stored: tuple[StoredPrice, ...]
     to_check: Message | None = None
     estimate: PriceEstimate | None = None
-    factors: tuple[tuple[PriceColumn, float], ...] = ()
+    follows_prices: bool = False
     not_counted: Message | None = None
     """Says why a variant that has this item leaves its price out."""
+    is_odd: bool = False
 
     @property
     def price(self) -> Price:
@@ -66,11 +67,14 @@ def unused_price_rows(project: Project) -> tuple[PriceRow, ...]:
     """Return the prices of parts that no variant has now. They still correct the estimates."""
     used = {listed_kind(part, project.prices) for design in project.designs for part in parts_of(design)}
     no_counts = (0,) * len(project.designs)
+    pricing = Pricing(project.designs[0], project.prices) if project.designs else None
     rows = []
     for item in project.prices.items:
         is_quotation = item.price.is_entered and product_word(item.kind) in PRODUCT_NAMES
         if is_quotation and item.kind not in used:
-            rows.append(PriceRow(item.kind, kind_text(item.kind), no_counts, frozenset({item.price}), stored=()))
+            is_odd = pricing is not None and pricing.is_odd(item.kind, item.price)
+            title = kind_text(item.kind)
+            rows.append(PriceRow(item.kind, title, no_counts, frozenset({item.price}), stored=(), is_odd=is_odd))
     return tuple(rows)
 
 
@@ -82,7 +86,7 @@ def _row(project: Project, uses: list[tuple[Design, BomItem]]) -> PriceRow:
     has_mark = any(cost.is_to_check for cost in costs)
     former = prices.carried_from(listed_kind(first, prices)) if has_mark else None
     is_replaced = any(part.is_replaced and part.own_price.is_entered for _, part in uses)
-    estimated_columns = [column for column in PriceColumn if any(cost.is_estimated(column) for cost in costs)]
+    estimate = next((cost.estimate for cost in costs if cost.estimate), None)
     return PriceRow(
         first.kind,
         first.title,
@@ -93,7 +97,8 @@ def _row(project: Project, uses: list[tuple[Design, BomItem]]) -> PriceRow:
         frozenset(cost.price for cost in costs),
         tuple(StoredPrice(user.id, part.subjects, part.setting) for user, part in uses if part.own_price.is_entered),
         former_text(former, first.kind) if former else None,
-        next((cost.estimate for cost in costs if cost.estimate), None),
-        tuple((column, pricing.corrections.factor(first.kind, column)) for column in estimated_columns),
-        replaced_text(first.title) if is_replaced else None,
+        estimate,
+        follows_prices=estimate is not None and pricing.known_prices.has_price_like(first.kind, estimate.kind),
+        not_counted=replaced_text(first.title) if is_replaced else None,
+        is_odd=any(pricing.is_odd(first.kind, cost.price, cost.part.protected_vms) for cost in costs),
     )

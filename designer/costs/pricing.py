@@ -1,7 +1,7 @@
 """What each part costs: the one list from which the bill, the total and the ranking are made (docs/prices.md).
 
 A part has two *cells*, its purchase and its yearly cost. A typed cell counts as typed, and 0 means free. An empty cell
-is estimated from the rates, converted at the project's exchange rate, and corrected by the project's quotations.
+is estimated from the rates, converted at the project's exchange rate, and follows the project's quotations.
 """
 
 from collections.abc import Iterator
@@ -10,14 +10,16 @@ from dataclasses import replace
 from designer.base.record import record
 from designer.base.texts import msg
 from designer.costs.backup import is_replaced_by_repositories
-from designer.costs.corrections import Corrections
 from designer.costs.estimates import EstimateKind, PriceEstimate, plain_estimate
+from designer.costs.known_prices import KnownPrices
 from designer.costs.parts import BomItem, PartGroup, box_parts, parts_of
 from designer.costs.rates import exchange_rate, rates_of
 from designer.costs.specifications import product_word
 from designer.model.design import Design
 from designer.model.prices import NO_PRICE, Price, PriceColumn, PriceList
 from designer.model.project_data.part_kinds import named_cost_kind
+
+_ODD_RATIO = 5
 
 
 @record
@@ -69,7 +71,7 @@ class PartCost:
 class Pricing:
     """Prices parts in a design's currency and over its cost period.
 
-    While it ``lacks_exchange_rate``, the estimates stay in euros and uncorrected. They cannot be added to typed prices.
+    While it ``lacks_exchange_rate``, the estimates are the plain ones, in euros. They cannot be added to typed prices.
     """
 
     def __init__(self, design: Design, prices: PriceList) -> None:
@@ -80,7 +82,7 @@ class Pricing:
         self.lacks_exchange_rate = per_euro is None
         self._per_euro = per_euro or 1.0
         quotations = () if self.lacks_exchange_rate else prices.items
-        self.corrections = Corrections(quotations, self._rates, self._per_euro)
+        self.known_prices = KnownPrices(quotations, self._rates, self._per_euro)
 
     def cost_of(self, part: BomItem) -> PartCost:
         price = unit_price(part, self._prices)
@@ -102,15 +104,29 @@ class Pricing:
         plain = plain_estimate(part.kind, self._rates, part.protected_vms)
         if plain is None:
             return None
+        typed_purchase = None if self.lacks_exchange_rate else price.once
+        both_cells = self.known_prices.estimate(part.kind, plain, typed_purchase)
 
         def estimated(column: PriceColumn) -> float:
             if price.cell(column) is not None or product_column(part, column) in self._prices.outside_bill:
                 return 0.0
-            return plain.cell(column) * self._per_euro * self.corrections.factor(part.kind, column)
+            return both_cells.cell(column)
 
         estimate = replace(plain, once=estimated(PriceColumn.ONCE), yearly=estimated(PriceColumn.YEARLY))
         is_fully_typed = price.is_entered and not (estimate.once or estimate.yearly)
         return None if is_fully_typed else estimate
+
+    def is_odd(self, part_kind: str, price: Price, protected_vms: int | None = None) -> bool:
+        """Whether a typed cell is so far from the rates that it may be a slip."""
+        plain = plain_estimate(part_kind, self._rates, protected_vms)
+        if plain is None or self.lacks_exchange_rate:
+            return False
+        for column in PriceColumn:
+            typed = price.cell(column)
+            rated = plain.cell(column) * self._per_euro
+            if typed and rated and not rated / _ODD_RATIO <= typed <= rated * _ODD_RATIO:
+                return True
+        return False
 
 
 def part_costs(design: Design, prices: PriceList) -> tuple[PartCost, ...]:

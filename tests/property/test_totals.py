@@ -7,18 +7,24 @@ from hypothesis import assume, given
 from hypothesis import strategies as st
 
 from designer.assessment.assess import assess
+from designer.base.texts import msg
 from designer.comparison.compare import rank
 from designer.comparison.ranking.order import ranked
 from designer.costs.difference import cost_difference
-from designer.costs.parts import parts_of
+from designer.costs.parts import BomItem, PartGroup, parts_of
+from designer.costs.pricing import Pricing
 from designer.costs.total import comparable_prices, total_of
 from designer.model.prices import EditedRate, Price, PriceColumn, PriceList, Rate
 from designer.model.project import Project
+from designer.model.project_data.part_kinds import MIRRORING
+from designer.planning.blueprint import Blueprint
+from tests.support.blueprints import built
 from tests.support.product_designs import offered_designs
 from tests.support.shipped import sample_project
 
 AMOUNTS = st.none() | st.sampled_from([0, 1, 900, 25_000, 3_000_000])
 RATES = st.lists(st.builds(EditedRate, rate=st.sampled_from(Rate), amount=st.sampled_from([0, 5, 80])), max_size=3)
+SERVER_SIZES = [(cores, gib) for cores in (8, 16, 32) for gib in (128, 256, 512, 1024)]
 OTHER_SIZES = ("server/Xeon/2x8/65536///", "server/Xeon/4x32/4194304///", "array/SAN/2/1024", "network-link/100/5")
 
 
@@ -53,8 +59,8 @@ def with_cell(prices, kind, column, amount):
 
 
 @given(offered_designs(), offered_designs(), st.data())
-def test_typing_a_cells_own_estimate_changes_no_total(design, rival, data):
-    prices = data.draw(price_lists(design, rival))
+def test_typing_what_the_rates_give_changes_no_total(design, rival, data):
+    prices = PriceList(rates=tuple(data.draw(RATES)))
     # A replication product is estimated by its VMs, which the variants of one project share, but these do not.
     parts = [cost for cost in total_of(design, prices).parts if cost.part.protected_vms is None]
     cost = data.draw(st.sampled_from(parts))
@@ -79,17 +85,47 @@ def test_a_quotation_at_the_estimate_makes_no_tie(design, rival, data):
 
 
 @given(offered_designs(), offered_designs(), st.sampled_from([1.01, 1.5, 100]), st.data())
-def test_raising_a_price_lowers_no_total(design, rival, rise, data):
+def test_raising_a_positive_price_lowers_no_total(design, rival, rise, data):
     """A 0 is no quotation, so the first price of a part that was free can correct the other estimates downwards."""
     prices = data.draw(price_lists(design, rival))
-    parts = [cost for cost in total_of(design, prices).parts if cost.part.protected_vms is None]
-    cost = data.draw(st.sampled_from(parts))
+    assume(prices.items)
+    item = data.draw(st.sampled_from(prices.items))
 
-    for column in PriceColumn:
-        raised = with_cell(prices, cost.part.kind, column, rise * cost.cell(column))
+    for column in filter(item.price.cell, PriceColumn):
+        raised = with_cell(prices, item.kind, column, rise * item.price.cell(column))
 
         for variant in (design, rival):
             assert round(total_of(variant, raised).amount - total_of(variant, prices).amount, 3) >= 0
+
+
+def cost_of(kind, prices):
+    return Pricing(built(Blueprint(1, 1)), prices).cost_of(BomItem(kind, PartGroup.OTHER, msg("Item"), 1))
+
+
+@given(st.integers(10, 500), st.floats(0.2, 5), st.sampled_from([None, 0, 0.05, 0.2]), AMOUNTS, AMOUNTS)
+def test_a_quoted_array_that_grows_a_little_costs_a_little_more(tib, level, support, sibling_once, sibling_yearly):
+    """It grows by under 1 %. At a fifth of the rates with support included, that adds under 5 × 1.5 %."""
+    kind = f"array/SAN/2/{tib * 1024}"
+    purchase = level * cost_of(kind, PriceList()).purchase
+    prices = PriceList().with_price(kind, Price(once=purchase, yearly=support and support * purchase))
+    prices = prices.with_price(f"{kind}/{MIRRORING}", Price(once=sibling_once, yearly=sibling_yearly))
+
+    assert 1 < cost_of(f"array/SAN/2/{tib * 1034}", prices).amount / cost_of(kind, prices).amount < 1.075
+
+
+@given(
+    st.dictionaries(st.sampled_from(SERVER_SIZES), st.integers(1, 500_000), min_size=1), st.sampled_from(PriceColumn)
+)
+def test_no_estimate_is_below_the_quotation_of_a_smaller_part(quotations, column):
+    kinds = {(cores, gib): f"server/Xeon/2x{cores}/{gib * 1024}///" for cores, gib in SERVER_SIZES}
+    prices = PriceList()
+    for size, amount in quotations.items():
+        prices = with_cell(prices, kinds[size], column, amount)
+
+    for cores, gib in kinds.keys() - quotations.keys():
+        estimated = cost_of(kinds[cores, gib], prices).cell(column)
+        for (quoted_cores, quoted_gib), amount in quotations.items():
+            assert estimated >= amount or quoted_cores > cores or quoted_gib > gib
 
 
 @cache

@@ -15,10 +15,10 @@ from designer.base.record import record
 from designer.base.texts import msg
 from designer.comparison.proposal.candidates import CountCandidate
 from designer.costs.difference import ESTIMATE_ERROR, TIE_SHARE
-from designer.costs.estimates import EstimateKind, plain_estimate
+from designer.costs.estimates import EstimateKind, PriceEstimate, plain_estimate
 from designer.costs.licences import least_licences
 from designer.costs.parts import BomItem, PartGroup
-from designer.costs.pricing import PartCost, Pricing
+from designer.costs.pricing import Pricing
 from designer.costs.rates import rates_of
 from designer.costs.specifications import is_windows_licence
 from designer.costs.total import TotalCost
@@ -86,9 +86,8 @@ class CostBound:
         self._others = defaultdict[EstimateKind | None, float](float)
         for cost in total.parts:
             if cost.kind not in {EstimateKind.SERVERS, EstimateKind.WINDOWS}:
-                amount = cost.part.count * min(cost.unit_amount, self._least_price(cost.part))
-                saving = amount * _saving_share(design, cost.part.group)
-                self._others[cost.kind] += amount - saving
+                after_saving = cost.unit_amount * (1 - _saving_share(design, cost.part.group))
+                self._others[cost.kind] += cost.part.count * min(after_saving, self._least_price(cost.part))
 
     def least_cost(self, candidate: CountCandidate) -> LeastCost:
         by_kind = self._others.copy()
@@ -124,19 +123,29 @@ class CostBound:
         return self._known_nodes[key]
 
     def _least_price(self, part: BomItem) -> float:
-        """Return the least that one such part, or a larger one, can cost."""
+        """Return the least that one such part, or a larger one, can cost after what other node counts save."""
         years = self._pricing.years
         plain = plain_estimate(part.kind, self._rates, part.protected_vms)
         if plain is None:
             return self._pricing.cost_of(part).unit_amount
-        amounts = [PartCost(part, years, estimate=self._pricing.estimate(part, NO_PRICE)).unit_amount]
+        share = 1 - _saving_share(self._design, part.group)
+        smallest = PriceEstimate(plain.kind, plain.once * share, plain.yearly * share)
+        amounts = [self._least_estimate(part, smallest)]
         for quotation in self._quotations:
             its_plain = plain_estimate(quotation.part.kind, self._rates)
             if its_plain is None or its_plain.kind is not plain.kind:
                 continue
-            if its_plain.over(years) >= plain.over(years) * (1 - _saving_share(self._design, part.group)):
-                amounts.append(quotation.unit_amount)
+            if its_plain.over(years) >= smallest.over(years):
+                amounts.append(quotation.unit_amount * share)
         return min(amounts)
+
+    def _least_estimate(self, part: BomItem, smallest: PriceEstimate) -> float:
+        """A cell that the bill leaves out stays at 0."""
+        own = self._pricing.estimate(part, NO_PRICE)
+        if own is None:
+            return 0.0
+        least = self._pricing.known_prices.least_estimate(part.kind, smallest)
+        return min(own.once, least.once) + min(own.yearly, least.yearly) * self._pricing.years
 
 
 def _one(kind: str) -> BomItem:

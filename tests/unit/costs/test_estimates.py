@@ -15,6 +15,7 @@ from designer.costs.total import total_of
 from designer.model.era import Era
 from designer.model.prices import EditedRate, ListedPrice, NamedCost, Price, PriceList, Rate
 from designer.model.project import Project
+from designer.model.project_data.part_kinds import MIRRORING
 from designer.model.storage.catalogue import CHOICES, OFFERED, ON_POOLS
 from designer.model.surroundings import ExternalBox
 from designer.planning.blueprint import Blueprint
@@ -65,38 +66,56 @@ def test_the_same_cores_in_four_sockets_cost_half_as_much_again_but_the_drives_d
     assert estimate(SMALL.replace("2x16", "4x8") + "4x2048").once == 31_560 + 4 * 700
 
 
-def test_a_quotation_scales_the_estimates_of_its_kind_and_no_others():
-    """The small server is estimated at 21,040 and 3,304 a year, the large one at 26,160 and 3,816."""
-    prices = quoted(SMALL, 0.8 * 21_040, 0.8 * 3304)
+def test_a_quotation_moves_the_estimates_of_its_kind_and_no_others():
+    """The small server is rated at 21,040 and 3,304 a year, the large one at 26,160 and 3,816."""
+    prices = quoted(SMALL, 15_000, 2000)
 
-    assert estimate(LARGE, prices).over(5) == pytest.approx(0.8 * (26_160 + 5 * 3816))
+    assert estimate(LARGE, prices).over(5) == pytest.approx(15_000 + 5120 + 5 * (2000 + 512))
     assert estimate(ARRAY, prices).once == 120_000
 
 
-def test_a_purchase_price_leaves_every_yearly_estimate_as_it_is():
-    prices = quoted(SMALL, 30_000)
+def test_empty_support_follows_the_purchase():
+    prices = quoted(SMALL, 15_000)
 
-    assert (estimate(SMALL, prices).once, estimate(SMALL, prices).yearly) == (0, 3304)
-    assert estimate(LARGE, prices).yearly == 3816
-
-
-def test_the_factor_is_all_typed_amounts_over_their_estimates():
-    """Arrays of 5 and 10 TiB are estimated at 50,000 and 60,000, and quoted at 88,000 together."""
-    prices = quoted("array/Other/2/5120", 58_000, prices=quoted("array/SAN/2/10240", 30_000))
-
-    assert estimate(ARRAY, prices).once == pytest.approx(0.8 * 120_000)
+    assert (estimate(SMALL, prices).once, estimate(SMALL, prices).yearly) == (0, 1500 + 1200)
+    assert estimate(LARGE, prices).yearly == 2012 + 1200
 
 
-@pytest.mark.parametrize(("typed", "estimated"), [(50, 13_080), (900_000, 52_320)])
-def test_an_odd_price_at_most_halves_or_doubles_the_others(typed, estimated):
+def test_support_that_the_purchase_includes_is_known_support():
+    assert estimate("array/SAN/2/41984", quoted(ARRAY, 90_000, 0)).yearly == 200
+
+
+@pytest.mark.parametrize(("gib", "estimated"), [(2560, 27_000), (10_240, 35_000), (20_480, 50_000)])
+def test_an_estimate_lies_on_the_line_through_the_known_prices(gib, estimated):
+    """Arrays of 5 and 15 TiB are rated at 50,000 and 70,000."""
+    prices = quoted("array/SAN/2/5120", 30_000, prices=quoted("array/SAN/2/15360", 40_000))
+
+    assert estimate(f"array/SAN/2/{gib}", prices).once == pytest.approx(estimated)
+
+
+def test_prices_of_equal_parts_are_averaged():
+    prices = quoted(ARRAY, 70_000, prices=quoted("array/Other/2/40960", 90_000))
+
+    assert estimate("array/SAN/2/10240", prices).once == 40_000
+
+
+@pytest.mark.parametrize(("typed", "estimated"), [(50, 50 + 5120), (210_400, 261_600)])
+def test_an_odd_price_is_followed_without_limit(typed, estimated):
     assert estimate(LARGE, quoted(SMALL, typed)).once == estimated
 
 
-def test_servers_with_pool_drives_are_a_kind_of_their_own():
+def test_a_kind_without_a_known_price_follows_its_sibling():
     with_drives = SMALL + "4x2048"
 
-    assert estimate(with_drives, quoted(SMALL, 12_000)).once == 21_040 + 4 * 700
-    assert estimate(SMALL, quoted(with_drives, 12_000)).once == 21_040
+    assert estimate(with_drives, quoted(SMALL, 12_000)).once == 12_000 + 4 * 700
+    assert estimate(SMALL, quoted(with_drives, 2 * 23_840)).once == pytest.approx(2 * 21_040)
+
+
+def test_arrays_with_and_without_active_active_follow_their_own_quotations():
+    prices = quoted(ARRAY, 45_000, prices=quoted(f"{ARRAY}/{MIRRORING}", 60_000))
+
+    assert estimate("array/SAN/2/41984", prices).once == 47_000
+    assert estimate(f"array/SAN/2/41984/{MIRRORING}", prices).once == 62_000
 
 
 def test_a_set_up_fee_changes_no_rent():

@@ -249,7 +249,7 @@ def test_a_typed_price_replaces_the_marked_estimate_until_it_is_cleared(dialog, 
     assert totals(dialog)[0].startswith("≈")
 
     dialog.table.enter(0, FIRST_PRICE, [["20000"]])
-    assert server_cells(dialog) == ["20,000", "≈ 3,304"]
+    assert server_cells(dialog) == ["20,000", "≈ 3,200"]
 
     dialog.table.enter(0, FIRST_PRICE, [[""]])
     assert server_cells(dialog) == ["≈ 21,040", "≈ 3,304"]
@@ -281,14 +281,22 @@ def test_an_impossible_exchange_rate_is_refused(qtbot, dialog, controller, typed
     assert controller.project.prices.exchange_rate is None
 
 
-def test_a_resized_part_shows_its_factor_until_the_old_quotation_is_deleted(dialog, controller):
+@pytest.mark.parametrize(("typed", "is_queried"), [(0, False), (4207, True), (4208, False), (105_201, True)])
+def test_a_price_far_from_the_rates_is_queried(dialog, controller, typed, is_queried):
+    reopen(dialog, controller, two_servers())
+    dialog.table.enter(0, FIRST_PRICE, [[str(typed)]])
+
+    assert ("Is this price right?" in dialog.table.item(0, 0).text()) is is_queried
+
+
+def test_a_resized_part_follows_the_old_quotation_until_that_is_deleted(dialog, controller):
     reopen(dialog, controller, two_servers())
     dialog.table.enter(0, FIRST_PRICE, [["15780"]])
     for node in ("p1", "s1"):
         controller.run(SetProperty(controller.design_id, node, "memory_mib", 768 * 1024))
 
-    assert dialog.table.item(0, 0).text().endswith("Corrected by your prices: purchase ×\u00a00.75.")
-    assert server_cells(dialog) == ["≈ 19,620", "≈ 3,816"]
+    assert dialog.table.item(0, 0).text().endswith("Estimated from your prices for similar parts.")
+    assert server_cells(dialog) == ["≈ 20,900", "≈ 3,290"]  # 15,780 + 256 × 20
 
     (unused,) = dialog.table.findItems("No variant has this part now", Qt.MatchFlag.MatchContains)
     dialog.table.enter(unused.row(), FIRST_PRICE, [[""]])

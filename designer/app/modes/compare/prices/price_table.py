@@ -25,7 +25,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
 from designer.app.widgets.item_views import TYPING_EDITS
 from designer.base.errors import EditRefused
-from designer.base.texts import Decimal, Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n
 from designer.costs.bill import EACH_YEAR, PURCHASE, marked_as_example
 from designer.costs.parts import OTHER, box_parts
 from designer.costs.price_rows import PriceRow, price_rows, unused_price_rows
@@ -44,6 +44,7 @@ _PRICE_WIDTH, _SUM_WIDTH = 124, 144
 _LEAST_TITLE_WIDTH = 320
 _HEADING_CHARACTERS = 16
 _CELL_PADDING = 20
+_ODD_PRICE = msg("Is this price right? It is over five times, or under a fifth of, what the rates give.")
 _Index = QModelIndex | QPersistentModelIndex
 
 
@@ -187,8 +188,9 @@ class PriceTable(QTableWidget):
 
     def _show_row(self, at: int, row: PriceRow) -> None:
         hint = msg("Delete this sum to price the licences by unit.") if row.is_licence_sum else row.title
-        title = "\n".join(map(self._context.text, filter(None, (row.title, _remark(row)))))
-        item = self._put(at, 0, title, Role.PENDING if row.to_check else Role.TEXT, hint=hint)
+        query = _ODD_PRICE if row.is_odd else None
+        title = "\n".join(map(self._context.text, filter(None, (row.title, _remark(row), query))))
+        item = self._put(at, 0, title, Role.PENDING if row.to_check or row.is_odd else Role.TEXT, hint=hint)
         if self.cost_place(at):
             item.setFlags(item.flags() | Qt.ItemFlag.ItemIsEditable)
         for column, field in enumerate(PriceColumn, start=FIRST_PRICE):
@@ -254,15 +256,9 @@ def _remark(row: PriceRow) -> Message | None:
         return row.not_counted
     if not any(row.counts) and row.price.is_entered:
         return msg("No variant has this part now. Its price corrects the estimates until you delete it.")
-    factors = []
-    for column, factor in row.factors:
-        if round(factor, 2) == 1:
-            continue
-        if column is PriceColumn.ONCE:
-            factors.append(msg("purchase ×\u00a0{factor}", factor=Decimal(factor, 2)))
-        else:
-            factors.append(msg("yearly cost ×\u00a0{factor}", factor=Decimal(factor, 2)))
-    return msg("Corrected by your prices: {factors}.", factors=tuple(factors)) if factors else None
+    if row.follows_prices and not row.price.is_entered:
+        return msg("Estimated from your prices for similar parts.")
+    return None
 
 
 class _PriceEditor(CommittingDelegate):
