@@ -8,7 +8,7 @@ from designer.costs.bill import price_text, unpriced_parts
 from designer.costs.kind_texts import is_same_product
 from designer.costs.parts import BomItem, PartGroup, parts_of
 from designer.costs.price_rows import unused_price_rows
-from designer.costs.pricing import cost_terms, unit_price
+from designer.costs.pricing import billed_parts, cost_terms, unit_price
 from designer.model.design import Design
 from designer.model.prices import Price
 from designer.model.project import Project
@@ -24,7 +24,7 @@ def quoted_in_other_size(project: Project, design: Design) -> Iterator[BomItem]:
 
 @record
 class LostPrice:
-    """A ``price`` that was typed for the ``part``, which an edit has replaced by one without a price."""
+    """A ``price`` that was typed for the ``part``, which an edit has replaced."""
 
     part: BomItem
     price: Price
@@ -61,3 +61,14 @@ def lost_prices(before: Project, after: Project, design_id: str, successor_id: s
         if price.is_entered and any(replaces(part, former) for part in unpriced):
             lost[former.kind, price] = LostPrice(former, price, currency)
     return list(lost.values())
+
+
+def replaced_costs(before: Project, after: Project, design_id: str, successor_id: str) -> list[LostPrice]:
+    """Return the named costs and boxes that counted before an edit, and in whose place the repositories now count."""
+    design = before.design(design_id)
+    currency, _ = cost_terms(design, before.prices)
+    replaced = {part.kind for part in billed_parts(after.design(successor_id), after.prices) if part.is_replaced}
+    counted = [
+        part for part in billed_parts(design, before.prices) if part.own_price.is_entered and not part.is_replaced
+    ]
+    return [LostPrice(part, part.own_price, currency) for part in counted if part.kind in replaced]

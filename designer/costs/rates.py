@@ -2,9 +2,9 @@
 
 from collections.abc import Mapping
 
-from designer.assets.estimates import shipped_rates
+from designer.assets.estimates import shipped_exchange_rates, shipped_rates
 from designer.model.prices import PriceList, Rate
-from designer.model.project_data.currency import is_rates_currency
+from designer.model.project_data.currency import currency_code, is_rates_currency
 
 Rates = Mapping[Rate, float]
 
@@ -14,5 +14,11 @@ def rates_of(prices: PriceList) -> Rates:
 
 
 def exchange_rate(currency: str, prices: PriceList) -> float | None:
-    """Return how much of the currency one euro buys; None if the architect has not said."""
-    return 1.0 if is_rates_currency(currency) else prices.exchange_rate
+    """Return how much of the currency one euro buys; None for an unusual one whose rate was not entered."""
+    if is_rates_currency(currency):
+        return 1.0
+    return prices.exchange_rate or assumed_exchange_rate(currency)
+
+
+def assumed_exchange_rate(currency: str) -> float | None:
+    return shipped_exchange_rates().get(currency_code(currency))

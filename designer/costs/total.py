@@ -6,6 +6,7 @@ It is for the architect. A client sees it as an amount only where nothing in it 
 from dataclasses import replace
 
 from designer.base.record import record
+from designer.base.texts import Message, msg
 from designer.costs.parts import parts_of
 from designer.costs.pricing import PartCost, Pricing, cost_terms, part_costs
 from designer.costs.rates import exchange_rate
@@ -80,6 +81,16 @@ def needs_exchange_rate(project: Project) -> bool:
     """Whether a variant has estimates that cannot be converted. Complete bills need no rate."""
     foreign = (design for design in project.designs if lacks_exchange_rate(design, project.prices))
     return any(total_of(design, project.prices).is_estimated for design in foreign)
+
+
+def exchange_rate_warning(project: Project) -> Message | None:
+    if not needs_exchange_rate(project):
+        return None
+    foreign = next(design for design in project.designs if lacks_exchange_rate(design, project.prices))
+    currency, _ = cost_terms(foreign, project.prices)
+    return msg(
+        "{currency} has no exchange rate, so estimates rank the variants, without your prices.", currency=currency
+    )
 
 
 def lacks_exchange_rate(design: Design, prices: PriceList) -> bool:

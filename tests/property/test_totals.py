@@ -7,6 +7,7 @@ from hypothesis import assume, given
 from hypothesis import strategies as st
 
 from designer.assessment.assess import assess
+from designer.assets.estimates import shipped_exchange_rates
 from designer.base.texts import msg
 from designer.comparison.compare import rank
 from designer.comparison.ranking.order import ranked
@@ -43,7 +44,7 @@ def test_a_variant_with_the_same_parts_and_one_more_never_costs_less(design, dat
     name = data.draw(st.sampled_from(lists))
     first, *others = getattr(design, name)
     with_one_less = design.evolve(**{name: (first.evolve(owned=True), *others)})
-    prices = data.draw(price_lists(design)).evolve(currency=data.draw(st.sampled_from([None, "EUR", "CZK"])))
+    prices = data.draw(price_lists(design)).evolve(currency=data.draw(st.sampled_from([None, "EUR", "KES"])))
     prices = comparable_prices(Project(designs=(design,), prices=prices))
     more, fewer = total_of(design, prices), total_of(with_one_less, prices)
     difference = cost_difference(more, fewer)
@@ -161,3 +162,24 @@ def test_a_currency_with_its_rate_changes_no_ranking(per_euro, data):
     assert [variant.total.amount / per_euro for variant in after] == pytest.approx(
         [variant.total.amount for variant in before]
     )
+
+
+@given(st.sampled_from(["Kč", "$", "£", "EUR", *shipped_exchange_rates()]), st.data())
+def test_an_unpriced_part_in_all_variants_changes_no_ranking(currency, data):
+    """The variants have the same arrays. These add nothing while they are free, and their estimate otherwise."""
+    project, variants = quoted_rivals()
+    quoted = data.draw(price_lists(*project.designs, amounts=st.integers(1, 3_000_000))).evolve(currency=currency)
+    (array,) = {part.kind for design in project.designs for part in parts_of(design) if part.group is PartGroup.ARRAYS}
+
+    def order_at(price):
+        prices = comparable_prices(project.evolve(prices=quoted.with_price(array, price)))
+        order = ranked([variant.carried_over(variant.design, prices) for variant in variants])
+        return [(variant.design.id, variant.total.typed_amount) for variant in order]
+
+    assert order_at(Price()) == order_at(Price(once=0, yearly=0))
+
+
+@cache
+def quoted_rivals():
+    project = Project(designs=tuple(built(Blueprint(*nodes)) for nodes in ((1, 1), (2, 1), (2, 2))))
+    return project, [assess(design, project) for design in project.designs]

@@ -19,6 +19,7 @@ from designer.cli.commands.import_columns import (
 from designer.cli.commands.import_target import add_target_options, print_sizing, sizing_document, target_of
 from designer.cli.considered import considered_document, print_considered
 from designer.cli.console import Console
+from designer.cli.exchange_rate import add_exchange_rate_option, note_missing_exchange_rate, with_exchange_rate
 from designer.cli.projects import PreparedOutput, refuse_onto_input
 from designer.cli.usage import Options, UsageError, needs
 from designer.comparison.proposal.imported import proposed_draft
@@ -36,7 +37,7 @@ from designer.inventory.parsing.contents import MOST_BYTES, Contents
 from designer.inventory.parsing.errors import too_large
 from designer.inventory.parsing.text_encoding import is_legacy
 from designer.model.defaults.names import default_names_in
-from designer.model.prices import NO_PRICES
+from designer.model.prices import PriceList
 from designer.model.project import Project, new_project
 from designer.model.project_data.register import translations_of
 from designer.persistence.codec import encode
@@ -66,6 +67,7 @@ def add_options(options: Options) -> None:
     script = msg("only write the PowerShell script that collects the inventory of Hyper-V hosts and their cluster")
     options.option("--collector", metavar="OUT.ps1", about=script)
     options.option("--template", metavar="FILE", about=msg("saved template (.json) to start from"))
+    add_exchange_rate_option(options)
     options.json_flag()
 
 
@@ -100,15 +102,16 @@ def run(arguments: Namespace, console: Console) -> int:
         message = msg("--nodes, --cluster and --exclude-vm need a list of VMs; {name} is a drawing.", name=name)
         raise UsageError("usage-sizing", message)
     template = _template_command(arguments)
-    prices = template.apply(Project()).prices if template else NO_PRICES
     progress = partial(console.progress, msg("{title}:", title=msg("Proposing variants")))
-    draft = proposed_draft(reading, options, progress, prices)
+    draft = proposed_draft(reading, options, progress, _starting_prices(template, arguments))
     title = file_format.product if arguments.anonymise else Path(arguments.inventory).stem
     project = _project(draft, file_format, title, console)
     if template is not None:
         project = template.apply(project)
         if warning := template.warning(project):
             console.note(warning)
+    project = with_exchange_rate(project, arguments.exchange_rate)
+    note_missing_exchange_rate(project, console)
     console.put_after_answer(PreparedOutput(encode(project), arguments.output, keep_backup=True))
     if arguments.json:
         document = _document(draft, file_format, arguments.output, console) | mapping_document(mapping_of(reading))
@@ -133,6 +136,11 @@ def _template_command(arguments: Namespace) -> LoadTemplate | None:
         return None
     refuse_onto_input(arguments.output, arguments.template)
     return LoadTemplate(load_company_template(arguments.template))
+
+
+def _starting_prices(template: LoadTemplate | None, arguments: Namespace) -> PriceList:
+    project = template.apply(Project()) if template else Project()
+    return with_exchange_rate(project, arguments.exchange_rate).prices
 
 
 def _project(draft: Draft, file_format: Format, title: str, console: Console) -> Project:

@@ -8,6 +8,7 @@ from itertools import cycle
 
 from designer.base.texts import Message, msg, msg_n
 from designer.cli.console import Console
+from designer.cli.exchange_rate import add_exchange_rate_option, note_missing_exchange_rate, with_exchange_rate
 from designer.cli.projects import PreparedOutput, refuse_existing, refuse_onto_input
 from designer.cli.usage import Options, UsageError, one_of, shortened
 from designer.editing.commands.templates import LoadTemplate
@@ -108,6 +109,7 @@ def add_options(options: Options) -> None:
     options.flag("--unconfigured", about=msg("leave the Cluster Enabler to be installed and configured"))
     options.flag("--force", about=msg("overwrite an existing file"))
     options.option("--template", metavar="FILE", about=msg("saved template (.json) to start from"))
+    add_exchange_rate_option(options)
     options.json_flag()
 
 
@@ -145,6 +147,8 @@ def run(arguments: Namespace, console: Console) -> int:
     if arguments.template is not None:
         refuse_onto_input(arguments.out, arguments.template)
         project = LoadTemplate(load_company_template(arguments.template)).apply(project)
+    project = with_exchange_rate(project, arguments.exchange_rate)
+    note_missing_exchange_rate(project, console)
     console.put_after_answer(PreparedOutput(encode(project), arguments.out, keep_backup=True))
     if arguments.json:
         variants = {"variants": [_facts(design) for design in designs]} if len(designs) > 1 else {}

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from designer.base.errors import ReportFailed
 from designer.base.texts import Message, msg
 from designer.cli.console import Console
+from designer.cli.exchange_rate import note_missing_exchange_rate
 from designer.cli.out_of_date import note_out_of_date
 from designer.cli.pictures import unknown_format
 from designer.cli.projects import PreparedOutput, add_project_options, find_design, refuse_onto_input, write_deliverable
@@ -102,6 +103,7 @@ def run(arguments: Namespace, console: Console) -> int:
     )
     write_deliverable(data, arguments.output, console, project)
     note_out_of_date(out_of_date_designs(project, design_id), console)
+    note_missing_exchange_rate(project, console)
     for warning in warnings:
         console.note(warning)
     if kind == "pptx":

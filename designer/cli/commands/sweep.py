@@ -7,6 +7,7 @@ from functools import partial
 
 from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.cli.console import Console, rounded
+from designer.cli.exchange_rate import note_missing_exchange_rate
 from designer.cli.executors import add_executor_option, parallel_map
 from designer.cli.projects import add_project_options, open_design
 from designer.cli.usage import Options, UsageError, one_of
@@ -47,6 +48,7 @@ def add_options(options: Options) -> None:
 def run(arguments: Namespace, console: Console) -> int:
     project, design = open_design(arguments.file, arguments.design, console)
     project = upgrade(project)
+    note_missing_exchange_rate(project, console)
     design = project.design(design.id)
     primary, secondary = arguments.max
     wanted = shapes(design, primary, secondary, arguments.storage)

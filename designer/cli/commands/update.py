@@ -11,19 +11,20 @@ from designer.assets.translations import all_default_names, others_than
 from designer.base.errors import DesignerError
 from designer.base.quantities import SECONDS
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, Translator, msg, msg_n
 from designer.cli.backup_option import BACKUP_KEYS, backup_commands, print_backup, read_backup_setting
 from designer.cli.commands.import_columns import add_column_options, column_choices, print_tier_order, print_warnings
 from designer.cli.commands.import_target import add_selection_options
 from designer.cli.considered import considered_document, print_considered
 from designer.cli.console import Console
+from designer.cli.exchange_rate import add_exchange_rate_option, note_missing_exchange_rate, with_exchange_rate
 from designer.cli.out_of_date import print_out_of_date
 from designer.cli.projects import PreparedOutput, add_project_options, refuse_onto_input
 from designer.cli.usage import Options, UsageError, needs, shortened, whole
 from designer.comparison.proposal.cheaper_counts import cheaper_counts
 from designer.comparison.proposal.propose import ProposedVariant, proposal_command, propose
 from designer.comparison.proposal.summary import proposal_summary
-from designer.costs.lost_prices import LostPrice, lost_prices
+from designer.costs.lost_prices import LostPrice, lost_prices, replaced_costs
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.inventory.column_mapping import NO_CHOICES
@@ -119,6 +120,7 @@ def add_options(options: Options) -> None:
     options.flag("--propose", about=msg("then propose up to four variants, in place of unedited proposals"))
     add_column_options(options)
     add_selection_options(options)
+    add_exchange_rate_option(options)
     options.json_flag()
 
 
@@ -126,15 +128,9 @@ def run(arguments: Namespace, console: Console) -> int:
     before, own = load(arguments.file, name=arguments.file), console.translator
     if not before.designs:
         raise DesignerError("project-empty", msg("The project {name} has no design yet.", name=arguments.file))
-    update, ids = _planned(before, arguments), tuple(design.id for design in before.designs)
+    update = _planned(before, arguments)
     stated = {fact.id: value for name, fact in _FACTS.items() if (value := getattr(arguments, name)) is not None}
-    commands: list[Command] = [UpdateFromInventory(update, (own, *others_than(own.language)))] if update else []
-    commands += (SetFact(key, fact_id, value) for fact_id, value in stated.items() for key in ids)
-    commands += backup_commands(before, arguments.backup)
-    updated = revise(before, MacroCommand(tuple(commands), msg("Update from inventory")), follows=False).project
-    updated = revise(
-        updated, MacroCommand(tuple(_tier_commands(updated, arguments)), msg("Tiers")), follows=False
-    ).project
+    updated = _edited(before, update, stated, arguments, own=own)
     updated, swap_text = _with_swapped_sites(updated) if arguments.swap_sites else (updated, None)
     unmatched = [
         msg("No VM matches “{pattern}”.", pattern=shortened(pattern))
@@ -148,6 +144,7 @@ def run(arguments: Namespace, console: Console) -> int:
     project = revise(resized, proposal_command(proposal)).project if proposal else resized
     wants_hints = (arguments.resize or arguments.follow) and not arguments.propose
     hints = cheaper_counts(project, words, today=local_date()) if wants_hints else {}
+    note_missing_exchange_rate(project, console)
     console.put_after_answer(PreparedOutput(encode(project), arguments.output, keep_backup=True))
     lost = _lost_prices(before, project, proposal)
     variants = [
@@ -178,6 +175,25 @@ def run(arguments: Namespace, console: Console) -> int:
     return 0
 
 
+def _edited(
+    before: Project,
+    update: InventoryUpdate | None,
+    stated: Mapping[str, object],
+    arguments: Namespace,
+    *,
+    own: Translator,
+) -> Project:
+    ids = tuple(design.id for design in before.designs)
+    commands: list[Command] = [UpdateFromInventory(update, (own, *others_than(own.language)))] if update else []
+    commands += (SetFact(key, fact_id, value) for fact_id, value in stated.items() for key in ids)
+    commands += backup_commands(before, arguments.backup)
+    updated = revise(before, MacroCommand(tuple(commands), msg("Update from inventory")), follows=False).project
+    updated = revise(
+        updated, MacroCommand(tuple(_tier_commands(updated, arguments)), msg("Tiers")), follows=False
+    ).project
+    return with_exchange_rate(updated, arguments.exchange_rate)
+
+
 def _regenerated(project: Project, arguments: Namespace) -> Project:
     if arguments.resize:
         command = Regenerate(tuple(design.id for design in project.designs), releases_sizes=True)
@@ -196,6 +212,7 @@ def _lost_prices(before: Project, after: Project, proposal: Sequence[ProposedVar
         successor = successors.get(design.id, design)
         if successor is not None:
             lost[successor.id] = lost_prices(before, after, design.id, successor.id)
+            lost[successor.id] += replaced_costs(before, after, design.id, successor.id)
     return lost
 
 

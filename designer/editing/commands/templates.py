@@ -64,7 +64,7 @@ class LoadTemplate(BaseCommand):
 
     def has_other_currency(self, project: Project) -> bool:
         """Whether the prices are left out, because nothing is converted."""
-        return any(not is_same_currency(own, self.template.currency) for own in _currencies_in_use(project))
+        return any(not is_same_currency(own, self.template.currency) for own in currencies_in_use(project))
 
     def warning(self, project: Project) -> Message | None:
         if not self.template.prices or not self.has_other_currency(project):
@@ -108,7 +108,7 @@ class LoadTemplate(BaseCommand):
         currency = prices.currency
         if self.template.currency and not currency:
             currency = self.template.currency
-        own_exchange_rate = prices.exchange_rate if _currencies_in_use(project) else None
+        own_exchange_rate = prices.exchange_rate if currencies_in_use(project) else None
         return prices.evolve(
             items=tuple(item for _, item in sorted((listed | taken).items())),
             currency=currency,
@@ -125,7 +125,7 @@ class LoadTemplate(BaseCommand):
         return prices
 
 
-def _currencies_in_use(project: Project) -> set[str]:
+def currencies_in_use(project: Project) -> set[str]:
     """Return none for a project that names no currency and has no price: it can still take any."""
     prices = project.prices
     if prices.currency:

@@ -1,15 +1,41 @@
 """The currency of prices, which is the euro unless another is named."""
 
 RATES_CURRENCY = "EUR"
-_ITS_SPELLINGS = frozenset({"", "eur", "euro", "€"})
+_CODES_BY_SIGN = {
+    "": "EUR",
+    "€": "EUR",
+    "EURO": "EUR",
+    "$": "USD",
+    "US$": "USD",
+    "£": "GBP",
+    "KČ": "CZK",
+    "KC": "CZK",
+    "ZŁ": "PLN",
+    "FT": "HUF",
+    "FR": "CHF",
+    "SFR": "CHF",
+    "LEI": "RON",
+    "A$": "AUD",
+    "C$": "CAD",
+    "NZ$": "NZD",
+    "R$": "BRL",
+    "₹": "INR",
+    "₪": "ILS",
+    "₩": "KRW",
+}
+"""The signs "kr" and "¥" are missing because each stands for usual currencies of quite different worth."""
+
+
+def currency_code(currency: str) -> str:
+    """Return ``CZK`` for ``czk`` or ``Kč``. A project that names no currency counts in euros."""
+    spelling = currency.strip().removesuffix(".").upper()
+    return _CODES_BY_SIGN.get(spelling, spelling)
 
 
 def is_rates_currency(currency: str) -> bool:
-    """Whether prices in this currency compare directly with the rates. A project that names none counts in euros."""
-    return currency.strip().casefold() in _ITS_SPELLINGS
+    """Whether prices in this currency compare directly with the rates."""
+    return currency_code(currency) == RATES_CURRENCY
 
 
 def is_same_currency(first: str, second: str) -> bool:
-    if is_rates_currency(first):
-        return is_rates_currency(second)
-    return first.strip().casefold() == second.strip().casefold()
+    return currency_code(first) == currency_code(second)

@@ -8,6 +8,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.costs.bill import excluded_text
 from designer.costs.lost_prices import quoted_in_other_size
 from designer.costs.price_rows import price_rows
+from designer.costs.total import exchange_rate_warning
 from designer.report.open_points import open_errors, placeholders_in
 from designer.report.profile import Profile
 from designer.report.stated_cost import stated_budget
@@ -76,6 +77,8 @@ def _price_items(subject: DocumentSubject) -> Iterator[OpenItem]:
     if has_prices and not project.document.indicative_budget and stated_budget(subject.assessment, with_budget=True):
         text = msg("Some prices are missing, so the documents give no amount for the whole design.")
         yield OpenItem(text, CheckPlace.PRICES, offers_budget=True)
+    if warning := exchange_rate_warning(project):
+        yield OpenItem(warning, CheckPlace.PRICES)
     for row in price_rows(project):
         if row.not_counted:
             yield OpenItem(row.not_counted, CheckPlace.PRICES, row.kind)

@@ -130,7 +130,7 @@ def test_a_free_part_scales_nothing():
 
 
 def test_only_the_exchange_rate_converts_the_estimates():
-    prices = quoted("witness/file-share", 50, prices=PriceList(currency="CZK", exchange_rate=25))
+    prices = quoted("witness/file-share", 50, prices=PriceList(currency="KES", exchange_rate=25))
 
     assert estimate(ARRAY, prices).once == 25 * 120_000
 
@@ -138,7 +138,7 @@ def test_only_the_exchange_rate_converts_the_estimates():
 def test_without_a_rate_complete_bills_rank_until_one_variant_needs_an_estimate():
     priced = built(Blueprint(1, 1))
     rival = built(Blueprint(2, 1, era=Era.W2025))
-    prices = PriceList(currency="CZK")
+    prices = PriceList(currency="KES")
     for part in parts_of(priced):
         prices = quoted(part.kind, 100, 0, prices)
     billed = 100 * sum(part.count for part in parts_of(priced))
@@ -146,7 +146,7 @@ def test_without_a_rate_complete_bills_rank_until_one_variant_needs_an_estimate(
     alone = assess(priced, Project(designs=(priced,), prices=prices))
     beside_rival = assess(priced, Project(designs=(priced, rival), prices=prices))
 
-    assert (alone.total.amount, alone.total.currency) == (billed, "CZK")
+    assert (alone.total.amount, alone.total.currency) == (billed, "KES")
     assert (beside_rival.total.amount, beside_rival.total.currency) == (total_of(priced).amount, "EUR")
     assert beside_rival.total.lacks_exchange_rate
     assert beside_rival.cost.total == billed

@@ -76,10 +76,10 @@ def test_complete_prices_are_broken_down_and_charted(priced):
 
 
 def test_without_an_exchange_rate_it_says_that_the_amounts_are_estimates_in_euros(priced):
-    panel = priced(PartGroup.SERVERS, currency="CZK")
+    panel = priced(PartGroup.SERVERS, currency="KES")
 
     assert "estimates alone, in euros" in panel.basis.text()
-    assert "CZK" not in str(rows(panel))
+    assert "KES" not in str(rows(panel))
 
 
 def test_the_bars_for_a_client_hold_no_amount(context):

@@ -255,24 +255,31 @@ def test_a_typed_price_replaces_the_marked_estimate_until_it_is_cleared(dialog, 
     assert server_cells(dialog) == ["≈ 21,040", "≈ 3,304"]
 
 
+def test_a_usual_currency_shows_its_assumed_rate(dialog, controller):
+    reopen(dialog, controller, two_servers(currency="Kč"))
+
+    assert (server_cells(dialog)[0], dialog.exchange_rate.placeholderText()) == ("≈ 526,000", "25 (assumed)")
+    assert not dialog.rate_request.isVisible()
+
+
 @pytest.mark.parametrize("typed", ["24.125", "24,125"])
 def test_estimates_stay_in_euros_until_the_exchange_rate_is_entered(qtbot, dialog, controller, typed):
     assert not dialog.exchange_rate.isVisible()
-    reopen(dialog, controller, two_servers(currency="CZK"))
+    reopen(dialog, controller, two_servers(currency="KES"))
     assert (server_cells(dialog)[0], totals(dialog)[0][-3:]) == ("≈ 21,040 EUR", "EUR")
     assert dialog.rate_request.isVisible()
 
     qtbot.keyClicks(dialog.exchange_rate, typed)
     qtbot.keyClick(dialog.exchange_rate, Qt.Key.Key_Return)
 
-    assert (server_cells(dialog)[0], totals(dialog)[0][-3:]) == ("≈ 507,590", "CZK")
+    assert (server_cells(dialog)[0], totals(dialog)[0][-3:]) == ("≈ 507,590", "KES")
     assert dialog.isVisible()
     assert not dialog.rate_request.isVisible()
 
 
 @pytest.mark.parametrize("typed", ["0", "-3", "nan", "today's"])
 def test_an_impossible_exchange_rate_is_refused(qtbot, dialog, controller, typed):
-    reopen(dialog, controller, two_servers(currency="CZK"))
+    reopen(dialog, controller, two_servers(currency="KES"))
 
     qtbot.keyClicks(dialog.exchange_rate, typed)
     qtbot.keyClick(dialog.exchange_rate, Qt.Key.Key_Return)

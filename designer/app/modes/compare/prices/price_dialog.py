@@ -18,6 +18,7 @@ from designer.app.widgets.parts import hint_label, label_for, pad_spin_box, plai
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in
 from designer.costs.pricing import cost_terms
+from designer.costs.rates import assumed_exchange_rate
 from designer.costs.total import needs_exchange_rate
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.prices import (
@@ -55,7 +56,7 @@ class PriceDialog(Dialog):
         self.currency.setPlaceholderText(RATES_CURRENCY)
         self.currency.setFixedWidth(90)
         self.exchange_rate = QLineEdit()
-        self.exchange_rate.setFixedWidth(90)
+        self.exchange_rate.setFixedWidth(140)
         self._exchange_label = label_for(self.exchange_rate, plain_label(context, msg("Exchange rate, for 1\u00a0EUR")))
         request = msg("Enter the exchange rate. Until then the variants are ranked by estimates, without your prices.")
         self.rate_request = plain_label(context, request, role=Role.PENDING, wrap=True)
@@ -111,6 +112,9 @@ class PriceDialog(Dialog):
             widget.setVisible(not is_rates_currency(self.currency.text()))
         per_euro = project.prices.exchange_rate
         self.exchange_rate.setText(exchange_rate_text(per_euro, self._context.translator))
+        assumed = exchange_rate_text(assumed_exchange_rate(self.currency.text()), self._context.translator)
+        placeholder = msg("{rate} (assumed)", rate=assumed) if assumed else ""
+        self.exchange_rate.setPlaceholderText(self._context.text(placeholder))
         self.rate_request.setVisible(needs_exchange_rate(project))
 
     def _offer_buttons(self) -> None:
