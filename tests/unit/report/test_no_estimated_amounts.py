@@ -8,7 +8,7 @@ from designer.base.texts import ENGLISH
 from designer.costs.total import total_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.era import Era
-from designer.model.prices import EditedRate, PriceList, Rate
+from designer.model.prices import EditedRate, Price, PriceList, Rate
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.assemble import assemble
@@ -34,7 +34,9 @@ def revised_project(*, is_partly_priced: bool) -> Project:
     designs = tuple(build(Blueprint(nodes, 1, WitnessPlace.THIRD, era=Era.W2022, vms=2)) for nodes in (1, 2))
     project = Project(designs=designs, prices=prices)
     if is_partly_priced:
-        project = enter(project, "array", 50_000.0)
+        # Without known support, the array's would follow its purchase, and be too small to recognise.
+        prices = prices.with_price("array/Other/2/1", Price(yearly=_LEAST_ESTIMATE))
+        project = enter(project.evolve(prices=prices), "array", 50_000.0)
     project = issue_command(find_subject(project, with_comparison=True), "1.0", "2026-01-31", ()).apply(project)
     return project.evolve(designs=tuple(changed_all(design, "nodes", memory_mib=512 * 1024) for design in designs))
 
