@@ -32,7 +32,7 @@ def capitalised(text: object) -> str:
 
 def as_in_summary(risk: Risk) -> str:
     """A lost site is told with the recommendation, in one sentence. Other risks have their cause as a label."""
-    consequence = squeezed(risk.consequence) + squeezed(risk.advice)
+    consequence = squeezed(risk.consequence)
     if risk.kind is FailureKind.SITE:
         return f"If{squeezed(risk.cause)},{consequence[0].lower()}{consequence[1:]}"
     return f"{capitalised(risk.cause)}.{consequence}"
@@ -73,7 +73,7 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
     in_json = [[squeezed(row["text"][id_]) + squeezed(row["note"][id_]) for id_ in ids] for row in shown_rows]
     assert in_json == in_compare
     greatest = next(risk for risk in assessment.risks if not risk.is_repetition)  # the summary always has room for it
-    expected = [as_in_summary(greatest)]
+    expected = [as_in_summary(greatest), squeezed(greatest.advice)]
     expected += [compliance_row(check) for check in assessment.targets if check.target is not None]
     if len(ids) > 1:
         expected += ["".join(cells) for cells in in_json]
