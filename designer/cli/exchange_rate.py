@@ -1,9 +1,12 @@
 """The option ``--exchange-rate``, and the warning of a command whose project needs it."""
 
+import re
+
 from designer.base.record import record
 from designer.base.texts import msg, sentences
 from designer.cli.console import Console
 from designer.cli.usage import Options, UsageError, shortened
+from designer.costs.rates import assumed_exchange_rate
 from designer.costs.total import exchange_rate_warning
 from designer.editing.commands.templates import currencies_in_use
 from designer.model.prices import LEAST_EXCHANGE_RATE, MOST_CURRENCY_LENGTH, MOST_EXCHANGE_RATE
@@ -51,6 +54,9 @@ def _read_rate(text: str) -> ExchangeRate:
         per_euro = float(number.replace(",", "."))
     except ValueError:
         per_euro = 0.0
+    # The comma is a decimal mark in "CZK=24,315", but separates thousands in "KRW=1,600".
+    if re.fullmatch(r"\s*\d+,\d{3}\s*", number) and (assumed_exchange_rate(currency) or 0) > 100 * per_euro:
+        per_euro = float(number.replace(",", ""))
     is_currency = currency.isprintable() and len(currency) <= MOST_CURRENCY_LENGTH
     is_rate = LEAST_EXCHANGE_RATE <= per_euro <= MOST_EXCHANGE_RATE
     if not is_currency or not is_rate or is_rates_currency(currency):

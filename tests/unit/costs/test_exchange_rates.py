@@ -69,6 +69,15 @@ def test_an_impossible_rate_or_one_for_another_currency_is_refused(tmp_path, tex
     assert (done.returncode, load(path).prices.exchange_rate) == (2, None)
 
 
+@pytest.mark.parametrize(("currency", "typed", "rate"), [("CZK", "24,315", 24.315), ("KRW", "1,600", 1600)])
+def test_a_comma_is_read_by_what_the_currency_is_worth(tmp_path, currency, typed, rate):
+    path = saved(tmp_path, currency)
+
+    in_process("update", path, "-o", path, "--exchange-rate", f"{currency}={typed}")
+
+    assert load(path).prices.exchange_rate == rate
+
+
 def test_update_names_a_cost_when_it_stops_counting(tmp_path):
     path = saved(tmp_path, "CZK")
 
