@@ -126,7 +126,7 @@ def risks_headline(assessment: Assessment) -> Message:
     design = assessment.design
     tier = ranked_tiers(design)[0] or None  # the VMs without a tier have no name to go by
     lossy = {kind: effect for kind, effect in assessment.singles.by_kind if effect.of_tier(tier).risks_data}
-    if FailureKind.NODE in lossy:
+    if any(effect.risks_data for effect in assessment.singles.of(FailureKind.NODE)):  # in whichever tier
         return msg("Even a failed server can lose data")
     if FailureKind.SITE in lossy:
         return msg("A failed server loses no data, but a lost site can")
