@@ -11,6 +11,7 @@ from designer.assessment.target_texts import the_targets_text
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
 from designer.comparison.ranking.cost_wording import explained_difference
+from designer.comparison.ranking.measures import OUTCOMES, OverviewTopic
 from designer.comparison.ranking.order import (
     better_outcomes,
     difference_of,
@@ -52,19 +53,30 @@ def step_down(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | Non
 
 
 def step_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
-    """Describe the next dearer variant that is as sound, has a better outcome and no worse one; None if none has."""
-    no_worse = (rival for rival in _dearer_equals(first, rivals) if first_lead(first, rival) is None)
-    rival = next((rival for rival in no_worse if any(better_outcomes(rival, first))), None)
+    """Describe the next dearer variant that is as sound and a step up; None if there is none."""
+    rival = next((rival for rival in _dearer_equals(first, rivals) if _is_step_up(rival, first)), None)
     if rival is None:
         return None
     title = msg("One step up: {label}", label=rival.design.label)
     return CostStep(rival.design.id, title, _gains_text(rival, first))
 
 
+def _is_step_up(rival: Assessment, first: Assessment) -> bool:
+    """Whether it has a better outcome and no worse one, except when a link fails.
+
+    A variant that makes more use of its second site depends more on the links to it, and the text says so.
+    """
+    measures = (measure for measure in OUTCOMES if measure.topic is not OverviewTopic.LINK)
+    is_worse = any(measure.is_ahead(first, rival) for measure in measures)
+    return not is_worse and any(better_outcomes(rival, first))
+
+
 def _gains_text(rival: Assessment, first: Assessment) -> Message:
     gains = [measure.advantage(rival, first) for measure in islice(better_outcomes(rival, first), _MOST_GAINS)]
     text = msg("It {cost}. In return, it {gain}.", cost=_cost_clause(rival, first), gain=gains[0])
     further = [msg("It also {gain}.", gain=gain) for gain in (*gains[1:], *_protection_gains(rival, first))]
+    if lead := first_lead(first, rival):
+        further.append(msg("But the cheaper variant {claim}.", claim=lead.advantage(first, rival)))
     return sentences(text, *further)
 
 
@@ -83,16 +95,12 @@ def _protection_gains(rival: Assessment, first: Assessment) -> Iterator[Message]
 
 def runner_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
     """Describe the second in rank if it is as sound and dearer, but no step up. The rivals must be ranked."""
-    if not _dearer_equals(first, rivals[:1]):
+    if not _dearer_equals(first, rivals[:1]) or _is_step_up(rivals[0], first):
         return None
     rival = rivals[0]
     title = msg("Runner-up: {label}", label=rival.design.label)
     if recovers_better(rival, first):
-        lead = first_lead(first, rival)
-        if lead is None:
-            return None
-        drawback = msg("But the cheaper variant {claim}.", claim=lead.advantage(first, rival))
-        return CostStep(rival.design.id, title, sentences(_gains_text(rival, first), drawback))
+        return CostStep(rival.design.id, title, _gains_text(rival, first))
     loss = msg("does not recover noticeably better")
     if recovers_better(first, rival):
         loss = msg("recovers less well")

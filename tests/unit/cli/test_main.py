@@ -189,7 +189,7 @@ def test_compare_puts_every_design_beside_the_others(ask: Ask, article: Path) ->
         assert list(amounts) == ["servers", "licences", "storage", "network", "circuits", "backup", "other"]
         assert sum(amounts.values()) == pytest.approx(total)
     assert found["recommendation"]["step_down"]["design"] == "one-plus-one"
-    assert "one server more" in found["recommendation"]["runner_up"]["text"]
+    assert "one server more" in found["recommendation"]["step_up"]["text"]
     assert found["recommendation"]["tied_with"] == []
     estimated = criteria["estimated-cost"]["values"]
     assert estimated["one-plus-one"] < estimated["two-plus-one"] < estimated["two-plus-two"]

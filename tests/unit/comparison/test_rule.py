@@ -170,9 +170,9 @@ def test_a_witness_without_a_price_is_not_free():
     witnessed = with_quorum(plain_one, Shape(2, 1, THIRD, silent_primary=1)).evolve(id="witnessed", label="W")
     found = recommended(witnessed, plain_one)
 
-    assert (found.design, found.runner_up.design) == (plain_one.id, "witnessed")
-    assert "fails over automatically when a site is lost." in plain(found.runner_up.text)
-    assert "But the cheaper variant keeps all VMs running when a link" in plain(found.runner_up.text)
+    assert (found.design, found.step_up.design) == (plain_one.id, "witnessed")
+    assert "fails over automatically when a site is lost." in plain(found.step_up.text)
+    assert "But the cheaper variant keeps all VMs running when a link" in plain(found.step_up.text)
     assert found.takeover is None  # a variant has it already
 
 

@@ -42,9 +42,9 @@ def test_the_compromise_of_the_article_wins_for_its_authors_reasons():
     assert str(found.price[0]).replace("\u00a0", " ") == (
         "If a site is lost, an administrator restarts 6 VMs in about 62 min and the VMs run with less memory."
     )
-    assert (found.step_down.design, found.runner_up.design) == ("one-plus-one", "two-plus-two")
+    assert (found.step_down.design, found.step_up.design) == ("one-plus-one", "two-plus-two")
     assert "misses the target for restart on site" in str(found.step_down.text)
-    assert "one server more" in str(found.runner_up.text)
+    assert "one server more" in str(found.step_up.text)
     assert found.takeover.silent == ("P2",)
 
 

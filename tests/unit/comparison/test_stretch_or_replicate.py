@@ -112,7 +112,7 @@ def test_what_the_replica_gives_up_is_the_automatic_failover():
     found = compared(RELAXED).recommendation
 
     assert "an administrator restarts" in str(found.gives_up[0])
-    assert "it fails over automatically when a site is lost" in str(found.runner_up.text)
+    assert "it fails over automatically when a site is lost" in str(found.step_up.text)
     # One site misses recovery, RTO and RPO.
     assert "misses 3 targets for recovery after a lost site" in str(found.step_down.text)
 
