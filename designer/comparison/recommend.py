@@ -26,7 +26,6 @@ from designer.comparison.ranking.order import (
     ranked,
 )
 from designer.comparison.ranking.steps import CostStep, runner_up, step_down, step_up
-from designer.comparison.slower_routes import SlowerRoutes, slower_routes
 from designer.model.project import Project
 
 
@@ -92,7 +91,6 @@ class Recommendation:
     assessment: Assessment | None = field(default=None, compare=False, repr=False)
     gives_up: tuple[Message, ...] = ()
     runner_up: CostStep | None = None
-    slower_routes: SlowerRoutes | None = None
 
     @property
     def risks(self) -> tuple[Risk, ...]:
@@ -156,7 +154,6 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
     working = [rival for rival in as_stated[1:] if not rival.idle_count and not is_ruled_out(rival)]
     for_votes = _given_up_for_votes(as_stated[0], working)
     for_mirror = _given_up_for_mirror(as_stated[0], working)
-    dearer = step_up(first, others)
     return replace(
         first_place,
         grounds=tuple(_with_runner_up(reason, order) for reason in first_place.grounds),
@@ -165,9 +162,8 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
         dismissed=dismissed_questions(dismissed),
         takeover=None if any(map(_fails_over, order)) else first.derived(_advice),
         runner_up=None if first_place.tied_with else runner_up(first, others),
-        step_up=dearer,
+        step_up=step_up(first, others),
         depends_on=conditions_text(first, others),
-        slower_routes=_slower_routes(as_stated, dearer),
         assessment=as_stated[0],
     )
 
@@ -228,15 +224,6 @@ def _first_place(order: Sequence[Assessment], as_stated: Sequence[Assessment]) -
         price_warning=wording.price_warning(first, rivals),
         step_down=step_down(first, others),
     )
-
-
-def _slower_routes(as_stated: Sequence[Assessment], dearer: CostStep | None) -> SlowerRoutes | None:
-    """The advised rate makes the winner dearer, or else the step up from two clusters to a stretched one."""
-    first, *rivals = as_stated
-    saving = slower_routes(first)
-    if saving is None and dearer is not None:
-        saving = slower_routes(next(rival for rival in rivals if rival.design.id == dearer.design))
-    return saving
 
 
 def _reason(order: Sequence[Assessment], topic: OverviewTopic, text: Message) -> Reason:

@@ -28,7 +28,6 @@ from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.steps import CostStep
 from designer.comparison.recommend import architects_choice
 from designer.comparison.saving import with_saving
-from designer.comparison.slower_routes import SLOWER_ROUTES_TITLE
 from designer.comparison.summary.answers import link_need
 from designer.comparison.summary.key_rows import KeyRow, OverviewAnswer, key_caveats, key_rows
 from designer.costs.categories import cost_by_category
@@ -165,7 +164,7 @@ def _document(
             "step_up": _step(recommended.step_up, console),
             "runner_up": _step(recommended.runner_up, console),
             "depends_on": recommended.depends_on and console.text(recommended.depends_on),
-            "slower_routes": recommended.slower_routes and console.text(recommended.slower_routes.advice),
+            "slower_routes": None,  # a released key
             "risks": [console.text(risk.sentence) for risk in recommended.risks],
         },
         "suggestion": None
@@ -303,8 +302,6 @@ def _print_recommendation(project: Project, comparison: Comparison | Ranking, co
     _print_section(title, sentences(recommendation.deciding, *caveats), (), console)
     for step in recommendation.steps:
         _print_section(step.title, step.text, (), console)
-    if recommendation.slower_routes is not None:
-        _print_section(msg("{title}:", title=SLOWER_ROUTES_TITLE), recommendation.slower_routes.advice, (), console)
     if recommendation.gives_up:
         _print_section(msg("{title}:", title=msg("What you give up")), sentences(*recommendation.gives_up), (), console)
     if comparison.suggestion is not None:

@@ -72,15 +72,6 @@ def ethernet_speeds(design: Design) -> tuple[int, ...]:
     return PORT_MBIT if is_own_fibre(design) else RENTED_MBIT
 
 
-def sufficient_route_mbit(design: Design) -> int | None:
-    """Return the lowest usual rate that carries each route's calculated need; None where no VM moves between sites."""
-    needs = [need for need in route_needs(design).values() if need.memory_mib]
-    if not needs:
-        return None
-    needed_mbit = max(_LEAST_MIRROR_MBIT, *(need.calculated_mbit for need in needs))
-    return usual_mbit(needed_mbit, ethernet_speeds(design))
-
-
 def wan_need_mbit(design: Design) -> int:
     """Return what replication and backup together need between two clusters."""
     return replica_load(design).needed_mbit + inter_site_backup_mbit(design)

@@ -26,7 +26,6 @@ from designer.comparison.proposal.considered_texts import (
 )
 from designer.comparison.ranking.steps import CostStep
 from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice, overruling_choice
-from designer.comparison.slower_routes import SLOWER_ROUTES_TITLE
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.reshape import AddDerivedDesign, AddShape
 from designer.editing.commands.variants import AddRegisterEntry, RecommendDesign
@@ -168,9 +167,6 @@ class RecommendationCard(QWidget):
         if recommendation.depends_on is not None:
             self._add_head(msg("What it depends on"))
             self._add(recommendation.depends_on)
-        if recommendation.slower_routes is not None:
-            self._add_head(SLOWER_ROUTES_TITLE)
-            self._add(recommendation.slower_routes.advice)
         if recommendation.gives_up:
             self._add_head(msg("What you give up"))
             self._add(sentences(*recommendation.gives_up))

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, sentences
-from designer.comparison.slower_routes import slower_routes
 from designer.help.network_names import vm_network_texts
 from designer.model.design import Design
 from designer.model.products import products_of
@@ -53,7 +52,7 @@ def short_networks_section(assessment: Assessment, view: tuple[Block, ...] = ())
     guides = [text for product in products_of(design) if design.switches for text in texts_for(product).network()]
     note = sentences(*guides) if guides else ""
     table = topics_table(msg("Part"), msg("Design"), topics, note, caption=msg("Routing and addresses"))
-    rate = route_rate_blocks(design, slower_routes(assessment))
+    rate = route_rate_blocks(design)
     return Section(msg("Networks"), (opening, *view, *rate, *traffic, table))
 
 

@@ -7,7 +7,6 @@ from designer.analysis.figures.replication_link import needed_rate_text
 from designer.assessment.site_link import longest_evacuation_s, route_priority_text
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import MIB_PER_GIB, duration_text, exact_duration_text, gib_text, microseconds, rate_text
-from designer.comparison.slower_routes import SlowerRoutes
 from designer.model.design import Design
 from designer.model.requirements import FactOrigin
 from designer.planning.network.circuit_speeds import bandwidth_text, next_lower_mbit
@@ -19,7 +18,7 @@ from designer.requirements.table import EVACUATION
 from designer.storage.racks import SiteText
 
 
-def route_rate_blocks(design: Design, slower: SlowerRoutes | None = None) -> tuple[Block, ...]:
+def route_rate_blocks(design: Design) -> tuple[Block, ...]:
     """Explain the slowest route; nothing where no VM is live-migrated between sites."""
     route = min(site_links(design), key=lambda link: link.rate_mbit, default=None)
     if route is None:
@@ -30,7 +29,7 @@ def route_rate_blocks(design: Design, slower: SlowerRoutes | None = None) -> tup
     parts = [*_sum_texts(design, need), _outcome(need, route.rate_mbit, bandwidth_text(design, route))]
     lower_mbit = next_lower_mbit(route.rate_mbit, ethernet_speeds(design))
     if lower_mbit is not None and route.rate_mbit >= need.sum_mbit and not route.owned:
-        parts += _lower_rate_texts(need, lower_mbit, slower)
+        parts += _lower_rate_texts(need, lower_mbit)
     return (Paragraph(sentences(*parts, _slow_moves(design, need, route.rate_mbit), route_priority_text(design))),)
 
 
@@ -84,7 +83,7 @@ def _outcome(need: RouteNeed, rate_mbit: int, rate: Message) -> Message:
     return msg("At the route's {rate}, the copy takes {time}.", rate=rate, time=time)
 
 
-def _lower_rate_texts(need: RouteNeed, lower_mbit: int, slower: SlowerRoutes | None) -> Iterator[Message]:
+def _lower_rate_texts(need: RouteNeed, lower_mbit: int) -> Iterator[Message]:
     rate = rate_text(lower_mbit)
     copy_s = need.copy_s(lower_mbit)
     if copy_s is None and need.storage_mbit < lower_mbit:
@@ -99,8 +98,6 @@ def _lower_rate_texts(need: RouteNeed, lower_mbit: int, slower: SlowerRoutes | N
         yield msg("At {rate} it would take {time}.", rate=rate, time=duration_text(microseconds(copy_s)))
         if need.sum_mbit <= lower_mbit < need.least_mbit:
             yield msg("We advise at least {rate}, for the VMs' own traffic.", rate=rate_text(need.least_mbit))
-            if slower is not None:
-                yield slower.saving
         elif need.sum_mbit <= lower_mbit:
             yield msg("This sum alone therefore does not call for the faster route.")
 
