@@ -132,7 +132,7 @@ def _from_rates(spec: PartSpec, rates: Rates, protected_vms: int | None) -> Pric
         case ServerSpec():
             estimate = _server(rates, spec)
         case ArraySpec():
-            estimate = None if spec.capacity_gib is None else _array(rates, spec.capacity_gib)
+            estimate = _array(rates, spec)
         case LocalDisksSpec():
             estimate = _local_disks(rates, spec.usable_gib)
         case SwitchSpec():
@@ -179,8 +179,12 @@ def _server(rates: Rates, server: ServerSpec) -> PriceEstimate:
     return PriceEstimate(EstimateKind.SERVERS, purchase, support_for(rates, purchase) + rates[Rate.SERVER_YEARLY])
 
 
-def _array(rates: Rates, capacity_gib: int) -> PriceEstimate:
-    purchase = rates[Rate.ARRAY] + rates[Rate.ARRAY_TIB] * capacity_gib / _GIB_PER_TIB
+def _array(rates: Rates, array: ArraySpec) -> PriceEstimate | None:
+    if array.capacity_gib is None:
+        return None
+    purchase = rates[Rate.ARRAY] + rates[Rate.ARRAY_TIB] * array.capacity_gib / _GIB_PER_TIB
+    if array.includes_mirroring:  # not so with SRDF/Metro, whose licence is a part of its own
+        purchase += rates[Rate.ARRAY_ACTIVE_ACTIVE]
     return PriceEstimate(EstimateKind.ARRAYS, purchase, support_for(rates, purchase))
 
 

@@ -20,6 +20,7 @@ _TEXTS: Mapping[Rate, tuple[Message, Message]] = {
     Rate.STANDARD_PACK: (msg("Windows Server Standard, per two-core pack"), _ONCE),
     Rate.ARRAY: (msg("Array, base price"), _ONCE),
     Rate.ARRAY_TIB: (msg("Array, per usable TiB"), _ONCE),
+    Rate.ARRAY_ACTIVE_ACTIVE: (msg("Array, extra for active-active replication"), _ONCE),
     Rate.SWITCH: (msg("Ethernet switch, base price"), _ONCE),
     Rate.SWITCH_PORT: (msg("Ethernet switch, per port"), _ONCE),
     Rate.FABRIC: (msg("Fibre Channel switch, for 24 ports"), _ONCE),

@@ -77,6 +77,7 @@ class Rate(StrEnum):
     STANDARD_PACK = "standard-pack"
     ARRAY = "array"
     ARRAY_TIB = "array-tib"
+    ARRAY_ACTIVE_ACTIVE = "array-active-active"
     SWITCH = "switch"
     SWITCH_PORT = "switch-port"
     FABRIC = "fabric"
