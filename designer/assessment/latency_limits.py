@@ -12,7 +12,6 @@ from operator import attrgetter, is_
 from designer.analysis.figures.migration_estimate import moves_of
 from designer.analysis.figures.replication_link import synchronous_links, write_budget, write_round_trips
 from designer.analysis.product_labels import replication_label
-from designer.analysis.rules.migration import long_blackout, never_converges, pause_sensitive_guests, slow_drain
 from designer.assessment.site_link import longest_evacuation_s
 from designer.base.ids import replace_by_id
 from designer.base.memoize import memoize
@@ -25,12 +24,12 @@ from designer.model.reference import limits
 from designer.model.reference.limits import Standing
 from designer.planning.network.by_architecture import networking_of
 from designer.replica.links import site_links
+from designer.resilience.migration.checks import failed_checks
 from designer.storage.racks import heartbeat_between_sites, rack_links
 from designer.storage.selection import protected_volumes
 from designer.topology.carriers import carriers_of
 
 _STEP_US = 100
-_MIGRATION_RULES = (long_blackout, never_converges, pause_sensitive_guests, slow_drain)
 
 
 @record
@@ -127,10 +126,7 @@ def migration_check(design: Design) -> Callable[[Design], bool]:
 
 def _failed_checks(design: Design) -> set[tuple[str, str]]:
     """Return the checks of live migration that fail, each with the VM or node that it concerns."""
-    failed = set()
-    for rule in _MIGRATION_RULES:
-        for observation in rule(design):
-            failed |= {(rule.__name__, subject) for subject in observation.subjects}
+    failed: set[tuple[str, str]] = set(failed_checks(design, moves_of(design)))
     if longest_evacuation_s(design) > design.cluster.requirements.planned_evacuation_s:
         failed.add(("evacuation", design.id))
     return failed

@@ -341,6 +341,10 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "assessment.sizing_table": {"Sized": "SizingRow"},
     "analysis.design_cache": {"once": "compat.retired:once", "once_ignoring": "compat.retired:once_ignoring"},
     "analysis.figures.memory": {"Ease": "PressureLevel"},
+    "analysis.figures.migration_estimate": {
+        "Move": "resilience.migration.moves:Move",
+        "fixed_blackout_ms": "resilience.network.migration_time:fixed_blackout_ms",
+    },
     "analysis.figures.replication_link": {
         "required_mbit": "planning.sizing.link_need:required_mbit",
         "LineLoad": "LinkLoad",

@@ -141,6 +141,10 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
         msg("Each route of a stretched cluster is sized to live-migrate all VMs of a site within this time."),
         standing=JUDGEMENT,
     ),
+    "Requirements.vm_traffic_mbit": Meaning(
+        msg("Each route of a stretched cluster is sized to carry this much of each VM's own network traffic."),
+        standing=JUDGEMENT,
+    ),
     "Requirements.max_link_mbit": Meaning(
         msg(
             "The fastest circuit that can be had between the sites. A variant that needs more misses a target, "

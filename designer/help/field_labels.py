@@ -262,6 +262,7 @@ _LABELS: dict[str, Message] = {
     "host_isl_mbit": msg("Inter-switch link for host paths"),
     "one_location": msg("Both sites in one location"),
     "evacuation_s": msg("Time to empty a site"),
+    "vm_traffic_mbit": msg("Inter-site traffic per VM"),
     "max_link_mbit": msg("Available bandwidth per circuit"),
     "max_rtt_us": msg("Latency limit (RTT)"),
     "network_layout": msg("Network layout"),

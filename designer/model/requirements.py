@@ -14,6 +14,7 @@ from designer.model.equipment import Equipment, PlannedEquipment
 USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE = 20, 4
 USUAL_DISTANCE_KM = 20
 USUAL_EVACUATION_S = 7200
+USUAL_VM_TRAFFIC_MBIT = 10
 MOST_GROWTH_PERCENT = 1000
 MOST_TIERS, TIER_NAME_LENGTH = 12, 40
 FEWEST_VCPUS_PER_CORE, MOST_VCPUS_PER_CORE = 0.5, 16
@@ -74,6 +75,7 @@ class Requirements(Frozen):
     and ``max_link_mbit`` the most bandwidth that can be had between them. ``confirmed`` holds the ids of the facts that
     were stated with a value that is also the default. ``one_location`` says that a distance of 0 km was stated.
     ``evacuation_s`` is the time in which one route should empty a site by live migration; None is the usual time.
+    ``vm_traffic_mbit`` is what a route keeps for each VM's own traffic; None is the usual rate.
 
     ``unused_equipment`` is what the client owns but no element of this variant is. ``planned_equipment`` is what owned
     elements would otherwise be; see :mod:`designer.planning.owned_equipment`.
@@ -84,6 +86,7 @@ class Requirements(Frozen):
     distance_km: int = Field(default=0, ge=0, le=40_000)
     one_location: bool = False
     evacuation_s: int | None = Field(default=None, ge=60, le=31_536_000)
+    vm_traffic_mbit: int | None = Field(default=None, ge=0, le=100_000)
     max_link_mbit: int | None = Field(default=None, ge=1, le=10_000_000)
     accepted_storage: AcceptedStorage = AcceptedStorage.ANY
     backup: BackupPolicy | None = None
@@ -123,3 +126,7 @@ class Requirements(Frozen):
     @property
     def planned_evacuation_s(self) -> int:
         return self.evacuation_s or USUAL_EVACUATION_S
+
+    @property
+    def planned_vm_traffic_mbit(self) -> int:
+        return USUAL_VM_TRAFFIC_MBIT if self.vm_traffic_mbit is None else self.vm_traffic_mbit

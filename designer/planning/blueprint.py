@@ -52,7 +52,6 @@ from designer.planning.network.traffic import default_networks
 from designer.planning.sizing.distance import automatic_rtt_us
 from designer.planning.sizing.links import replication_carriers, with_set_rate
 from designer.planning.sizing.nodes import with_set_size
-from designer.planning.sizing.route_need import LEAST_ROUTE_MBIT
 from designer.planning.sizing.votes import with_kept_votes
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.storage_plans import plan_for
@@ -189,7 +188,7 @@ def _with_set_rates(design: Design, blueprint: Blueprint) -> Design:
     # A live migration network that is slower than the nodes' ports is a statement about the link between the sites.
     is_slower = blueprint.migration_mbit < max(map(port_rate_mbit, design.nodes))
     # So is a typed rate that an automatic route might not reach.
-    is_faster = blueprint.migration_is_typed and LEAST_ROUTE_MBIT < blueprint.migration_mbit == _lan_mbit(blueprint)
+    is_faster = blueprint.migration_is_typed and _GIGABIT < blueprint.migration_mbit == _lan_mbit(blueprint)
     if (is_slower or is_faster) and design.replica is None:
         design = with_set_rate(design, [link.id for link in design.network_links], _lan_mbit(blueprint))
     if not blueprint.link_mbit:

@@ -35,6 +35,7 @@ from designer.requirements.table import (
     SIZING,
     TARGETS,
     TIER_TARGETS,
+    VM_TRAFFIC,
 )
 from designer.requirements.vms import VmEdit, can_hold_vms, with_workload_of
 
@@ -161,7 +162,7 @@ def _with_known_disks(before: Design, design: Design, others: Sequence[Design]) 
 def _sizing_facts(design: Design) -> list[Values]:
     return [
         fact.read(design)
-        for fact in (*SIZING, *TARGETS, *TIER_TARGETS, BACKUP, DISTANCE, MAX_LINK, EVACUATION, ERA, OWNED)
+        for fact in (*SIZING, *TARGETS, *TIER_TARGETS, BACKUP, DISTANCE, MAX_LINK, EVACUATION, VM_TRAFFIC, ERA, OWNED)
     ]
 
 

@@ -28,6 +28,7 @@ from designer.model.requirements import (
     USUAL_EVACUATION_S,
     USUAL_GROWTH_PERCENT,
     USUAL_VCPUS_PER_CORE,
+    USUAL_VM_TRAFFIC_MBIT,
     AcceptedStorage,
     StatedNetwork,
 )
@@ -193,6 +194,11 @@ def _with_evacuation(design: Design, values: Values) -> Design:
     return with_setting(design, "requirements.evacuation_s", None if time_s == USUAL_EVACUATION_S else time_s)
 
 
+def _with_vm_traffic(design: Design, values: Values) -> Design:
+    mbit = values[""]
+    return with_setting(design, "requirements.vm_traffic_mbit", None if mbit == USUAL_VM_TRAFFIC_MBIT else mbit)
+
+
 def _era(design: Design) -> Values:
     if design.nodes:
         return {"": oldest_era(design)}
@@ -295,6 +301,14 @@ EVACUATION = ClientFact(
     lambda time_s: exact_duration_text(microseconds(time_s)),
     lambda _design, _key, time_s: time_s == USUAL_EVACUATION_S,
 )
+VM_TRAFFIC = ClientFact(
+    "vm-traffic",
+    _title("vm_traffic_mbit"),
+    lambda design: {"": design.cluster.requirements.planned_vm_traffic_mbit},
+    _with_vm_traffic,
+    rate_text,
+    lambda _design, _key, mbit: mbit == USUAL_VM_TRAFFIC_MBIT,
+)
 
 ERA = ClientFact(
     "era",
@@ -342,7 +356,8 @@ CONFIRMED = ClientFact(
     "confirmed",
     _title("confirmed"),
     lambda design: {
-        fact.id: fact.id in design.cluster.requirements.confirmed for fact in (*SIZING, *TARGETS, DISTANCE, EVACUATION)
+        fact.id: fact.id in design.cluster.requirements.confirmed
+        for fact in (*SIZING, *TARGETS, DISTANCE, EVACUATION, VM_TRAFFIC)
     },
     _with_confirmed,
     is_listed=False,
@@ -350,7 +365,7 @@ CONFIRMED = ClientFact(
 
 FACTS = (
     *SIZING, CHANGE_RATE, HOST_PEAK, *TARGETS, TIERS, *TIER_TARGETS, BACKUP, DISTANCE, MAX_LINK, EVACUATION,
-    SITE_NAME, SITE_PLACE,
+    VM_TRAFFIC, SITE_NAME, SITE_PLACE,
     ERA, ACCEPTED_STORAGE, OWNED, DOMAIN, DNS, NAME_SERVICES, CLUSTER_NAME, HOST_NAME, VLAN, SUBNET, SECONDARY_SUBNET,
     GATEWAY, CONFIRMED,
 )  # fmt: skip

@@ -3,5 +3,6 @@
 Given a design and a failure such as ``site:site-p``, it says whether the cluster keeps quorum, where each VM runs
 afterwards, after how long, and with what loss of data. ``cluster`` describes the cluster's state and its faults,
 ``failover`` holds the rules by which a VM restarts, and ``evaluation`` applies them to one failure. ``network`` has the
-paths and times of migrations. The simulation engine asks the same rules. Start with ``evaluation.verdict``.
+paths and times of migrations, and ``migration`` estimates those of a design's VMs. The simulation engine asks the same
+rules. Start with ``evaluation.verdict``.
 """

@@ -6,7 +6,6 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from designer.analysis.figures.migration_estimate import Moves
 from designer.analysis.figures.survivors import after_losses, after_site_loss, settled
 from designer.analysis.run import RULES
 from designer.compat.placement import placed, prospects
@@ -18,6 +17,7 @@ from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.evaluation.verdict import apply_instant, evaluate
 from designer.resilience.failover.placement import surviving_nodes
+from designer.resilience.migration.moves import Moves
 from tests.support.designs import changed, changed_all
 from tests.support.mixed_workloads import mixed_workloads, on_volumes
 

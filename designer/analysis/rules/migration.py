@@ -15,12 +15,10 @@ from designer.analysis.rule import CAPACITY, WRITES, Observation, Rule, eras_bef
 from designer.base.grouping import group_by
 from designer.base.texts import Decimal, Message, msg, sentences
 from designer.base.units import (
-    US_PER_MS,
     duration_text,
     exact_duration_text,
     microseconds,
     rate_text,
-    seconds,
     seconds_text,
 )
 from designer.help.choice_labels import name_of_choice
@@ -32,7 +30,14 @@ from designer.model.reference.cpu_generations import CpuOrder, cpu_order
 from designer.model.reference.limits import Standing
 from designer.model.workload import VirtualMachine
 from designer.resilience.evaluation.name_lists import named
-from designer.resilience.network.migration_options import cluster_facts, parallel_migrations, saving_note, transport_of
+from designer.resilience.migration.checks import (
+    blackout_limit_s,
+    diverging_moves,
+    guest_cluster_timeouts,
+    long_blackouts,
+    slow_drains,
+)
+from designer.resilience.network.migration_options import cluster_facts, saving_note, transport_of
 
 _VENDORS = {CpuVendor.INTEL: "Intel", CpuVendor.AMD: "AMD"}
 
@@ -130,10 +135,8 @@ def long_blackout(design: Design) -> Iterator[Observation]:
     The design's blackout target applies instead if it is shorter.
     """
     tolerance_ms, target_ms = design.cluster.migration.tcp_tolerance_ms, design.cluster.targets.blackout_ms
-    bound_s = seconds(min(tolerance_ms, tolerance_ms if target_ms is None else target_ms) * US_PER_MS)
-    estimates = moves_of(design)
-    moves = [move for vm in design.vms if (move := estimates.across(vm) or estimates.inside(vm)) is not None]
-    slow = [move for move in moves if move.copied.downtime_s > bound_s]
+    bound_s = blackout_limit_s(design)
+    slow = long_blackouts(design, moves_of(design))
     if slow:
         longest = max(slow, key=lambda move: move.copied.downtime_s)
         vms = named(design, (move.vm.id for move in slow))
@@ -180,10 +183,7 @@ def _migration_remedy(design: Design, vm: VirtualMachine, usual: Message, otherw
 def pause_sensitive_guests(design: Design) -> Iterator[Observation]:
     """MG12: a guest cluster declares a member down after 5 s, so a longer blackout triggers a guest failover."""
     most = limits.GUEST_CLUSTER_S.value
-    estimates = moves_of(design)
-    sensitive = [vm for vm in design.vms if vm.time_sensitive]
-    moves = [move for vm in sensitive if (move := estimates.across(vm) or estimates.inside(vm)) is not None]
-    slow = [move for move in moves if move.copied.downtime_s > most]
+    slow = guest_cluster_timeouts(design, moves_of(design))
     if slow:
         longest = max(slow, key=lambda move: move.copied.downtime_s)
         yield Observation(
@@ -205,8 +205,7 @@ def pause_sensitive_guests(design: Design) -> Iterator[Observation]:
 
 def never_converges(design: Design) -> Iterator[Observation]:
     """MG06: if the dirty rate reaches the goodput, pre-copy rounds do not shrink and the rest extends the blackout."""
-    estimates = moves_of(design)
-    hot = [move for vm in design.vms if (move := estimates.overrun(vm)) is not None]
+    hot = diverging_moves(design, moves_of(design))
     if hot:
         worst = max(hot, key=lambda move: move.load)
         overrun = msg(
@@ -234,33 +233,26 @@ def never_converges(design: Design) -> Iterator[Observation]:
 
 def slow_drain(design: Design) -> Iterator[Observation]:
     """MG10: with one live migration at a time, as on 2008 R2 and by default from 2022 on, a drain is the sum of all."""
-    if parallel_migrations(design) > 1:
-        return
-    estimates = moves_of(design)
-    for node in design.nodes:
-        moves = [
-            move for vm in design.vms_on(node.id) if (move := estimates.inside(vm) or estimates.across(vm)) is not None
-        ]
+    for node, moves in slow_drains(design, moves_of(design)):
         total_s = sum(move.total_s for move in moves)
-        if total_s > limits.MAINTENANCE_WINDOW_S.value:
-            remedy = msg("Plan a longer maintenance window, or add live migration bandwidth.")
-            if len(design.nodes_in(node.site)) == 1:  # its VMs go to the other site
-                remedy = _migration_remedy(design, moves[0].vm, remedy, msg("Plan a longer maintenance window."))
-            yield Observation(
-                (node.id,),
-                sentences(
-                    msg(
-                        "Draining {node} takes {n} consecutive live migrations, about {minutes}\u00a0min; a "
-                        "maintenance window of {window}\u00a0min is assumed.",
-                        node=node.name,
-                        n=len(moves),
-                        minutes=Decimal(total_s / 60, 0),
-                        window=limits.MAINTENANCE_WINDOW_S.value // 60,
-                    ),
-                    saving_note(design),
+        remedy = msg("Plan a longer maintenance window, or add live migration bandwidth.")
+        if len(design.nodes_in(node.site)) == 1:  # its VMs go to the other site
+            remedy = _migration_remedy(design, moves[0].vm, remedy, msg("Plan a longer maintenance window."))
+        yield Observation(
+            (node.id,),
+            sentences(
+                msg(
+                    "Draining {node} takes {n} consecutive live migrations, about {minutes}\u00a0min; a "
+                    "maintenance window of {window}\u00a0min is assumed.",
+                    node=node.name,
+                    n=len(moves),
+                    minutes=Decimal(total_s / 60, 0),
+                    window=limits.MAINTENANCE_WINDOW_S.value // 60,
                 ),
-                remedy,
-            )
+                saving_note(design),
+            ),
+            remedy,
+        )
 
 
 def different_switches(design: Design) -> Iterator[Observation]:

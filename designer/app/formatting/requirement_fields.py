@@ -173,7 +173,10 @@ RARE: Section = (
         PageField(table.HOST_PEAK, "ClusterSettings.host_peak_mib_s", q.COPY_RATE),
         _flag(table.NAME_SERVICES, "ClusterSettings.name_services_outside"),
     ),
-    (PageField(table.EVACUATION, "Requirements.evacuation_s", q.SECONDS),),
+    (
+        PageField(table.EVACUATION, "Requirements.evacuation_s", q.SECONDS),
+        PageField(table.VM_TRAFFIC, "Requirements.vm_traffic_mbit", q.RATE),
+    ),
 )
 FIELDS = tuple(field for fields in (*WORKLOAD, *TARGETS, *SITES, (VERSION, STORAGE), *NAMES, *RARE) for field in fields)
 NETWORKS_TITLE = msg("VLANs, subnets and gateways")

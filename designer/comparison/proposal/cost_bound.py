@@ -26,11 +26,16 @@ from designer.model.design import Design
 from designer.model.prices import NO_PRICE, PriceList
 from designer.model.project_data.currency import RATES_CURRENCY
 from designer.model.project_data.part_kinds import server_kind
+from designer.model.set_values import is_fixed
 from designer.model.tiers import is_from_backup
+from designer.model.value_kind import ValueKind
 from designer.planning.arithmetic.hardware import NodeSize
 from designer.planning.extent import main_sites
+from designer.planning.sizing.capacity import MATCHED_ARRAYS_PERCENT
 from designer.planning.sizing.nodes import with_set_size
+from designer.planning.sizing.route_need import least_route_mbit
 from designer.planning.storage_plans import Drives
+from designer.replica.links import site_links
 from designer.replica.sizing import disks_gib
 
 _ROUNDING_SHARE = 0.02
@@ -154,13 +159,27 @@ def _one(kind: str) -> BomItem:
 
 def _saving_share(design: Design, group: PartGroup) -> float:
     """Return the most that other node counts can save on the design's parts of this group."""
+    has_backup_tier = any(is_from_backup(design, vm) for vm in design.vms)
     if group is PartGroup.ARRAYS:  # a VM that stays at one site saves one of its two copies
-        return _backup_share(design) / 2 + _ROUNDING_SHARE
+        # The smaller array may then no longer be enlarged to match its mirror.
+        unmatched_share = MATCHED_ARRAYS_PERCENT / 100 if has_backup_tier else 0
+        return (_backup_share(design) + unmatched_share) / 2 + _ROUNDING_SHARE
     if group is PartGroup.BACKUP:  # a VM without a disk size counts with a share of its volumes
         return _ROUNDING_SHARE
-    if group is PartGroup.LINKS and any(is_from_backup(design, vm) for vm in design.vms):
-        return 0.5  # the next lower rate may do
+    if group is PartGroup.LINKS:
+        left_share = _least_rate_share(design)
+        if has_backup_tier:  # the next lower rate may do
+            left_share /= 2
+        return 1 - left_share
     return 0.0
+
+
+def _least_rate_share(design: Design) -> float:
+    """Return the least share of their rate that automatic routes keep. Their price falls by less than their rate."""
+    rates = [route.rate_mbit for route in site_links(design) if not is_fixed(route, ValueKind.BANDWIDTH)]
+    if not (rates and design.is_stretched):
+        return 1.0
+    return min(least_route_mbit(design) / max(rates), 1.0)
 
 
 def _backup_share(design: Design) -> float:

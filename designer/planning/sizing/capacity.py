@@ -23,6 +23,8 @@ from designer.replica.own_disks import own_disks_gib
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.usage import volume_usage
 
+MATCHED_ARRAYS_PERCENT = 10
+"""An array that is at most this much smaller than its mirror gets the same size, so that one quotation serves both."""
 _MAX_GIB = 1 << 30
 
 
@@ -86,8 +88,26 @@ def with_sized_arrays(design: Design) -> Design:
         capacity_gib = needed_gib.get(array.id, 0) - logs_gib + _placement_reserve_gib(design, array.id)
         return array.evolve(planned_gib=whole_tib_in_gib(capacity_gib))
 
-    arrays = tuple(map(planned, design.arrays))
+    arrays = _matched(design, tuple(map(planned, design.arrays)))
     return design if arrays == design.arrays else design.evolve(arrays=arrays)
+
+
+def _matched(design: Design, arrays: tuple[Array, ...]) -> tuple[Array, ...]:
+    """Enlarge each automatic array to a mirror that is nearly as large, and is bought too."""
+    bought_gib = {array.id: array.usable_gib or array.planned_gib for array in arrays if not array.owned}
+    mirrored = {lun.arrays for lun in design.luns}
+
+    def matched(array: Array) -> Array:
+        if array.owned or array.usable_gib is not None or is_fixed(array, ValueKind.VOLUME_SIZE):
+            return array
+        size_gib = array.planned_gib
+        for other_id, other_gib in bought_gib.items():
+            is_near = 100 * array.planned_gib >= (100 - MATCHED_ARRAYS_PERCENT) * other_gib
+            if is_near and frozenset((array.id, other_id)) in mirrored:
+                size_gib = max(size_gib, other_gib)
+        return array.evolve(planned_gib=size_gib)
+
+    return tuple(map(matched, arrays))
 
 
 def _placement_reserve_gib(design: Design, array_id: str) -> int:

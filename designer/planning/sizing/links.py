@@ -1,9 +1,10 @@
 """Give the links between the sites the usual size above their need. The sizes are assumptions (docs/model/links.md)."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from designer.backup.plan import inter_site_backup_mbit
+from designer.base.ids import replace_by_id
 from designer.model.design import Design
 from designer.model.link import RENTED_MBIT, LinkProtocol, NetworkLink, ReplicationLink
 from designer.model.set_values import Generated, as_set, is_fixed, with_each
@@ -32,24 +33,10 @@ _LEAST_MIRROR_MBIT = 1000
 
 def with_sized_links(design: Design) -> Design:
     """Give each automatic link between the sites its bandwidth. No circuit is larger than the most that can be had."""
-    rates = _route_rates(design, _wan_mbit(design))
-    host_isl_rates = {}
-    for links, need in mirror_needs(design):
-        for link in links:
-            if is_on_routes(design, link):
-                rates[link.id] = sum(rates.get(route.id, route.rate_mbit) for route in carriers_of(design, link))
-            else:
-                rates[link.id] = link.paths * _path_mbit(design, link, _path_need_mbit(design, links, need))
-            host_isl_rates[link.id] = _host_isl_mbit(design, link, need)
-
-    def with_rate(element: Generated) -> Generated:
-        if element.id in host_isl_rates:
-            element = element.evolve(host_isl_mbit=host_isl_rates[element.id])
-        if element.id not in rates or is_fixed(element, ValueKind.BANDWIDTH):
-            return element
-        return element.evolve(rate_mbit=min(rates[element.id], MOST_MBIT))
-
-    sized = with_each(design, with_rate)
+    # A migration may wait for a mirror's own link, so that link is sized before the routes that the migration needs.
+    sized = _with_sized_mirrors(design)
+    sized = _with_rates(sized, _route_rates(sized, _wan_mbit(sized)))
+    sized = _with_rates(sized, _carried_rates(sized))
     return sized if _route_ports(sized) == _route_ports(design) else with_fitting_switches(sized)
 
 
@@ -94,19 +81,50 @@ def fastest_wan_mbit(design: Design) -> float:
     return _resulting_wan_mbit(design, max(wan_need_mbit(design), *ethernet_speeds(design)))
 
 
+def _with_sized_mirrors(design: Design) -> Design:
+    """Size the replication links that have circuits of their own, and the inter-switch links for the hosts."""
+    sized = []
+    for links, need in mirror_needs(design):
+        for link in links:
+            rate_mbit = link.rate_mbit
+            if not (is_on_routes(design, link) or is_fixed(link, ValueKind.BANDWIDTH)):
+                path_mbit = _path_mbit(design, link, _path_need_mbit(design, links, need))
+                rate_mbit = min(link.paths * path_mbit, MOST_MBIT)
+            sized.append(link.evolve(rate_mbit=rate_mbit, host_isl_mbit=_host_isl_mbit(design, link, need)))
+    links = replace_by_id(design.replication_links, *sized)
+    return design if links == design.replication_links else design.evolve(replication_links=links)
+
+
+def _carried_rates(design: Design) -> dict[str, int]:
+    """Return the rates of the replication links that run over the routes: those of all their routes together."""
+    carried = (link for link in design.replication_links if is_on_routes(design, link))
+    return {link.id: sum(route.rate_mbit for route in carriers_of(design, link)) for link in carried}
+
+
+def _with_rates(design: Design, rates: Mapping[str, int]) -> Design:
+    def with_rate(element: Generated) -> Generated:
+        if element.id not in rates or is_fixed(element, ValueKind.BANDWIDTH):
+            return element
+        return element.evolve(rate_mbit=min(rates[element.id], MOST_MBIT))
+
+    return with_each(design, with_rate)
+
+
 def _route_ports(design: Design) -> list[int]:
     return [bundled_circuits(route.rate_mbit) for route in design.routes]
 
 
 def _route_rates(design: Design, wan_mbit: int) -> dict[str, int]:
     """Return the rates of the automatic IP links between the sites. ``wan_mbit`` is wanted between two clusters."""
+    automatic = [route for route in site_links(design) if not is_fixed(route, ValueKind.BANDWIDTH)]
+    if not automatic:
+        return {}
     needs_mbit = {route_id: need.mbit for route_id, need in route_needs(design).items()}
     if design.replica is not None:
         for link in replica_links(design):
             # On the client's own fibre, a slow link would save nothing.
             least_mbit = needs_mbit[link.id] if is_own_fibre(design) else 0
             needs_mbit[link.id] = max(wan_mbit, least_mbit)
-    automatic = (route for route in site_links(design) if not is_fixed(route, ValueKind.BANDWIDTH))
     return {route.id: _ethernet_mbit(design, needs_mbit[route.id]) for route in automatic}
 
 

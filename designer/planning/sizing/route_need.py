@@ -1,32 +1,36 @@
 """What each route of a stretched cluster must carry while the other is cut (docs/model/links.md).
 
-A route carries the storage and backup traffic, and also empties a site by live migration in time. Moving
-2,000 GiB in two hours at 94 % goodput takes 2,538 Mbit/s. With 1,000 Mbit/s of replication the sum is 3,538, and the
-route gets the least rate of 10 Gbit/s. Sizing and the high-level design both read this sum.
+A route carries the storage and backup traffic and the VMs' own, and also empties a site by live migration in time.
+Moving 2,000 GiB in two hours at 94 % goodput takes 2,538 Mbit/s. With 1,000 Mbit/s of replication and 60 VMs at
+10 Mbit/s, the sum is 4,138, and the route gets 5 Gbit/s. A busy VM may need more (``route_migration``). Sizing and the
+high-level design both read this sum.
 """
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from designer.backup.plan import inter_site_backup_mbit
 from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
+from designer.model.reference import limits
 from designer.planning.arithmetic.hardware import hardware_of
 from designer.planning.arithmetic.packing import memory_need_mib
 from designer.planning.extent import node_counts
 from designer.planning.network.by_architecture import networking_of
+from designer.planning.network.circuit_speeds import usual_mbit
 from designer.planning.network.host_ports import port_rate_mbit
+from designer.planning.sizing.distance import is_own_fibre
 from designer.planning.sizing.far_paths import far_bandwidth
 from designer.planning.sizing.link_need import BandwidthNeed, bandwidth_need, megabits
+from designer.planning.sizing.route_migration import migration_floor
 from designer.planning.storage_plans import plan_of
 from designer.replica.links import site_links
 from designer.storage.racks import copies_across_racks, rack_links
 from designer.topology.carriers import carriers_of
 
-LEAST_ROUTE_MBIT = 10_000
-"""An assumption. It leaves room for the VMs' own traffic, which is not modelled."""
 _GIGABIT = 1000
 
 
@@ -36,7 +40,11 @@ class RouteNeed:
 
     ``memory_mib`` is that of the fuller site, and ``efficiency`` a migration's goodput as a share of the rate.
     ``array_lost_mbit`` and ``vendor_mbit`` are this route's shares of what all routes must have together: for the host
-    I/O after an array failure, and by the vendor's rule.
+    I/O after an array failure, and by the vendor's rule. ``vm_mbit`` is the own traffic of all VMs.
+
+    ``least_mbit`` holds whatever the sum: the servers' port speed on own fibre, and otherwise what live migration
+    needs to pass its checks. If those raise the rate, ``busy_vm`` names the VM that fails them at the rate below (the
+    busiest, if several do), or else ``slow_node`` the node that would drain too slowly.
     """
 
     storage_mbit: float
@@ -46,7 +54,11 @@ class RouteNeed:
     port_mbit: int
     array_lost_mbit: float
     vendor_mbit: float
-    backup_mbit: int = 0
+    backup_mbit: int
+    vm_mbit: int
+    least_mbit: int
+    busy_vm: str | None = None
+    slow_node: str | None = None
 
     @property
     def wanted_migration_mbit(self) -> float:
@@ -58,25 +70,21 @@ class RouteNeed:
         return min(self.wanted_migration_mbit, self.port_mbit)
 
     @property
+    def traffic_mbit(self) -> float:
+        """What the route carries beside a migration."""
+        return self.storage_mbit + self.backup_mbit + self.vm_mbit
+
+    @property
     def sum_mbit(self) -> float:
-        return self.storage_mbit + self.backup_mbit + self.migration_mbit
-
-    @property
-    def least_mbit(self) -> int:
-        return min(LEAST_ROUTE_MBIT, self.port_mbit)
-
-    @property
-    def calculated_mbit(self) -> float:
-        """The need without the advised least rate."""
-        return max(self.sum_mbit, self.array_lost_mbit, self.vendor_mbit)
+        return self.traffic_mbit + self.migration_mbit
 
     @property
     def mbit(self) -> float:
-        return max(self.calculated_mbit, self.least_mbit)
+        return max(self.sum_mbit, self.array_lost_mbit, self.vendor_mbit, self.least_mbit)
 
     def copy_s(self, rate_mbit: int) -> float | None:
         """Return the time to copy the memory over a route of this rate; None if the other traffic fills it."""
-        spare_mbit = min(rate_mbit - self.storage_mbit - self.backup_mbit, self.port_mbit)
+        spare_mbit = min(rate_mbit - self.traffic_mbit, self.port_mbit)
         return self._sent_mbit / spare_mbit if spare_mbit > 0 else None
 
     @property
@@ -86,6 +94,41 @@ class RouteNeed:
 
 def route_needs(design: Design) -> dict[str, RouteNeed]:
     """Return the need of each IP link between the sites, by its id."""
+    needs = _summed_needs(design)
+    is_migrated_over = any(need.memory_mib for need in needs.values())
+    if not is_migrated_over or is_own_fibre(design):
+        return needs
+    lowest_mbit = usual_mbit(min(need.mbit for need in needs.values()))
+    fastest_mbit = usual_mbit(max(need.port_mbit + need.storage_mbit for need in needs.values()))
+    floor = migration_floor(design, lowest_mbit, fastest_mbit)
+    if floor is None:
+        return needs
+    return {
+        route_id: replace(need, least_mbit=floor.mbit, busy_vm=floor.busy_vm, slow_node=floor.slow_node)
+        for route_id, need in needs.items()
+    }
+
+
+def least_route_mbit(design: Design) -> int:
+    """Return a rate that the routes need however many nodes the sites have; 0 without routes.
+
+    At best, the VMs are spread evenly over the sites. The other terms that depend on the placement are left out.
+    """
+    even_mib = sum(_memory_to_move_mib(design)) / 2
+    best_cases = (
+        replace(need, memory_mib=even_mib, backup_mbit=0, array_lost_mbit=0, vendor_mbit=0)
+        for need in _summed_needs(design).values()
+    )
+    return min((usual_mbit(need.mbit) for need in best_cases), default=0)
+
+
+def mirror_needs(design: Design) -> Iterator[tuple[Sequence[ReplicationLink], BandwidthNeed]]:
+    """Yield the replication links between each two stores, with what their volumes need."""
+    for stores, links in group_by(design.replication_links, lambda link: frozenset((link.a, link.b))).items():
+        yield links, bandwidth_need(design, links, [lun for lun in design.luns if lun.arrays == stores])
+
+
+def _summed_needs(design: Design) -> dict[str, RouteNeed]:
     routes = site_links(design)
     if not routes:
         return {}
@@ -99,7 +142,8 @@ def route_needs(design: Design) -> dict[str, RouteNeed]:
             array_lost_mbit[route.id] += worst_mbit / count
 
     port_mbit = _port_mbit(design)
-    memory_mib = _memory_to_move_mib(design)
+    memory_mib = max(_memory_to_move_mib(design), default=0)
+    vm_mbit = _vm_traffic_mbit(design)
     vendor_mbit = plan_of(design).least_total_mbit(max((1, *node_counts(design))), port_mbit)
     return {
         route.id: RouteNeed(
@@ -111,15 +155,11 @@ def route_needs(design: Design) -> dict[str, RouteNeed]:
             array_lost_mbit=array_lost_mbit[route.id],
             vendor_mbit=vendor_mbit / len(rack_links(design) or routes),
             backup_mbit=inter_site_backup_mbit(design),
+            vm_mbit=vm_mbit,
+            least_mbit=port_mbit if is_own_fibre(design) else limits.MIGRATION_MBIT.value,
         )
         for route in routes
     }
-
-
-def mirror_needs(design: Design) -> Iterator[tuple[Sequence[ReplicationLink], BandwidthNeed]]:
-    """Yield the replication links between each two stores, with what their volumes need."""
-    for stores, links in group_by(design.replication_links, lambda link: frozenset((link.a, link.b))).items():
-        yield links, bandwidth_need(design, links, [lun for lun in design.luns if lun.arrays == stores])
 
 
 def _storage_traffic(design: Design) -> Iterator[tuple[Sequence[NetworkLink], float, float]]:
@@ -140,15 +180,23 @@ def _storage_traffic(design: Design) -> Iterator[tuple[Sequence[NetworkLink], fl
             yield site_links(design), need.far_normal, need.far_worst
 
 
-def _memory_to_move_mib(design: Design) -> float:
-    """Two clusters have no live migration between them."""
+def _memory_to_move_mib(design: Design) -> list[float]:
+    """Return the VMs' memory at each site, after growth. Two clusters have no live migration between them."""
     if not networking_of(design).cluster_routes(design):
-        return 0
+        return []
     by_site: Counter[str] = Counter()
     for vm in design.vms:
         if vm.is_vm and not vm.kept_local:
             by_site[design.node(vm.node).site] += memory_need_mib(vm) - vm.memory.overhead_mib
-    return max(by_site.values(), default=0) * (1 + design.cluster.requirements.planned_growth_percent / 100)
+    growth = 1 + design.cluster.requirements.planned_growth_percent / 100
+    return [memory_mib * growth for memory_mib in by_site.values()]
+
+
+def _vm_traffic_mbit(design: Design) -> int:
+    """Only a stretched cluster has its VMs' networks at both sites."""
+    if not networking_of(design).cluster_routes(design):
+        return 0
+    return sum(vm.is_vm for vm in design.vms) * design.cluster.requirements.planned_vm_traffic_mbit
 
 
 def _port_mbit(design: Design) -> int:

@@ -16,7 +16,7 @@ from designer.requirements.fact import ClientFact
 from designer.requirements.update import counts_text
 from designer.requirements.vms import by_name, differs
 
-_SIZING = (*table.SIZING, table.CHANGE_RATE, table.HOST_PEAK, table.EVACUATION)
+_SIZING = (*table.SIZING, table.CHANGE_RATE, table.HOST_PEAK, table.EVACUATION, table.VM_TRAFFIC)
 _SITES = (table.SITE_NAME, table.SITE_PLACE)
 _TOLD = (
     *_SIZING, *table.TARGETS, table.TIERS, *table.TIER_TARGETS, *_SITES, table.DISTANCE, table.MAX_LINK, table.ERA,

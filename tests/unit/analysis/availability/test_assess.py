@@ -18,7 +18,6 @@ from designer.analysis.availability.texts import (
     share_text,
 )
 from designer.analysis.availability.uncertainty import uncertainty
-from designer.analysis.figures.migration_estimate import Moves
 from designer.assets.reliability import reliability
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
@@ -33,6 +32,7 @@ from designer.model.project_data.reliability import (
 from designer.planning.blueprint import LAN, REPLICATION, Blueprint, WitnessPlace, build
 from designer.resilience.cluster.fault_syntax import down_by
 from designer.resilience.evaluation.matrix import row
+from designer.resilience.migration.moves import Moves
 from tests.support.designs import changed, changed_all, with_settings
 
 NEVER = (1e30, 1e-30)

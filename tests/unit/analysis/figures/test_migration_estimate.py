@@ -2,13 +2,15 @@
 
 import pytest
 
-from designer.analysis.figures.migration_estimate import Moves, fixed_blackout_ms, migration_mbit
+from designer.analysis.figures.migration_estimate import migration_mbit
 from designer.engine.run import run
 from designer.model.design import Design
 from designer.model.link import NetworkRole
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.model.workload import MemoryKind, VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.resilience.migration.moves import Moves
+from designer.resilience.network.migration_time import fixed_blackout_ms
 from tests.support.designs import changed, changed_all, sound
 
 

@@ -8,13 +8,15 @@ from designer.assessment.site_link import longest_evacuation_s, route_priority_t
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import MIB_PER_GIB, duration_text, exact_duration_text, gib_text, microseconds, rate_text
 from designer.model.design import Design
+from designer.model.reference import limits
 from designer.model.requirements import FactOrigin
 from designer.planning.network.circuit_speeds import bandwidth_text, next_lower_mbit
+from designer.planning.sizing.distance import is_own_fibre
 from designer.planning.sizing.links import ethernet_speeds
 from designer.planning.sizing.route_need import RouteNeed, route_needs
 from designer.replica.links import site_links
 from designer.report.content import Block, Paragraph
-from designer.requirements.table import EVACUATION
+from designer.requirements.table import EVACUATION, VM_TRAFFIC
 from designer.storage.racks import SiteText
 
 
@@ -29,7 +31,7 @@ def route_rate_blocks(design: Design) -> tuple[Block, ...]:
     parts = [*_sum_texts(design, need), _outcome(need, route.rate_mbit, bandwidth_text(design, route))]
     lower_mbit = next_lower_mbit(route.rate_mbit, ethernet_speeds(design))
     if lower_mbit is not None and route.rate_mbit >= need.sum_mbit and not route.owned:
-        parts += _lower_rate_texts(need, lower_mbit)
+        parts += _lower_rate_texts(design, need, lower_mbit)
     return (Paragraph(sentences(*parts, _slow_moves(design, need, route.rate_mbit), route_priority_text(design))),)
 
 
@@ -51,7 +53,9 @@ def _sum_texts(design: Design, need: RouteNeed) -> Iterator[Message]:
     ).in_document(design)
     if need.migration_mbit < need.wanted_migration_mbit:
         yield msg("A server's port allows only {rate}.", rate=rate_text(need.port_mbit))
-    total = needed_rate_text(ceil(need.storage_mbit) + need.backup_mbit + ceil(need.migration_mbit))
+    if need.vm_mbit:
+        yield _vm_traffic_text(design, need)
+    total = needed_rate_text(ceil(need.traffic_mbit) + ceil(need.migration_mbit))
     if need.backup_mbit and need.storage_mbit:
         yield msg(
             "With {storage} of storage traffic and {backup} for backup, the sum is {total}.",
@@ -69,12 +73,24 @@ def _sum_texts(design: Design, need: RouteNeed) -> Iterator[Message]:
             storage=needed_rate_text(need.storage_mbit),
             total=total,
         )
+    elif need.vm_mbit:
+        yield msg("The sum is {total}.", total=total)
+
+
+def _vm_traffic_text(design: Design, need: RouteNeed) -> Message:
+    values = {
+        "each": rate_text(design.cluster.requirements.planned_vm_traffic_mbit),
+        "rate": needed_rate_text(need.vm_mbit),
+    }
+    if VM_TRAFFIC.origin(design) is FactOrigin.DEFAULT:
+        return msg("The VMs' own traffic adds {rate}; we assume {each} for each.", **values)
+    return msg("The VMs' own traffic adds {rate}, at {each} for each.", **values)
 
 
 def _outcome(need: RouteNeed, rate_mbit: int, rate: Message) -> Message:
     copy_s = need.copy_s(rate_mbit)
     if copy_s is None and need.storage_mbit < rate_mbit:
-        return msg("Backup would leave no room for that at {rate}.", rate=rate)
+        return _no_room_text(need, rate_mbit, rate)
     if copy_s is None:
         return msg("Storage traffic alone can fill the route's {rate}.", rate=rate)
     time = duration_text(microseconds(copy_s))
@@ -83,23 +99,58 @@ def _outcome(need: RouteNeed, rate_mbit: int, rate: Message) -> Message:
     return msg("At the route's {rate}, the copy takes {time}.", rate=rate, time=time)
 
 
-def _lower_rate_texts(need: RouteNeed, lower_mbit: int) -> Iterator[Message]:
+def _no_room_text(need: RouteNeed, rate_mbit: int, rate: Message) -> Message:
+    if need.storage_mbit + need.backup_mbit >= rate_mbit:
+        return msg("Backup would leave no room for that at {rate}.", rate=rate)
+    return msg("The VMs' own traffic would leave no room for that at {rate}.", rate=rate)
+
+
+def _lower_rate_texts(design: Design, need: RouteNeed, lower_mbit: int) -> Iterator[Message]:
+    """Say what rules out the next lower rate, and so sets the route's."""
     rate = rate_text(lower_mbit)
     copy_s = need.copy_s(lower_mbit)
-    if copy_s is None and need.storage_mbit < lower_mbit:
-        yield msg("Backup would leave no room for that at {rate}.", rate=rate)
+    if lower_mbit < need.least_mbit and need.busy_vm is not None:
+        yield _busy_vm_text(need.busy_vm, rate)
+    elif lower_mbit < need.least_mbit and need.slow_node is not None:
+        yield _slow_drain_text(need.slow_node, rate)
+    elif copy_s is None and need.storage_mbit < lower_mbit:
+        yield _no_room_text(need, lower_mbit, rate)
     elif copy_s is None:
         yield msg("Storage traffic alone would fill {rate}.", rate=rate)
     elif lower_mbit < need.vendor_mbit:
         yield msg("{rate} would be less than Microsoft asks of Azure Local between two racks.", rate=rate)
     elif lower_mbit < need.array_lost_mbit:
         yield msg("{rate} would delay the servers' I/O after an array failure.", rate=rate)
+    elif lower_mbit < need.sum_mbit:
+        yield msg(
+            "At {rate} it would take {time}, which is too long.", rate=rate, time=duration_text(microseconds(copy_s))
+        )
+    elif lower_mbit < need.least_mbit and is_own_fibre(design):
+        yield msg("On own fibre, we advise the speed of the servers' ports, since a lower one would save little.")
+    elif lower_mbit < need.least_mbit:
+        yield msg("Live migration requires at least {rate}.", rate=rate_text(need.least_mbit))
     else:
         yield msg("At {rate} it would take {time}.", rate=rate, time=duration_text(microseconds(copy_s)))
-        if need.sum_mbit <= lower_mbit < need.least_mbit:
-            yield msg("We advise at least {rate}, for the VMs' own traffic.", rate=rate_text(need.least_mbit))
-        elif need.sum_mbit <= lower_mbit:
-            yield msg("This sum alone therefore does not call for the faster route.")
+        yield msg("This sum alone therefore does not call for the faster route.")
+
+
+def _busy_vm_text(vm_name: str, rate: Message) -> Message:
+    return msg(
+        "{vm} needs more than this sum: at {rate}, we estimate that its live migration would not converge or would "
+        "pause it for too long.",
+        vm=vm_name,
+        rate=rate,
+    )
+
+
+def _slow_drain_text(node_name: str, rate: Message) -> Message:
+    return msg(
+        "Maintenance needs more than this sum: at {rate}, draining {node} would take longer than the {time} that we "
+        "assume for it.",
+        node=node_name,
+        rate=rate,
+        time=exact_duration_text(microseconds(limits.MAINTENANCE_WINDOW_S.value)),
+    )
 
 
 def _slow_moves(design: Design, need: RouteNeed, rate_mbit: int) -> Message | None:

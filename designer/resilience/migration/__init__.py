@@ -1,0 +1,1 @@
+"""The estimate of the live migrations of a design, and the limits that they must keep."""
