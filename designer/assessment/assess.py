@@ -132,6 +132,12 @@ class Assessment:
         judged.cannot_mirror = compliance.cannot_mirror
         return judged
 
+    def with_costs_of(self, design: Design) -> "Assessment":
+        """Return a copy for ranking, which has the costs of a similar design and this one's other conclusions."""
+        repriced = copy(self)
+        repriced._costs = _Costs(design, self.prices)  # noqa: SLF001 - a copy of this object
+        return repriced
+
     @property
     def expired_waivers(self) -> tuple[Waiver, ...]:
         return tuple(waiver for waiver in self.design.waivers if has_expired(waiver, self.today))

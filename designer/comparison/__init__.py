@@ -3,7 +3,8 @@
 The conclusions about one variant come from its ``Assessment``. This package adds what needs several: ``ranking`` puts
 them in order, ``recommend`` says why the first is first, and ``summary`` and ``criteria`` give the rows in which they
 stand side by side. If 2+2 and 3+3 nodes both meet every target, for example, the cheaper 2+2 is recommended, and the
-comparison says what the two further nodes would buy. ``diff`` lists what differs between two variants.
+comparison says what the two further nodes would buy. ``questions`` asks what could change the first place, and
+``diff`` lists what differs between two variants.
 
 Four parts look for variants that the project does not have. ``suggestion`` mends one that misses a target,
 ``saving`` finds a set value or a node count that is worth changing, ``proposal`` finds the least costly of each

@@ -1,4 +1,4 @@
-"""Recommend the variant that ranks first, with the reason, its neighbours by cost, and the risks that remain."""
+"""Recommend the variant that ranks first, with the reason, the open questions, its neighbours, and its risks."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import field, replace
@@ -13,6 +13,8 @@ from designer.assessment.risks import Risk
 from designer.base.record import record
 from designer.base.texts import Message, sentences
 from designer.comparison.automatic_failover import FailoverAdvice, failover_advice, vote_trade_off
+from designer.comparison.questions.question import OpenQuestion
+from designer.comparison.questions.selection import open_questions
 from designer.comparison.ranking import wording
 from designer.comparison.ranking.common_targets import on_common_targets
 from designer.comparison.ranking.conditions import conditions_text
@@ -74,7 +76,7 @@ class Recommendation:
     ``gives_up`` is that part of the price in which another variant does better.
     ``takeover`` is the change that would make site failover automatic, None if it is impossible or a variant has it.
     ``tied_with`` holds the ids of the equals whose cost does not decide, and ``price_request`` says what would settle
-    that. ``price_warning`` says why the costs may not compare.
+    that. ``price_warning`` says why the costs may not compare. ``questions`` ask what could change the first place.
     """
 
     design: str
@@ -91,6 +93,7 @@ class Recommendation:
     assessment: Assessment | None = field(default=None, compare=False, repr=False)
     gives_up: tuple[Message, ...] = ()
     runner_up: CostStep | None = None
+    questions: tuple[OpenQuestion, ...] = ()
 
     @property
     def risks(self) -> tuple[Risk, ...]:
@@ -161,15 +164,17 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
         gives_up=(*drawbacks(as_stated[0], working), *for_votes, *for_mirror),
         dismissed=dismissed_questions(dismissed),
         takeover=None if any(map(_fails_over, order)) else first.derived(_advice),
+        step_down=step_down(first, others),
         runner_up=None if first_place.tied_with else runner_up(first, others),
         step_up=step_up(first, others),
-        depends_on=conditions_text(first, others),
+        depends_on=conditions_text(first),
+        questions=open_questions(order),
         assessment=as_stated[0],
     )
 
 
 def first_place_of(variants: Sequence[Assessment]) -> Recommendation | None:
-    """Return the opening of the recommendation: which variant is first, why, and the step down.
+    """Return the opening of the recommendation: which variant is first, and why.
 
     That needs the annual downtime only for a target. The rest says what a dearer variant would buy and which
     risks remain, and takes much longer.
@@ -214,7 +219,6 @@ def _first_place(order: Sequence[Assessment], as_stated: Sequence[Assessment]) -
     first, *rivals = order
     topic, deciding = wording.deciding_sentence(order)
     tied = [rival for rival in rivals if is_close_call(first, rival)]
-    others = [rival for rival in rivals if not is_close_call(first, rival)]
     return Recommendation(
         design=first.design.id,
         grounds=(_reason(order, topic, with_open_errors(deciding, as_stated)),),
@@ -222,7 +226,6 @@ def _first_place(order: Sequence[Assessment], as_stated: Sequence[Assessment]) -
         tied_with=tuple(rival.design.id for rival in tied),
         price_request=wording.settling_text(first, tied),
         price_warning=wording.price_warning(first, rivals),
-        step_down=step_down(first, others),
     )
 
 

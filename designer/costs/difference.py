@@ -65,11 +65,6 @@ class CostDifference:
         return tuple(deciding)
 
     @property
-    def withstands_any_estimate(self) -> bool:
-        """Whether the order holds even if an estimate that follows a quotation is a third off as a whole."""
-        return not any(map(self._could_reverse, self._estimated_amounts().values()))
-
-    @property
     def is_tie(self) -> bool:
         differing_cost = _sum(self.added) + _sum(self.omitted)
         is_small = abs(self.amount) + self._rounding < TIE_SHARE * differing_cost

@@ -79,6 +79,10 @@ class KnownPrices:
     def has_price_like(self, part_kind: str, kind: EstimateKind) -> bool:
         return any(self._followed(part_kind, kind))
 
+    def has_own_purchase(self, part_kind: str, kind: EstimateKind) -> bool:
+        """Whether a purchase of the part's kind is known, and not only one of its sibling."""
+        return (kind, _is_richer_sibling(part_kind), PriceColumn.ONCE) in self._known
+
     def _followed(self, part_kind: str, kind: EstimateKind) -> tuple[list[_KnownPrice], list[_KnownPrice]]:
         """Return the known purchases and yearly costs that the part's estimate follows."""
         is_richer = _is_richer_sibling(part_kind)

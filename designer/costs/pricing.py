@@ -19,7 +19,8 @@ from designer.model.design import Design
 from designer.model.prices import NO_PRICE, Price, PriceColumn, PriceList
 from designer.model.project_data.part_kinds import named_cost_kind
 
-_ODD_RATIO = 5
+ODD_RATIO = 5
+"""A price that is this many times higher or lower than the rates is hardly plausible."""
 
 
 @record
@@ -124,7 +125,7 @@ class Pricing:
         for column in PriceColumn:
             typed = price.cell(column)
             rated = plain.cell(column) * self._per_euro
-            if typed and rated and not rated / _ODD_RATIO <= typed <= rated * _ODD_RATIO:
+            if typed and rated and not rated / ODD_RATIO <= typed <= rated * ODD_RATIO:
                 return True
         return False
 

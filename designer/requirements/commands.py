@@ -75,6 +75,19 @@ class SetFact(DesignCommand):
 
 
 @record
+class ConfirmAssumptions(DesignCommand):
+    """Record that these assumed values hold. ``ids`` are keys of the fact ``CONFIRMED``."""
+
+    ids: tuple[str, ...]
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Confirm assumptions")
+
+    def _edit(self, design: Design) -> Design:
+        return CONFIRMED.write(design, dict.fromkeys(self.ids, True))
+
+
+@record
 class SetHostNames(BaseCommand):
     """Name a site's nodes as a series from ``first``, in each variant that shares a name there with this one."""
 

@@ -352,13 +352,13 @@ TARGETS = (
     RTO, RPO, AUTOMATIC_RECOVERY, RESTART_ON_SITE, COVERS_SITE_LOSS, SITE_RTO, SITE_RPO, AUTOMATIC_SITE_RECOVERY,
     AVAILABILITY, BLACKOUT, WRITE_LATENCY,
 )  # fmt: skip
+BUSY_VM_MIGRATION = "busy-vm-migration"
+"""An assumption without a value: that the routes must be fast enough to migrate even the busiest VM."""
+_CONFIRMABLE = (*(fact.id for fact in (*SIZING, *TARGETS, DISTANCE, EVACUATION, VM_TRAFFIC)), BUSY_VM_MIGRATION)
 CONFIRMED = ClientFact(
     "confirmed",
     _title("confirmed"),
-    lambda design: {
-        fact.id: fact.id in design.cluster.requirements.confirmed
-        for fact in (*SIZING, *TARGETS, DISTANCE, EVACUATION, VM_TRAFFIC)
-    },
+    lambda design: {key: key in design.cluster.requirements.confirmed for key in _CONFIRMABLE},
     _with_confirmed,
     is_listed=False,
 )

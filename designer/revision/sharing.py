@@ -151,8 +151,8 @@ class _VariantEdit:
         return fact.write(design, values) if values else design
 
     def _agrees_on(self, fact_id: str, design: Design) -> bool:
-        fact = FACT_BY_ID[fact_id]
-        return fact.read(design) == fact.read(self._after)
+        fact = FACT_BY_ID.get(fact_id)
+        return fact is None or fact.read(design) == fact.read(self._after)
 
 
 def _changes_site_roles(before: Design, after: Design) -> bool:

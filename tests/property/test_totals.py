@@ -1,15 +1,17 @@
 """The rules of prices hold, whatever is typed and whatever is estimated."""
 
+import re
 from functools import cache
 
 import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from designer.assessment.assess import assess
+from designer.assessment.assess import Assessment, assess
 from designer.assets.estimates import shipped_exchange_rates
 from designer.base.texts import msg
 from designer.comparison.compare import rank
+from designer.comparison.questions.storage import storage_question
 from designer.comparison.ranking.order import ranked
 from designer.costs.difference import cost_difference
 from designer.costs.parts import BomItem, PartGroup, parts_of
@@ -20,6 +22,7 @@ from designer.model.project import Project
 from designer.model.project_data.part_kinds import MIRRORING
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
+from tests.support.open_questions import variant_on
 from tests.support.product_designs import offered_designs
 from tests.support.shipped import sample_project
 
@@ -183,3 +186,28 @@ def test_an_unpriced_part_in_all_variants_changes_no_ranking(currency, data):
 def quoted_rivals():
     project = Project(designs=tuple(built(Blueprint(*nodes)) for nodes in ((1, 1), (2, 1), (2, 2))))
     return project, [assess(design, project) for design in project.designs]
+
+
+@given(st.sampled_from(["storage-replica", "activecluster"]), st.sampled_from(["EUR", "CZK"]), st.data())
+def test_at_the_printed_price_the_two_totals_are_equal_within_its_rounding(on_arrays, currency, data):
+    designs = variant_on("s2d-stretch", vms=100), variant_on(on_arrays, vms=100)
+    drives = EditedRate(rate=Rate.DRIVE_TIB, amount=data.draw(st.integers(1000, 2500)))
+    prices = PriceList(currency=currency, years=data.draw(st.integers(1, 8)), rates=(drives,))
+    pricing = Pricing(designs[0], prices)
+    for part in (part for design in designs for part in parts_of(design)):
+        if (level := data.draw(st.sampled_from([None, None, None, 0.6, 1.5]))) is not None:
+            purchase = pricing.cost_of(part).cell(PriceColumn.ONCE)
+            prices = prices.with_price(part.kind, Price(once=level * purchase))
+    first, rival = ranked([Assessment(design, prices=prices) for design in designs])
+    question = storage_question((first, rival))
+    assume(question is not None)
+    side, digits = re.search(r"cheaper (below|above) about ([\d,]+)", str(question.text)).groups()
+    printed = int(digits.replace(",", ""))
+    step = 10 ** (len(str(printed)) - 2)
+
+    def is_rival_cheaper(purchase):
+        typed = with_cell(prices, question.part_kind, PriceColumn.ONCE, purchase)
+        return total_of(rival.design, typed).amount < total_of(first.design, typed).amount
+
+    assert is_rival_cheaper(printed - 0.6 * step) is (side == "below")
+    assert is_rival_cheaper(printed + 0.6 * step) is (side == "above")

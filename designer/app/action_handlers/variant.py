@@ -174,11 +174,11 @@ class VariantHandlers(WindowPart):
 
         controller.notify(Notice(text, stands=True, holds=holds))
 
-    def enter_prices(self) -> None:
+    def enter_prices(self, part_kind: str = "") -> None:
         """Open the modeless table of prices, which all variants share."""
         from designer.app.modes.compare.prices.price_dialog import enter_prices  # noqa: PLC0415 - loads the analysis
 
-        enter_prices(self._controller, self._context, self._window)
+        enter_prices(self._controller, self._context, self._window, part_kind)
 
     def show_reliability(self) -> None:
         """Open the modeless dialog of MTBF and MTTR values, which all variants share."""

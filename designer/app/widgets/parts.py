@@ -210,6 +210,14 @@ def secondary_button(
     return button
 
 
+def link_button(context: AppContext, text: Message, slot: Slot) -> QPushButton:
+    """Create a button that looks like a link."""
+    button = push_button(context, text, slot)
+    button.setProperty("kind", "link")
+    button.setCursor(Qt.CursorShape.PointingHandCursor)
+    return button
+
+
 def icon_button(context: AppContext, icon: str, tip: Message, slot: Slot | None = None) -> QToolButton:
     """Create a button without text, whose tooltip is also its accessible name."""
     button = QToolButton()

@@ -158,6 +158,7 @@ class MainWindow(QMainWindow):
         self._variant.proposed.connect(page.include)
         page.proposal_asked.connect(self._variant.propose)
         page.prices_asked.connect(self._variant.enter_prices)
+        page.requirement_asked.connect(self.pages.show_requirement)
         page.new_asked.connect(self._variant.ask_new)
         page.copy_asked.connect(self._variant.duplicate)
         page.player.open_changed.connect(self.refresh)

@@ -24,6 +24,7 @@ from designer.cli.projects import add_project_options, find_design
 from designer.cli.usage import Options
 from designer.comparison.compare import Comparison, Ranking, compare, rank
 from designer.comparison.criterion import Criterion, CriterionValue, Value, with_its_unit
+from designer.comparison.questions.question import QUESTIONS_TITLE
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.steps import CostStep
 from designer.comparison.recommend import architects_choice
@@ -164,6 +165,10 @@ def _document(
             "step_up": _step(recommended.step_up, console),
             "runner_up": _step(recommended.runner_up, console),
             "depends_on": recommended.depends_on and console.text(recommended.depends_on),
+            "open_questions": [
+                {"id": question.topic.value, "text": console.text(question.paragraph)}
+                for question in recommended.questions
+            ],
             "slower_routes": None,  # a released key
             "risks": [console.text(risk.sentence) for risk in recommended.risks],
         },
@@ -300,6 +305,9 @@ def _print_recommendation(project: Project, comparison: Comparison | Ranking, co
     title = msg("{label} ranks first:", label=project.design(recommendation.design).label)
     caveats = recommendation.price_request, recommendation.price_warning, recommendation.depends_on
     _print_section(title, sentences(recommendation.deciding, *caveats), (), console)
+    if recommendation.questions:
+        questions = tuple(question.paragraph for question in recommendation.questions)
+        console.section(msg("{title}:", title=QUESTIONS_TITLE), questions)
     for step in recommendation.steps:
         _print_section(step.title, step.text, (), console)
     if recommendation.gives_up:

@@ -70,7 +70,7 @@ def ranked(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
 def first_ranked(variants: Sequence[Assessment]) -> Assessment:
     """Return the first of :func:`ranked`, without the work of deciding the ties behind it."""
     judged = on_common_targets(variants)
-    best = _best_of(judged)
+    best = best_on_common_targets(judged)
     return next(variant for variant, its_judged in zip(variants, judged, strict=True) if its_judged is best)
 
 
@@ -78,13 +78,14 @@ def _in_order(variants: Sequence[Assessment]) -> list[Assessment]:
     waiting = list(variants)
     order = []
     while waiting:
-        best = _best_of(waiting)
+        best = best_on_common_targets(waiting)
         order.append(best)
         waiting = [variant for variant in waiting if variant is not best]
     return order
 
 
-def _best_of(variants: Sequence[Assessment]) -> Assessment:
+def best_on_common_targets(variants: Sequence[Assessment]) -> Assessment:
+    """Return the first of variants that are already on common targets."""
     best_standing = min(map(standing, variants))
     equals = [variant for variant in variants if standing(variant) == best_standing]
     tied = [variant for variant in equals if not any(is_clearly_cheaper(rival, variant) for rival in equals)]

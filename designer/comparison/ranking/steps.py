@@ -47,7 +47,7 @@ def step_down(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | Non
     rival = max(working or cheaper, key=lambda variant: variant.total.amount)
     shortfall = _shortfall(rival, first)
     saving = msg("It {cost}, but {shortfall}.", cost=_cost_clause(rival, first), shortfall=shortfall)
-    consequence = _consequence(rival, first) if working else None
+    consequence = missed_recovery_text(rival, first) if working else None
     title = msg("One step down: {label}", label=rival.design.label)
     return CostStep(rival.design.id, title, sentences(saving, consequence))
 
@@ -119,7 +119,7 @@ def _dearer_equals(first: Assessment, rivals: Sequence[Assessment]) -> list[Asse
     return sorted(dearer, key=lambda rival: rival.total.amount)
 
 
-def _consequence(rival: Assessment, first: Assessment) -> Message | None:
+def missed_recovery_text(rival: Assessment, first: Assessment) -> Message | None:
     """Say what the gravest recovery target that only the rival misses means for the VMs."""
     check = next((check for check in missed_only_by(rival, first) if check.case is not None), None)
     if check is None or check.case is None:

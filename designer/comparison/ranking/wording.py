@@ -131,13 +131,16 @@ def _among_equals(first: Assessment, rivals: Sequence[Assessment]) -> tuple[Over
         )
     else:
         sentence = msg("Of those compared, {label} is the least costly variant that meets every target", label=label)
-    differences = [difference_of(variant, first) for variant in equals]
-    if not all(difference.withstands_any_estimate for difference in differences):
-        return OverviewTopic.COST, msg("{claim}, by the quotations and our estimates.", claim=sentence)
-    if any(difference.estimated_kinds for difference in differences):
-        firm = msg("{claim}, even if our estimate for any one kind of part is a third off.", claim=sentence)
-        return OverviewTopic.COST, firm
-    return OverviewTopic.COST, msg("{title}.", title=sentence)
+    return OverviewTopic.COST, _with_basis(sentence, first, equals)
+
+
+def _with_basis(claim: Message, first: Assessment, equals: Sequence[Assessment]) -> Message:
+    """Say if the lead in cost rests on estimates. The open questions say which of them could change it."""
+    if not any(difference_of(variant, first).estimated_kinds for variant in equals):
+        return msg("{title}.", title=claim)
+    if any(variant.total.typed_amount for variant in (first, *equals)):
+        return msg("{claim}, by the quotations and our estimates.", claim=claim)
+    return msg("{claim}, by our estimates.", claim=claim)
 
 
 def _equal_text(first: Assessment, others: Sequence[Assessment]) -> Message:

@@ -13,6 +13,7 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.main_failures import server_failure_text, site_loss_text
 from designer.base.texts import Message, msg, sentence_of, sentences
 from designer.comparison.proposal.start import product_of
+from designer.comparison.questions.question import TO_CONFIRM_TITLE
 from designer.costs.bill import EACH_YEAR, PURCHASE
 from designer.report.chapter import Chapter
 from designer.report.content import (
@@ -56,6 +57,7 @@ def summary_section(evidence: Evidence, reasons: tuple[Text, ...] = ()) -> Secti
         *_diagram(evidence),
         *_costs(advice, names_errors=bool(reasons)),
         *_risks(advice.chosen),
+        *_to_confirm(advice),
         Callout(msg("Decision requested"), advice.request),
     )
     return Section(Chapter.SUMMARY.heading, blocks)
@@ -134,6 +136,13 @@ def _cost_parts(cost: StatedCost | None) -> tuple[Cell, Cell]:
     if cost is None:
         return Cell("–"), Cell("–")
     return Cell(cost.purchase.text(cost.currency)), Cell(cost.yearly.text(cost.currency))
+
+
+def _to_confirm(advice: ClientAdvice) -> Iterator[Paragraph]:
+    if advice.to_confirm:
+        yield Paragraph("", Look.LEAD, label=TO_CONFIRM_TITLE)
+    for question in advice.to_confirm:
+        yield Paragraph(question.client_text, label=question.title)
 
 
 def _risks(chosen: Assessment) -> Iterator[Paragraph]:

@@ -13,6 +13,7 @@ from designer.base.grouping import group_by
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.base.units import gib_text, memory_text
 from designer.comparison.proposal.start import product_of
+from designer.comparison.questions.question import TO_CONFIRM_TITLE
 from designer.costs.bill import excluded_text
 from designer.costs.parts import listed_parts
 from designer.drawing.graphics.geometry import Rect
@@ -77,13 +78,17 @@ def decision_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide |
     ]
     headline = decision_headline(chosen.design)
     parts = (typesetter.area(_ORDER, paragraphs), *steps)
-    return typesetter.slide(SlideTopic.DECISION, headline, parts, (advice.headline, request, *caveats))
+    to_confirm = [question.client_paragraph for question in advice.to_confirm]
+    return typesetter.slide(SlideTopic.DECISION, headline, parts, (advice.headline, request, *to_confirm, *caveats))
 
 
 def _decision_paragraphs(
     advice: ClientAdvice, request: Message | str, caveats: tuple[Message, ...], typesetter: SlideTypesetter
 ) -> list[SlideText]:
     paragraphs = [typesetter.bullet(text) for text in _order(advice)]
+    if advice.to_confirm:
+        questions = sentences(*(question.title for question in advice.to_confirm))
+        paragraphs.append(typesetter.bullet(msg("{field}: {reason}", field=TO_CONFIRM_TITLE, reason=questions)))
     if request != advice.plain_approval:  # which the title says
         paragraphs.append(replace(typesetter.heading(request, DETAIL_SIZE + 2), space_before=_WIDE_SPACE))
     if caveats:

@@ -1,4 +1,4 @@
-"""The first place waits for the annual downtime only where a target or a tie needs it, and never for the risks."""
+"""The first place waits for the annual downtime only where a target needs it, and never for the risks."""
 
 from dataclasses import replace
 

@@ -105,12 +105,6 @@ def test_a_client_who_accepts_no_array_is_offered_single_hosts_on_their_own_disk
     assert EstimateKind.ARRAYS not in {cost.kind for cost in parts}
 
 
-def test_having_no_second_site_is_not_played_down_as_only_some_targets():
-    winner, one_site = Assessment(proposed().design(WINNER)), Assessment(proposed().designs[-1])
-
-    assert "2+0 single-site S2D is ruled out by" in str(conditions_text(winner, [one_site]))
-
-
 def test_s2d_alone_is_refused_before_windows_server_2016():
     with pytest.raises(DesignerError, match="accept arrays"):
         propose(Project(designs=(ACCEPTED_STORAGE.write(own(era=Era.W2012R2), {"": "s2d"}),)))
@@ -228,7 +222,7 @@ def test_the_bound_allows_for_the_copies_that_a_larger_primary_site_saves():
 
 @pytest.mark.parametrize(("era", "is_condition"), [(Era.W2019, False), (Era.W2025, True)])
 def test_unconfirmed_support_is_a_condition(era, is_condition):
-    text = str(conditions_text(Assessment(build(Blueprint(1, 1, vms=1, era=era))), ()))
+    text = str(conditions_text(Assessment(build(Blueprint(1, 1, vms=1, era=era)))))
 
     assert ("have the vendor confirm SRDF/CE" in text) is is_condition
 

@@ -57,6 +57,10 @@ def priced(*offers, licence=None):
     return prices
 
 
+def about_targets(recommendation):
+    return [question.assumptions for question in recommendation.questions if question.topic == "targets"]
+
+
 def recommended(*designs, prices=None):
     return recommendation_of([assessed(it).carried_over(it, prices) if prices else assessed(it) for it in designs])
 
@@ -132,8 +136,7 @@ def test_without_prices_ten_more_servers_do_not_pay_for_fewer_licences():
     found = recommended(servers(7, 16, 768), servers(2, 64, 1024))
 
     assert plain(found.deciding) == (
-        "Of those compared, 2+2 is the least costly variant that meets every target, "
-        "even if our estimate for any one kind of part is a third off."
+        "Of those compared, 2+2 is the least costly variant that meets every target, by our estimates."
     )
     assert plain(found.runner_up.text).startswith("It has 10 servers more and costs about ")
     assert "by our estimate" in plain(found.runner_up.text)
@@ -248,16 +251,14 @@ def test_the_recommendation_gives_its_neighbours_by_cost_and_what_it_depends_on(
     ]
     assert plain(found.step_down.text).startswith("It has one server fewer and costs about ")
     assert ", but misses the target for restart on site." in plain(found.step_down.text)
-    assert plain(found.depends_on) == (
-        "The design depends on a witness at a third site and P2 having no quorum vote. "
-        "1+1 misses only the target for restart on site, which we assumed."
-    )
+    assert plain(found.depends_on) == "The design depends on a witness at a third site and P2 having no quorum vote."
+    assert about_targets(found) == [("restart-on-site",)]
 
 
 def test_a_target_that_the_client_has_confirmed_is_no_default():
     designs = (with_settings(it, "requirements", confirmed=("restart-on-site",)) for it in three_with_a_witness())
 
-    assert "default" not in plain(recommended(*designs).depends_on)
+    assert about_targets(recommended(*designs)) == []
 
 
 def test_a_target_that_only_an_array_misses_is_put_down_to_the_array():
@@ -355,7 +356,7 @@ def test_a_tier_without_targets_of_its_own_rests_on_the_defaults(own, is_default
     tiered = (with_settings(design, "requirements", tiers=(Tier(name="Gold", site=own),)) for design in designs)
     found = recommended(*(changed_all(design, "vms", tier="Gold") for design in tiered))
 
-    assert ("2+1 misses only" in plain(found.depends_on)) is is_default
+    assert bool(about_targets(found)) is is_default
 
 
 def test_a_race_that_every_variant_has_is_not_given_up():
@@ -389,10 +390,10 @@ def test_the_step_up_passes_over_a_dearer_variant_that_buys_nothing():
     assert (found.runner_up.design, found.step_up.design) == ("padded", larger.id)
 
 
-def test_a_variant_is_not_said_to_miss_only_one_target_if_it_shares_another_miss():
+def test_a_target_that_all_variants_miss_is_not_asked_about():
     found = recommended(*(with_settings(design, "targets", headroom_percent=90) for design in three_with_a_witness()))
 
-    assert "1+1 additionally misses the target for restart on site" in plain(found.depends_on)
+    assert about_targets(found) == [("restart-on-site",)]
 
 
 def test_a_server_fewer_is_no_advantage_if_it_takes_two_arrays():
@@ -406,4 +407,4 @@ def test_a_server_fewer_is_no_advantage_if_it_takes_two_arrays():
 def test_a_latency_near_its_limit_is_a_condition(distance_km, is_condition):
     variant = Assessment(estate("storage-replica", (2, 2), 4, distance_km=distance_km))
 
-    assert ("a latency of at most" in str(conditions_text(variant, ()))) == is_condition
+    assert ("a latency of at most" in str(conditions_text(variant))) == is_condition

@@ -35,7 +35,7 @@ def test_the_compromise_of_the_article_wins_for_its_authors_reasons():
 
     assert str(found.deciding) == (
         "Of those compared, 2+1 is the least costly variant that meets every target, "
-        "even if our estimate for any one kind of part is a third off; "
+        "by our estimates; "
         "all variants have the error “SRDF/CE on MirrorView arrays”."
     )
     assert list(map(str, found.gives_up)) == ["If a site is lost, the VMs run with less memory."]

@@ -127,7 +127,7 @@ def test_a_campus_wins_only_where_one_location_is_stated(km, rules):
     assert {finding.rule for finding in analyse(campus)} & {"SD23", "SD24"} == rules
     assert first.design is (stretch if rules else campus)
     assert Assessment(campus).meets_targets == ("SD23" not in rules)
-    assert ("one location" in str(conditions_text(Assessment(campus), []))) == ("SD24" in rules)
+    assert ("one location" in str(conditions_text(Assessment(campus)))) == ("SD24" in rules)
     if rules:
         assert "one location" in str(step_down(first, [second]).text)
 

@@ -5,20 +5,17 @@ The others see all variants together, and find their results ready.
 """
 
 from collections.abc import Callable, Container, Sequence
-from itertools import combinations
 
 from designer.app.runtime.worker import report_progress
 from designer.assessment.assess import Assessment
 from designer.comparison.compare import Ranking, rank, rank_early, tabulate
 from designer.comparison.overview import overview_of
-from designer.comparison.ranking.common_targets import on_common_targets
 from designer.comparison.ranking.measures import OverviewTopic
-from designer.comparison.ranking.order import are_tied, can_be_ranked
+from designer.comparison.ranking.order import can_be_ranked
 from designer.comparison.recommend import recommendation_of
 from designer.comparison.saving import search_saving
 from designer.comparison.suggestion import suggestion_for, worth_mending
 from designer.comparison.summary.key_rows import (
-    has_availability_target,
     key_caveats,
     key_rows,
     ranked_rows,
@@ -52,21 +49,8 @@ def for_failure_rows(moot: Container[OverviewTopic], variant: Assessment) -> Non
     rows_before_downtime((variant,))
 
 
-def ranked_by_downtime(variants: Sequence[Assessment]) -> frozenset[str]:
-    """Return the ids of the variants whose place can depend on their downtime: through a target, or in a tie."""
-    if has_availability_target(variants):
-        return frozenset(variant.design.id for variant in variants)
-    built = on_common_targets([variant for variant in variants if can_be_ranked(variant)])
-    tied = set()
-    for variant, rival in combinations(built, 2):
-        if are_tied(variant, rival):
-            tied |= {variant.design.id, rival.design.id}
-    return frozenset(tied)
-
-
-def for_ranking(needs_downtime: Container[str], variant: Assessment) -> None:
-    if variant.design.id in needs_downtime:
-        _ = variant.downtime, variant.stated_targets
+def for_availability_target(variant: Assessment) -> None:
+    _ = variant.downtime, variant.stated_targets
 
 
 def suggestion_candidates(variants: Sequence[Assessment]) -> frozenset[str]:

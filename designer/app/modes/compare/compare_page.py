@@ -67,7 +67,11 @@ class ComparePage(QWidget):
 
     proposal_asked = Signal()
 
-    prices_asked = Signal()
+    prices_asked = Signal(str)
+    """The kind of part to start with; empty for none."""
+
+    requirement_asked = Signal(str)
+    """The field of the Requirements page."""
 
     new_asked = Signal()
     """Requests a new variant from the wizard."""
@@ -190,6 +194,7 @@ class ComparePage(QWidget):
         self.card.setObjectName("recommendation")
         self.card.play_requested.connect(self.play_requested)
         self.card.prices_asked.connect(self.prices_asked)
+        self.card.requirement_asked.connect(self.requirement_asked)
         self.overview.table.heads.add_clicked.connect(self.card.add_suggestion)
         self.card.setFixedWidth(_CARD_WIDTH)
         across = row(grows(left), separator(self._context, vertical=True), self.card, spacing=0)
@@ -243,7 +248,7 @@ class ComparePage(QWidget):
         self.memory = MemoryPanel(context)
         self.year = DowntimePanel(controller, context)
         self.cost = CostPanel(context)
-        self.cost.prices_asked.connect(self.prices_asked)
+        self.cost.prices_asked.connect(lambda: self.prices_asked.emit(""))
         self.differences = DifferencePanel(controller, context)
         self.differences.signs_changed.connect(self.pictures.show_signs)
         self.tabs = CompareTabs(

@@ -24,7 +24,7 @@ from designer.comparison.by_architecture import moot_topics
 from designer.comparison.compare import Ranking, in_detail
 from designer.comparison.overview import overview_of
 from designer.comparison.ranking.shortlist import shortlist
-from designer.comparison.summary.key_rows import rows_before_downtime
+from designer.comparison.summary.key_rows import has_availability_target, rows_before_downtime
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
@@ -140,10 +140,9 @@ class Comparer(QObject):
         self.rows_known.emit(rows)
 
     def _prepare_ranking(self, designs: Sequence[Design], workers: int) -> _Steps:
-        """Compute the annual downtime only where a target or a tie needs it, and look for a suggestion."""
-        (needs_downtime,) = yield [partial(compare_job.ranked_by_downtime, self._assessed(designs))], False
-        if needs_downtime:
-            yield from self._prepare(designs, partial(compare_job.for_ranking, needs_downtime), 0.2, workers)
+        """Compute the annual downtime only where a target needs it, and look for a suggestion."""
+        if has_availability_target(self._assessed(designs)):
+            yield from self._prepare(designs, compare_job.for_availability_target, 0.2, workers)
         (candidates,) = yield [partial(compare_job.suggestion_candidates, self._assessed(designs))], False
         if candidates:
             yield from self._prepare(designs, partial(compare_job.for_suggestion, candidates), 0.4, workers)

@@ -1,30 +1,36 @@
-"""The recommendation card: the variant that ranks first, why, the steps down and up, and a better change."""
+"""The recommendation card: the variant that ranks first, why, and what could change that."""
 
 from collections.abc import Callable
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QFrame, QLabel, QPushButton, QSizePolicy, QWidget
+from PySide6.QtWidgets import QFrame, QLabel, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.layouts import LEFT, aligned, column, container, extend, grows, row, scroll_area
+from designer.app.layouts import LEFT, aligned, column, container, grows, row, scroll_area
 from designer.app.modes.compare.decision_dialog import DecisionDialog
+from designer.app.modes.compare.question_card import TEXT_POINTS, QuestionCard
+from designer.app.modes.compare.recommendation_details import RecommendationDetails
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
-from designer.app.widgets.parts import PADDING, RADIUS, UNIT, Scrolled, clear, plain_label, push_button, section_head
+from designer.app.widgets.parts import (
+    PADDING,
+    RADIUS,
+    UNIT,
+    Scrolled,
+    clear,
+    link_button,
+    plain_label,
+    push_button,
+    section_head,
+)
 from designer.assets.translations import translator
 from designer.base.texts import LANGUAGES, Message, msg, msg_in, sentences
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.decision import options_of, takeover_label, translations_of
-from designer.comparison.proposal.considered_texts import (
-    CONSIDERED_TITLE,
-    DRAWBACKS_TITLE,
-    considered_rows,
-    storage_drawbacks,
-)
-from designer.comparison.ranking.steps import CostStep
+from designer.comparison.questions.question import QUESTIONS_TITLE
 from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice, overruling_choice
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.reshape import AddDerivedDesign, AddShape
@@ -32,19 +38,22 @@ from designer.editing.commands.variants import AddRegisterEntry, RecommendDesign
 from designer.editing.undo.command import Command
 from designer.requirements.differences import differences
 
-_POINTS = 9.75
 _SHORT_LABEL = 16
 """Names of up to this many characters are set large."""
-_BUTTON_TEXT_WIDTH, _LINK_NAME_WIDTH = 150, 110
+_BUTTON_TEXT_WIDTH = 150
 
 
 class RecommendationCard(QWidget):
-    """Lets the user adopt the recommendation, record a decision, play a risk or add a suggested variant."""
+    """Lets the user answer a question, adopt the recommendation, record a decision or add a suggested variant."""
 
     play_requested = Signal(str, str)
     """The design id and the event to simulate."""
 
-    prices_asked = Signal()
+    prices_asked = Signal(str)
+    """The kind of part to start with; empty for none."""
+
+    requirement_asked = Signal(str)
+    """The field of the Requirements page."""
 
     def __init__(self, controller: DocumentController, context: AppContext) -> None:
         super().__init__()
@@ -55,6 +64,7 @@ class RecommendationCard(QWidget):
         self._missing_note: Message | None = None
         """Stands below the opening of the recommendation while the rest is missing."""
         self._label = ""
+        self._expanded: dict[str, bool] = {}
         self._head = section_head(context, msg("Recommendation"))
         self.name = plain_label(context, "", face=Face.SEMIBOLD, role=Role.PRIMARY, wrap=True)
         self.name.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
@@ -66,7 +76,7 @@ class RecommendationCard(QWidget):
         self.adopt = push_button(context, msg("Recommendation"), self._adopt, accent=True, tip=tip)
         tip = msg("Adds the decision to the document, with its options and reasons")
         self.record = push_button(context, msg("Record decision…"), self._ask_decision, tip=tip)
-        self.prices = push_button(context, msg("Enter prices…"), self.prices_asked)
+        self.prices = push_button(context, msg("Enter prices…"), partial(self.prices_asked.emit, ""))
         # The texts have no right margin of their own: the room that is kept for their scroll bar serves as one.
         right_margin = (0, 0, PADDING, 0)
         heading = column(self._head, self.name, margins=right_margin, spacing=0)
@@ -150,50 +160,36 @@ class RecommendationCard(QWidget):
         designs = [variant.design for variant in comparison.assessments]
         if differences(designs):
             self._add(msg("The variants' requirements differ."), Role.PENDING)
-            link = self._link(msg("Open Requirements"), "openRequirements")
-            link.clicked.connect(lambda _checked: self._controller.set_mode(Mode.REQUIREMENTS))
+            open_page = partial(self._controller.set_mode, Mode.REQUIREMENTS)
+            link = link_button(self._context, msg("Open Requirements"), open_page)
+            link.setObjectName("openRequirements")
             self._texts.addWidget(link, 0, Qt.AlignmentFlag.AlignLeft)
             link.show()
         self._add(recommendation.deciding)
-        if recommendation.price_request is not None:
-            self._add(recommendation.price_request)
         if recommendation.price_warning is not None:
             self._add(recommendation.price_warning, Role.PENDING)
-        self._show_step(recommendation.step_down)
 
     def _show_rest(self, comparison: Comparison | Ranking, recommendation: Recommendation) -> None:
-        self._show_step(recommendation.runner_up)
-        self._show_step(recommendation.step_up)
-        if recommendation.depends_on is not None:
-            self._add_head(msg("What it depends on"))
-            self._add(recommendation.depends_on)
+        project = self._controller.project
         if recommendation.gives_up:
             self._add_head(msg("What you give up"))
             self._add(sentences(*recommendation.gives_up))
-        choice = architects_choice(self._controller.project, comparison)
-        if choice is not None:
-            self._show_choice(choice)
+        self._show_questions(recommendation)
         self._show_advice(comparison, recommendation)
-        self._show_risks(recommendation, is_overruled=choice is not None)
-        self._show_considered()
+        details = RecommendationDetails(self._context, project, recommendation, self._expanded)
+        details.play_requested.connect(self.play_requested)
+        self._add_widget(details)
+        if choice := architects_choice(project, comparison):
+            self._show_choice(choice)
 
-    def _show_considered(self) -> None:
-        """The card is narrow, so each reason stands below its option."""
-        project = self._controller.project
-        if rows := considered_rows(project, self._context.wording):
-            self._add_head(CONSIDERED_TITLE)
-        for name, reason in rows:
-            self._add_widget(plain_label(self._context, name, points=_POINTS, face=Face.SEMIBOLD, wrap=True))
-            self._add(reason, Role.DIM)
-        if drawbacks := storage_drawbacks(project):
-            self._add_head(DRAWBACKS_TITLE)
-        for drawback in drawbacks:
-            self._add(drawback)
-
-    def _show_step(self, step: CostStep | None) -> None:
-        if step is not None:
-            self._add_head(step.title)
-            self._add(step.text)
+    def _show_questions(self, recommendation: Recommendation) -> None:
+        if recommendation.questions:
+            self._add_head(QUESTIONS_TITLE)
+        for question in recommendation.questions:
+            card = QuestionCard(self._controller, self._context, question, recommendation.design)
+            card.requirement_asked.connect(self.requirement_asked)
+            card.price_asked.connect(self.prices_asked)
+            self._add_widget(card)
 
     def _show_choice(self, choice: ArchitectsChoice) -> None:
         self._add_head(msg("The architect's choice"))
@@ -224,32 +220,6 @@ class RecommendationCard(QWidget):
         self._texts.addSpacing(UNIT)
         self._add_widget(box)
 
-    def _show_risks(self, recommendation: Recommendation, *, is_overruled: bool) -> None:
-        """List the risks behind a link that unfolds them."""
-        if not recommendation.risks:
-            return
-        text = msg("Risks that remain ({count})", count=len(recommendation.risks))
-        if is_overruled:
-            text = msg(
-                "Risks that remain in {label} ({count})",
-                label=self._elided(self._label),
-                count=len(recommendation.risks),
-            )
-        link, risks = self._link(text, "risks"), QWidget()
-        link.setCheckable(True)
-        link.toggled.connect(risks.setVisible)
-        layout = column()
-        risks.setLayout(layout)
-        for risk in recommendation.risks:
-            layout.addWidget(self._paragraph(risk.sentence))
-            if risk.effect is not None:
-                play = self._link(msg("Play this failure"), "playRisk")
-                play.setAccessibleDescription(self._context.text(risk.cause))
-                play.clicked.connect(partial(self.play_requested.emit, recommendation.design, risk.effect.event))
-                layout.addWidget(play, 0, Qt.AlignmentFlag.AlignLeft)
-        extend(self._texts, aligned(link, LEFT), risks)
-        risks.hide()
-
     def _add_head(self, text: Message) -> None:
         self._texts.addSpacing(UNIT)
         head = section_head(self._context, text)
@@ -264,18 +234,7 @@ class RecommendationCard(QWidget):
         widget.show()
 
     def _paragraph(self, text: Message | str, role: Role = Role.TEXT) -> QLabel:
-        return plain_label(self._context, text, points=_POINTS, role=role, wrap=True)
-
-    def _link(self, text: Message, name: str) -> QPushButton:
-        link = push_button(self._context, text)
-        link.setObjectName(name)
-        link.setProperty("kind", "link")
-        link.setCursor(Qt.CursorShape.PointingHandCursor)
-        return link
-
-    def _elided(self, label: str) -> str:
-        """Shorten a variant's name for a link."""
-        return self.fontMetrics().elidedText(label, Qt.TextElideMode.ElideMiddle, _LINK_NAME_WIDTH).replace("&", "&&")
+        return plain_label(self._context, text, points=TEXT_POINTS, role=role, wrap=True)
 
     def _label_of(self, design_id: str) -> str:
         variants = () if self._comparison is None else self._comparison.assessments

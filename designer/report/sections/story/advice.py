@@ -13,6 +13,7 @@ from designer.assessment.conclusion import missed_targets_text, shortage_sentenc
 from designer.assessment.drawbacks import memory_drawback
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg, msg_n, sentences
+from designer.comparison.questions.question import OpenQuestion
 from designer.comparison.ranking.steps import CostStep
 from designer.comparison.suggestion import Suggestion, suggestion_for
 from designer.comparison.summary.key_rows import differences_note
@@ -94,7 +95,8 @@ class ClientAdvice:
         else:
             yield ranking.deciding
             yield from self._shortfalls()
-            yield from filter(None, (ranking.price_request, ranking.depends_on))
+            if ranking.depends_on is not None:
+                yield ranking.depends_on
 
     def _shortfalls(self) -> Iterator[Message]:
         """What the failures do is told apart, so this only names the missed targets and what is too small or slow."""
@@ -121,6 +123,13 @@ class ClientAdvice:
         if dearer is not None and dearer.design in unsound:
             dearer = None
         return tuple(filter(None, (self.ranking.step_down, dearer)))
+
+    @property
+    def to_confirm(self) -> tuple[OpenQuestion, ...]:
+        """The open questions. Like the steps, they are about the variant that ranks first."""
+        if self.ranking is None or self.is_overruled:
+            return ()
+        return self.ranking.questions
 
     @property
     def ranking_caveats(self) -> tuple[Message, ...]:

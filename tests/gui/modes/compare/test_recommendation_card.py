@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QPushButton
+from PySide6.QtWidgets import QPushButton, QToolButton
 
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.recommendation_card import RecommendationCard
@@ -38,9 +38,19 @@ def test_it_gives_the_deciding_sentence_and_folds_the_risks(card_of, context, co
 
     assert card.name.text() == LARGER.label
     assert card.adopt.text() == f"Recommend {LARGER.label}"
-    assert card.texts()[:3] == (context.text(found.deciding), "ONE STEP DOWN: 1+1", context.text(found.step_down.text))
+    assert card.texts()[:2] == (context.text(found.deciding), "WHAT COULD CHANGE IT")
+    assert context.text(found.step_down.text) not in card.texts()
     assert "WHAT YOU GIVE UP" not in card.texts()  # 1+1 does better in nothing
-    assert card.findChild(QPushButton, "risks").text() == f"Risks that remain ({len(found.risks)})"
+    assert card.findChild(QToolButton, "risks").text() == f"Risks that remain ({len(found.risks)})"
+
+
+def test_a_fold_stays_open_when_the_variants_are_ranked_again(card_of, context, comparison):
+    card = card_of()
+
+    card.findChild(QToolButton, "steps").click()
+    card.show_comparison(comparison)
+
+    assert card.texts()[-2:] == ("One step down: 1+1", context.text(comparison.recommendation.step_down.text))
 
 
 def test_a_different_choice_of_the_architect_stands_beside_the_ranking_with_its_reason(card_of):
@@ -56,7 +66,7 @@ def test_every_risk_can_be_reached_and_played_by_keyboard(qtbot, card_of, compar
     card, played = card_of(), []
     card.play_requested.connect(lambda *run: played.append(run))
 
-    qtbot.keyClick(card.findChild(QPushButton, "risks"), Qt.Key.Key_Space)
+    qtbot.keyClick(card.findChild(QToolButton, "risks"), Qt.Key.Key_Space)
     links = card.findChildren(QPushButton, "playRisk")
     for link in links:
         qtbot.keyClick(link, Qt.Key.Key_Space)
@@ -69,7 +79,7 @@ def test_every_risk_can_be_reached_and_played_by_keyboard(qtbot, card_of, compar
 def test_a_risk_opens_in_simulate(open_window, workspace):
     window = open_window(Project(designs=(SMALL, LARGER)))
     workspace.set_mode(Mode.COMPARE)
-    window.pages.compare.card.findChild(QPushButton, "risks").click()
+    window.pages.compare.card.findChild(QToolButton, "risks").click()
 
     played = []
     for link in window.pages.compare.card.findChildren(QPushButton, "playRisk"):

@@ -34,11 +34,12 @@ from designer.model.project import Project
 from designer.model.project_data.currency import RATES_CURRENCY, is_rates_currency
 
 
-def enter_prices(controller: DocumentController, context: AppContext, window: QWidget) -> None:
-    """Open the window's single, modeless Prices dialog."""
+def enter_prices(controller: DocumentController, context: AppContext, window: QWidget, part_kind: str = "") -> None:
+    """Open the window's single, modeless Prices dialog, at the price of this kind of part."""
     dialog = window.findChild(PriceDialog) or PriceDialog(controller, context, window)
     dialog.bring_up()
     dialog.refresh()
+    dialog.table.go_to(part_kind)
     dialog.table.setFocus()
 
 

@@ -95,6 +95,13 @@ class PriceTable(QTableWidget):
             in_doubt = (at for at, row in enumerate(self._rows) if row.to_check)
             self.setCurrentCell(next(in_doubt, 0), FIRST_PRICE)
 
+    def go_to(self, part_kind: str) -> None:
+        """Select the part's purchase or, if it is only rented, its yearly cost."""
+        for at, row in enumerate(self._rows):
+            if row.kind == part_kind:
+                is_rented = row.estimate is not None and not row.estimate.once
+                self.setCurrentCell(at, FIRST_PRICE + 1 if is_rented else FIRST_PRICE)
+
     def kinds_to_check(self, *, only_current: bool = False) -> tuple[str, ...]:
         rows = (row for at, row in enumerate(self._rows) if at == self.currentRow() or not only_current)
         return tuple(row.kind for row in rows if row.to_check)

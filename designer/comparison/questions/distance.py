@@ -1,0 +1,55 @@
+"""Ask for the distance between the sites, on which a synchronous mirror depends."""
+
+from collections.abc import Sequence
+
+from designer.assessment.assess import Assessment
+from designer.base.texts import Message, msg, sentences
+from designer.comparison.questions.question import OpenQuestion, QuestionTopic
+from designer.comparison.ranking.order import is_ruled_out
+from designer.costs.estimates import EstimateKind
+from designer.model.array import ReplicationMode
+from designer.model.design import Design
+from designer.planning.sizing.distance import assumes_one_location, known_distance_km, stated_distance_km
+from designer.requirements.table import DISTANCE
+from designer.storage.selection import protected_volumes
+
+
+def distance_question(order: Sequence[Assessment]) -> OpenQuestion | None:
+    first, *rivals = order
+    design = first.design
+    if not _mirrors_synchronously(design) or stated_distance_km(design) is not None:
+        return None
+    links = [cost for cost in first.total.parts if cost.kind in {EstimateKind.CIRCUITS, EstimateKind.FIBRE}]
+    has_default = known_distance_km(design) is not None and not assumes_one_location(design)
+    text = sentences(_assumption_text(design), _alternative_text(rivals))
+    return OpenQuestion(
+        QuestionTopic.DISTANCE,
+        title=msg("How far apart are the sites?"),
+        text=text,
+        client_text=_assumption_text(design),
+        amount=sum(cost.amount for cost in links),
+        assumptions=(DISTANCE.id,) if has_default else (),
+        field=DISTANCE.id,
+    )
+
+
+def _mirrors_synchronously(design: Design) -> bool:
+    return design.is_stretched and any(lun.mode is ReplicationMode.SYNC for lun in protected_volumes(design))
+
+
+def _assumption_text(design: Design) -> Message:
+    if assumes_one_location(design):
+        return msg("We assumed one location.")
+    if distance_km := known_distance_km(design):
+        return msg("We assumed {km}\u00a0km; a greater distance slows every write.", km=distance_km)
+    return msg("We assumed that they are close; distance slows every write.")
+
+
+def _alternative_text(rivals: Sequence[Assessment]) -> Message | None:
+    for rival in rivals:
+        can_work = not rival.idle_count and not is_ruled_out(rival)
+        if can_work and not _mirrors_synchronously(rival.design):
+            return msg(
+                "If they are too far apart for a synchronous mirror, {label} ranks first.", label=rival.design.label
+            )
+    return None

@@ -1,0 +1,57 @@
+"""An open question, with what the window needs to answer it."""
+
+from enum import StrEnum
+
+from designer.base.record import record
+from designer.base.texts import Message, msg, sentences
+
+QUESTIONS_TITLE = msg("What could change it")
+TO_CONFIRM_TITLE = msg("To confirm before ordering")
+
+
+class QuestionTopic(StrEnum):
+    """The values are the ids in ``compare --json``."""
+
+    TARGETS = "targets"
+    STORAGE = "storage"
+    ROUTES = "routes"
+    PRICES = "prices"
+    DISTANCE = "distance"
+
+
+@record
+class SlowerRoutes:
+    """The rate that storage and backup alone need on these routes of a variant."""
+
+    design: str
+    route_ids: tuple[str, ...]
+    rate_mbit: int
+
+
+@record
+class OpenQuestion:
+    """``title`` asks, and ``text`` says what another answer would change. ``amount`` is the money that is at stake.
+
+    ``client_text`` is shorter, and names no estimated amount.
+    """
+
+    topic: QuestionTopic
+    title: Message
+    text: Message
+    client_text: Message
+    amount: float
+    assumptions: tuple[str, ...] = ()
+    """The ids that answer the question once they are confirmed."""
+    field: str | None = None
+    """The id of the fact that takes another answer."""
+    part_kind: str | None = None
+    """The part whose price answers the question."""
+    slower_routes: SlowerRoutes | None = None
+
+    @property
+    def paragraph(self) -> Message:
+        return sentences(self.title, self.text)
+
+    @property
+    def client_paragraph(self) -> Message:
+        return sentences(self.title, self.client_text)

@@ -1,0 +1,95 @@
+"""Ask whether the routes need their rate, where a rate for storage and backup alone would change the winner.
+
+A route is also sized for the VMs' own traffic, for emptying a site in time, and for migrating the busiest VM. Those
+can take it from 1 to 10 Gbit/s, and make a stretched cluster dearer than Hyper-V Replica. The variants are ranked once
+more with the rent of the slower routes. Their failures stay as they are: the storage traffic still fits.
+"""
+
+from collections.abc import Sequence
+
+from designer.assessment.assess import Assessment
+from designer.base.texts import Message, msg, sentences
+from designer.base.units import rate_text
+from designer.comparison.questions.question import OpenQuestion, QuestionTopic, SlowerRoutes
+from designer.comparison.ranking.order import best_on_common_targets, difference_of
+from designer.model.design import Design
+from designer.model.reference import limits
+from designer.model.requirements import FactOrigin
+from designer.model.set_values import is_fixed
+from designer.model.value_kind import ValueKind
+from designer.planning.network.circuit_speeds import usual_mbit
+from designer.planning.sizing.distance import is_own_fibre
+from designer.planning.sizing.links import with_set_rate
+from designer.planning.sizing.route_need import route_needs
+from designer.replica.links import site_links
+from designer.requirements.table import BUSY_VM_MIGRATION, EVACUATION, VM_TRAFFIC
+
+
+def routes_question(order: Sequence[Assessment]) -> OpenQuestion | None:
+    slower_by_id = {variant.design.id: variant.derived(_slower_routes) for variant in order}
+    repriced = [_with_rent_of(variant, slower_by_id[variant.design.id]) for variant in order]
+    winner = best_on_common_targets(repriced)
+    slower = slower_by_id[winner.design.id]
+    if winner is repriced[0] or slower is None:
+        return None
+
+    design = winner.design
+    as_sized = next(variant for variant in order if variant.design.id == design.id)
+    rate_mbit = min(route.rate_mbit for route in site_links(design))
+    outcome = msg(
+        "Storage and backup need only {rate}, at which {label} would rank first.",
+        rate=rate_text(slower.rate_mbit),
+        label=design.label,
+    )
+    text = sentences(_cause_text(design), outcome)
+    return OpenQuestion(
+        QuestionTopic.ROUTES,
+        title=msg("Do the routes of a stretched cluster need {rate}?", rate=rate_text(rate_mbit)),
+        text=text,
+        client_text=text,
+        amount=difference_of(as_sized, winner).amount,
+        assumptions=_open_assumptions(design),
+        slower_routes=slower,
+    )
+
+
+def _slower_routes(variant: Assessment) -> SlowerRoutes | None:
+    """Return None unless open assumptions make the variant's rented, automatic routes faster than storage needs."""
+    design = variant.design
+    routes = site_links(design)
+    if not routes or not design.is_stretched or is_own_fibre(design) or not _open_assumptions(design):
+        return None
+    if any(is_fixed(route, ValueKind.BANDWIDTH) for route in routes):
+        return None
+    needed_mbit: float = limits.MIGRATION_MBIT.value
+    for need in route_needs(design).values():
+        needed_mbit = max(needed_mbit, need.storage_mbit + need.backup_mbit, need.array_lost_mbit, need.vendor_mbit)
+    rate_mbit = usual_mbit(needed_mbit)
+    if any(route.rate_mbit <= rate_mbit for route in routes):
+        return None
+    return SlowerRoutes(design.id, tuple(route.id for route in routes), rate_mbit)
+
+
+def _open_assumptions(design: Design) -> tuple[str, ...]:
+    """Return the ids of the unconfirmed reasons for the rate. A blackout target is the client's own reason."""
+    if _busy_vm(design):
+        has_target = design.cluster.targets.blackout_ms is not None
+        is_confirmed = BUSY_VM_MIGRATION in design.cluster.requirements.confirmed
+        return () if has_target or is_confirmed else (BUSY_VM_MIGRATION,)
+    return tuple(fact.id for fact in (EVACUATION, VM_TRAFFIC) if fact.origin(design) is FactOrigin.DEFAULT)
+
+
+def _busy_vm(design: Design) -> str | None:
+    return next((need.busy_vm for need in route_needs(design).values() if need.busy_vm), None)
+
+
+def _with_rent_of(variant: Assessment, slower: SlowerRoutes | None) -> Assessment:
+    if slower is None:
+        return variant
+    return variant.with_costs_of(with_set_rate(variant.design, slower.route_ids, slower.rate_mbit))
+
+
+def _cause_text(design: Design) -> Message:
+    if name := _busy_vm(design):
+        return msg("That rate lets {vm} migrate between the sites.", vm=name)
+    return msg("That rate rests on our assumptions for the VMs' traffic and for emptying a site.")

@@ -1,0 +1,106 @@
+"""Ask for the price that decides between arrays and Storage Spaces Direct.
+
+Say a variant with a pool costs 400,000, and one with two arrays 430,000 at our estimate of 42,000 an array. With five
+years of support, each 1,000 off an array saves 3,000. So the totals are equal at 32,000 an array, and the architect
+usually knows whether that can be had.
+"""
+
+from collections.abc import Sequence
+from math import floor, log10
+
+from designer.assessment.assess import Assessment
+from designer.base.texts import Message, msg, sentences
+from designer.comparison.questions.question import OpenQuestion, QuestionTopic
+from designer.comparison.ranking.order import standing
+from designer.costs.bill import money_text
+from designer.costs.break_even import BreakEven, break_even
+from designer.costs.difference import ESTIMATE_ERROR
+from designer.costs.estimates import EstimateKind
+from designer.costs.pricing import PartCost, Pricing
+from designer.costs.specifications import ServerSpec, specification_of
+
+
+def storage_question(order: Sequence[Assessment]) -> OpenQuestion | None:
+    """Set the first variant against the best that is as sound and has the other kind of storage."""
+    first, *rivals = order
+    equals = [rival for rival in rivals if standing(rival) == standing(first)]
+    rival = next((rival for rival in equals if _have_other_storage(first, rival)), None)
+    if rival is None or first.total.lacks_exchange_rate or first.total.currency != rival.total.currency:
+        return None
+
+    # The arrays come first, because their prices vary most.
+    with_arrays, with_pool = (first, rival) if first.design.arrays else (rival, first)
+    unknown = _without_known_price(with_arrays, _arrays(with_arrays))
+    unknown = unknown or _without_known_price(with_pool, _pool_servers(with_pool))
+    if not unknown:
+        return None
+    largest = max(unknown, key=lambda cost: cost.amount)
+    point = break_even(largest, (rival.design, rival.total), (first.design, first.total), first.prices)
+    if point is None:
+        return None
+    return _question(rival, largest, point, sum(cost.estimated_amount for cost in unknown))
+
+
+def _have_other_storage(first: Assessment, rival: Assessment) -> bool:
+    """Whether one has only pools, and the other arrays."""
+    if bool(first.design.arrays) == bool(rival.design.arrays):
+        return False
+    without_arrays = rival if first.design.arrays else first
+    return bool(without_arrays.design.pool_by_node)
+
+
+def _arrays(variant: Assessment) -> list[PartCost]:
+    return [cost for cost in variant.total.parts if cost.kind is EstimateKind.ARRAYS]
+
+
+def _pool_servers(variant: Assessment) -> list[PartCost]:
+    servers = []
+    for cost in variant.total.parts:
+        spec = specification_of(cost.part.kind)
+        if isinstance(spec, ServerSpec) and spec.drives is not None:
+            servers.append(cost)
+    return servers
+
+
+def _without_known_price(variant: Assessment, costs: Sequence[PartCost]) -> list[PartCost]:
+    """A price for another size is a known one, but that of a sibling, such as a server without drives, is not."""
+    known_prices = Pricing(variant.design, variant.prices).known_prices
+    unknown = []
+    for cost in costs:
+        estimate = cost.estimate
+        if estimate is not None and estimate.once and not known_prices.has_own_purchase(cost.part.kind, estimate.kind):
+            unknown.append(cost)
+    return unknown
+
+
+def _question(rival: Assessment, cost: PartCost, point: BreakEven, estimated_amount: float) -> OpenQuestion:
+    assert cost.estimate is not None
+    label = rival.design.label
+    currency = rival.total.currency
+    price = money_text(_rounded(point.price), currency)
+    if cost.kind is EstimateKind.ARRAYS:
+        title = msg("What do the arrays cost?")
+        unit_price = msg("{price} an array", price=price)
+    else:
+        title = msg("What do the servers with drives cost?")
+        unit_price = msg("{price} a server", price=price)
+    estimate = msg("We estimate {price}.", price=money_text(_rounded(cost.estimate.once), currency))
+    return OpenQuestion(
+        QuestionTopic.STORAGE,
+        title,
+        text=sentences(_threshold_text(label, unit_price, point), estimate),
+        client_text=msg("A quotation will show whether {label} costs less.", label=label),
+        amount=estimated_amount * ESTIMATE_ERROR,
+        part_kind=cost.part.kind,
+    )
+
+
+def _threshold_text(label: str, unit_price: Message, point: BreakEven) -> Message:
+    if point.is_cheaper_below:
+        return msg("{label} is cheaper below about {price}.", label=label, price=unit_price)
+    return msg("{label} is cheaper above about {price}.", label=label, price=unit_price)
+
+
+def _rounded(price: float) -> float:
+    """Keep two significant digits."""
+    return round(price, 1 - floor(log10(price)))

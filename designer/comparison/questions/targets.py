@@ -1,0 +1,144 @@
+"""Ask about the targets that nobody has confirmed, where they alone rule out a cheaper variant.
+
+A new project demands automatic recovery from a lost site. That rules out Hyper-V Replica, which may cost a third less.
+So the variants are ranked once more without that target, and if Replica then wins, the client should be asked.
+"""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from designer.assessment.assess import Assessment
+from designer.assessment.target_texts import the_targets_text
+from designer.assessment.targets import TargetCheck
+from designer.base.record import record
+from designer.base.texts import Message, msg, sentences
+from designer.comparison.questions.question import OpenQuestion, QuestionTopic
+from designer.comparison.ranking.order import best_on_common_targets, difference_of, missed_only_by
+from designer.comparison.ranking.steps import missed_recovery_text
+from designer.model.design import Design
+from designer.model.policy import FailureCase
+from designer.model.requirements import FactOrigin
+from designer.requirements import table
+from designer.requirements.fact import ClientFact
+from designer.storage.racks import SiteText, worded_for
+
+_FACT_BY_TARGET: dict[tuple[str, FailureCase | None], ClientFact] = {
+    ("restart-on-site", FailureCase.COMPONENT): table.RESTART_ON_SITE,
+    ("automatic-recovery", FailureCase.COMPONENT): table.AUTOMATIC_RECOVERY,
+    ("automatic-recovery", FailureCase.SITE): table.AUTOMATIC_SITE_RECOVERY,
+    ("recovery", FailureCase.SITE): table.COVERS_SITE_LOSS,
+    ("headroom", None): table.HEADROOM,
+    ("vcpu-ratio", None): table.VCPU_RATIO,
+}
+"""The targets that a project has without anybody stating them."""
+_SITE_TARGETS = (table.AUTOMATIC_SITE_RECOVERY, table.SITE_RTO, table.SITE_RPO)
+_TITLES: dict[str, Message | SiteText] = {
+    table.RESTART_ON_SITE.id: SiteText(
+        msg("Must a failed server's VMs restart at their own site?"),
+        msg("Must a failed server's VMs restart in their own rack?"),
+    ),
+    table.AUTOMATIC_RECOVERY.id: msg("Must recovery from a failed component be automatic?"),
+    table.AUTOMATIC_SITE_RECOVERY.id: SiteText(
+        msg("Must recovery from a lost site be automatic?"), msg("Must recovery from a lost rack be automatic?")
+    ),
+    table.COVERS_SITE_LOSS.id: SiteText(
+        msg("Must the VMs survive the loss of a site?"), msg("Must the VMs survive the loss of a rack?")
+    ),
+    table.HEADROOM.id: msg("Is the memory headroom required?"),
+    table.VCPU_RATIO.id: msg("Is the limit of vCPUs per core required?"),
+}
+
+
+@record
+class _Concession:
+    """Without the targets of these facts, the ``winner`` would rank first, and cost ``saving`` less."""
+
+    fact_ids: tuple[str, ...]
+    winner: Assessment
+    saving: float
+
+
+def targets_question(order: Sequence[Assessment]) -> OpenQuestion | None:
+    """Ask for the smallest concession, and of equal ones for that which saves most."""
+    first, *rivals = order
+    concessions = list(filter(None, (_concession_for(rival, order) for rival in rivals)))
+    if not concessions:
+        return None
+    smallest = min(concessions, key=lambda concession: (len(concession.fact_ids), -concession.saving))
+
+    winner = smallest.winner
+    label = winner.design.label
+    difference = difference_of(winner, first).text
+    subjects = _subjects(smallest.fact_ids)
+    if len(subjects) == 1:
+        title = worded_for(_TITLES[subjects[0]], first.design)
+        text = msg(
+            "We assumed so. If not, we would recommend {label}, which costs {difference}.",
+            label=label,
+            difference=difference,
+        )
+    else:
+        title = msg("Are the assumed targets required?")
+        text = msg(
+            "If we drop {targets}, we would recommend {label}, which costs {difference}.",
+            targets=the_targets_text(winner.design, missed_only_by(winner, first)),
+            label=label,
+            difference=difference,
+        )
+    return OpenQuestion(
+        QuestionTopic.TARGETS,
+        title,
+        text=sentences(text, missed_recovery_text(winner, first)),
+        client_text=text,
+        amount=smallest.saving,
+        assumptions=tuple(subjects),
+        field=subjects[0],
+    )
+
+
+def _concession_for(rival: Assessment, order: Sequence[Assessment]) -> _Concession | None:
+    """Return None if the rival misses a stated target, or if no cheaper variant would win without the assumed ones."""
+    first = order[0]
+    fact_ids = []
+    for check in missed_only_by(rival, first):
+        fact_id = _assumed_fact_id(first.design, check)
+        if fact_id is None:
+            return None
+        if fact_id not in fact_ids:
+            fact_ids.append(fact_id)
+    if not fact_ids or difference_of(rival, first).amount >= 0:
+        return None
+
+    relaxed = [_without_targets(variant, fact_ids, first.design) for variant in order]
+    winner_id = best_on_common_targets(relaxed).design.id
+    winner = next(variant for variant in order if variant.design.id == winner_id)
+    saving = -difference_of(winner, first).amount
+    return _Concession(tuple(fact_ids), winner, saving) if saving > 0 else None
+
+
+def _without_targets(variant: Assessment, fact_ids: Sequence[str], design: Design) -> Assessment:
+    kept = tuple(check for check in variant.stated_targets if _assumed_fact_id(design, check) not in fact_ids)
+    return variant.with_compliance(replace(variant.compliance, stated_targets=kept))
+
+
+def _assumed_fact_id(design: Design, check: TargetCheck) -> str | None:
+    """Return the id of the fact behind a target, unless somebody has stated or confirmed it."""
+    # A tier without targets of its own has those of the design.
+    tier = design.cluster.requirements.tier_by_name.get(check.tier or "")
+    if tier is not None and (tier.site if check.case is FailureCase.SITE else tier.component) is not None:
+        return None
+    fact = _FACT_BY_TARGET.get((check.id, check.case))
+    if fact is None or fact.origin(design) is FactOrigin.STATED:
+        return None
+    # Whoever says how the VMs are to recover from a lost site has said that they must.
+    has_site_target = any(target.origin(design) is FactOrigin.STATED for target in _SITE_TARGETS)
+    if fact is table.COVERS_SITE_LOSS and has_site_target:
+        return None
+    return fact.id
+
+
+def _subjects(fact_ids: Sequence[str]) -> list[str]:
+    """Whether recovery from a lost site is automatic is part of whether there must be any."""
+    if table.COVERS_SITE_LOSS.id in fact_ids:
+        return [fact_id for fact_id in fact_ids if fact_id != table.AUTOMATIC_SITE_RECOVERY.id]
+    return list(fact_ids)

@@ -1,0 +1,70 @@
+"""Each open question is answered from its card, and then goes away."""
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QApplication
+
+from designer.app.document.document_controller import Mode
+from designer.app.modes.compare.prices.price_dialog import PriceDialog
+from designer.app.modes.compare.question_card import QuestionCard
+from tests.support.open_questions import pool_or_arrays, stretch_or_replicate, with_dear_routes
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def compared(open_window, workspace):
+    def opened(project):
+        window = open_window(project)
+        workspace.set_mode(Mode.COMPARE)
+        return window
+
+    return opened
+
+
+def links(window, topic):
+    cards = window.pages.compare.card.findChildren(QuestionCard)
+    return {link.text(): link for card in cards if card.question.topic == topic for link in card.links}
+
+
+def test_a_target_is_confirmed_by_keyboard_and_undo_asks_again(qtbot, compared, workspace):
+    window = compared(stretch_or_replicate())
+
+    qtbot.keyClick(links(window, "targets")["Confirm"], Qt.Key.Key_Space)
+    qtbot.waitUntil(lambda: window.pages.compare.card.isEnabled() and not links(window, "targets"))
+
+    workspace.controller.undo()
+    qtbot.waitUntil(lambda: bool(links(window, "targets")))
+
+
+def test_change_leads_to_the_targets_field(compared, workspace):
+    window = compared(stretch_or_replicate())
+
+    links(window, "targets")["Change…"].click()
+
+    assert workspace.controller.mode is Mode.REQUIREMENTS
+    assert window.focusWidget() is window.pages.requirements.editors["automatic-site-recovery"].input
+
+
+@pytest.mark.qt_log_ignore("This plugin does not support raise", extend=True)
+def test_the_price_of_the_arrays_is_typed_at_once(qtbot, compared, workspace):
+    window = compared(pool_or_arrays())
+
+    links(window, "storage")["Enter a price…"].click()
+    table = window.findChild(PriceDialog).table
+    table.enter(table.currentRow(), table.currentColumn(), [["20000"]])
+    QApplication.processEvents()
+
+    (item,) = workspace.controller.project.prices.items
+    assert (item.kind.partition("/")[0], item.price.once) == ("array", 20_000)
+    qtbot.waitUntil(lambda: "What do the arrays cost?" not in window.pages.compare.card.texts())
+
+
+def test_the_lower_rate_is_set_in_one_step_and_changes_the_winner(qtbot, compared, workspace):
+    window = compared(with_dear_routes(is_busy=True))
+
+    links(window, "routes")["Use 1\u00a0Gbit/s"].click()
+
+    qtbot.waitUntil(lambda: window.pages.compare.card.name.text() == "storage-replica")
+    assert [route.rate_mbit for route in workspace.controller.project.designs[0].routes] == [1000, 1000]
+    assert not links(window, "routes")

@@ -1,0 +1,154 @@
+"""The recommendation asks what could change it, says what would then win, and stops asking once it is answered."""
+
+import json
+
+import pytest
+
+from designer.assessment.assess import assess
+from designer.comparison.compare import rank
+from designer.editing.commands.properties import SetProperty
+from designer.model.project import Project
+from designer.persistence.files import save
+from designer.requirements.commands import ConfirmAssumptions, SetFact
+from tests.support.client_facts import edited, plain
+from tests.support.commands import in_process
+from tests.support.designs import changed_all
+from tests.support.open_questions import pool_or_arrays, project_of, stretch_or_replicate, variant_on, with_dear_routes
+from tests.support.prices import enter
+
+
+def advice(project):
+    return rank(project, [assess(design, project) for design in project.designs]).recommendation
+
+
+def asked(project):
+    return {question.topic.value: question for question in advice(project).questions}
+
+
+def totals(project):
+    return [assess(design, project).total.amount for design in project.designs]
+
+
+def test_the_smallest_concession_is_asked_for_and_names_the_variant_that_then_wins():
+    project = stretch_or_replicate()
+    question = asked(project)["targets"]
+    stretched, replica, _ = totals(project)
+
+    assert plain(question.client_paragraph) == (
+        "Must recovery from a lost site be automatic? We assumed so. If not, we would recommend hyper-v-replica, "
+        f"which costs about {round(100 - 100 * replica / stretched)} % less by our estimate."
+    )
+    assert "an administrator restarts 12 VMs" in plain(question.text)
+    eased = edited(project, SetFact("storage-replica", question.field, value=False))
+    assert advice(eased).design == "hyper-v-replica"
+    assert "targets" not in asked(eased)  # who accepts manual recovery wants one, so a single site is no option
+
+
+def test_confirming_a_target_ends_its_question_in_all_variants():
+    project = stretch_or_replicate()
+
+    confirmed = edited(project, ConfirmAssumptions("storage-replica", asked(project)["targets"].assumptions))
+
+    assert "targets" not in asked(confirmed)
+    assert all("automatic-site-recovery" in design.cluster.requirements.confirmed for design in confirmed.designs)
+
+
+def test_nothing_is_asked_where_a_stated_target_rules_the_variant_out_too():
+    project = edited(stretch_or_replicate(), SetFact("storage-replica", "site-rpo", 0))
+
+    assert "targets" not in asked(project)
+
+
+def test_confirming_that_a_site_loss_counts_does_not_confirm_automatic_recovery():
+    question = asked(project_of(variant_on("storage-replica"), variant_on("none", (2, 0))))["targets"]
+
+    assert (plain(question.title), question.assumptions) == ("Must the VMs survive the loss of a site?", ("site-loss",))
+
+
+def test_the_price_of_an_array_at_which_the_totals_are_equal_is_given():
+    project = pool_or_arrays()
+    with_pool, without_arrays = totals(enter(project, "array", 0))
+    # Two arrays, each with five years of support at a tenth of its price.
+    price = (with_pool - without_arrays) / 2 / 1.5
+
+    question = asked(project)["storage"]
+
+    assert plain(question.text).startswith(
+        f"storage-replica is cheaper below about {round(price, -3):,.0f} EUR an array"
+    )
+    assert "EUR" not in plain(question.client_paragraph)
+
+
+def test_the_pool_is_asked_for_after_the_arrays_and_then_nothing():
+    project = pool_or_arrays()
+    project = enter(project, asked(project)["storage"].part_kind, 20_000)
+    question = asked(project)["storage"]
+
+    assert plain(question.title) == "What do the servers with drives cost?"
+    assert "storage" not in asked(enter(project, question.part_kind, 25_000))
+
+
+def test_no_price_is_asked_for_that_could_not_change_the_order():
+    """With free drives, the pool is cheaper than arrays at any plausible price."""
+    assert "storage" not in asked(pool_or_arrays(drive_tib=0))
+
+
+def test_a_tie_asks_for_the_estimate_that_makes_it_until_its_parts_have_prices():
+    small = changed_all(variant_on("storage-replica", (3, 3)), "nodes", memory_mib=128 * 1024, cores_per_socket=8)
+    large = changed_all(variant_on("storage-replica"), "nodes", memory_mib=480 * 1024, cores_per_socket=12)
+    project = project_of(small.evolve(id="small", label="small"), large)
+
+    for price in (17_000, 26_000):
+        question = asked(project)["prices"]
+        assert plain(question.title) == "Is there a quotation for the servers?"
+        project = enter(project, question.part_kind, price)
+
+    assert "prices" not in asked(project)
+
+
+@pytest.mark.parametrize(("distance_km", "can_be_confirmed"), [(0, False), (20, True)])
+def test_the_distance_is_asked_for_until_it_is_stated(distance_km, can_be_confirmed):
+    designs = (variant_on(name, distance_km=distance_km) for name in ("storage-replica", "hyper-v-replica"))
+    project = project_of(*designs)
+    question = asked(project)["distance"]
+
+    assert plain(question.text).endswith("too far apart for a synchronous mirror, hyper-v-replica ranks first.")
+    assert bool(question.assumptions) is can_be_confirmed
+    assert "distance" not in asked(edited(project, SetFact("storage-replica", "distance", 20)))
+    assert advice(edited(project, SetFact("storage-replica", "distance", 900))).design == "hyper-v-replica"
+
+
+def test_an_asynchronous_copy_needs_no_distance():
+    assert asked(Project(designs=(variant_on("hyper-v-replica", distance_km=0),))) == {}
+
+
+@pytest.mark.parametrize(("is_busy", "cause"), [(False, "rests on our assumptions"), (True, "migrate between")])
+def test_the_routes_are_asked_about_where_their_rate_decides(is_busy, cause):
+    project = with_dear_routes(is_busy=is_busy)
+    question = asked(project)["routes"]
+    slower = question.slower_routes
+    edits = [SetProperty(slower.design, route_id, "rate_mbit", slower.rate_mbit) for route_id in slower.route_ids]
+
+    assert cause in plain(question.text)
+    assert plain(question.text).endswith("need only 1 Gbit/s, at which storage-replica would rank first.")
+    assert (advice(project).design, advice(edited(project, *edits)).design) == ("hyper-v-replica", "storage-replica")
+    assert "routes" not in asked(edited(project, *edits))
+    assert "routes" not in asked(edited(project, ConfirmAssumptions("hyper-v-replica", question.assumptions)))
+
+
+def test_three_questions_at_most_come_with_the_largest_amount_first(tmp_path):
+    products = {"s2d-stretch": (2, 2), "storage-replica": (2, 2), "hyper-v-replica": (2, 1), "none": (2, 0)}
+    project = project_of(
+        *(variant_on(name, nodes, vms=100, distance_km=0) for name, nodes in products.items()), drive_tib=1500
+    )
+    save(project, tmp_path / "p.geocluster")
+
+    printed = json.loads(in_process("compare", tmp_path / "p.geocluster", "--json").stdout)["recommendation"]
+    questions = advice(project).questions
+
+    assert [question.amount for question in questions] == sorted(question.amount for question in questions)[::-1]
+    assert printed["open_questions"] == [{"id": it.topic.value, "text": str(it.paragraph)} for it in questions]
+    assert ({it["id"] for it in printed["open_questions"]}, printed["slower_routes"]) == (
+        {"targets", "storage", "distance"},
+        None,
+    )
