@@ -109,21 +109,21 @@ def main_risks(risks: Sequence[Risk], count: int) -> tuple[Risk, ...]:
 
 
 def _risk(design: Design, failure: FailureClass, likelihood: Likelihood) -> Risk:
-    """No mirror survives the loss of both arrays, so that loss says least about the design."""
+    """Tell the failure of the most important tier that it harms."""
     tiers = ranked_tiers(design)
     tier = next(name for name in tiers if failure.of_tier(name).risky)
     of_all = WorstCase(tuple(effect for _, effect in failure.risky))
     own = failure.of_tier(tier)
     events, effects = zip(*own.risky, strict=True)
-    harm = sum(
-        (likelihood.per_year(event) or 0.0) * effect.harmed_count * _outage_s(effect) for event, effect in own.risky
-    )
-    rank = 4 if failure.is_single else 1 if failure.parts == ((PartClass.ARRAYS,),) else 2
+
+    harm = 0.0
+    for event, effect in own.risky:
+        times_a_year = likelihood.per_year(event) or 0.0
+        harm += times_a_year * effect.harmed_count * _outage_s(effect)
+
     advice = remedy(design, own)
     line = TierLine(() if tier is None else (tier,), WorstCase(effects))
     lesser_loss = msg("Other tiers can lose data.") if of_all.rpo_s and not line.worst.rpo_s else None
-    hit = {name for effect in of_all.effects for name, part in effect.by_tier if part.is_harmful or part.left_out}
-    names = tuple(tier_text(name) for name in tiers if name in hit and name != tier)
     return Risk(
         failure.name,
         happening(design, events),
@@ -131,12 +131,29 @@ def _risk(design: Design, failure: FailureClass, likelihood: Likelihood) -> Risk
         advice.text,
         of_all.gravest,
         harm,
-        rank if of_all.rpo_s else 0,
+        _data_rank(failure) if of_all.rpo_s else 0,
         needs_redesign=advice.is_redesign,
         kind=single_kind(design, of_all.gravest),
         tier_rank=tiers.index(tier),
-        other_tiers=msg("It also hits {tiers}.", tiers=names) if names else None,
+        other_tiers=_other_tiers_text(of_all, [name for name in tiers if name != tier]),
     )
+
+
+def _data_rank(failure: FailureClass) -> int:
+    """No mirror survives the loss of both arrays, so that loss says least about the design."""
+    if failure.is_single:
+        return 4
+    return 1 if failure.parts == ((PartClass.ARRAYS,),) else 2
+
+
+def _other_tiers_text(of_all: WorstCase, other_tiers: Sequence[str | None]) -> Message | None:
+    harmed = set()
+    for effect in of_all.effects:
+        for name, on_tier in effect.by_tier:
+            if on_tier.is_harmful or on_tier.left_out:
+                harmed.add(name)
+    names = tuple(tier_text(name) for name in other_tiers if name in harmed)
+    return msg("It also hits {tiers}.", tiers=names) if names else None
 
 
 def _outage_s(effect: Effect) -> float:

@@ -79,10 +79,10 @@ def _question(rival: Assessment, cost: PartCost, point: BreakEven, estimated_amo
     currency = rival.total.currency
     price = money_text(_rounded(point.price), currency)
     if cost.kind is EstimateKind.ARRAYS:
-        title = msg("What do the arrays cost?")
+        title = msg("What do arrays cost?")
         unit_price = msg("{price} an array", price=price)
     else:
-        title = msg("What do the servers with drives cost?")
+        title = msg("What do servers with drives cost?")
         unit_price = msg("{price} a server", price=price)
     estimate = msg("We estimate {price}.", price=money_text(_rounded(cost.estimate.once), currency))
     return OpenQuestion(

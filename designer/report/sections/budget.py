@@ -1,7 +1,7 @@
 """The indicative budget as a sentence, and as the table that follows the bill."""
 
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.costs.bill import EACH_YEAR, PURCHASE, marked_as_example, money_text
+from designer.costs.bill import EACH_YEAR, PURCHASE, marked_as_example
 from designer.report.content import Align, Cell, Column, Row, Table, highlighted
 from designer.report.stated_cost import CostSum, StatedCost
 
@@ -23,10 +23,8 @@ def budget_table(budget: StatedCost) -> Table:
     sums = (budget.purchase, budget.yearly, budget.total)
     rows: list[Row] = []
     if budget.total.priced:
-        priced = [money_text(part.priced, currency) if part.priced else "–" for part in sums]
-        estimated = [CostSum(0, part.estimated).text(currency) if part.estimated else "–" for part in sums]
-        rows.append((msg("Priced items"), *priced))
-        rows.append((msg("Estimate for the rest"), *estimated))
+        rows.append((msg("Priced items"), *(_sum_cell(CostSum(part.priced), currency) for part in sums)))
+        rows.append((msg("Estimate for the rest"), *(_sum_cell(CostSum(0, part.estimated), currency) for part in sums)))
     ranges = [Cell(part.text(currency), strong=True) for part in sums]
     rows.append(highlighted(Cell(msg("Indicative budget"), strong=True), *ranges))
 
@@ -34,6 +32,10 @@ def budget_table(budget: StatedCost) -> Table:
     columns = (Column(msg("Item")), *(Column(title, Align.RIGHT) for title in titles))
     note = msg("Estimates are taken a third lower and higher. Each range is rounded outwards, so sums are approximate.")
     return Table(msg("Indicative budget"), columns, tuple(rows), note, whole=True)
+
+
+def _sum_cell(amount: CostSum, currency: str) -> Message | str:
+    return amount.text(currency) if amount.priced or amount.estimated else "–"
 
 
 def period_text(cost: StatedCost) -> Message:

@@ -84,7 +84,7 @@ def test_the_pool_is_asked_for_after_the_arrays_and_then_nothing():
     project = enter(project, asked(project)["storage"].part_kind, 20_000)
     question = asked(project)["storage"]
 
-    assert plain(question.title) == "What do the servers with drives cost?"
+    assert plain(question.title) == "What do servers with drives cost?"
     assert "storage" not in asked(enter(project, question.part_kind, 25_000))
 
 

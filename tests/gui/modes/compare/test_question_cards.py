@@ -57,7 +57,7 @@ def test_the_price_of_the_arrays_is_typed_at_once(qtbot, compared, workspace):
 
     (item,) = workspace.controller.project.prices.items
     assert (item.kind.partition("/")[0], item.price.once) == ("array", 20_000)
-    qtbot.waitUntil(lambda: "What do the arrays cost?" not in window.pages.compare.card.texts())
+    qtbot.waitUntil(lambda: "What do arrays cost?" not in window.pages.compare.card.texts())
 
 
 def test_the_lower_rate_is_set_in_one_step_and_changes_the_winner(qtbot, compared, workspace):
