@@ -168,13 +168,12 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
         runner_up=None if first_place.tied_with else runner_up(first, others),
         step_up=step_up(first, others),
         depends_on=conditions_text(first),
-        questions=open_questions(order),
         assessment=as_stated[0],
     )
 
 
 def first_place_of(variants: Sequence[Assessment]) -> Recommendation | None:
-    """Return the opening of the recommendation: which variant is first, and why.
+    """Return the opening of the recommendation: which variant is first, why, and the open questions.
 
     That needs the annual downtime only for a target. The rest says what a dearer variant would buy and which
     risks remain, and takes much longer.
@@ -226,6 +225,7 @@ def _first_place(order: Sequence[Assessment], as_stated: Sequence[Assessment]) -
         tied_with=tuple(rival.design.id for rival in tied),
         price_request=wording.settling_text(first, tied),
         price_warning=wording.price_warning(first, rivals),
+        questions=open_questions(order),
     )
 
 

@@ -168,13 +168,13 @@ class RecommendationCard(QWidget):
         self._add(recommendation.deciding)
         if recommendation.price_warning is not None:
             self._add(recommendation.price_warning, Role.PENDING)
+        self._show_questions(recommendation)
 
     def _show_rest(self, comparison: Comparison | Ranking, recommendation: Recommendation) -> None:
         project = self._controller.project
         if recommendation.gives_up:
             self._add_head(msg("What you give up"))
             self._add(sentences(*recommendation.gives_up))
-        self._show_questions(recommendation)
         self._show_advice(comparison, recommendation)
         details = RecommendationDetails(self._context, project, recommendation, self._expanded)
         details.play_requested.connect(self.play_requested)
