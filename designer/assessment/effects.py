@@ -123,6 +123,13 @@ def single_evaluations(design: Design) -> tuple[tuple[FailureKind, Evaluation], 
     return tuple((kind, evaluation_of(design, ((loss,),), verdicts[loss])) for loss, kind in losses.items())
 
 
+def site_evaluations(design: Design) -> list[Evaluation]:
+    """Evaluate the loss of each of the two sites, without the work of all other single failures."""
+    verdict_of = verdicts_of(design)
+    losses = [loss for loss, kind in _single_losses(design).items() if kind is FailureKind.SITE]
+    return [evaluation_of(design, ((loss,),), verdict_of((loss,))) for loss in losses]
+
+
 def single_effects(design: Design) -> SingleEffects:
     """Evaluate every single failure. This needs neither a simulation nor the availability model."""
     return SingleEffects(tuple((kind, evaluation.effect) for kind, evaluation in single_evaluations(design)))

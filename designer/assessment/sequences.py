@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from designer.analysis.renaming import memoize_across_names
 from designer.analysis.single_verdicts import rows_of
 from designer.assessment.effect import Effect
-from designer.assessment.effects import Evaluation, FailureKind, evaluation_of, single_evaluations
+from designer.assessment.effects import Evaluation, FailureKind, evaluation_of, single_evaluations, site_evaluations
 from designer.model.design import Design
 from designer.model.tiers import ranked_tiers
 from designer.resilience.cluster.fault_syntax import Instant, failing, format_target
@@ -26,7 +26,7 @@ def site_then_node_evaluations(design: Design) -> tuple[Evaluation, ...]:
     if len({node.site for node in design.nodes}) < 2:
         return ()
     sequences = []
-    for site in _site_losses(design):
+    for site in site_evaluations(design):
         left = (node for node in design.nodes if node.site != _lost_id(site))
         sequences += [(site, failing((node,))) for node in left]
     return _evaluate_all(design, sequences)
@@ -48,7 +48,7 @@ def failure_then_site_evaluations(design: Design) -> tuple[Evaluation, ...]:
     A sequence is left out if one of its failures is harmful alone and the other cannot add data loss to that.
     """
     witness_paths = {path.id for path in design.witness_paths}
-    sites, sequences = _site_losses(design), []
+    sites, sequences = site_evaluations(design), []
     for kind, earlier in single_evaluations(design):
         lost = _lost_id(earlier)
         if kind not in _BEFORE_SITE_LOSS and lost not in witness_paths:
@@ -57,10 +57,6 @@ def failure_then_site_evaluations(design: Design) -> tuple[Evaluation, ...]:
         elsewhere = (site for site in sites if _lost_id(site) != home)
         sequences += [(earlier, site.instants[0]) for site in elsewhere if _can_add_harm(design, earlier, site)]
     return _evaluate_all(design, sequences)
-
-
-def _site_losses(design: Design) -> list[Evaluation]:
-    return [evaluation for kind, evaluation in single_evaluations(design) if kind is FailureKind.SITE]
 
 
 def _lost_id(single: Evaluation) -> str:

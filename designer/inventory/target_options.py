@@ -56,6 +56,8 @@ class Target:
     """Whether each variant gets the layout that suits its product, in place of ``network``."""
     tries_storage: bool = False
     """Whether the ``products`` are only a start, and the variants are those of Propose variants."""
+    has_chosen_fibre_channel: bool = False
+    """Whether Fibre Channel was asked for. Otherwise it is only the default of ``san``."""
 
     def on(self, product: StorageProduct) -> "Target":
         return next((target for target in (self, *self.others) if target.storage == product), self)

@@ -122,6 +122,8 @@ class Design(Frozen):
     """How new nodes are cabled; None in a design without switches."""
     san: SanProtocol = SanProtocol.FC
     """How nodes reach arrays; iSCSI needs switches."""
+    has_chosen_fibre_channel: bool = False
+    """Whether the architect chose it over iSCSI, so that proposals get it too. As a mere default it is no choice."""
     records_set_values: bool = True
     """False in a design from an earlier release, until it has been decided which of its values count as set."""
     is_proposal: bool = False

@@ -97,6 +97,15 @@ class Project(Frozen):
         """The scenarios that the window shows."""
         return tuple(scenario for scenario in self.scenarios if scenario.is_listed)
 
+    @property
+    def presented_ids(self) -> tuple[str, ...]:
+        """The ids of the recommended design, and then of those that were issued, the latest first."""
+        ids = [self.recommended] if self.recommended else []
+        for baseline in reversed(self.kept_baselines):
+            issued_id = baseline.issued.design if baseline.issued else None
+            ids += [design.id for design in self.designs if design.id == issued_id and baseline.holds_earlier(design)]
+        return tuple(dict.fromkeys(ids))
+
     def main_design(self) -> Design | None:
         """The recommended design, else the first, else None."""
         if self.recommended is not None:

@@ -139,6 +139,8 @@ class Blueprint:
     """Whether a ``distance_km`` of 0 is stated. Otherwise it means that the distance is not known."""
     distance_is_typed: bool = False
     """Whether the distance is stated even if it equals the default."""
+    has_chosen_fibre_channel: bool = False
+    """Whether Fibre Channel was asked for. Otherwise it is only the default of ``san``."""
 
     @property
     def label(self) -> str:
@@ -224,6 +226,7 @@ def _on_own_luns(blueprint: Blueprint) -> Design:
         id=blueprint.design_id,
         label=blueprint.label,
         orders_by_need=blueprint.storage is not None,
+        has_chosen_fibre_channel=blueprint.has_chosen_fibre_channel,
         sites=_sites(blueprint),
         nodes=nodes,
         arrays=_arrays(blueprint),

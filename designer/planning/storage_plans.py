@@ -74,6 +74,10 @@ class StoragePlan:
     def usual_copies(self, site_nodes: int) -> Copies:
         return 2
 
+    def advised_copies(self, site_nodes: int, era: Era) -> Copies:
+        """Return the copies that a proposal gets, so that no rule asks for more."""
+        return self.usual_copies(site_nodes)
+
     def mirror_nodes(self, primary: int, secondary: int = 0) -> int:
         """Return the node count that decides the chosen number of copies."""
         return min(primary, secondary)
@@ -318,6 +322,10 @@ class _SitePools(_AtEachSite, _Unreplicated):
         if role in self._roles and site_nodes > 1:
             return super().node_drives(role, volumes_gib, site_nodes, copies)
         return _Unreplicated().node_drives(role, volumes_gib, site_nodes, copies)
+
+    def advised_copies(self, site_nodes: int, era: Era) -> Copies:
+        """Two nodes get a nested mirror (SD19), which came with Windows Server 2019."""
+        return 4 if site_nodes == 2 and era is not Era.W2016 else self.usual_copies(site_nodes)
 
     def mirror_nodes(self, primary: int, secondary: int = 0) -> int:
         return next(iter(self._pool_sizes(primary, secondary)), POOL_NODES[0])

@@ -1,8 +1,11 @@
 """Repeat a rate that is typed on a link between the sites in the other variants of that architecture.
 
 They would use the same lines, so a rate in only one of them would distort the comparison. As with a fact, a link
-follows only if it agreed before: both rates were automatic, or both were set to the same number.
+follows only if it agreed before: both rates were automatic, or both were set to the same number. A proposal gets
+the typed rates too.
 """
+
+from collections.abc import Sequence
 
 from designer.base.record import record
 from designer.editing.support.lookups import with_element
@@ -41,6 +44,27 @@ def with_edited_rates(design: Design, before: Design, after: Design) -> Design:
         else:
             design = with_set_rate(design, (link.id,), change.new_mbit)
     return design
+
+
+def with_typed_rates(design: Design, variants: Sequence[Design]) -> Design:
+    """Give each link of a new design the typed rate of the first variant of its architecture that has such links."""
+    peers = [variant for variant in variants if variant.architecture is design.architecture]
+    for link in _bought_links(design):
+        rate_mbit = _typed_mbit(design, link, peers)
+        if rate_mbit is not None:
+            design = with_set_rate(design, (link.id,), rate_mbit)
+    return design
+
+
+def _typed_mbit(design: Design, link: _Link, peers: Sequence[Design]) -> int | None:
+    """Return the set rate of all of a peer's links of this sort or, if they differ, of the one with this id."""
+    sort = _sort_of(design, link)
+    for peer in peers:
+        rates = {other.id: _set_mbit(other) for other in _bought_links(peer) if _sort_of(peer, other) == sort}
+        if rates:
+            distinct = set(rates.values())
+            return distinct.pop() if len(distinct) == 1 else rates.get(link.id)
+    return None
 
 
 def _change_for(design: Design, link: _Link, before: Design, after: Design) -> _RateChange | None:

@@ -43,6 +43,11 @@ class ClusterSetup:
         is_on_fibre_channel = any(self.storage_at(role) is SanProtocol.FC for role in self.offer.sites)
         return SanProtocol.FC if is_on_fibre_channel else None
 
+    @property
+    def has_chosen_fibre_channel(self) -> bool:
+        """A product that has nothing else leaves no choice."""
+        return self.chosen_san is SanProtocol.FC and usual_san(self.product) is SanProtocol.ISCSI
+
     def san_steps(self, design: Design) -> tuple[SetSan, ...]:
         """Return the edit, if any, that follows the change of product. One without iSCSI needs none."""
         is_needed = self.san is not design.san and iscsi_misfit(self.product) is None

@@ -236,6 +236,7 @@ class NewClusterDialog(PreviewDialog):
                 growth_percent=None if storage is None else USUAL_GROWTH_PERCENT,
                 network=self.network.chosen,
                 san=san,
+                has_chosen_fibre_channel=setup.has_chosen_fibre_channel,
                 spread=self.spread.isChecked(),
                 distance_km=max(self.distance.value(), 0),
                 one_location=self.distance.value() == 0,

@@ -139,6 +139,7 @@ def target_of(arguments: Namespace) -> Target | None:
         network=arguments.network and NetworkLayout(arguments.network),
         automatic_network=not nodes and not arguments.network,
         san=SanProtocol(arguments.san) if arguments.san else default_san,
+        has_chosen_fibre_channel=arguments.san == SanProtocol.FC,
         interval_s=arguments.replica_interval,
         product_name=arguments.product_name or "",
         confirmed=tuple(fact for fact, value in given.items() if value is not None),

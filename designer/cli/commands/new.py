@@ -217,6 +217,7 @@ def _blueprint(arguments: Namespace, variant: Variant, words: DefaultNames) -> B
         spread=arguments.spread,
         network=None if arguments.network is None else NetworkLayout(arguments.network),
         san=SanProtocol(arguments.san or SanProtocol.FC),
+        has_chosen_fibre_channel=arguments.san == SanProtocol.FC,
         mix=next((mix for mix in VM_MIXES if mix.id == arguments.mix), None),
     )
     if arguments.mix is not None and arguments.vm_memory_mib is not None:

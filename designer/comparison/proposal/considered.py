@@ -25,6 +25,7 @@ _NAMES = {"name", "sort_name", "place", "address", "wwpns", "vlan", "subnet", "s
 _WITHOUT_BEARING: dict[str, Any] = {
     **{collection: {"__all__": {*_NAMES, "set_values"}} for collection in COLLECTIONS},
     **dict.fromkeys(("id", "label", "description", "is_proposal", "layout", "notes", "boxes", "arrows"), True),
+    "has_chosen_fibre_channel": True,
     "witness": _NAMES,
     "cluster": {
         "name": True,
@@ -45,6 +46,11 @@ def current_options(project: Project) -> list[ConsideredOption]:
     prints = {design.id: _fingerprint(project, design) for design in project.designs if design.id in rival_ids}
     known = [option for option in project.also_considered if option.product in _PRODUCT_BY_ID]
     return [option for option in known if prints.get(option.rival) == option.fingerprint]
+
+
+def has_lapsed_options(project: Project) -> bool:
+    """Whether an edit has ended an option, so that only proposing again can tell how that storage fares."""
+    return len(current_options(project)) < len(project.also_considered)
 
 
 def products_in(options: Iterable[ConsideredOption]) -> list[StorageProduct]:

@@ -32,7 +32,8 @@ def proposed_draft(
     # The drafts are nobody's work, so they count as earlier proposals.
     drafts = tuple(design.evolve(is_proposal=True) for design in draft.designs)
     project = Project(designs=drafts, prices=prices)
-    scope = ProposalScope(products=() if target.tries_storage else target.products, witness=target.witness)
+    products = () if target.tries_storage else target.products
+    scope = ProposalScope(products=products, witness=target.witness, copies=target.copies)
     proposal = propose(project, scope, words=options.wording, progress=progress)
     # A named product that cannot work keeps its draft.
     designs = {} if target.tries_storage else dict(zip(target.products, drafts, strict=True))

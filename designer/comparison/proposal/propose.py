@@ -19,6 +19,7 @@ from designer.comparison.proposal.start import agreeing_designs, counts_of, prod
 from designer.comparison.ranking.order import first_ranked, is_too_far, standing
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
+from designer.model.pool import Copies
 from designer.model.project import Project
 from designer.model.project_data.considered import ConsideredOption, Rejection
 from designer.model.storage.product import StorageProduct
@@ -51,17 +52,19 @@ class ProposedVariant:
 class ProposalScope:
     """What is to be proposed: one variant for each of the ``products``, or else the best of all accepted storage.
 
-    Where the variants differ, the facts are those of the one ``shown``. A ``witness`` replaces the usual one.
+    Where the variants differ, the facts are those of the one ``shown``. A ``witness`` replaces the usual one, and
+    ``copies`` the advised ones of a pool.
     """
 
     shown: str = ""
     products: Sequence[StorageProduct] = ()
     witness: WitnessPlace | None = None
+    copies: Copies | None = None
 
 
 @record
 class _Refusal:
-    """Why a product cannot work at all."""
+    """Why a product is left out whatever it costs."""
 
     rejection: Rejection
     text: Message | None = None
@@ -82,7 +85,7 @@ def propose(
 
     Waivers that ended before ``today`` do not count. Raises ``DesignerError`` without VMs, or if no storage can work.
     """
-    project = upgrade(project)
+    project = _with_presented_adopted(upgrade(project))
     designs = sizable_designs(project, scope.shown)
     if not designs:
         raise DesignerError("proposal-empty", msg("Add or import VMs first; the variants are sized for them."))
@@ -90,14 +93,16 @@ def propose(
 
     # 1. Find each product's cheapest sound candidate.
     meter = _Meter(progress, len(products) + 1)
-    terms = SearchTerms(Assessor(project, today), agreeing_designs(designs), words, scope.witness, meter.step)
+    terms = SearchTerms(
+        Assessor(project, today), agreeing_designs(designs), words, scope.witness, meter.step, scope.copies
+    )
     results = {}
     for product in products:
         rejection = None if scope.products else obstacle(product, designs[0])
         results[product] = _Refusal(rejection) if rejection else _searched(terms, product)
         meter.end_part()
     if not scope.products and _campus_suffices(results):
-        del results[STRETCH_PRODUCT]
+        results[STRETCH_PRODUCT] = _Refusal(Rejection.CAMPUS_IS_SIMPLER)
     searches = [result for result in results.values() if isinstance(result, CountSearch)]
 
     # 2. Let Compare's order choose, and fit the result into the project.
@@ -151,6 +156,14 @@ class _Meter:
     def end_part(self) -> None:
         self._done += 1
         self._left = 1.0
+
+
+def _with_presented_adopted(project: Project) -> Project:
+    """A proposal that is recommended or was issued is the architect's own, and stays."""
+    for design in map(project.design, project.presented_ids):
+        if design.is_proposal:
+            project = project.with_design(design.evolve(is_proposal=False))
+    return project
 
 
 def _usual_products(project: Project, designs: Sequence[Design]) -> list[StorageProduct]:
@@ -223,7 +236,8 @@ def _placed(chosen: _Chosen, earlier: Sequence[Design], terms: SearchTerms) -> d
         taken_ids = {other.id for other in (*present, *marked)}
         marked.append(as_proposal(design, old, terms.designs, taken_ids))
     staying = [design for design in present if design not in outdated]
-    successions = zip(labelled(marked, staying, terms.words), places, strict=True)
+    named = labelled(marked, staying, terms.words, terms.assessor.project.presented_ids)
+    successions = zip(named, places, strict=True)
 
     # The first result also removes the proposals without a successor. If nothing works they stay, with their facts.
     leftovers = tuple(design for design in outdated if design not in places)

@@ -19,12 +19,14 @@ from designer.comparison.proposal.start import chosen_witness, counts_of, produc
 from designer.comparison.ranking.order import difference_of, first_ranked, is_clearly_cheaper, is_too_far, standing
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
+from designer.model.pool import Copies
 from designer.model.storage.product import StorageProduct
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.generate import generate
 from designer.planning.owned_equipment import keeping_owned
 from designer.planning.reshape import Shape, reshape
 from designer.planning.sizing.nodes import size_of
+from designer.planning.storage_choice import storage_choice_of
 from designer.planning.structure.local_vms import confined_vms
 
 _SPARE_NODES = 4
@@ -40,6 +42,7 @@ class SearchTerms:
     words: DefaultNames = ENGLISH_NAMES
     witness: WitnessPlace | None = None
     step: Callable[[], None] = lambda: None
+    copies: Copies | None = None
 
 
 class CountSearch:
@@ -48,7 +51,7 @@ class CountSearch:
     def __init__(self, terms: SearchTerms, product: StorageProduct, present: Sequence[Design] = ()) -> None:
         self.product = product
         self._terms = terms
-        self._start = search_start(terms.designs, product, terms.words)
+        self._start = search_start(terms.designs, product, terms.words, terms.copies)
         self._witness = chosen_witness(terms.designs, product, terms.witness)
         self._candidates = count_candidates(self._start, product)
         self._present = [terms.assessor.assess(design) for design in present if product_of(design) == product]
@@ -62,8 +65,9 @@ class CountSearch:
 
     @property
     def own(self) -> list[Assessment]:
-        """The architect's variants on the product."""
-        return [variant for variant in self._present if not is_replaceable(variant.design)]
+        """The architect's variants on the product. One without a network must not win by the parts that it lacks."""
+        own = [variant for variant in self._present if not is_replaceable(variant.design)]
+        return [variant for variant in own if _has_network(variant.design)]
 
     def cheapest_below(self, limit: float) -> Assessment | None:
         """Return ``cheapest`` if its total is below the limit. No dearer candidate is assessed."""
@@ -198,14 +202,28 @@ def _is_worth_keeping(variant: Assessment, candidate: Assessment) -> bool:
     design = variant.design
     parts_only = Assessment(_without_own_costs(design), prices=variant.prices)
     extra_cost = difference_of(parts_only, candidate).amount
+    if extra_cost < 0 and not design.is_proposal and not _has_network(design):
+        return False  # it saves on switches or a route that it will need
     if has_own_costs(design):
         # Even a slight saving counts, since in the ranking the candidate would win by lacking those costs.
         return extra_cost <= 0
     if design.is_proposal:
         # It must be what would be proposed today. The draft of an import has yet to get one type of server.
-        return extra_cost == 0 and design.cluster.same_servers and generate(design) is design
+        is_alike = extra_cost == 0 and _choices_of(design) == _choices_of(candidate.design)
+        return is_alike and generate(design) is design
     # A slight saving is a tie on other parts, which is for the ranking to decide.
     return extra_cost == 0 or is_clearly_cheaper(parts_only, candidate)
+
+
+def _has_network(design: Design) -> bool:
+    """Whether its switches are designed, as those of every candidate are."""
+    return bool(design.switches)
+
+
+def _choices_of(design: Design) -> object:
+    """Return the choices in which a proposal can be out of date at the same cost."""
+    storage = storage_choice_of(design)
+    return design.cluster.same_servers, design.network_layout, storage.copies if storage else None
 
 
 def _without_own_costs(design: Design) -> Design:

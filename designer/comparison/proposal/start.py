@@ -1,8 +1,9 @@
 """The design from which the search of a product starts.
 
 It is built anew, as the wizard would, and then given the client's facts. So it has none of a variant's mistakes, set
-sizes or own costs. Of the variants it takes only what this module names: a few choices, such as Fibre Channel, and the
-assumptions without which the results would not compare, such as the time that a VM takes to boot.
+sizes or own costs, and none of the defaults of the way in which the project began. Of the variants it takes only what
+this module names: a few things that the architect stated, such as Fibre Channel or a line's speed, and the assumptions
+without which the results would not compare, such as the time that a VM takes to boot.
 """
 
 from collections.abc import Sequence
@@ -14,8 +15,10 @@ from designer.editing.support.lookups import with_element
 from designer.editing.support.naming import free_id
 from designer.model.defaults.names import DefaultNames
 from designer.model.design import Design
+from designer.model.equipment import EquipmentKind
 from designer.model.link import SanProtocol
 from designer.model.policy import Costs, MigrationSettings
+from designer.model.pool import Copies
 from designer.model.project import Project
 from designer.model.set_values import as_set, is_fixed
 from designer.model.storage.product import StorageProduct
@@ -31,10 +34,13 @@ from designer.planning.network.san import usual_san
 from designer.planning.reshape import witness_place
 from designer.planning.sizing.disk_demand import disk_demand_of
 from designer.planning.storage_choice import MediatorPlace, StorageChoice, host_paths, storage_choice_of, usual_choice
+from designer.planning.storage_plans import plan_for
 from designer.planning.structure.era_change import with_servers_of
 from designer.requirements.differences import has_same_vms
+from designer.requirements.equipment_texts import owned_items
 from designer.requirements.inheritance import as_new_variant
 from designer.requirements.table import DISTANCE, ERA
+from designer.revision.link_rates import with_typed_rates
 
 _MIGRATION_SETTINGS = ("parallel", "transport")
 """These are set on the hosts. The other fields of a migration are assumptions."""
@@ -90,38 +96,43 @@ def chosen_witness(
     return next((place for place in places if place in possible and not site_misfit(product, secondary, place)), None)
 
 
-def search_start(designs: Sequence[Design], product: StorageProduct, words: DefaultNames) -> Design:
+def search_start(
+    designs: Sequence[Design], product: StorageProduct, words: DefaultNames, copies: Copies | None = None
+) -> Design:
     """The ``designs`` agree on the facts. Raises ``DesignerError``."""
     # The architect's variants have the last word, and one with two sites knows more than one with a single site.
     designs = sorted(designs, key=lambda design: (design.is_proposal, -len(node_counts(design))))
     model = designs[0]
-    blueprint = replace(_blueprint(designs, product), wording=words)
+    blueprint = replace(_blueprint(designs, product, copies), wording=words)
     check_fit(blueprint)
     design = with_servers_of(build(blueprint), model.nodes[0].hardware_era if model.nodes else blueprint.era)
     design = networking_of(design).with_routes(design).evolve(id=free_id("start", {other.id for other in designs}))
-    if not design.switches:  # the bill of an older design assumes no switches either
-        design = design.evolve(orders_by_need=model.orders_by_need)
     design = _with_assumptions(design, model)
     design = _with_product_settings(design, designs, product)
     design = _with_typed_latency(design, designs)
+    design = with_typed_rates(design, designs)
     return as_new_variant(design, [_with_plain_roles(model), *designs[1:]])
 
 
-def _blueprint(designs: Sequence[Design], product: StorageProduct) -> Blueprint:
+def _blueprint(designs: Sequence[Design], product: StorageProduct, named_copies: Copies | None) -> Blueprint:
     """Describe a small cluster without VMs."""
     counts = contender_of(product).plain_counts
     storage = usual_choice(product, *counts)
+    if named_copies != storage.copies:
+        storage = replace(storage, copies=_advised_copies(designs[0], product, counts))
     for design in reversed(designs):
         choice = storage_choice_of(design)
         if choice is None or choice.product != product:
             continue
         if host_paths(product):
             storage = storage.keeping(choice.paths, choice.mediator if choice.mediator is MediatorPlace.CLOUD else None)
-        if design.is_proposal and disk_demand_of(design).copies:  # its import named them
+        if _has_named_copies(design, product):
             storage = replace(storage, copies=choice.copies)
             counts = counts_of(design)
 
     volumes = _named_volumes(designs)
+    has_chosen_fibre_channel = _has_chosen_fibre_channel(designs)
+    owns_fabrics = any(item.kind is EquipmentKind.FABRICS for item in owned_items(designs[0]))
     blueprint = Blueprint(
         *counts,
         witness=sound_witness(designs[0], product, counts),
@@ -129,12 +140,24 @@ def _blueprint(designs: Sequence[Design], product: StorageProduct) -> Blueprint:
         era=oldest_era(designs[0]),
         storage=replace(storage, volumes=volumes or storage.volumes),
         network=_layout(designs, product),
-        san=SanProtocol.FC if _has_fibre_channel(designs) else usual_san(product),
+        san=SanProtocol.FC if has_chosen_fibre_channel or owns_fabrics else usual_san(product),
+        has_chosen_fibre_channel=has_chosen_fibre_channel,
         automatic_csvs=volumes is None,
         automatic_array_csvs=True,
         automatic_votes=True,
     )
     return advised(blueprint)
+
+
+def _advised_copies(design: Design, product: StorageProduct, counts: tuple[int, int]) -> Copies:
+    plan = plan_for(product)
+    return plan.advised_copies(plan.mirror_nodes(*counts), oldest_era(design))
+
+
+def _has_named_copies(design: Design, product: StorageProduct) -> bool:
+    """Whether it is an unedited proposal with neither the usual copies nor the advised ones: its import named them."""
+    unusual = disk_demand_of(design).copies if design.is_proposal else None
+    return unusual is not None and unusual != _advised_copies(design, product, counts_of(design))
 
 
 def _named_volumes(designs: Sequence[Design]) -> int | None:
@@ -146,24 +169,21 @@ def _named_volumes(designs: Sequence[Design]) -> int | None:
     return None
 
 
-def _has_fibre_channel(designs: Sequence[Design]) -> bool:
-    """Whether the project has chosen it. A product that has nothing else leaves no choice."""
+def _has_chosen_fibre_channel(designs: Sequence[Design]) -> bool:
+    """The first variant that has chosen it, or that is on iSCSI, decides."""
     for design in designs:
-        product = product_of(design)
-        if design.arrays and (product is None or product.has_iscsi):
-            return design.san is SanProtocol.FC
+        if design.has_chosen_fibre_channel or design.uses_iscsi:
+            return design.has_chosen_fibre_channel
     return False
 
 
-def _layout(designs: Sequence[Design], product: StorageProduct) -> NetworkLayout | None:
-    """A project that leaves out the switches gets none, so that its totals compare. iSCSI needs them."""
-    if _has_fibre_channel(designs) and not any(design.switches for design in designs):
-        return None
+def _layout(designs: Sequence[Design], product: StorageProduct) -> NetworkLayout:
+    """Return the layout that the import of an unedited proposal named, or else the usual one."""
     era = oldest_era(designs[0])
     for design in designs:
-        is_named = design.is_proposal and design.network_layout not in {None, layout_for(product_of(design), era)}
-        if is_named:
-            return design.network_layout
+        layout = design.network_layout
+        if design.is_proposal and layout is not None and layout is not layout_for(product_of(design), era):
+            return layout
     return layout_for(product, era)
 
 

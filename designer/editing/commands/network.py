@@ -54,7 +54,12 @@ class SetSan(BaseCommand):
         reason = iscsi_misfit(platform_of(project.design(self.design_id)).product)
         if self.protocol is SanProtocol.ISCSI and reason is not None:
             raise refusal("storage-misfit", reason, self.design_id)
-        return _recabled(project, self.design_id, lambda design: with_san(design, self.protocol))
+        return _recabled(project, self.design_id, self._with_protocol)
+
+    def _with_protocol(self, design: Design) -> Design:
+        if design.san is not self.protocol:
+            design = design.evolve(has_chosen_fibre_channel=self.protocol is SanProtocol.FC)
+        return with_san(design, self.protocol)
 
 
 @record

@@ -1,6 +1,7 @@
 """Labels of variants. A variant is named by its shape, such as 2+1, until the user names it."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import replace
 
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
@@ -51,15 +52,24 @@ def with_following_label(
 
 
 def with_distinct_labels(before: Project, project: Project) -> Project:
-    """Where an edit has brought stretched variants on different products together, let automatic labels name them."""
+    """Where an edit has brought stretched variants on different products together, let automatic labels name them.
+
+    A variant that is recommended or was issued keeps the name by which the client knows it.
+    """
     if _products(before) == _products(project):
         return project
     for design in project.designs:
-        if distinguishing_product(design, project.designs) and _language_of_label(design, ENGLISH_NAMES):
-            label = label_beside(design.evolve(label=shape_label(design)), project.designs, ENGLISH_NAMES)
-            if label != _NUMBER.sub("", design.label):
-                project = project.with_design(design.evolve(label=free_label(project, label)))
+        if design.id not in project.presented_ids and (label := product_label_among(design, project.designs)):
+            project = project.with_design(design.evolve(label=free_label(project, label)))
     return project
+
+
+def product_label_among(design: Design, designs: Sequence[Design]) -> str | None:
+    """Return the label with its product that replaces the design's automatic one; None if that can stay."""
+    if not distinguishing_product(design, designs) or not _language_of_label(design, ENGLISH_NAMES):
+        return None
+    label = label_beside(design.evolve(label=shape_label(design)), designs, ENGLISH_NAMES)
+    return None if label == _NUMBER.sub("", design.label) else label
 
 
 def free_label(project: Project, wanted: str) -> str:

@@ -287,7 +287,15 @@ class _Restoration:
     def _design(self, name: str) -> Design:
         elements, gone = self._elements()
         fields = {"id": dict(self._diagram.facts).get(ELEMENT), "label": self._diagram.name}
-        own = ("description", "waivers", "platform", "network_layout", "san", "orders_by_need")
+        own = (
+            "description",
+            "waivers",
+            "platform",
+            "network_layout",
+            "san",
+            "has_chosen_fibre_channel",
+            "orders_by_need",
+        )
         fields |= {field: self._page[field] for field in own if field in self._page}
         design = fitted(Design, fields)[0] or Design(
             id="drawing", label=sanitize_name(self._diagram.name, _MAX_NAME) or "1"

@@ -48,4 +48,5 @@ class TargetPlan:
         blueprint = replace(blueprint, distance_km=target.distance_km, one_location=target.one_location)
         network = layout_for(product, self.era) if target.automatic_network else target.network
         san = target.san or usual_san(product)
+        blueprint = replace(blueprint, has_chosen_fibre_channel=self.target.has_chosen_fibre_channel)
         return advised(replace(blueprint, network=network, san=san, automatic_votes=True))

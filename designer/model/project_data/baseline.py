@@ -54,6 +54,7 @@ class IssuedDocument(Frozen):
 
     ``changes`` are the lines that told it from the version before. ``fingerprint`` is that of the project's content.
     ``cost`` is the sum of the bill. Before format 13, a version did not keep its ``budget``, even if it printed one.
+    Nor did it keep the ``estimates`` on which its budget and its comparison rest: the totals of all variants.
     """
 
     design: IdText
@@ -64,6 +65,7 @@ class IssuedDocument(Frozen):
     reliability: TypedReliability = TypedReliability()
     cost: PrintedCost | None = None
     budget: PrintedBudget | None = None
+    estimates: tuple[int, ...] | None = None
     results: tuple[PrintedText, ...] = ()
     changes: tuple[PrintedText, ...] = ()
 

@@ -13,6 +13,7 @@ class Rejection(StrEnum):
 
     LATER_WINDOWS = "later-windows"
     ONE_LOCATION = "one-location"
+    CAMPUS_IS_SIMPLER = "campus-is-simpler"
     CANNOT_BE_BUILT = "cannot-be-built"
     TOO_FAR = "too-far"
     BANDWIDTH = "bandwidth"
@@ -26,7 +27,7 @@ class Rejection(StrEnum):
 
 
 class ConsideredOption(Frozen):
-    """The storage ``product`` with this id, on its least costly ``node_counts``; those are None if it cannot work.
+    """The storage ``product`` with this id, on its least costly ``node_counts``; those are None if it is ruled out.
 
     It lost to the design ``rival``, and costs ``extra_percent`` more. All this holds only while that design and the
     prices have the same ``fingerprint``.

@@ -57,7 +57,16 @@ def _page(design: Design, drawn: set[str | None]) -> Facts:
     properties = facts_of(
         design.model_copy(update=hidden),
         without=set(type(design).model_fields)
-        - {"description", "waivers", "platform", "san", "orders_by_need", "cluster", *unseen},
+        - {
+            "description",
+            "waivers",
+            "platform",
+            "san",
+            "has_chosen_fibre_channel",
+            "orders_by_need",
+            "cluster",
+            *unseen,
+        },
     )
     order = packed([element.id for element in design.elements()])
     return ((KIND, "design"), (ELEMENT, design.id), *_xml_safe(properties), ("order", order))

@@ -5,6 +5,7 @@ from enum import Enum, auto
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
+from designer.comparison.proposal.considered import has_lapsed_options
 from designer.costs.bill import excluded_text
 from designer.costs.lost_prices import quoted_in_other_size
 from designer.costs.price_rows import price_rows
@@ -56,6 +57,12 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
     suggestion = subject.comparison and subject.comparison.suggestion
     if suggestion and subject.assessment.meets_targets:
         yield OpenItem(sentences(suggestion.sentence, msg("It would then rank first.")), CheckPlace.COMPARE)
+    if has_lapsed_options(project):
+        text = msg(
+            "“Also considered” is left out where the variants or prices have changed, and other storage may now rank "
+            "higher. Propose variants again."
+        )
+        yield OpenItem(text, CheckPlace.COMPARE)
     if subject.warning is not None:
         yield OpenItem(subject.warning, CheckPlace.COMPARE)
     yield from (

@@ -16,7 +16,14 @@ from designer.model.project_data.baseline import Baseline, IssuedDocument
 from designer.model.project_data.currency import RATES_CURRENCY
 from designer.report.subject import DocumentSubject
 from designer.report.versions.change_rows import change_row
-from designer.report.versions.history import is_as_issued, printed_budget, printed_cost, printed_results, titled_results
+from designer.report.versions.history import (
+    has_same_estimates,
+    is_as_issued,
+    printed_budget,
+    printed_cost,
+    printed_results,
+    titled_results,
+)
 
 _NO_AMOUNT = msg("not fully priced")
 
@@ -55,6 +62,14 @@ def result_lines(version: Baseline, subject: DocumentSubject) -> list[Message]:
                 "them."
             )
         )
+    if is_as_issued(subject.project, issued) and not has_same_estimates(subject.project, issued):
+        corrections.append(
+            msg(
+                "A newer release of the design program has estimated the costs again, so they can differ from those of "
+                "version {version}.",
+                version=version.name,
+            )
+        )
     return [*edits, *corrections]
 
 
@@ -77,7 +92,7 @@ def _corrected_cost(issued: IssuedDocument, reassessed: Assessment) -> Iterator[
     recounted = _cost_text(reassessed, with_budget=issued.budget is not None)
     if printed != recounted:
         title = _recalculated(msg("Cost of the previous design"))
-        yield change_row(title, printed or _NO_AMOUNT, recounted or _NO_AMOUNT)
+        yield change_row(title, _issued_cost(issued), recounted or _NO_AMOUNT)
 
 
 def _edited_cost(issued: IssuedDocument, reassessed: Assessment, subject: DocumentSubject) -> Iterator[Message]:
@@ -89,8 +104,7 @@ def _edited_cost(issued: IssuedDocument, reassessed: Assessment, subject: Docume
     after = _cost_text(present, with_budget=subject.project.document.indicative_budget)
     change = _estimated_change(reassessed, present)
     if change or before != after:
-        printed = issued_cost_text(issued.cost, issued.budget)
-        yield change_row(msg("Cost"), printed or _NO_AMOUNT, joined(after, change) or _NO_AMOUNT)
+        yield change_row(msg("Cost"), _issued_cost(issued), joined(after, change) or _NO_AMOUNT)
         return
 
     # An equal total may be divided differently between the purchase and the years.
@@ -98,6 +112,12 @@ def _edited_cost(issued: IssuedDocument, reassessed: Assessment, subject: Docume
     new = printed_cost(present)
     if old and new and old.is_complete and old.total == new.total and round(old.once) != round(new.once):
         yield change_row(msg("Purchase"), money_text(old.once, old.currency), money_text(new.once, new.currency))
+
+
+def _issued_cost(issued: IssuedDocument) -> Message:
+    """A version that did not keep its estimates may have printed a budget."""
+    missing = msg("not recorded") if issued.estimates is None else _NO_AMOUNT
+    return issued_cost_text(issued.cost, issued.budget) or missing
 
 
 def _cost_text(variant: Assessment, *, with_budget: bool) -> Message | None:

@@ -10,6 +10,7 @@ from designer.assessment.failure_answers import failure_answer
 from designer.assessment.outcome_words import joined
 from designer.base.texts import Message, msg
 from designer.comparison.summary import answers
+from designer.costs.total import comparable_prices, total_of
 from designer.model.design import Design
 from designer.model.prices import ListedPrice, PriceList
 from designer.model.products import products_of
@@ -37,6 +38,7 @@ _NOT_PRINTED: dict[str, Any] = {
     "records_set_values": True,
     "is_proposal": True,
     "had_local_paths": True,
+    "has_chosen_fibre_channel": True,
     "nodes": _WHO_SET,
     "vms": _WHO_SET,
     "groups": _WHO_SET,
@@ -123,7 +125,13 @@ def current_version(subject: DocumentSubject) -> Baseline | None:
     results = {key: str(text) for key, text in printed_results(subject.assessment).items()}
     is_same = results == latest.issued.results_in("en") and printed_cost(subject.assessment) == latest.issued.cost
     budget = printed_budget(subject.assessment, with_budget=latest.issued.budget is not None)
-    return latest if is_same and budget == latest.issued.budget else None
+    is_same = is_same and budget == latest.issued.budget
+    return latest if is_same and has_same_estimates(subject.project, latest.issued) else None
+
+
+def has_same_estimates(project: Project, issued: IssuedDocument) -> bool:
+    """Whether the project is estimated as in that version. Estimates that it did not keep may have differed."""
+    return printed_estimates(project) == (issued.estimates or ())
 
 
 def subject_of(evidence: "Evidence") -> DocumentSubject:
@@ -205,6 +213,15 @@ def printed_budget(assessment: Assessment, *, with_budget: bool) -> PrintedBudge
         return None
     low, high = budget.total.limits
     return PrintedBudget(currency=budget.currency, years=budget.years, low=low, high=high)
+
+
+def printed_estimates(project: Project) -> tuple[int, ...]:
+    """Return the variants' totals if a budget or a comparison prints something of their estimates; otherwise none."""
+    if len(project.designs) == 1 and not project.document.indicative_budget:
+        return ()
+    prices = comparable_prices(project)
+    totals = [total_of(design, prices) for design in project.designs]
+    return tuple(round(total.amount) for total in totals) if any(total.is_estimated for total in totals) else ()
 
 
 def printed_cost(assessment: Assessment) -> PrintedCost | None:

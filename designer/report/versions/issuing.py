@@ -16,6 +16,7 @@ from designer.report.versions.history import (
     next_version,
     printed_budget,
     printed_cost,
+    printed_estimates,
     printed_results,
 )
 
@@ -46,6 +47,7 @@ def issue_command(subject: DocumentSubject, version: str, date: str, changes: Se
         reliability=project.reliability,
         cost=printed_cost(subject.assessment),
         budget=printed_budget(subject.assessment, with_budget=project.document.indicative_budget),
+        estimates=printed_estimates(project),
         results=_rendered(plain, printed_results(subject.assessment).items()),
         changes=_rendered(knowing, (("", line) for line in changes)),
     )

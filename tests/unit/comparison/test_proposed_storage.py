@@ -24,7 +24,6 @@ from designer.model.array import ArrayFamily
 from designer.model.defaults.names import ENGLISH_NAMES
 from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.era import Era
-from designer.model.link import SanProtocol
 from designer.model.node import Edition
 from designer.model.policy import Costs
 from designer.model.prices import NO_PRICES, NamedCost, Price
@@ -36,6 +35,8 @@ from designer.model.storage.catalogue import ACTIVE_ACTIVE, ACTIVECLUSTER, S2D_C
 from designer.persistence.files import load
 from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import Blueprint, build
+from designer.report.handover.open_items import open_items
+from designer.report.subject import find_subject
 from designer.requirements.commands import SetFact, SetOwnedEquipment
 from designer.requirements.table import (
     ACCEPTED_STORAGE,
@@ -87,10 +88,15 @@ def test_a_campus_is_tried_only_in_one_location(km, why):
 def test_one_location_gets_a_campus_in_place_of_s2d_stretch():
     design = DISTANCE.write(ACCEPTED_STORAGE.write(own(), {"": "s2d"}), {"": 0})
 
-    products = [result.product for result in propose(Project(designs=(design,))) if result.design]
+    project = Project(designs=(design,))
 
+    proposal = propose(project)
+
+    products = [result.product for result in proposal if result.design]
+    reasons = dict(considered_rows(edited(project, proposal_command(proposal)), ENGLISH_NAMES))
     assert S2D_CAMPUS in products
     assert S2D_STRETCH not in products
+    assert "a campus cluster is simpler" in str(reasons[S2D_STRETCH.title])
 
 
 def test_a_client_who_accepts_no_array_is_offered_single_hosts_on_their_own_disks():
@@ -149,6 +155,13 @@ def test_the_price_of_a_part_that_only_a_loser_has_ends_the_options():
     assert not current_options(proposed().evolve(prices=prices))
 
 
+@pytest.mark.parametrize(("commands", "is_warned"), [((), False), ((SetCostPeriod(3),), True)])
+def test_export_warns_of_options_that_an_edit_has_ended(commands, is_warned):
+    subject = find_subject(edited(proposed(), *commands), None, with_comparison=False)
+
+    assert any("Propose variants again" in str(item.text) for item in open_items(subject)) is is_warned
+
+
 @pytest.mark.slow
 def test_an_import_of_any_storage_is_what_propose_gives(tmp_path):
     (tmp_path / "vms.csv").write_text("Name,vCPU,Memory GiB,Disk GiB\na,2,8,50\nb,4,16,90\n", encoding="utf-8")
@@ -176,11 +189,6 @@ def test_a_variant_with_a_cost_of_its_own_gets_no_twin_without_it():
     design = design.evolve(cluster=design.cluster.evolve(costs=Costs(other=50_000)))
 
     assert best_on(ACTIVE_ACTIVE, design) is design
-
-
-@pytest.mark.parametrize("san", SanProtocol)
-def test_arrays_have_the_projects_san(san):
-    assert best_on(STORAGE_REPLICA, own(san=san)).san is san
 
 
 @pytest.mark.parametrize(

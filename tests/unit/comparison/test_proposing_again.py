@@ -15,10 +15,11 @@ from designer.editing.commands.properties import SetClusterSetting, SetProperty
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.variants import DuplicateDesign, RecommendDesign, RenameDesign
 from designer.editing.support.new_elements import ElementKind
+from designer.model.link import SanProtocol
 from designer.model.project import Project
-from designer.model.project_data.baseline import Baseline
+from designer.model.project_data.baseline import Baseline, IssuedDocument
 from designer.model.scenario import Action, ActionKind, Scenario
-from designer.model.storage.catalogue import ACTIVE_ACTIVE, NO_REPLICATION
+from designer.model.storage.catalogue import ACTIVE_ACTIVE, NO_REPLICATION, STORAGE_REPLICA
 from designer.persistence.files import load, save
 from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import build
@@ -141,6 +142,48 @@ def test_other_node_counts_take_the_place_and_the_scenarios_and_leave_baselines_
     assert text == f"{successor.label} replaces 2+1."
     assert after.scenarios == (scenario.evolve(design=successor.id),)
     assert after.kept_baselines == (baseline,)
+
+
+def issued(project, design_id):
+    version = Baseline(id="v1", name="1.0", designs=project.designs, issued=IssuedDocument(design=design_id))
+    return project.evolve(kept_baselines=(version,))
+
+
+def test_an_issued_proposal_is_not_replaced():
+    project = issued(grown(proposed()), PROPOSAL)
+
+    after, _ = with_proposal(project)
+
+    assert after.design(PROPOSAL) == project.design(PROPOSAL)
+
+
+@pytest.mark.parametrize(
+    ("project_of", "labels"),
+    [
+        (lambda project: project, ["5+5 active-active", "2+1 Storage Replica"]),
+        (lambda project: issued(project, OWN), ["5+5", "2+1 Storage Replica"]),
+        (lambda project: project.evolve(recommended=OWN), ["5+5", "2+1 Storage Replica"]),
+    ],
+)
+def test_a_recommended_or_issued_variant_keeps_its_name(project_of, labels):
+    after, _ = with_proposal(project_of(oversized()), (STORAGE_REPLICA,))
+
+    assert [design.label for design in after.designs] == labels
+
+
+def test_the_number_in_a_label_goes_to_the_proposal():
+    design = build(replace(todays_blueprint(), primary=2, secondary=1, vms=4, network=None, san=SanProtocol.FC))
+
+    after, _ = with_proposal(Project(designs=(design,)), (ACTIVE_ACTIVE, STORAGE_REPLICA))
+
+    assert [design.label for design in after.designs[:2]] == ["2+1 active-active", "2+1 active-active (2)"]
+
+
+def test_an_issued_variant_is_wanted_in_compare_before_the_new_ones():
+    pytest.importorskip("PySide6.QtWidgets", exc_type=ImportError)
+    from designer.app.modes.compare.variant_choice import VariantChoice  # noqa: PLC0415 - needs Qt
+
+    assert VariantChoice().including((PROPOSAL,)).wanted_ids(issued(proposed(), OWN)) == (OWN, PROPOSAL)
 
 
 def test_an_own_variant_that_is_as_good_makes_the_proposal_needless():

@@ -113,3 +113,18 @@ def test_a_common_cause_of_schema_3_counts_for_every_kind_of_part():
         *(shared | {"kind": f"common-cause-{kind}"} for kind in kinds),
         patching,
     ]
+
+
+@pytest.mark.parametrize(
+    ("design", "is_chosen"),
+    [
+        ({"switches": [{}], "arrays": [{}], "san": "fc"}, True),
+        ({"switches": [], "arrays": [{}], "san": "fc"}, False),
+        ({"switches": [{}], "arrays": [], "san": "fc"}, False),
+        ({"switches": [{}], "arrays": [{}], "san": "iscsi"}, False),
+    ],
+)
+def test_fibre_channel_of_schema_12_was_chosen_where_iscsi_was_possible(design, is_chosen):
+    (found,) = upgraded({"schema": 12, "designs": [design]}, "x", target=13)["designs"]
+
+    assert found.get("has_chosen_fibre_channel", False) is is_chosen

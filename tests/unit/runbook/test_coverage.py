@@ -262,6 +262,7 @@ NO_SETTING: dict[str, str] = {
     "is a price": "*.cost *.cost_per_year ClusterSettings.costs ReplicaSettings.has_recovery_rights",
     "is an input of sizing": "ClusterSettings.spreads_vms ClusterSettings.automatic_csvs VirtualMachine.home_site "
     "VirtualMachine.kept_local *.sort_name Node.made_for *.set_values Design.records_set_values Design.is_proposal "
+    "Design.has_chosen_fibre_channel "
     "Design.orders_by_need Design.had_local_paths Switch.automatic_ports Array.planned_gib "
     "ClusterSettings.same_servers",
     "is a requirement that the design is checked against": "ClusterSettings.targets VirtualMachine.time_sensitive "

@@ -194,6 +194,7 @@ class TargetPage(QWidget):
             volumes=None if self.volumes.isHidden() else self.volumes.value() or None,
             storage=self.button.setup.product,
             san=self.button.setup.chosen_san,
+            has_chosen_fibre_channel=self.button.setup.has_chosen_fibre_channel,
             copies=self.options.chosen_copies,
             interval_s=self.options.interval_s(),
             product_name=self.options.product_name,

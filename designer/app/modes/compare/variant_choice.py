@@ -31,7 +31,7 @@ class VariantChoice:
 
     def wanted_ids(self, project: Project) -> tuple[str, ...]:
         """Return the variants that should have a column whatever their rank, the most important first."""
-        return self.asked_for if project.recommended is None else (project.recommended, *self.asked_for)
+        return (*project.presented_ids, *self.asked_for)
 
     def first_columns(self, project: Project, shown_ids: Sequence[str]) -> list[str]:
         """Choose as many variants as fit. If there are more, their ranking will correct the choice."""

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, sentences
-from designer.comparison.proposal.considered import current_options, products_in
+from designer.comparison.proposal.considered import current_options, has_lapsed_options, products_in
 from designer.comparison.proposal.products import has_own_disks, is_accepted, storage_of
 from designer.comparison.proposal.start import counts_of, product_of
 from designer.comparison.ranking.order import can_be_ranked, difference_of, is_clearly_cheaper, is_close_call
@@ -45,6 +45,8 @@ def storage_reason(evidence: Evidence) -> Message | None:
     parts = [storage_sentence(chosen.design, product), constraint]
     if rivals:
         parts.append(_against_rivals(chosen, rivals))
+    if has_lapsed_options(evidence.project):
+        return sentences(*parts)  # other storage was assessed, but on other facts or prices
     if not rivals and not considered:
         parts.append(msg("No other storage product was assessed."))
     elif kinds == {AcceptedStorage.ARRAYS}:
@@ -79,7 +81,7 @@ def _constraint(design: Design, product: StorageProduct) -> Message | None:
 def _against_rivals(chosen: Assessment, rivals: Sequence[Assessment]) -> Message:
     sound = [rival for rival in rivals if rival.meets_targets]
     if not sound:
-        return msg("No variant with other storage or replication meets every target.")
+        return msg("Among these variants, none with other storage or replication meets every target.")
     similar, cheaper = [], []
     for rival in sound:
         if is_clearly_cheaper(rival, chosen):
