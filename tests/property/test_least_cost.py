@@ -13,6 +13,7 @@ from designer.comparison.proposal.propose import ProposalScope, proposal_command
 from designer.comparison.proposal.search import CountSearch, SearchTerms
 from designer.comparison.proposal.start import counts_of, product_of, sound_witness
 from designer.comparison.ranking.order import first_ranked, is_clearly_cheaper
+from designer.editing.commands.properties import with_setting
 from designer.model.architecture import Architecture
 from designer.model.prices import NO_PRICES, Price
 from designer.model.products import product_named
@@ -30,6 +31,7 @@ from designer.planning.variants import variant_of
 from designer.requirements.table import ACCEPTED_STORAGE
 from designer.revision.regenerate import Regenerate
 from designer.revision.revise import revise
+from tests.support.routes import between_sites
 from tests.support.tiers import tiered
 
 pytestmark = pytest.mark.slow
@@ -170,6 +172,20 @@ def test_no_candidate_costs_less_than_its_bound_or_ties_where_that_rules_it_out(
             assert bounds[candidate].amount <= variant.total.amount + 0.01, candidate
             for rival in variants.values():
                 assert is_clearly_cheaper(rival, variant) or not bounds[candidate].is_clearly_above(rival.total)
+
+
+def test_the_bound_holds_where_more_nodes_need_a_slower_route():
+    """A site's 700 GiB need 888 Mbit/s. Compressed, they leave its only node in 4,160 s at 1 Gbit/s."""
+    design = between_sites("activecluster", vms=8, vm_memory_mib=175 * 1024)
+    design = generate(with_setting(design, "targets.restart_on_site", value=False))
+    search = CountSearch(SearchTerms(Assessor(Project()), [design]), ACTIVECLUSTER)
+
+    built = {candidate: search.built(candidate.counts) for candidate in search.least_costs}
+
+    rates = {candidate.counts: variant.design.routes[0].rate_mbit for candidate, variant in built.items()}
+    assert (rates[1, 1], rates[2, 2]) == (2000, 1000)
+    for candidate, variant in built.items():
+        assert search.least_costs[candidate].amount <= variant.total.amount + 0.01, candidate
 
 
 @pytest.mark.release

@@ -177,9 +177,8 @@ def _saving_share(design: Design, group: PartGroup) -> float:
 def _least_rate_share(design: Design) -> float:
     """Return the least share of their rate that automatic routes keep. Their price falls by less than their rate."""
     rates = [route.rate_mbit for route in site_links(design) if not is_fixed(route, ValueKind.BANDWIDTH)]
-    if not (rates and design.is_stretched):
-        return 1.0
-    return min(least_route_mbit(design) / max(rates), 1.0)
+    least_mbit = least_route_mbit(design) if rates else None
+    return 1.0 if least_mbit is None else min(least_mbit / max(rates), 1.0)
 
 
 def _backup_share(design: Design) -> float:

@@ -1,6 +1,7 @@
 """Size volumes, pools and arrays for their disks after growth."""
 
 from collections import Counter
+from itertools import pairwise
 from math import ceil
 
 from designer.model.array import Array, LunPair
@@ -95,7 +96,7 @@ def with_sized_arrays(design: Design) -> Design:
 def _matched(design: Design, arrays: tuple[Array, ...]) -> tuple[Array, ...]:
     """Enlarge each automatic array to a mirror that is nearly as large, and is bought too."""
     bought_gib = {array.id: array.usable_gib or array.planned_gib for array in arrays if not array.owned}
-    mirrored = {lun.arrays for lun in design.luns}
+    mirrored = _mirrored_pairs(design)
 
     def matched(array: Array) -> Array:
         if array.owned or array.usable_gib is not None or is_fixed(array, ValueKind.VOLUME_SIZE):
@@ -108,6 +109,14 @@ def _matched(design: Design, arrays: tuple[Array, ...]) -> tuple[Array, ...]:
         return array.evolve(planned_gib=size_gib)
 
     return tuple(map(matched, arrays))
+
+
+def _mirrored_pairs(design: Design) -> set[frozenset[str]]:
+    """Return the arrays that share a volume, and those of a cluster with those that hold its replicas."""
+    pairs = {lun.arrays for lun in design.luns}
+    for cluster, standby in pairwise(each_cluster(design)):
+        pairs |= {frozenset((array.id, other.id)) for array in cluster.arrays for other in standby.arrays}
+    return pairs
 
 
 def _placement_reserve_gib(design: Design, array_id: str) -> int:

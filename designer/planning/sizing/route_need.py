@@ -16,6 +16,7 @@ from designer.base.record import record
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.reference import limits
+from designer.model.tiers import is_from_backup
 from designer.planning.arithmetic.hardware import hardware_of
 from designer.planning.arithmetic.packing import memory_need_mib
 from designer.planning.extent import node_counts
@@ -109,17 +110,22 @@ def route_needs(design: Design) -> dict[str, RouteNeed]:
     }
 
 
-def least_route_mbit(design: Design) -> int:
-    """Return a rate that the routes need however many nodes the sites have; 0 without routes.
+def least_route_mbit(design: Design) -> int | None:
+    """Return a rate that the routes need however many nodes the sites have; None where no VM moves between sites.
 
     At best, the VMs are spread evenly over the sites. The other terms that depend on the placement are left out.
     """
     even_mib = sum(_memory_to_move_mib(design)) / 2
-    best_cases = (
-        replace(need, memory_mib=even_mib, backup_mbit=0, array_lost_mbit=0, vendor_mbit=0)
-        for need in _summed_needs(design).values()
-    )
-    return min((usual_mbit(need.mbit) for need in best_cases), default=0)
+    if not even_mib:
+        return None
+    rates = []
+    for need in _summed_needs(design).values():
+        best_case = replace(need, memory_mib=even_mib, backup_mbit=0, array_lost_mbit=0, vendor_mbit=0)
+        rates.append(usual_mbit(best_case.mbit))
+    # A busy VM is as busy on any node, unless it is restored from backup and may then stay at one site.
+    if not any(is_from_backup(design, vm) for vm in design.vms):
+        rates += [need.least_mbit for need in route_needs(design).values() if need.busy_vm is not None]
+    return max(rates, default=None)
 
 
 def mirror_needs(design: Design) -> Iterator[tuple[Sequence[ReplicationLink], BandwidthNeed]]:

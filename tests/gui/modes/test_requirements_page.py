@@ -76,6 +76,7 @@ def paste(page, text):
         ("writes", "40", lambda design: write_load(design).whole.average_mib_s, 40),
         ("distance", "0", lambda design: design.cluster.requirements.one_location, True),
         ("evacuation", "4 h", lambda design: design.cluster.requirements.evacuation_s, 14_400),
+        ("vm-traffic", "25", lambda design: design.cluster.requirements.vm_traffic_mbit, 25),
         ("distance", "60 km", lambda design: design.network_links[0].distance_km, 60),
         ("site-name:secondary", "Brno", lambda design: design.name_of("site-s"), "Brno"),
         ("host-name:primary", "PRG-HV01", lambda design: design.name_of("p1"), "PRG-HV01"),

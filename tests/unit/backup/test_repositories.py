@@ -165,7 +165,7 @@ def test_the_copy_counts_in_a_routes_sum():
     design = backed_up(design_on(ACTIVE_ACTIVE))
     (need,) = route_needs(design).values()
 
-    assert need.sum_mbit - need.storage_mbit - need.migration_mbit == pytest.approx(94)
+    assert need.sum_mbit - need.storage_mbit - need.vm_mbit - need.migration_mbit == pytest.approx(94)
 
 
 def test_the_wan_has_room_for_the_copy():

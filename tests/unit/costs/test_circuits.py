@@ -48,16 +48,16 @@ def link_costs(design, prices=NO_PRICES):
 @pytest.mark.parametrize(
     ("product", "changes", "circuits"),
     [
-        ("active-active", {"san": SanProtocol.ISCSI}, "2 × 10 Gbit/s"),
-        ("storage-replica", {}, "2 × 10 Gbit/s"),
-        ("activecluster", {}, "2 × 10 Gbit/s, 2 × 8 Gbit/s FC"),
-        ("snapmirror-active-sync", {}, "2 × 10 Gbit/s, 2 × 8 Gbit/s FC"),
+        ("active-active", {"san": SanProtocol.ISCSI}, "2 × 1 Gbit/s"),
+        ("storage-replica", {}, "2 × 1 Gbit/s"),
+        ("activecluster", {}, "2 × 1 Gbit/s, 2 × 8 Gbit/s FC"),
+        ("snapmirror-active-sync", {}, "2 × 1 Gbit/s, 2 × 8 Gbit/s FC"),
         ("srdf-ce", {"era": Era.W2008R2SP1, "network": NetworkLayout.SEPARATE_ALL}, "2 × 1 Gbit/s, 2 × 2 Gbit/s FC"),
         # Microsoft asks for 50 Gbit/s for each node of a rack, which two routes share.
         ("s2d-campus", {"nodes": 1}, "2 × 25 Gbit/s"),
         ("s2d-campus", {"nodes": 4}, "2 × 100 Gbit/s"),
         ("s2d-campus", {"nodes": 5}, "4 × 100 Gbit/s"),
-        ("hyper-v-replica", ONE_LOCATION, "1 × 10 Gbit/s"),
+        ("hyper-v-replica", ONE_LOCATION, "1 × 25 Gbit/s"),
     ],
 )
 def test_a_small_estate_orders_the_least_circuits(product, changes, circuits):
@@ -76,7 +76,7 @@ def test_a_shorter_time_to_empty_a_site_raises_the_routes_of_every_variant():
     assert {route.rate_mbit for design in hurried for route in design.routes} == {25_000}
     text = str(route_rate_blocks(hurried[0])[0].text).replace("\u00a0", " ")
     assert "15,231 Mbit/s" in text
-    assert "At 10 Gbit/s it would take 15 min." in text
+    assert "At 10 Gbit/s it would take 15 min, which is too long." in text
     assert longest_evacuation_s(hurried[0]) <= 600
     assert stated("evacuation", None, *hurried) == tuple(designs)
 
@@ -138,7 +138,7 @@ def test_fibre_channel_below_its_optics_runs_through_gateways():
     cables = [cable for cable in cables_of(design) if cable.use in {CableUse.GATEWAY, CableUse.ISL}]
     (gateways,) = (cost for cost in total_of(design, NO_PRICES).parts if cost.part.kind == "fcip-gateway")
 
-    assert ordered(design) == "4 × 5 Gbit/s"
+    assert ordered(design) == "2 × 1 Gbit/s, 2 × 5 Gbit/s"
     assert gateways.amount == 4 * 20_000
     assert [(names[cable.a.element], names[cable.b.element]) for cable in cables[:3]] == [
         ("FCIP P-A", "FC P-A"),

@@ -22,6 +22,7 @@ from designer.planning.blueprint import Blueprint
 from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built
 from tests.support.product_designs import design_on
+from tests.support.routes import between_sites
 from tests.support.shipped import sample_project
 
 SMALL, LARGE = "server/Xeon/2x16/524288/2x32000/25000+25000/", "server/Xeon/2x16/786432/2x32000/25000+25000/"
@@ -41,9 +42,10 @@ def quoted(kind, once, yearly=None, prices=None):
     ("kind", "once", "yearly"),
     [
         (SMALL, 6000 + 4800 + 10_240, 2104 + 1200),
-        ("server/EPYC/1x8/131072//10000/4x2048", 6000 + 1200 + 2560 + 4 * 700, 1256 + 1200),
-        ("array/FlashArray//X50 R4/2/40960", 120_000, 12_000),
-        ("own-disks/2048", 800 + 1000 * 1788 / 1024, 80 + 100 * 1788 / 1024),  # two pairs of 1,788 GiB
+        ("server/EPYC/1x8/131072//10000/4x2048", 6000 + 1200 + 2560 + 4 * 900, 1336 + 1200),
+        ("array/FlashArray//X50 R4/2/40960", 25_000 + 32_000, 5700),
+        (f"{ARRAY}/{MIRRORING}", 25_000 + 32_000 + 15_000, 7200),
+        ("own-disks/2048", 800 + 1400 * 1788 / 1024, 80 + 140 * 1788 / 1024),  # two pairs of 1,788 GiB
         ("fabric/8", 5000, 0),
         ("switch/48/pfc", 12_000, 0),
         ("replication-link/2/8000/30", 0, (12_000 + 9600) * 1.075),
@@ -63,7 +65,7 @@ def test_the_shipped_rates(kind, once, yearly):
 
 
 def test_the_same_cores_in_four_sockets_cost_half_as_much_again_but_the_drives_do_not():
-    assert estimate(SMALL.replace("2x16", "4x8") + "4x2048").once == 31_560 + 4 * 700
+    assert estimate(SMALL.replace("2x16", "4x8") + "4x2048").once == 31_560 + 4 * 900
 
 
 def test_a_quotation_moves_the_estimates_of_its_kind_and_no_others():
@@ -71,7 +73,7 @@ def test_a_quotation_moves_the_estimates_of_its_kind_and_no_others():
     prices = quoted(SMALL, 15_000, 2000)
 
     assert estimate(LARGE, prices).over(5) == pytest.approx(15_000 + 5120 + 5 * (2000 + 512))
-    assert estimate(ARRAY, prices).once == 120_000
+    assert estimate(ARRAY, prices).once == 57_000
 
 
 def test_empty_support_follows_the_purchase():
@@ -82,13 +84,13 @@ def test_empty_support_follows_the_purchase():
 
 
 def test_support_that_the_purchase_includes_is_known_support():
-    assert estimate("array/SAN/2/41984", quoted(ARRAY, 90_000, 0)).yearly == 200
+    assert estimate("array/SAN/2/41984", quoted(ARRAY, 90_000, 0)).yearly == pytest.approx(80)
 
 
-@pytest.mark.parametrize(("gib", "estimated"), [(2560, 27_000), (10_240, 35_000), (20_480, 50_000)])
+@pytest.mark.parametrize(("gib", "estimated"), [(25_600, 27_000), (44_800, 35_000), (70_400, 50_000)])
 def test_an_estimate_lies_on_the_line_through_the_known_prices(gib, estimated):
-    """Arrays of 5 and 15 TiB are rated at 50,000 and 70,000."""
-    prices = quoted("array/SAN/2/5120", 30_000, prices=quoted("array/SAN/2/15360", 40_000))
+    """Arrays of 31.25 and 56.25 TiB are rated at 50,000 and 70,000."""
+    prices = quoted("array/SAN/2/32000", 30_000, prices=quoted("array/SAN/2/57600", 40_000))
 
     assert estimate(f"array/SAN/2/{gib}", prices).once == pytest.approx(estimated)
 
@@ -96,7 +98,7 @@ def test_an_estimate_lies_on_the_line_through_the_known_prices(gib, estimated):
 def test_prices_of_equal_parts_are_averaged():
     prices = quoted(ARRAY, 70_000, prices=quoted("array/Other/2/40960", 90_000))
 
-    assert estimate("array/SAN/2/10240", prices).once == 40_000
+    assert estimate("array/SAN/2/10240", prices).once == pytest.approx(80_000 * 33_000 / 57_000)
 
 
 @pytest.mark.parametrize(("typed", "estimated"), [(50, 50 + 5120), (210_400, 261_600)])
@@ -107,15 +109,25 @@ def test_an_odd_price_is_followed_without_limit(typed, estimated):
 def test_a_kind_without_a_known_price_follows_its_sibling():
     with_drives = SMALL + "4x2048"
 
-    assert estimate(with_drives, quoted(SMALL, 12_000)).once == 12_000 + 4 * 700
-    assert estimate(SMALL, quoted(with_drives, 2 * 23_840)).once == pytest.approx(2 * 21_040)
+    assert estimate(with_drives, quoted(SMALL, 12_000)).once == 12_000 + 4 * 900
+    assert estimate(SMALL, quoted(with_drives, 2 * 24_640)).once == pytest.approx(2 * 21_040)
 
 
 def test_arrays_with_and_without_active_active_follow_their_own_quotations():
     prices = quoted(ARRAY, 45_000, prices=quoted(f"{ARRAY}/{MIRRORING}", 60_000))
 
-    assert estimate("array/SAN/2/41984", prices).once == 47_000
-    assert estimate(f"array/SAN/2/41984/{MIRRORING}", prices).once == 62_000
+    assert estimate("array/SAN/2/41984", prices).once == 45_800
+    assert estimate(f"array/SAN/2/41984/{MIRRORING}", prices).once == 60_800
+
+
+@pytest.mark.parametrize(("product", "surcharge", "licence"), [("activecluster", 15_000, 0), ("srdf-metro", 0, 15_000)])
+def test_active_active_replication_is_estimated_once_for_each_array(product, surcharge, licence):
+    parts = total_of(between_sites(product), PriceList()).parts
+    (arrays,) = (cost for cost in parts if cost.kind is EstimateKind.ARRAYS)
+    tib = specification_of(arrays.part.kind).capacity_gib / 1024
+
+    assert arrays.estimate.once == 25_000 + 800 * tib + surcharge
+    assert sum(cost.purchase for cost in parts if cost.kind is EstimateKind.STORAGE_LICENCES) == 2 * licence
 
 
 def test_a_set_up_fee_changes_no_rent():
@@ -132,7 +144,7 @@ def test_a_free_part_scales_nothing():
 def test_only_the_exchange_rate_converts_the_estimates():
     prices = quoted("witness/file-share", 50, prices=PriceList(currency="KES", exchange_rate=25))
 
-    assert estimate(ARRAY, prices).once == 25 * 120_000
+    assert estimate(ARRAY, prices).once == 25 * 57_000
 
 
 def test_without_a_rate_complete_bills_rank_until_one_variant_needs_an_estimate():

@@ -36,7 +36,7 @@ def test_it_reaches_only_that_architecture_and_can_be_kept_to_one_variant():
     revision = typed(start(), OWN, 5000)
 
     assert (revision.reached, rates(revision.project)) == ((OTHER,), [5000, 5000])
-    assert rates(revision.unshared()) == [10_000, 10_000]
+    assert rates(revision.unshared()) == [1000, 1000]
 
 
 def test_a_variant_with_its_own_rate_keeps_it():
@@ -46,7 +46,7 @@ def test_a_variant_with_its_own_rate_keeps_it():
 
 
 def test_the_rate_of_one_route_reaches_that_route():
-    assert rates(edited(start(), SetProperty(OWN, "link-lan-b", "rate_mbit", 1000))) == [10_000, 1000]
+    assert rates(edited(start(), SetProperty(OWN, "link-lan-b", "rate_mbit", 2000))) == [1000, 2000]
 
 
 def test_making_it_automatic_reaches_them_too():

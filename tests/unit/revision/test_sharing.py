@@ -180,7 +180,7 @@ def test_iscsi_leaves_no_fibre_channel_rate_and_no_such_port():
     project = edited(start(), SetSan("stretched", SanProtocol.ISCSI))
     chosen = edited(project, SetProperty("stretched", "link-replication", "rate_mbit", 4000)).designs[0]
 
-    assert [it.designs[0].replication_links[0].rate_mbit for it in (start(), project)] == [2 * 8000, 2 * 10_000]
+    assert [it.designs[0].replication_links[0].rate_mbit for it in (start(), project)] == [2 * 8000, 2 * 1000]
     assert {(it.rate_mbit, it.port_mbit) for it in cables_of(on_own_circuits(chosen)) if it.use == "replication"} == {
         (2000, 10_000)
     }

@@ -280,7 +280,7 @@ NO_SETTING: dict[str, str] = {
     "MigrationSettings.tcp_window_kib MigrationSettings.compression_saving_percent "
     "MigrationSettings.smb_saving_percent",
     "is an input for sizing a link": "*.distance_km ReplicationLink.round_trips ReplicationLink.growth_percent "
-    "Requirements.one_location Requirements.evacuation_s "
+    "Requirements.one_location Requirements.evacuation_s Requirements.vm_traffic_mbit "
     "ReplicationLink.safety_percent ReplicationLink.utilisation_percent ReplicationLink.compression",
     "is a state at the start of a simulation, or a result": "LunPair.state LunPair.stale_s ClusterSettings.validation",
     "records a choice that a cluster cannot have, which the rules report": "LunPair.disk_type Witness.disk_csv",
