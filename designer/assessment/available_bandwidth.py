@@ -23,7 +23,7 @@ from designer.model.value_kind import ValueKind
 from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import circuit_mbit
 from designer.planning.sizing.links import wan_need_mbit
-from designer.planning.sizing.route_need import route_needs
+from designer.planning.sizing.route_need import route_sums
 from designer.replica.sizing import replica_load, replica_writes
 from designer.topology.carriers import carriers_of
 
@@ -104,7 +104,7 @@ def bandwidth_limit(design: Design, demand: Demand) -> BandwidthLimit | None:
     mirrors_mbit = sum(load.total_mbit for load in demand.links)
     if has_backup:
         # The backup crosses a route. Mirrors on links of their own do not compete with it.
-        routes_mbit = max((need.storage_mbit + need.backup_mbit for need in route_needs(design).values()), default=0)
+        routes_mbit = max((need.storage_mbit + need.backup_mbit for need in route_sums(design).values()), default=0)
         if routes_mbit > mirrors_mbit:
             return BandwidthLimit(routes_mbit, most_mbit, is_assumed, oversized, includes_backup=True)
     return BandwidthLimit(mirrors_mbit, most_mbit, is_assumed, oversized)

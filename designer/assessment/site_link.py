@@ -14,7 +14,7 @@ from designer.model.products import product_of
 from designer.model.reference.limits import Limit
 from designer.model.site import SiteRole
 from designer.model.write_load import WriteRate
-from designer.planning.sizing.route_need import route_needs
+from designer.planning.sizing.route_need import route_sums
 from designer.replica.clusters import clusters_of
 from designer.replica.links import site_links
 from designer.replica.sizing import replica_load, replica_writes
@@ -108,7 +108,7 @@ def longest_evacuation_s(design: Design) -> float:
 
 def route_priority_text(design: Design) -> Message | None:
     """Demand the QoS that the estimates and simulations assume, where one server's migration can fill a route."""
-    needs = route_needs(design)
+    needs = route_sums(design)
     for route in site_links(design):
         need = needs[route.id]
         if need.memory_mib and route.rate_mbit < need.port_mbit + need.storage_mbit:

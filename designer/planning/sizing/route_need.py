@@ -9,9 +9,11 @@ high-level design both read this sum.
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from operator import is_
 
 from designer.backup.plan import inter_site_backup_mbit
 from designer.base.grouping import group_by
+from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
@@ -95,7 +97,7 @@ class RouteNeed:
 
 def route_needs(design: Design) -> dict[str, RouteNeed]:
     """Return the need of each IP link between the sites, by its id."""
-    needs = _summed_needs(design)
+    needs = route_sums(design)
     is_migrated_over = any(need.memory_mib for need in needs.values())
     if not is_migrated_over or is_own_fibre(design):
         return needs
@@ -110,31 +112,8 @@ def route_needs(design: Design) -> dict[str, RouteNeed]:
     }
 
 
-def least_route_mbit(design: Design) -> int | None:
-    """Return a rate that the routes need however many nodes the sites have; None where no VM moves between sites.
-
-    At best, the VMs are spread evenly over the sites. The other terms that depend on the placement are left out.
-    """
-    even_mib = sum(_memory_to_move_mib(design)) / 2
-    if not even_mib:
-        return None
-    rates = []
-    for need in _summed_needs(design).values():
-        best_case = replace(need, memory_mib=even_mib, backup_mbit=0, array_lost_mbit=0, vendor_mbit=0)
-        rates.append(usual_mbit(best_case.mbit))
-    # A busy VM is as busy on any node, unless it is restored from backup and may then stay at one site.
-    if not any(is_from_backup(design, vm) for vm in design.vms):
-        rates += [need.least_mbit for need in route_needs(design).values() if need.busy_vm is not None]
-    return max(rates, default=None)
-
-
-def mirror_needs(design: Design) -> Iterator[tuple[Sequence[ReplicationLink], BandwidthNeed]]:
-    """Yield the replication links between each two stores, with what their volumes need."""
-    for stores, links in group_by(design.replication_links, lambda link: frozenset((link.a, link.b))).items():
-        yield links, bandwidth_need(design, links, [lun for lun in design.luns if lun.arrays == stores])
-
-
-def _summed_needs(design: Design) -> dict[str, RouteNeed]:
+def route_sums(design: Design) -> dict[str, RouteNeed]:
+    """Return the needs without the rate that the checks of live migration may add, which takes longer to find."""
     routes = site_links(design)
     if not routes:
         return {}
@@ -166,6 +145,31 @@ def _summed_needs(design: Design) -> dict[str, RouteNeed]:
         )
         for route in routes
     }
+
+
+@memoize(same=is_)
+def least_route_mbit(design: Design) -> int | None:
+    """Return a rate that the routes need however many nodes the sites have; None where no VM moves between sites.
+
+    At best, the VMs are spread evenly over the sites. The other terms that depend on the placement are left out.
+    """
+    even_mib = sum(_memory_to_move_mib(design)) / 2
+    if not even_mib:
+        return None
+    rates = []
+    for need in route_sums(design).values():
+        best_case = replace(need, memory_mib=even_mib, backup_mbit=0, array_lost_mbit=0, vendor_mbit=0)
+        rates.append(usual_mbit(best_case.mbit))
+    # A busy VM is as busy on any node, unless it is restored from backup and may then stay at one site.
+    if not any(is_from_backup(design, vm) for vm in design.vms):
+        rates += [need.least_mbit for need in route_needs(design).values() if need.busy_vm is not None]
+    return max(rates, default=None)
+
+
+def mirror_needs(design: Design) -> Iterator[tuple[Sequence[ReplicationLink], BandwidthNeed]]:
+    """Yield the replication links between each two stores, with what their volumes need."""
+    for stores, links in group_by(design.replication_links, lambda link: frozenset((link.a, link.b))).items():
+        yield links, bandwidth_need(design, links, [lun for lun in design.luns if lun.arrays == stores])
 
 
 def _storage_traffic(design: Design) -> Iterator[tuple[Sequence[NetworkLink], float, float]]:
