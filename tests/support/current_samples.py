@@ -41,7 +41,7 @@ from designer.planning.generate import generate
 from designer.planning.labels import distinguished
 from designer.planning.network.layouts import layout_for, suitable_layout, with_network
 from designer.planning.storage_choice import StorageChoice
-from designer.requirements.table import ACCEPTED_STORAGE, BACKUP, GROWTH, RESTART_ON_SITE
+from designer.requirements.table import ACCEPTED_STORAGE, BACKUP, GROWTH
 from tests.support.tiers import STANDARD, TEST, tiered
 
 _Text = tuple[str, str]
@@ -294,7 +294,7 @@ def _with_named_vms(primary: int, secondary: int) -> Design:
         vms.append(vm.evolve(name=name, vcpus=vcpus, memory=memory, disk_gib=disk_gib, dirty_mib_s=dirty_mib_s))
         groups.append(group.evolve(name=name))
     requirements = design.cluster.requirements.evolve(
-        confirmed=(GROWTH.id, RESTART_ON_SITE.id),
+        confirmed=(GROWTH.id,),
         accepted_storage=AcceptedStorage.ARRAYS,
         backup=BackupPolicy(immutable_days=14),
     )

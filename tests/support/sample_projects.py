@@ -29,6 +29,7 @@ from designer.persistence.codec import encode
 from designer.planning.auto_layout import arrange
 from designer.planning.blueprint import LAN, PRIMARY, REPLICATION, SECONDARY, Blueprint, WitnessPlace, build
 from designer.planning.kept_values import with_kept_values
+from designer.requirements.table import CONFIRMED, HEADROOM, TARGETS, VCPU_RATIO
 from tests.support.current_samples import (
     active_active,
     s2d_campus,
@@ -77,7 +78,19 @@ def all_projects() -> dict[str, Project]:
     current["stretch-or-replicate"] = stretch_or_replicate()
     current["three-variants"] = three_variants()
     translated = {name: _in_two_languages(project, CZECH[name]) for name, project in projects.items()}
-    return {name: _with_unlisted(with_texts(name, project)) for name, project in (translated | current).items()}
+    finished = {}
+    for name, project in (translated | current).items():
+        finished[name] = _with_unlisted(with_texts(name, _with_stated_targets(project)))
+    return finished
+
+
+def _with_stated_targets(project: Project) -> Project:
+    """The samples' clients have agreed to every target that applies."""
+    designs = []
+    for design in project.designs:
+        stated = [fact.id for fact in (*TARGETS, HEADROOM, VCPU_RATIO) if fact.read(design)[""] is not None]
+        designs.append(CONFIRMED.write(design, dict.fromkeys(stated, True)))
+    return project.evolve(designs=tuple(designs))
 
 
 def _with_unlisted(project: Project) -> Project:
