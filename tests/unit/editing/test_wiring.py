@@ -83,7 +83,7 @@ def test_a_removed_link_stays_removed_until_two_nodes_are_connected() -> None:
     project = Connect(DESIGN, "p1", "s1").apply(project)
 
     assert [(link.a, link.b, link.rate_mbit) for link in project.design(DESIGN).network_links] == [
-        ("site-p", "site-s", 10_000)
+        ("site-p", "site-s", 1000)
     ]
     for other in ("s2", "p2"):
         with pytest.raises(EditRefused):
