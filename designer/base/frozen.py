@@ -36,7 +36,10 @@ class Frozen(BaseModel):
         fields = dict(zip(names, values_in(vars(self)), strict=True), **changes)
         if len(fields) > len(names):
             raise TypeError(f"{kind.__name__} has no field {sorted(changes.keys() - names)}")
-        return kind(**fields)
+        copy = kind(**fields)
+        # Pydantic notes which fields were passed. Here that is all of them, and the note is larger than the values.
+        copy.model_fields_set.clear()
+        return copy
 
     def with_fields_of(self, other: Self, names: Sequence[str]) -> Self:
         """Return a copy with the named fields taken from ``other``.
@@ -50,7 +53,7 @@ class Frozen(BaseModel):
         if type(other) is not kind or len(fields) > len(own) or _has_validators(kind):
             return self.evolve(**changes)
         mixed = kind.__new__(kind)
-        mixed.__setstate__({"__dict__": fields, "__pydantic_fields_set__": set(own), **_NOTHING_ELSE})
+        mixed.__setstate__({"__dict__": fields, "__pydantic_fields_set__": set(), **_NOTHING_ELSE})
         return mixed
 
     def __getstate__(self) -> dict[Any, Any]:

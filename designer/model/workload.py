@@ -426,7 +426,7 @@ class ResourceGroup(Frozen):
     @cached_property
     def named_owners(self) -> frozenset[str]:
         """Ids of the nodes in any owner list of the group or its resources."""
-        return frozenset(self.preferred_owners).union(*self._host_lists)
+        return _shared(frozenset(self.preferred_owners).union(*self._host_lists))
 
     @cached_property
     def lists_twice(self) -> bool:
@@ -455,7 +455,7 @@ class ResourceGroup(Frozen):
     def hosts(self) -> frozenset[str] | None:
         """Ids of the possible owners of the group and all its resources; None if unrestricted."""
         named = [frozenset(hosts) for hosts in self._host_lists]
-        return frozenset.intersection(*named) if named else None
+        return _shared(frozenset.intersection(*named)) if named else None
 
     def with_hosts(self, change: Callable[[tuple[str, ...]], tuple[str, ...]]) -> "ResourceGroup":
         """Apply ``change`` to each resource's possible owners; an empty list means all nodes."""
@@ -484,6 +484,12 @@ _SETTING_NAMES = tuple(
 )
 _SETTINGS = attrgetter(*_SETTING_NAMES)
 _BEHAVIOUR = attrgetter(*(name for name in _SETTING_NAMES if name not in {"preferred_owners", "possible_owners"}))
+
+
+@lru_cache(maxsize=1024)
+def _shared(node_ids: frozenset[str]) -> frozenset[str]:
+    """Return the first equal set. Most groups name the same nodes, and a set of its own for each would fill memory."""
+    return node_ids
 
 
 @lru_cache(maxsize=1024)

@@ -4,10 +4,23 @@ from collections.abc import Sequence
 
 from designer.analysis.renaming import new_names
 from designer.assessment.assess import Assessment
+from designer.assessment.effect import Effect
+from designer.assessment.sequences import site_then_node
+from designer.base.lazy import cached_property
+from designer.base.memoize import passing_owners
 from designer.costs.total import candidate_prices
 from designer.model.design import Design
 from designer.model.prices import PriceList
 from designer.model.project import Project
+
+
+class _Candidate(Assessment):
+    """No document is written about it, so it keeps a tie's last figure without the verdicts behind that."""
+
+    @cached_property
+    def site_then_node(self) -> Effect | None:
+        with passing_owners():
+            return site_then_node(self.design)
 
 
 class Assessor:
@@ -22,7 +35,7 @@ class Assessor:
     def assess(self, design: Design, prices: PriceList | None = None) -> Assessment:
         """Without ``prices``, those of the project apply."""
         prices = candidate_prices(design, prices or self.project.prices)
-        variant = Assessment(design, self.project.reliability, prices, today=self._today)
+        variant = _Candidate(design, self.project.reliability, prices, today=self._today)
         for known in self._earlier:
             if known.design.id == design.id and new_names(known.design, design) is not None:
                 variant = known.carried_over(design, prices)

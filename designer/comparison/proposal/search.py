@@ -10,6 +10,7 @@ from math import inf
 from designer.assessment.assess import Assessment
 from designer.base.grouping import group_by
 from designer.base.lazy import cached_property
+from designer.base.memoize import passing_owners
 from designer.base.record import record
 from designer.comparison.by_architecture import contender_of
 from designer.comparison.proposal.assessor import Assessor
@@ -192,8 +193,9 @@ def has_own_costs(design: Design) -> bool:
 
 
 def _with_failures(variant: Assessment) -> Assessment:
-    """Draw the conclusions that a tie will need now, because only the last few designs keep their verdicts."""
-    _ = variant.singles, variant.after_site_losses
+    """Draw the conclusions that the ranking will need, and let go of the verdicts on each VM from which they come."""
+    with passing_owners():
+        _ = variant.singles, variant.after_site_losses, standing(variant)
     return variant
 
 

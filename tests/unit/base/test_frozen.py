@@ -95,3 +95,10 @@ def test_fields_of_another_value_are_refused_where_they_break_a_rule_across_fiel
 
     with pytest.raises(ValidationError):
         Span(low=1, high=2).with_fields_of(Span(low=5, high=6), ("low",))
+
+
+def test_an_evolved_value_keeps_no_note_of_its_fields_and_is_saved_whole():
+    bicycle = Bicycle().evolve(name="Eska")
+
+    assert not bicycle.model_fields_set
+    assert bicycle.model_dump() == {"name": "Eska", "wheels": ({"spokes": 32}, {"spokes": 32})}

@@ -58,7 +58,7 @@ def assert_on_fibre_channel(design: Design) -> None:
 def test_the_san_changes_there_and_back(product):
     there = edited(switched(product), SetSan(ID, SanProtocol.ISCSI))
     assert_on_iscsi(there)
-    assert edited(there, SetSan(ID, SanProtocol.FC)) == switched(product)
+    assert edited(there, SetSan(ID, SanProtocol.FC)) == switched(product).evolve(has_chosen_fibre_channel=True)
 
 
 def test_iscsi_brings_switches_and_goes_with_them():
