@@ -34,7 +34,7 @@ def distance_question(order: Sequence[Assessment]) -> OpenQuestion | None:
 
 
 def _mirrors_synchronously(design: Design) -> bool:
-    return design.is_stretched and any(lun.mode is ReplicationMode.SYNC for lun in protected_volumes(design))
+    return any(lun.mode is ReplicationMode.SYNC for lun in protected_volumes(design))
 
 
 def _assumption_text(design: Design) -> Message:

@@ -57,12 +57,15 @@ def _slower_routes(variant: Assessment) -> SlowerRoutes | None:
     """Return None unless open assumptions make the variant's rented, automatic routes faster than storage needs."""
     design = variant.design
     routes = site_links(design)
-    if not routes or not design.is_stretched or is_own_fibre(design) or not _open_assumptions(design):
+    if not routes or is_own_fibre(design) or not _open_assumptions(design):
         return None
     if any(is_fixed(route, ValueKind.BANDWIDTH) for route in routes):
         return None
+    needs = route_needs(design).values()
+    if not any(need.memory_mib for need in needs):  # no VM migrates over them, so they carry only the replication
+        return None
     needed_mbit: float = limits.MIGRATION_MBIT.value
-    for need in route_needs(design).values():
+    for need in needs:
         needed_mbit = max(needed_mbit, need.storage_mbit + need.backup_mbit, need.array_lost_mbit, need.vendor_mbit)
     rate_mbit = usual_mbit(needed_mbit)
     if any(route.rate_mbit <= rate_mbit for route in routes):
