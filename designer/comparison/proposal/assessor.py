@@ -35,7 +35,7 @@ class Assessor:
     def assess(self, design: Design, prices: PriceList | None = None) -> Assessment:
         """Without ``prices``, those of the project apply."""
         prices = candidate_prices(design, prices or self.project.prices)
-        variant = _Candidate(design, self.project.reliability, prices, today=self._today)
+        variant: Assessment = _Candidate(design, self.project.reliability, prices, today=self._today)
         for known in self._earlier:
             if known.design.id == design.id and new_names(known.design, design) is not None:
                 variant = known.carried_over(design, prices)
