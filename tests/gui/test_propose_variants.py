@@ -4,6 +4,7 @@ from concurrent.futures import Future
 from dataclasses import replace
 
 import pytest
+from PySide6.QtWidgets import QToolButton
 
 from designer.app.document.document_controller import Mode
 from designer.model.project import Project
@@ -29,6 +30,7 @@ def test_a_proposal_opens_compare_with_its_reasons_and_is_one_undo_step(window, 
     assert controller.mode is Mode.COMPARE
     assert [design.label for design in controller.project.designs[-2:]] == ["2+1 Replica S2D", "2+0 single-site S2D"]
     window.pages.compare.refresh()
+    window.pages.compare.card.findChild(QToolButton, "considered").click()
     assert "Needs both sites in one location." in window.pages.compare.card.texts()
     (notice,) = window.strip.persistent
     assert "4 VMs stay off" in str(notice.message)

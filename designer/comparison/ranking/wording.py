@@ -257,10 +257,16 @@ def price_warning(first: Assessment, rivals: Sequence[Assessment]) -> Message | 
         return msg("The variants' costs are counted in different currencies or periods, so they do not compare.")
     if any(total.lacks_exchange_rate for total in totals):
         return msg("Estimates alone rank the variants: the prices are not in euros, and have no exchange rate.")
+    equals = [rival for rival in rivals if standing(rival) == standing(first)]
     is_undersized = any(check.id in PART_BY_TARGET for check in first.missed_targets)
-    if is_undersized and any(standing(rival) == standing(first) for rival in rivals):
+    if is_undersized and equals:
         return msg(
             "{label} is too small for the workload; larger parts could change the ranking.", label=first.design.label
+        )
+    if not first.design.switches and any(rival.design.switches for rival in equals):
+        return msg(
+            "{label} has no network layout, so its cost can lack switches and a second route that others include.",
+            label=first.design.label,
         )
     return None
 

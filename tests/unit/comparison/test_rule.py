@@ -375,6 +375,14 @@ def test_a_manual_failover_that_every_variant_needs_is_accepted_but_not_given_up
     assert found.gives_up == ()
 
 
+def test_a_winner_without_a_network_layout_is_said_to_lack_its_parts():
+    bare = estate("storage-replica", (2, 2), 12, network=None).evolve(id="bare", label="Bare")
+    cabled = estate("storage-replica", (3, 3), 12)
+
+    assert plain(recommended(bare, cabled).price_warning).startswith("Bare has no network layout, so its cost can lack")
+    assert recommended(cabled, cabled.evolve(id="twin")).price_warning is None
+
+
 def test_a_long_label_stands_once_in_the_recommendation():
     large, small = servers(2, 48, 768, "four-large-servers"), servers(3, 32, 512)
     found = recommended(small, large, prices=priced((large, 30_000), (small, 19_500)))
