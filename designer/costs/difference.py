@@ -3,6 +3,10 @@
 Parts that both designs have cancel out. Two totals are tied if an estimate that is a third off would change their
 order, or if they differ by less than 3 % of the cost of the remaining parts, which another quotation can change.
 
+Servers and storage are off together, because a pool's drives are part of its servers. Varied apart, they would tie
+nearly any variant on arrays with any on a pool, and a minor outcome could win at a quarter more. The recommendation
+asks for the price of the storage instead.
+
 A quotation never widens a tie. Beside four quoted servers, the estimate for six smaller ones follows that quotation, so
 only what the six cost more or less is uncertain, and not their whole price.
 """
@@ -21,6 +25,7 @@ from designer.costs.total import TotalCost
 ESTIMATE_ERROR = 1 / 3
 TIE_SHARE = 0.03
 _CLOSE_PERCENT = 5
+SERVERS_AND_STORAGE = frozenset({EstimateKind.SERVERS, EstimateKind.ARRAYS, EstimateKind.LOCAL_DISKS})
 _ROUNDING = 1e-9
 """The share of a total below which a difference comes from floating-point arithmetic."""
 
@@ -59,7 +64,9 @@ class CostDifference:
         estimated = self._estimated_amounts()
         deciding = []
         for kind in self.estimated_kinds:
-            uncertain = min(abs(estimated[kind]), abs(self._amount_of(kind)))
+            varied = varied_with(kind)
+            estimated_amount = sum(estimated.get(other, 0.0) for other in varied)
+            uncertain = min(abs(estimated_amount), abs(self._amount_of(varied)))
             if self._could_reverse(uncertain):
                 deciding.append(kind)
         return tuple(deciding)
@@ -105,10 +112,10 @@ class CostDifference:
     def _could_reverse(self, uncertain: float) -> bool:
         return abs(uncertain) * ESTIMATE_ERROR > abs(self.amount) + self._rounding
 
-    def _amount_of(self, kind: EstimateKind) -> float:
-        """Return the difference in the parts of one kind, whether typed or estimated."""
-        added = sum(cost.amount for cost in self.added if cost.kind is kind)
-        omitted = sum(cost.amount for cost in self.omitted if cost.kind is kind)
+    def _amount_of(self, kinds: frozenset[EstimateKind]) -> float:
+        """Return the difference in the parts of these kinds, whether typed or estimated."""
+        added = sum(cost.amount for cost in self.added if cost.kind in kinds)
+        omitted = sum(cost.amount for cost in self.omitted if cost.kind in kinds)
         return added - omitted
 
     def _estimated_amounts(self) -> dict[EstimateKind, float]:
@@ -119,6 +126,11 @@ class CostDifference:
                 if cost.estimate is not None:
                     by_kind[cost.estimate.kind] += sign * cost.estimated_amount
         return by_kind
+
+
+def varied_with(kind: EstimateKind) -> frozenset[EstimateKind]:
+    """Return the kinds whose estimates are taken to be off together with this one."""
+    return SERVERS_AND_STORAGE if kind in SERVERS_AND_STORAGE else frozenset({kind})
 
 
 def cost_difference(total: TotalCost, reference: TotalCost) -> CostDifference:

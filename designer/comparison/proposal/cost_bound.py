@@ -14,7 +14,7 @@ from designer.assessment.assess import Assessment
 from designer.base.record import record
 from designer.base.texts import msg
 from designer.comparison.proposal.candidates import CountCandidate
-from designer.costs.difference import ESTIMATE_ERROR, TIE_SHARE
+from designer.costs.difference import ESTIMATE_ERROR, TIE_SHARE, varied_with
 from designer.costs.estimates import EstimateKind, PriceEstimate, plain_estimate
 from designer.costs.licences import least_licences
 from designer.costs.parts import BomItem, PartGroup
@@ -62,9 +62,9 @@ class LeastCost:
             return False
         if excess > ESTIMATE_ERROR * self.amount:  # most candidates end here
             return True
-        for kind in EstimateKind:
-            own = self.by_kind.get(kind, 0.0)
-            theirs = sum(cost.amount for cost in rival.parts if cost.kind is kind)
+        for varied in set(map(varied_with, EstimateKind)):
+            own = sum(amount for kind, amount in self.by_kind.items() if kind in varied)
+            theirs = sum(cost.amount for cost in rival.parts if cost.kind in varied)
             if excess < ESTIMATE_ERROR * abs(own - theirs):
                 return False
         return True

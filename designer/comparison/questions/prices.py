@@ -6,12 +6,9 @@ from designer.assessment.assess import Assessment
 from designer.base.texts import msg
 from designer.comparison.questions.question import OpenQuestion, QuestionTopic
 from designer.comparison.ranking.order import difference_of, is_close_call
-from designer.costs.difference import ESTIMATE_ERROR, CostDifference
+from designer.costs.difference import ESTIMATE_ERROR, SERVERS_AND_STORAGE, CostDifference
 from designer.costs.estimates import KIND_NAMES, EstimateKind
 from designer.costs.pricing import PartCost
-
-_OF_STORAGE = {EstimateKind.ARRAYS, EstimateKind.SERVERS, EstimateKind.LOCAL_DISKS}
-"""The estimates that differ between arrays and a pool, whose drives are part of the servers."""
 
 
 def prices_question(order: Sequence[Assessment], *, is_storage_asked: bool) -> OpenQuestion | None:
@@ -23,7 +20,7 @@ def prices_question(order: Sequence[Assessment], *, is_storage_asked: bool) -> O
         difference = difference_of(rival, first)
         has_other_storage = bool(first.design.arrays) != bool(rival.design.arrays)
         for kind in difference.deciding_kinds or difference.estimated_kinds:
-            if is_storage_asked and has_other_storage and kind in _OF_STORAGE:
+            if is_storage_asked and has_other_storage and kind in SERVERS_AND_STORAGE:
                 continue
             unpriced = _unpriced_parts(difference, kind)
             if _uncertain_amount(unpriced) > abs(difference.amount):

@@ -11,7 +11,7 @@ from math import floor, log10
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.questions.question import OpenQuestion, QuestionTopic
-from designer.comparison.ranking.order import standing
+from designer.comparison.ranking.order import difference_of, standing
 from designer.costs.bill import money_text
 from designer.costs.break_even import BreakEven, break_even
 from designer.costs.difference import ESTIMATE_ERROR
@@ -38,7 +38,7 @@ def storage_question(order: Sequence[Assessment]) -> OpenQuestion | None:
     point = break_even(largest, (rival.design, rival.total), (first.design, first.total), first.prices)
     if point is None:
         return None
-    return _question(rival, largest, point, sum(cost.estimated_amount for cost in unknown))
+    return _question(first, rival, largest, point)
 
 
 def _have_other_storage(first: Assessment, rival: Assessment) -> bool:
@@ -73,7 +73,7 @@ def _without_known_price(variant: Assessment, costs: Sequence[PartCost]) -> list
     return unknown
 
 
-def _question(rival: Assessment, cost: PartCost, point: BreakEven, estimated_amount: float) -> OpenQuestion:
+def _question(first: Assessment, rival: Assessment, cost: PartCost, point: BreakEven) -> OpenQuestion:
     assert cost.estimate is not None
     label = rival.design.label
     currency = rival.total.currency
@@ -85,12 +85,14 @@ def _question(rival: Assessment, cost: PartCost, point: BreakEven, estimated_amo
         title = msg("What do servers with drives cost?")
         unit_price = msg("{price} a server", price=price)
     estimate = msg("We estimate {price}.", price=money_text(_rounded(cost.estimate.once), currency))
+    is_already_cheaper = difference_of(rival, first).amount < 0
+    condition = msg("It wins only if it is clearly cheaper.") if is_already_cheaper else None
     return OpenQuestion(
         QuestionTopic.STORAGE,
         title,
-        text=sentences(_threshold_text(label, unit_price, point), estimate),
-        client_text=msg("A quotation will show whether {label} costs less.", label=label),
-        amount=estimated_amount * ESTIMATE_ERROR,
+        text=sentences(_threshold_text(label, unit_price, point), estimate, condition),
+        client_text=msg("A quotation could make {label} the better choice.", label=label),
+        amount=cost.estimated_amount * ESTIMATE_ERROR,
         part_kind=cost.part.kind,
     )
 
