@@ -23,14 +23,31 @@ from designer.model.project_data.considered import ConsideredOption
 from designer.model.set_values import automatic_paths
 from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.workload import ResourceGroup, VirtualMachine
-from designer.requirements.commands import SetFact, SetHostNames, SetOwnedEquipment, SetWrites, SwapSites, UseEverywhere
+from designer.requirements.commands import (
+    ConfirmAssumptions,
+    SetFact,
+    SetHostNames,
+    SetOwnedEquipment,
+    SetWrites,
+    SwapSites,
+    UseEverywhere,
+)
 from designer.requirements.inventory_update.plan import UpdateFromInventory
 from designer.requirements.table import FACTS
 from designer.requirements.tier_commands import AssignTier, OrderTiers, RenameTier, SetTier
 from designer.requirements.vms import VM_FACTS
 from designer.revision.regenerate import Regenerate
 
-_OF_FACTS = SetFact, SetHostNames, SetOwnedEquipment, SetWrites, SwapSites, UseEverywhere, UpdateFromInventory
+_OF_FACTS = (
+    ConfirmAssumptions,
+    SetFact,
+    SetHostNames,
+    SetOwnedEquipment,
+    SetWrites,
+    SwapSites,
+    UseEverywhere,
+    UpdateFromInventory,
+)
 _OF_TIERS = AssignTier, OrderTiers, RenameTier, SetTier
 _NO_CHOICES = (*_OF_FACTS, *_OF_TIERS, Regenerate, ImportDesign)
 """The commands that make no choice for a variant, however much of it they change."""

@@ -247,7 +247,7 @@ def test_every_number_that_the_form_takes_makes_a_design(qtbot, context, end):
     for field in (dialog.link, dialog.migration, dialog.rtt, dialog.vm_memory, dialog.node_memory):
         field.setValue(getattr(field, end)())
 
-    assert build(dialog.blueprints()[0]).network_links[0].rate_mbit == (dialog.migration.value() or 10_000)
+    assert build(dialog.blueprints()[0]).network_links[0].rate_mbit == (dialog.migration.value() or 1000)
 
 
 def test_the_sample_inventory_is_offered(qtbot, page):

@@ -138,6 +138,7 @@ from designer.planning.reshape import Shape
 from designer.planning.storage_choice import StorageChoice
 from designer.requirements.commands import (
     AddOnOtherVersion,
+    ConfirmAssumptions,
     SetFact,
     SetHostNames,
     SetOwnedEquipment,
@@ -399,6 +400,7 @@ PROJECT_COMMANDS = (
     "AddShape",
     "AddVariant",
     "UseEverywhere",
+    "ConfirmAssumptions",
     "SetFact",
     "SetHostNames",
     "SetWrites",
@@ -542,6 +544,7 @@ def _project_commands(project: Project) -> dict[str, SearchStrategy[Command]]:
             st.booleans().map(lambda replicates: "hyper-v-replica" if replicates else ""),
         ),
         "UseEverywhere": st.builds(UseEverywhere, designs, st.sampled_from(("vms", "distance", "host-name"))),
+        "ConfirmAssumptions": st.builds(ConfirmAssumptions, designs, st.just(("site-loss", "busy-vm-migration"))),
         "SetFact": st.builds(SetFact, designs, st.sampled_from(("growth", "distance", "rto")), st.integers(-1, 2000)),
         "SetHostNames": st.builds(SetHostNames, designs, st.sampled_from(SiteRole), words),
         "SetWrites": st.builds(SetWrites, designs, st.none() | st.floats(0, 500), st.booleans()),

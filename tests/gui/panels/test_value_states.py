@@ -151,8 +151,8 @@ def test_routes_that_are_one_line_are_set_and_released_together_with_the_replica
 def test_the_limit_of_a_link_on_routes_can_be_set_and_released(inspector, controller, design):
     controller.select((design.replication_links[0].id,))
 
-    type_into(inspector.row("rate_mbit").editor, "3 Gbit/s")
-    assert as_carried(controller.design, controller.design.replication_links[0]).rate_mbit == 3000
+    type_into(inspector.row("rate_mbit").editor, "1.5 Gbit/s")  # below the 2 × 1 Gbit/s of the routes
+    assert as_carried(controller.design, controller.design.replication_links[0]).rate_mbit == 1500
     assert [mark(inspector, path) for path in ("rate_mbit", "carried.rate_mbit")] == ["pin", ""]
 
     inspector.row("rate_mbit").reset.click()

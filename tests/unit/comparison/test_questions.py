@@ -46,10 +46,12 @@ def test_the_smallest_concession_is_asked_for_and_names_the_variant_that_then_wi
 
 def test_confirming_a_target_ends_its_question_in_all_variants():
     project = stretch_or_replicate()
+    project = project.evolve(designs=tuple(design.evolve(is_proposal=True) for design in project.designs))
 
     confirmed = edited(project, ConfirmAssumptions("storage-replica", asked(project)["targets"].assumptions))
 
     assert "targets" not in asked(confirmed)
+    assert all(design.is_proposal for design in confirmed.designs)
     assert all("automatic-site-recovery" in design.cluster.requirements.confirmed for design in confirmed.designs)
 
 
@@ -77,6 +79,16 @@ def test_the_price_of_an_array_at_which_the_totals_are_equal_is_given():
         f"storage-replica is cheaper below about {round(price, -3):,.0f} EUR an array"
     )
     assert "EUR" not in plain(question.client_paragraph)
+
+
+def test_a_pool_that_costs_a_fifth_more_is_not_tied_with_arrays():
+    """Its drives make the servers' estimate so large that a third of it alone would close the gap."""
+    project = pool_or_arrays(drive_tib=2200)
+    with_pool, with_arrays = totals(project)
+
+    assert 1.15 < with_pool / with_arrays < 1.3
+    assert (advice(project).design, advice(project).tied_with) == ("storage-replica", ())
+    assert plain(asked(project)["storage"].text).startswith("s2d-stretch is cheaper above about")
 
 
 def test_the_pool_is_asked_for_after_the_arrays_and_then_nothing():

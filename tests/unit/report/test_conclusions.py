@@ -101,6 +101,10 @@ def test_the_requirements_count_the_rows_of_their_table_and_name_the_defaults():
     text = shown(requirements_conclusion(evidence.chosen.assessment))
 
     assert f"meets all {len(rows(registers_section(evidence), 'Target'))} targets" in text
+    assert "default" not in text
+
+    unconfirmed = with_settings(evidence.chosen.design, "requirements", confirmed=("restart-on-site",))
+    text = shown(requirements_conclusion(Assessment(unconfirmed)))
     assert "The targets for memory headroom and vCPUs per core are defaults" in text
 
 

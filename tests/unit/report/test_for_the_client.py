@@ -53,7 +53,7 @@ def test_the_carrier_gets_the_circuits_that_the_bill_has():
 
     assert "2 × Ethernet layer 2 at 5 Gbit/s for the LAN. 2 × Fibre Channel at 8 Gbit/s for replication." in order
     assert "share no duct" in order
-    assert counts["Inter-site network link, 10 Gbit/s, 30 km"] == "2"
+    assert counts["Inter-site network link, 5 Gbit/s, 30 km"] == "2"
     assert counts["Replication link with 2 paths, 16 Gbit/s, 30 km, as 2 × Fibre Channel at 8 Gbit/s"] == "1"
     assert [title[:8] for title in counts][2:4] == ["Ethernet", "Fibre Ch"]
 

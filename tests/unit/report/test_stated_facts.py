@@ -88,7 +88,7 @@ def test_the_assumptions_say_that_no_growth_is_planned_unless_a_sentence_states_
 
 
 def test_the_builders_documents_note_the_growth_under_the_targets():
-    _, targets, *_ = registers_section(gathered("rolling-disaster"), is_brief=True).blocks
+    targets, *_ = registers_section(gathered("rolling-disaster"), is_brief=True).blocks
 
     assert shown(targets.note).endswith("Growth: 20 % (stated).")
 
