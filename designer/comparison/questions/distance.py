@@ -46,10 +46,11 @@ def _assumption_text(design: Design) -> Message:
 
 
 def _alternative_text(rivals: Sequence[Assessment]) -> Message | None:
-    for rival in rivals:
-        can_work = not rival.idle_count and not is_ruled_out(rival)
-        if can_work and not _mirrors_synchronously(rival.design):
-            return msg(
-                "If they are too far apart for a synchronous mirror, {label} ranks first.", label=rival.design.label
-            )
-    return None
+    working = [rival for rival in rivals if not rival.idle_count and not is_ruled_out(rival)]
+    rival = next((rival for rival in working if not _mirrors_synchronously(rival.design)), None)
+    if rival is None:
+        return None
+    label = rival.design.label
+    if rival.meets_targets:
+        return msg("If they are too far apart for a synchronous mirror, {label} ranks first.", label=label)
+    return msg("If they are too far apart for a synchronous mirror, {label} comes closest.", label=label)

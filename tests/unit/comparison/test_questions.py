@@ -83,7 +83,7 @@ def test_the_price_of_an_array_at_which_the_totals_are_equal_is_given():
 
 def test_a_pool_that_costs_a_fifth_more_is_not_tied_with_arrays():
     """Its drives make the servers' estimate so large that a third of it alone would close the gap."""
-    project = pool_or_arrays(drive_tib=2200)
+    project = pool_or_arrays(drive_tib=2800)
     with_pool, with_arrays = totals(project)
 
     assert 1.15 < with_pool / with_arrays < 1.3
@@ -124,7 +124,7 @@ def test_the_distance_is_asked_for_until_it_is_stated(distance_km, can_be_confir
     project = project_of(*designs)
     question = asked(project)["distance"]
 
-    assert plain(question.text).endswith("too far apart for a synchronous mirror, hyper-v-replica ranks first.")
+    assert plain(question.text).endswith("too far apart for a synchronous mirror, hyper-v-replica comes closest.")
     assert bool(question.assumptions) is can_be_confirmed
     assert "distance" not in asked(edited(project, SetFact("storage-replica", "distance", 20)))
     assert advice(edited(project, SetFact("storage-replica", "distance", 900))).design == "hyper-v-replica"
