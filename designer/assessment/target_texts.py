@@ -71,7 +71,7 @@ def targets_text(design: Design) -> Message:
     by_tier = tuple(_tier_parts(design))
     line = joined(*(by_tier or _recovery_parts(design)), *_other_parts(design))
     assert line is not None
-    if design.cluster.has_default_targets and not by_tier:
+    if design.cluster.has_only_assumed_targets and not by_tier:
         line = msg("{targets} (defaults)", targets=line)
     most_mbit = link_limit_mbit(design)
     if most_mbit is None:

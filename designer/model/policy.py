@@ -295,6 +295,12 @@ class Costs(Frozen):
     named_costs: tuple[NamedCost, ...] = ()
 
 
+_DEFAULT_TARGET_IDS = frozenset(
+    {"automatic-recovery", "automatic-site-recovery", "restart-on-site", "site-loss", "headroom", "vcpu-ratio"}
+)
+"""The ids under which ``Requirements.confirmed`` holds the targets of a new project."""
+
+
 class ClusterSettings(Frozen):
     """Cluster-wide settings.
 
@@ -333,6 +339,11 @@ class ClusterSettings(Frozen):
     @property
     def has_default_targets(self) -> bool:
         return self.targets == Targets() and self.quorum.automatic_failover_wanted
+
+    @property
+    def has_only_assumed_targets(self) -> bool:
+        """Whether the targets are the defaults, and the client has confirmed none of them."""
+        return self.has_default_targets and _DEFAULT_TARGET_IDS.isdisjoint(self.requirements.confirmed)
 
     @property
     def targeted_cases(self) -> tuple[FailureCase, ...]:

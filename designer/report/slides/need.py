@@ -40,7 +40,7 @@ def need_slide(advice: ClientAdvice, typesetter: SlideTypesetter) -> Slide | Non
             figures.append((msg("On site"), msg("restart of a failed server's VMs")))
         boxes = side_by_side(_FIGURES, len(figures), _GAP)
         parts = [_tile(box, *figure, typesetter) for box, figure in zip(boxes, figures, strict=True)]
-        if design.cluster.has_default_targets:
+        if design.cluster.has_only_assumed_targets:
             remarks.append(msg("These are our usual targets; please confirm them."))
     if remarks:
         room = below(parts[0].box, BODY_BOX, 1.5 * _GAP)

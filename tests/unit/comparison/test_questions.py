@@ -5,6 +5,7 @@ import json
 import pytest
 
 from designer.assessment.assess import assess
+from designer.assessment.target_texts import targets_text
 from designer.comparison.compare import rank
 from designer.editing.commands.properties import SetProperty
 from designer.model.project import Project
@@ -51,6 +52,7 @@ def test_confirming_a_target_ends_its_question_in_all_variants():
     confirmed = edited(project, ConfirmAssumptions("storage-replica", asked(project)["targets"].assumptions))
 
     assert "targets" not in asked(confirmed)
+    assert ["(defaults)" in plain(targets_text(it.designs[0])) for it in (project, confirmed)] == [True, False]
     assert all(design.is_proposal for design in confirmed.designs)
     assert all("automatic-site-recovery" in design.cluster.requirements.confirmed for design in confirmed.designs)
 

@@ -135,7 +135,7 @@ def _targets(design: Design) -> Iterator[Message]:
     for title, time_ms in ((msg("Blackout"), targets.blackout_ms), (msg("Write latency"), targets.write_ms)):
         if time_ms is not None:
             yield msg("{name} {time}", name=title, time=duration_text(microseconds(time_ms / 1000)))
-    if design.cluster.has_default_targets and not tier_groups(design):
+    if design.cluster.has_only_assumed_targets and not tier_groups(design):
         yield msg("(defaults)")
 
 

@@ -7,7 +7,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.requirements import FactOrigin
 from designer.model.tiers import tier_groups
 from designer.report.sections.story.headlines import as_sentence, need_headline
-from designer.requirements.table import HEADROOM, RESTART_ON_SITE, TARGETS, VCPU_RATIO
+from designer.requirements.table import HEADROOM, RESTART_ON_SITE, VCPU_RATIO
 
 
 def requirements_conclusion(assessment: Assessment) -> Message:
@@ -20,8 +20,8 @@ def defaults_sentence(assessment: Assessment) -> Message | None:
     design = assessment.design
     if not assessment.stated_targets:
         return None
-    are_unconfirmed = all(fact.origin(design) is FactOrigin.DEFAULT for fact in (VCPU_RATIO, HEADROOM, *TARGETS))
-    if design.cluster.has_default_targets and are_unconfirmed and not tier_groups(design):
+    has_default_ratio = VCPU_RATIO.origin(design) is FactOrigin.DEFAULT
+    if design.cluster.has_only_assumed_targets and has_default_ratio and not tier_groups(design):
         if design.cluster.requirements.max_link_mbit is not None:
             return msg("Apart from the available bandwidth, these are default targets, which the client is to confirm.")
         return msg("These are default targets, which the client is to confirm.")
