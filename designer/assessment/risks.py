@@ -22,7 +22,7 @@ from designer.model.policy import FailureCase
 from designer.model.site import SiteRole
 from designer.model.tiers import ranked_tiers
 from designer.resilience.cluster.fault_syntax import failing, parse_target
-from designer.storage.racks import spans_racks
+from designer.storage.racks import shares_one_location, spans_racks
 
 HIGHEST_DATA_RANK = 5
 """The ``data_rank`` of a risk that needs no failure."""
@@ -191,24 +191,27 @@ def _failed_failover(
 
 
 def campus_loss(design: Design) -> Effect | None:
-    """Evaluate the loss of both racks; None unless the design is a campus cluster with VMs."""
-    racks = [site for site in design.sites if site.role is not SiteRole.THIRD]
-    if spans_racks(design) and design.vms and racks:
-        return evaluated(design, (failing(racks),))
+    """Evaluate the loss of both racks or sites; None unless the design has VMs, and has both in one location."""
+    sites = [site for site in design.sites if site.role is not SiteRole.THIRD]
+    if shares_one_location(design) and design.vms and len(sites) > 1:
+        return evaluated(design, (failing(sites),))
     return None
 
 
 def _campus(design: Design) -> Iterator[Risk]:
-    """Two racks share one campus. It has no estimate, since a site's figures count outages, not disasters."""
+    """It has no estimate, since a site's figures count outages, not disasters. No other risk loses more data."""
     if effect := campus_loss(design):
+        cause = msg("a disaster strikes the whole campus")
+        if not spans_racks(design):
+            cause = msg("a disaster strikes the campus that holds both sites")
         restore = effect.restore
         unprotected = msg("Every VM can stop, and every copy of the data can be destroyed.")
         yield Risk(
             msg_in("what fails", "the whole campus"),
-            msg("a disaster strikes the whole campus"),
+            cause,
             restore_sentence(restore) if restore else unprotected,
             restore_advice(restore) if restore else msg("Keep backups or a replica at a distant site."),
             effect,
             harm=0.0,
-            data_rank=3,
+            data_rank=5,
         )

@@ -109,6 +109,8 @@ def holds_only_survivors(design: Design, array: Array) -> bool:
     """Whether it is ordered for its volumes, and these are smaller than the other site's because of the tiers."""
     if array.usable_gib is not None or not any(vm.kept_local for vm in design.vms):
         return False
+    if array.planned_gib and all(other.planned_gib == array.planned_gib for other in design.arrays):
+        return False  # it was given its mirror's size
     is_second = design.site(array.site).role is SiteRole.SECONDARY
     return is_second and any(needed_gib(design, array) < needed_gib(design, other) for other in design.arrays)
 

@@ -37,8 +37,8 @@ def spans_racks(design: Design) -> bool:
 
 
 def is_campus_among_sites(design: Design, compared: Iterable[Design]) -> bool:
-    """Whether a heading for all these designs says "site", which in this one is only a rack."""
-    return spans_racks(design) and not all(map(spans_racks, compared))
+    """Whether this design survives only a lost rack, where others of these survive the loss of a location."""
+    return spans_racks(design) and not all(map(shares_one_location, compared))
 
 
 def shares_one_location(design: Design) -> bool:

@@ -8,7 +8,8 @@ from designer.model.array import ReplicationMode
 from designer.model.era import Era
 from designer.model.note import Waiver
 from designer.planning.storage_choice import excluded_storage
-from designer.requirements.table import ACCEPTED_STORAGE
+from designer.report.sections.story.told_risks import told_risks
+from designer.requirements.table import ACCEPTED_STORAGE, DISTANCE
 from tests.support.designs import changed_all, with_settings
 from tests.support.storage_findings import on
 
@@ -31,6 +32,17 @@ def test_unsuitable_storage_is_ruled_out_and_is_no_step(facts, winner, reason):
 
     assert (advice.design, advice.steps) == (winner, ())
     assert str(advice.deciding).startswith(reason)
+
+
+@pytest.mark.parametrize("product", ["storage-replica", "hyper-v-replica", "none"])
+@pytest.mark.parametrize("distance_km", [0, 30])
+def test_two_sites_in_one_location_can_be_lost_together(product, distance_km):
+    design = DISTANCE.write(on(product, (2, 0) if product == "none" else (2, 2)), {"": distance_km})
+
+    causes = [str(risk.cause) for risk in told_risks(Assessment(design)).risks]
+
+    is_told = "a disaster strikes the campus that holds both sites" in causes
+    assert is_told is (distance_km == 0 and product != "none")
 
 
 def test_excluded_storage_is_named_even_without_an_alternative():

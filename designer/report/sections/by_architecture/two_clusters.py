@@ -73,7 +73,7 @@ class TwoClustersWriter(ArchitectureWriter):
 
     def other_data_losses(self, causes: Sequence[Message]) -> Message:
         del causes  # any loss of the primary site loses some
-        return msg("More data is lost if replication has fallen behind.")
+        return msg("A lost site costs more data if replication has fallen behind.")
 
     def operation(self, assessment: Assessment) -> Iterator[Topic]:
         design = assessment.design

@@ -55,7 +55,7 @@ def backup_section(design: Design, prices: PriceList = NO_PRICES) -> Section | N
         msg("The backup system itself was not designed: no repository is sized, and no restore is timed."),
         *_need_for_backup(design),
         _backup_in_bill(design, prices),
-        msg("Recovery from a disaster rests on an off-site backup alone for {tiers}.", tiers=tiers) if tiers else None,
+        msg("Recovery from a lost site rests on an off-site backup alone for {tiers}.", tiers=tiers) if tiers else None,
         msg(
             "The volumes to protect have a capacity of {size}.",
             size=memory_text(sum(lun.r1.size_gib for lun in design.luns if lun.id not in logs) * MIB_PER_GIB),

@@ -302,7 +302,7 @@ def test_a_resized_part_follows_the_old_quotation_until_that_is_deleted(dialog, 
     for node in ("p1", "s1"):
         controller.run(SetProperty(controller.design_id, node, "memory_mib", 768 * 1024))
 
-    assert dialog.table.item(0, 0).text().endswith("Estimated from your prices for similar parts.")
+    assert dialog.table.item(0, 1).toolTip().startswith("Estimated from your prices for similar parts.")
     assert server_cells(dialog) == ["≈ 20,900", "≈ 3,290"]  # 15,780 + 256 × 20
 
     (unused,) = dialog.table.findItems("No variant has this part now", Qt.MatchFlag.MatchContains)

@@ -25,7 +25,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
 from designer.app.widgets.item_views import TYPING_EDITS
 from designer.base.errors import EditRefused
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.costs.bill import EACH_YEAR, PURCHASE, marked_as_example
 from designer.costs.parts import OTHER, box_parts
 from designer.costs.price_rows import PriceRow, price_rows, unused_price_rows
@@ -218,6 +218,8 @@ class PriceTable(QTableWidget):
         if row.estimate is None or not row.estimate.cell(field):
             return self._number(amounts.pop()), Role.PENDING if row.to_check else Role.TEXT, row.to_check or ""
         hint = msg("An estimate. Type a price to replace it; delete the price to restore it.")
+        if row.follows_prices:  # as a line of its own, this would shift the rows while prices are typed
+            hint = sentences(msg("Estimated from your prices for similar parts."), hint)
         return estimated_text(row.estimate.cell(field), self._estimates_currency or None), Role.DIM, hint
 
     def _show_totals(self, project: Project) -> None:
@@ -256,15 +258,13 @@ class PriceTable(QTableWidget):
 
 
 def _remark(row: PriceRow) -> Message | None:
-    """Say what is unusual about a row: an old or partial price, a part that nobody uses, or a corrected estimate."""
+    """Say what is unusual about a row: an old or partial price, or a part that nobody uses."""
     if row.to_check:
         return row.to_check
     if row.not_counted:
         return row.not_counted
     if not any(row.counts) and row.price.is_entered:
         return msg("No variant has this part now. Its price corrects the estimates until you delete it.")
-    if row.follows_prices and not row.price.is_entered:
-        return msg("Estimated from your prices for similar parts.")
     return None
 
 

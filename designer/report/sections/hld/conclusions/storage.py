@@ -43,7 +43,7 @@ def _protection(assessment: Assessment) -> Message | None:
         ).in_document(design)
     if losses.rpo_s:
         return msg(
-            "The second copy of the replicated data lags behind the first, so a disaster costs up to {time} of it.",
+            "The second copy of the replicated data lags behind the first, so a lost site costs up to {time} of it.",
             time=rpo_text(losses.lossiest),
         )
     return SiteText(
