@@ -9,6 +9,7 @@ from designer.base.texts import ENGLISH
 from designer.cli.main import main
 from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.ruler import BundledRuler
+from designer.model.prices import Rate
 from designer.model.project import Project
 from designer.persistence.files import load
 from designer.planning.blueprint import Blueprint, build
@@ -118,12 +119,14 @@ def test_the_slide_has_the_options_in_the_order_of_the_project(dearer_first):
 
 @pytest.mark.slow
 def test_a_tied_product_is_said_to_cost_about_the_same_and_never_less(tmp_path):
-    """On equal servers and arrays, active-active costs more than Storage Replica only by its mediator."""
+    """Without a surcharge for its arrays, active-active costs more than Storage Replica only by its mediator."""
     path = str(tmp_path / "a.geocluster")
     products = ["--storage", "storage-replica,active-active", "--san", "iscsi"]
     main(["new", path, "--nodes", "2+2,2+2", *products, "--era", "2025", "--witness", "third"])
+    project = load(path)
+    project = project.evolve(prices=project.prices.with_rate(Rate.ARRAY_ACTIVE_ACTIVE, 0))
 
-    reason = ENGLISH.render(storage_reason(gather(load(path), ENGLISH, BundledRuler())))
+    reason = ENGLISH.render(storage_reason(gather(project, ENGLISH, BundledRuler())))
 
     assert "at a similar cost" in reason
     assert "lower cost" not in reason

@@ -121,7 +121,8 @@ def test_the_summary_says_that_a_price_can_change_the_ranking():
 
     summary = text_of(summary_section(of(first, second)))
 
-    assert "Quotations for the servers" in summary
+    assert "To confirm before ordering" in summary
+    assert "Is there a quotation for the servers?" in summary
     assert "provided that quotations confirm the ranking" in summary
 
 
