@@ -25,7 +25,7 @@ from designer.costs.total import TotalCost
 ESTIMATE_ERROR = 1 / 3
 TIE_SHARE = 0.03
 _CLOSE_PERCENT = 5
-SERVERS_AND_STORAGE = frozenset({EstimateKind.SERVERS, EstimateKind.ARRAYS, EstimateKind.LOCAL_DISKS})
+_SERVERS_AND_STORAGE = frozenset({EstimateKind.SERVERS, EstimateKind.ARRAYS, EstimateKind.LOCAL_DISKS})
 _ROUNDING = 1e-9
 """The share of a total below which a difference comes from floating-point arithmetic."""
 
@@ -130,7 +130,7 @@ class CostDifference:
 
 def varied_with(kind: EstimateKind) -> frozenset[EstimateKind]:
     """Return the kinds whose estimates are taken to be off together with this one."""
-    return SERVERS_AND_STORAGE if kind in SERVERS_AND_STORAGE else frozenset({kind})
+    return _SERVERS_AND_STORAGE if kind in _SERVERS_AND_STORAGE else frozenset({kind})
 
 
 def cost_difference(total: TotalCost, reference: TotalCost) -> CostDifference:

@@ -6,7 +6,7 @@ from designer.assessment.assess import Assessment
 from designer.base.texts import msg
 from designer.comparison.questions.question import OpenQuestion, QuestionTopic
 from designer.comparison.ranking.order import difference_of, is_close_call
-from designer.costs.difference import ESTIMATE_ERROR, SERVERS_AND_STORAGE, CostDifference
+from designer.costs.difference import ESTIMATE_ERROR, CostDifference
 from designer.costs.estimates import KIND_NAMES, EstimateKind
 from designer.costs.pricing import PartCost
 
@@ -17,11 +17,11 @@ def prices_question(order: Sequence[Assessment], *, is_storage_asked: bool) -> O
     for rival in rivals:
         if not is_close_call(first, rival):
             continue
-        difference = difference_of(rival, first)
         has_other_storage = bool(first.design.arrays) != bool(rival.design.arrays)
+        if is_storage_asked and has_other_storage:  # that quotation settles this tie
+            continue
+        difference = difference_of(rival, first)
         for kind in difference.deciding_kinds or difference.estimated_kinds:
-            if is_storage_asked and has_other_storage and kind in SERVERS_AND_STORAGE:
-                continue
             unpriced = _unpriced_parts(difference, kind)
             if _uncertain_amount(unpriced) > abs(difference.amount):
                 return _question(rival, difference, kind, unpriced)

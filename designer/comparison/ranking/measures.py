@@ -246,7 +246,7 @@ DOWNTIME = Measure(
     _downtime_error_s,
 )
 """The annual downtime rests on assumed failure rates, so it is shown, but breaks no tie and justifies no step."""
-OUTCOMES: tuple[Measure, ...] = (
+OUTCOMES_IN_KIND: tuple[Measure, ...] = (
     *_NODE.in_kind(),
     *_SITE.in_kind(),
     Measure(
@@ -259,9 +259,7 @@ OUTCOMES: tuple[Measure, ...] = (
     ),
     *_LINK.in_kind(),
     _SITE_THEN_NODE.protected_off(),
-    _NODE.recovery_time(),
-    _SITE.recovery_time(),
-    _LINK.recovery_time(),
-    _LINK.pause(),
 )
+OUTCOME_TIMES = (_NODE.recovery_time(), _SITE.recovery_time(), _LINK.recovery_time(), _LINK.pause())
+OUTCOMES = (*OUTCOMES_IN_KIND, *OUTCOME_TIMES)
 """In order of importance: differences in kind come before those of degree. Times are compared as they are shown."""

@@ -2,7 +2,8 @@
 
 1. The :class:`VariantStanding` comes first: whether the variant can work at all, its missed targets, and its errors.
 2. Among variants of equal standing, one that another clearly undercuts drops out. Those that remain are tied on cost.
-3. Among those, a noticeably better outcome wins, then fewer servers, then the lower total.
+3. Among those, a noticeably better outcome wins, then fewer servers, then the lower total. A shorter time alone does
+   not justify both more servers and a higher total.
 
 Ties do not chain. If A is tied with B and B with C, but A clearly undercuts C, then C drops out in step 2, however good
 it is. Each step looks at all remaining variants at once, so their given order decides only between variants with the
@@ -18,7 +19,14 @@ from designer.assessment.assess import Assessment
 from designer.assessment.available_bandwidth import AVAILABLE_BANDWIDTH
 from designer.assessment.targets import TargetCheck
 from designer.comparison.ranking.common_targets import on_common_targets
-from designer.comparison.ranking.measures import OUTCOMES, SERVERS, Measure, OverviewTopic
+from designer.comparison.ranking.measures import (
+    OUTCOME_TIMES,
+    OUTCOMES,
+    OUTCOMES_IN_KIND,
+    SERVERS,
+    Measure,
+    OverviewTopic,
+)
 from designer.costs.difference import CostDifference, cost_difference
 from designer.costs.total import candidate_prices, total_of
 from designer.model.policy import FailureCase
@@ -89,7 +97,9 @@ def best_on_common_targets(variants: Sequence[Assessment]) -> Assessment:
     best_standing = min(map(standing, variants))
     equals = [variant for variant in variants if standing(variant) == best_standing]
     tied = [variant for variant in equals if not any(is_clearly_cheaper(rival, variant) for rival in equals)]
-    best = leaders(tied, (*OUTCOMES, SERVERS))
+    alike = leaders(tied, OUTCOMES_IN_KIND)
+    lean = [variant for variant in alike if not any(_is_leaner(rival, variant) for rival in alike)]
+    best = leaders(lean, (*OUTCOME_TIMES, SERVERS))
     cheapest = [variant for variant in best if all(difference_of(variant, rival).amount <= 0 for rival in best)]
     if len(cheapest) == 1:
         return cheapest[0]
@@ -185,21 +195,16 @@ def missed_only_by(rival: Assessment, variant: Assessment) -> list[TargetCheck]:
     return sorted((check for check in rival.missed_targets if check.key not in also_missed), key=_gravity)
 
 
-def deciding_measure(
-    variant: Assessment, rival: Assessment, measures: Iterable[Measure] = (*OUTCOMES, SERVERS)
-) -> Measure | None:
-    """Return the first measure that tells the two apart, if the variant is ahead by it; otherwise None."""
-    for measure in measures:
-        if measure.is_ahead(variant, rival):
-            return measure
-        if measure.is_ahead(rival, variant):
-            return None
-    return None
+def deciding_measure(variant: Assessment, rival: Assessment) -> Measure | None:
+    """Return the measure that decides a tie of these two, if the variant is ahead by it; otherwise None."""
+    times_count = not _is_leaner(variant, rival) and not _is_leaner(rival, variant)
+    outcomes = OUTCOMES if times_count else OUTCOMES_IN_KIND
+    return _first_difference(variant, rival, (*outcomes, SERVERS))
 
 
 def recovers_better(variant: Assessment, rival: Assessment) -> bool:
     """Whether the variant has the better outcome where it matters most."""
-    return deciding_measure(variant, rival, OUTCOMES) is not None
+    return _first_difference(variant, rival, OUTCOMES) is not None
 
 
 def is_cheaper_and_better(variant: Assessment, rival: Assessment) -> bool:
@@ -237,6 +242,21 @@ def better_outcomes(variant: Assessment, rival: Assessment) -> Iterator[Measure]
 def exact_figures(variant: Assessment) -> list[float]:
     """At the same total even a small gain is worth having."""
     return [measure.figure(variant) for measure in OUTCOMES]
+
+
+def _is_leaner(variant: Assessment, rival: Assessment) -> bool:
+    """Whether the variant has fewer servers and the lower total."""
+    return SERVERS.is_ahead(variant, rival) and difference_of(variant, rival).amount < 0
+
+
+def _first_difference(variant: Assessment, rival: Assessment, measures: Iterable[Measure]) -> Measure | None:
+    """Return the first measure that tells the two apart, if the variant is ahead by it; otherwise None."""
+    for measure in measures:
+        if measure.is_ahead(variant, rival):
+            return measure
+        if measure.is_ahead(rival, variant):
+            return None
+    return None
 
 
 def _misses(variant: Assessment, target_id: str) -> bool:

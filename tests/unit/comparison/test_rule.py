@@ -41,8 +41,7 @@ def servers(per_site, cores, gib, name=None):
     """A Windows Server 2025 Datacenter cluster with active-active arrays, a witness and 12 small VMs."""
     storage = StorageChoice(product_named("activecluster"))
     design = built(Blueprint(per_site, per_site, witness=THIRD, vms=12, era=Era.W2025, storage=storage))
-    size = {"sockets": 2, "cores_per_socket": cores // 2, "memory_mib": gib * GIB, "edition": Edition.DATACENTER}
-    return changed_all(design, "nodes", **size).evolve(id=name or design.id, label=name or design.label)
+    return changed_all(design, "nodes", **sized(cores, gib)).evolve(id=name or design.id, label=name or design.label)
 
 
 def priced(*offers, licence=None):
@@ -381,6 +380,23 @@ def test_a_winner_without_a_network_layout_is_said_to_lack_its_parts():
 
     assert plain(recommended(bare, cabled).price_warning).startswith("Bare has no network layout, so its cost can lack")
     assert recommended(cabled, cabled.evolve(id="twin")).price_warning is None
+
+
+@pytest.mark.parametrize(("price", "winner"), [(16_600, "3+3"), (16_800, "2+2")])
+def test_a_quicker_restart_does_not_justify_more_servers_at_a_higher_total(price, winner):
+    """Four servers cost 120,000, and six need 20,000 more for fabric ports. They restart 20 VMs instead of 30."""
+    four, six = (
+        changed_all(estate("activecluster", (count, count), 120, spread=True), "nodes", **size).evolve(label=label)
+        for label, count, size in (("2+2", 2, sized(96, 1536)), ("3+3", 3, sized(64, 1024)))
+    )
+    found = recommended(four, six, prices=priced((four, 30_000), (six, price)))
+
+    assert found.design == {"2+2": four.id, "3+3": six.id}[winner]
+    assert ("has fewer servers (4 against 6)" if winner == "2+2" else "recovers sooner") in plain(found.deciding)
+
+
+def sized(cores, gib):
+    return {"sockets": 2, "cores_per_socket": cores // 2, "memory_mib": gib * GIB, "edition": Edition.DATACENTER}
 
 
 def test_a_long_label_stands_once_in_the_recommendation():

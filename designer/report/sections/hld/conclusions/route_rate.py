@@ -116,7 +116,7 @@ def _lower_rate_texts(design: Design, need: RouteNeed, lower_mbit: int) -> Itera
     elif copy_s is None and need.storage_mbit < lower_mbit:
         yield _no_room_text(need, lower_mbit, rate)
     elif copy_s is None:
-        yield msg("Storage traffic alone would fill {rate}.", rate=rate)
+        yield msg("The next lower rate, {rate}, would not even carry the storage traffic.", rate=rate)
     elif lower_mbit < need.vendor_mbit:
         yield msg("{rate} would be less than Microsoft asks of Azure Local between two racks.", rate=rate)
     elif lower_mbit < need.array_lost_mbit:
