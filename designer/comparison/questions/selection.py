@@ -7,6 +7,7 @@ from designer.comparison.questions.distance import distance_question
 from designer.comparison.questions.prices import prices_question
 from designer.comparison.questions.question import OpenQuestion
 from designer.comparison.questions.routes import routes_question
+from designer.comparison.questions.single_servers import single_servers_question
 from designer.comparison.questions.storage import storage_question
 from designer.comparison.questions.targets import targets_question
 
@@ -17,7 +18,7 @@ def open_questions(order: Sequence[Assessment]) -> tuple[OpenQuestion, ...]:
     """``order`` holds the ranked variants on their common targets."""
     about_storage = storage_question(order)
     candidates = (
-        targets_question(order),
+        targets_question(order) or single_servers_question(order),
         about_storage,
         routes_question(order),
         prices_question(order, is_storage_asked=about_storage is not None),

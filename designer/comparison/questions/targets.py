@@ -32,7 +32,7 @@ _FACT_BY_TARGET: dict[tuple[str, FailureCase | None], ClientFact] = {
 }
 """The targets that a project has without anybody stating them."""
 _SITE_TARGETS = (table.AUTOMATIC_SITE_RECOVERY, table.SITE_RTO, table.SITE_RPO)
-_TITLES: dict[str, Message | SiteText] = {
+TITLES: dict[str, Message | SiteText] = {
     table.RESTART_ON_SITE.id: SiteText(
         msg("Must a failed server's VMs restart at their own site?"),
         msg("Must a failed server's VMs restart in their own rack?"),
@@ -71,7 +71,7 @@ def targets_question(order: Sequence[Assessment]) -> OpenQuestion | None:
     difference = difference_of(winner, first).text
     subjects = _subjects(smallest.fact_ids)
     if len(subjects) == 1:
-        title = worded_for(_TITLES[subjects[0]], first.design)
+        title = worded_for(TITLES[subjects[0]], first.design)
         text = msg(
             "We assumed so. If not, we would recommend {label}, which costs {difference}.",
             label=label,

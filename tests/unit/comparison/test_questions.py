@@ -51,22 +51,33 @@ def test_confirming_a_target_ends_its_question_in_all_variants():
 
     confirmed = edited(project, ConfirmAssumptions("storage-replica", asked(project)["targets"].assumptions))
 
-    assert "targets" not in asked(confirmed)
+    assert asked(confirmed)["targets"].assumptions == ("restart-on-site",)  # the next one
     assert ["(defaults)" in plain(targets_text(it.designs[0])) for it in (project, confirmed)] == [True, False]
     assert all(design.is_proposal for design in confirmed.designs)
     assert all("automatic-site-recovery" in design.cluster.requirements.confirmed for design in confirmed.designs)
 
 
-def test_nothing_is_asked_where_a_stated_target_rules_the_variant_out_too():
+def test_automatic_recovery_is_not_asked_about_where_a_stated_target_rules_the_variant_out_too():
     project = edited(stretch_or_replicate(), SetFact("storage-replica", "site-rpo", 0))
 
-    assert "targets" not in asked(project)
+    assert asked(project)["targets"].assumptions == ("restart-on-site",)
 
 
 def test_confirming_that_a_site_loss_counts_does_not_confirm_automatic_recovery():
     question = asked(project_of(variant_on("storage-replica"), variant_on("none", (2, 0))))["targets"]
 
     assert (plain(question.title), question.assumptions) == ("Must the VMs survive the loss of a site?", ("site-loss",))
+
+
+def test_restart_on_site_is_asked_about_where_one_server_at_each_site_would_hold_the_vms():
+    project = project_of(variant_on("storage-replica"))
+    question = asked(project)["targets"]
+
+    assert plain(question.text) == "We assumed so. If not, one server at each site may be enough, and cost less."
+    assert totals(project_of(variant_on("storage-replica", (1, 1))))[0] < 0.9 * totals(project)[0]
+    assert "targets" not in asked(edited(project, ConfirmAssumptions("storage-replica", question.assumptions)))
+    assert "targets" not in asked(project_of(variant_on("storage-replica", vms=250)))
+    assert "targets" not in asked(project_of(variant_on("s2d-stretch")))  # each of its pools needs two nodes
 
 
 def test_the_price_of_an_array_at_which_the_totals_are_equal_is_given():

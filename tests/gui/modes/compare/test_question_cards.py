@@ -29,12 +29,13 @@ def links(window, topic):
 
 def test_a_target_is_confirmed_by_keyboard_and_undo_asks_again(qtbot, compared, workspace):
     window = compared(stretch_or_replicate())
+    card, title = window.pages.compare.card, "Must recovery from a lost site be automatic?"
 
     qtbot.keyClick(links(window, "targets")["Confirm"], Qt.Key.Key_Space)
-    qtbot.waitUntil(lambda: window.pages.compare.card.isEnabled() and not links(window, "targets"))
+    qtbot.waitUntil(lambda: card.isEnabled() and title not in card.texts())
 
     workspace.controller.undo()
-    qtbot.waitUntil(lambda: bool(links(window, "targets")))
+    qtbot.waitUntil(lambda: title in card.texts())
 
 
 def test_change_leads_to_the_targets_field(compared, workspace):
