@@ -33,7 +33,8 @@ def need_text(design: Design) -> Message:
     if case is FailureCase.SITE:
         failure = SiteText(msg("if a site is lost"), msg("if a rack is lost")).in_document(design)
     need = msg("{vms} must {recover} {failure}", vms=subject, recover=_recovery(targets), failure=failure)
-    no_time = msg("No recovery time has been agreed.") if targets.rto_s is None else None
+    has_any_rto = any(of_tier is not None and of_tier.rto_s is not None for of_tier in required.values())
+    no_time = None if has_any_rto else msg("No recovery time has been agreed.")
     return sentences(sentence_of(need), no_time, _accepted_loss(targets))
 
 
