@@ -35,6 +35,8 @@ def risks_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTy
     title = wording.title(SlideTopic.RISKS)
     if title is None or not paragraphs:
         return None
+    for line in wording.lines("risks/other-tiers"):
+        paragraphs.append(replace(typesetter.aside(line), space_before=_WIDE_SPACE))
     risks = typesetter.area(typesetter.frame.placed(_RISKS), paragraphs)
     return typesetter.slide(SlideTopic.RISKS, title, (risks,), _risk_notes(advice, wording))
 

@@ -13,7 +13,7 @@ from designer.comparison.questions.question import TO_CONFIRM_TITLE
 from designer.report.content import NestedList, Prose, Section, Text, plain_text, texts_in, walk
 from designer.report.sections.story import headlines
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.sections.story.told_risks import leading_risks
+from designer.report.sections.story.told_risks import leading_risks, other_tiers_text
 from designer.report.sections.story.variant_figures import VariantFigures
 from designer.report.slides.deck import SlideTopic
 from designer.report.slides.need_texts import need_remark
@@ -105,6 +105,8 @@ def _short_forms(advice: ClientAdvice, document: Sequence[PassageState]) -> Iter
     yield from _of_options(advice)
     for risk in leading_risks(advice.evidence.project, advice.chosen):
         yield _ShortForm(f"risks/{risk.key}", f"summary/{risk.passage}", (risk.consequence,), label=risk.title)
+    if other_tiers := other_tiers_text(advice.evidence.project, advice.chosen):
+        yield _ShortForm("risks/other-tiers", "summary/other-risks", (other_tiers,))
     if _has_cluster(advice):
         yield from _of_decision(advice, document)
 

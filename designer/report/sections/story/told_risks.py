@@ -65,8 +65,8 @@ def told_risks(assessment: Assessment, chosen_keys: Sequence[str] | None = None)
     remarks += [msg("VMs also stay down if {cause}.", cause=risk.cause) for risk in singles if not risk.data_rank]
     if exposure := lone_replicators_text(assessment.design, assessment.singles.of()):
         remarks.append(exposure)
-    if any(risk.other_tiers for risk in told):
-        remarks.append(msg("In all these cases, the other tiers can be down for longer."))
+    if other_tiers := _other_tiers_remark(told):
+        remarks.append(other_tiers)
     return ToldRisks(told, sentences(*remarks) if remarks else None)
 
 
@@ -87,6 +87,12 @@ def other_risks_text(project: Project, assessment: Assessment) -> Message | None
     return told_risks(assessment, [risk.key for risk in leading_risks(project, assessment)]).remarks
 
 
+def other_tiers_text(project: Project, assessment: Assessment) -> Message | None:
+    """Return the last sentence of ``other_risks_text``, without which the lesser tiers would seem to be spared."""
+    leading_keys = [risk.key for risk in leading_risks(project, assessment)]
+    return _other_tiers_remark(told_risks(assessment, leading_keys).risks)
+
+
 def offered_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]:
     """Return the design's risks, the gravest first, and then those of the register."""
     offered = [_of_design(risk) for risk in assessment.risks if not risk.is_repetition]
@@ -104,12 +110,18 @@ def own_risks(project: Project) -> list[OfferedRisk]:
     return [_of_register(entry) for entry in project.registers if entry.kind is RegisterKind.RISK]
 
 
+def _other_tiers_remark(told: Sequence[Risk]) -> Message | None:
+    if any(risk.other_tiers for risk in told):
+        return msg("In all these cases, the other tiers can be down for longer.")
+    return None
+
+
 def _of_design(risk: Risk) -> OfferedRisk:
     improvement = risk.advice if risk.needs_redesign else None  # the chapter on failures has the precautions
     return OfferedRisk(
         risk.key,
         title=capitalised(risk.cause),
-        consequence=sentences(risk.consequence, risk.other_tiers),
+        consequence=risk.consequence,
         label=sentence_of(risk.cause),
         text=sentences(risk.consequence, improvement),
         loses_data=bool(risk.data_rank),

@@ -120,6 +120,13 @@ def test_each_title_opens_its_chapter_of_the_document(name):
         assert plain(opening.text).startswith(plain(slides_of(name)[topic].headline) + "."), topic
 
 
+@pytest.mark.slow
+def test_the_risk_slide_says_once_that_the_other_tiers_are_not_spared():
+    assert body(slides_of("stretch-or-replicate")[SlideTopic.RISKS]).count("other tiers can be down for longer") == 1
+    assert "tiers" not in body(slides_of("three-variants")[SlideTopic.RISKS])
+
+
+@pytest.mark.every_case
 @pytest.mark.parametrize("name", SAMPLES)
 def test_the_summary_tells_every_risk_of_the_slide(name):
     (risks,) = slides_of(name)[SlideTopic.RISKS].parts
