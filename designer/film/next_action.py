@@ -111,7 +111,9 @@ class _Recovery:
 
         node_id = max(running, key=rank)
         label = msg("Force quorum on {node}", node=self.design.name_of(node_id))
-        at_ms = self._failed_ms + self.design.cluster.timings.manual_decision_ms
+        # In the failure matrix, the decision time includes the regroup that follows.
+        timings = self.design.cluster.timings
+        at_ms = self._failed_ms + timings.manual_decision_ms - timings.regroup_ms
         return self._offer(label, self._untried((Loss(LossKind.QUORUM, node_id),)), at_ms)
 
     def promote(self) -> NextAction | None:
@@ -128,7 +130,7 @@ class _Recovery:
         untried = self._untried(copies)
         arrays = tuple(dict.fromkeys(self.design.name_of(loss.id.partition("/")[2]) for loss in untried))
         forced_ms = [at_ms for loss, at_ms in self._done_ms.items() if loss.kind is LossKind.QUORUM]
-        at_ms = max(forced_ms, default=self._failed_ms + timings.manual_decision_ms)
+        at_ms = max(forced_ms) + timings.regroup_ms if forced_ms else self._failed_ms + timings.manual_decision_ms
         if any(
             state.pair(loss.element).copy is CopyAge.OLD
             or (forced_ms and not replication_up(self.design, down_of(state), self.design.lun(loss.element)))

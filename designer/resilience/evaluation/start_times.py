@@ -8,6 +8,7 @@ from designer.base.record import evolve
 from designer.base.units import US_PER_MS
 from designer.model.design import Design
 from designer.resilience.cluster.admission import in_start_order
+from designer.resilience.cluster.failover_kind import FailoverKind
 from designer.resilience.cluster.outcome import AUTOMATIC
 from designer.resilience.evaluation.displaced import time_preemptions
 from designer.resilience.evaluation.recovery import RecoveryState, VmStart
@@ -40,12 +41,16 @@ def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
     booting: defaultdict[tuple[int, str], int] = defaultdict(int)
     queued: defaultdict[int, int] = defaultdict(int)
     last_booting, last_queued = {}, {}
+    longest_wait_us: defaultdict[tuple[int, FailoverKind, str | None], int] = defaultdict(int)
     for start, at_us in zip(starts, begins, strict=True):
         option, tier = start.option, start.vm.tier
         booting[at_us, option.node] += 1
         queued[at_us] += 1
         last_booting[at_us, option.node, tier] = booting[at_us, option.node]
-        last_queued[at_us, option.effort, tier] = queued[at_us]
+        batch = at_us, option.effort, tier
+        last_queued[batch] = queued[at_us]
+        own_wait_us = queue_us(on_node=booting[at_us, option.node], groups=queued[at_us])
+        longest_wait_us[batch] = max(longest_wait_us[batch], own_wait_us)
         for lun_id in option.changes:
             done_us = at_us + queue_us(on_node=1, groups=queued[at_us]) + start.storage_us
             switched[lun_id] = min(done_us, switched.get(lun_id, done_us))
@@ -55,8 +60,10 @@ def time_starts(recovery: RecoveryState, starts: Sequence[VmStart]) -> None:
         vm, option, own_us = start.vm, start.option, start.verdict.rto_us or 0
         if start.storage_us:
             own_us -= _spared_us(recovery, start, at_us, max(map(switched.__getitem__, option.changes), default=0))
-        boots, groups = last_booting[at_us, option.node, vm.tier], last_queued[at_us, option.effort, vm.tier]
-        rto_us = own_us + copy_us + queue_us(on_node=boots, groups=groups)
+        batch = at_us, option.effort, vm.tier
+        wait_us = queue_us(on_node=last_booting[at_us, option.node, vm.tier], groups=last_queued[batch])
+        # The last VM to get its storage may boot on a less busy node. No VM is then the last in both queues.
+        rto_us = own_us + copy_us + min(wait_us, longest_wait_us[batch])
         recovery.verdicts[vm.id] = evolve(start.verdict, vm=vm.id, node=option.node, rto_us=rto_us)
     for vm_id in recovery.paused:
         online_us = max(map(switched.__getitem__, recovery.failovers[vm_id].changes)) + _mount_us(design)

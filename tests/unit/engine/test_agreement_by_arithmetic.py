@@ -173,3 +173,15 @@ def test_pools_without_quorum_stop_replicating():
     verdict = agreed(spread_on("s2d-stretch", nodes=2), "witness+node:p1+node:s1")
 
     assert (verdict.after.pair("lun-01").state, verdict.unprotected) == (PairState.PARTITIONED, False)
+
+
+def test_the_last_vm_to_get_its_storage_need_not_be_the_last_to_boot():
+    """Nine VMs go to S1, whose ninth waits 8 s for storage and half a boot. The tenth boots on S2 after 9 s."""
+    design = with_share(2, 2, vms=10)
+    owners = [("p1", "p2", "s1")] * 9 + [("p1", "p2", "s2")]
+    groups = (
+        group.evolve(preferred_owners=nodes, possible_owners=nodes)
+        for group, nodes in zip(design.groups, owners, strict=True)
+    )
+
+    assert agreed(design.evolve(groups=tuple(groups)), "site:site-p").rto_us == (95 + 8 + 30) * SECOND

@@ -115,3 +115,10 @@ def test_shipped_recovery_runs_all_vms_on_s1_with_less_memory_and_returns_them()
     ]
     assert {(pair.state, pair.source) for pair in timeline.end.pairs} == {(PairState.SYNCHRONIZED, "array-p")}
     assert not timeline.violations
+
+
+def test_a_recovery_by_forced_quorum_takes_the_time_of_the_manual():
+    """Decision 1,800 s, swap 10 s and start 66 s, and 1 s for each of the five further VMs."""
+    _, runs = followed(PROJECT.design("one-plus-one"), failure("node:p1"))
+
+    assert runs[1].blackout_us == (1800 + 10 + 66 + 5) * 1_000_000
