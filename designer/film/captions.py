@@ -54,7 +54,22 @@ def opening_caption(design: Design, timeline: Timeline) -> Caption:
 
 
 def closing_caption(design: Design, timeline: Timeline) -> Caption:
-    """Tell the outcome, of roles if one that was moved or interrupted is not a VM."""
+    """Tell the outcome, and whether it was only one ending of a race."""
+    title, detail = _outcome_caption(design, timeline)
+    race = _race_text(design, timeline)
+    return title, sentences(detail, race) if race else detail
+
+
+def _race_text(design: Design, timeline: Timeline) -> Message | None:
+    rivals = timeline.end.quorum.rivals
+    if len(rivals) < 2:
+        return None
+    winners = _names(design, rivals[0])
+    return msg("The race for the witness can also end the other way, with {nodes} out of the cluster.", nodes=winners)
+
+
+def _outcome_caption(design: Design, timeline: Timeline) -> Caption:
+    """Tell of roles if one that was moved or interrupted is not a VM."""
     end = timeline.end
     subjects = {end.moved[0].vm} if len(end.moved) == 1 else set()
     subjects |= {vm.id for vm in end.vms if vm.outage_us or vm.down_since_us is not None}

@@ -24,3 +24,13 @@ def test_memory_is_named_only_where_it_keeps_the_vms_down(witness: WitnessPlace,
     design = changed(built(Blueprint(1, 1, witness, vms=4, vm_memory_mib=8192)), "nodes", "s1", memory_mib=24 * 1024)
 
     assert str(closing_caption(design, run(design, SITE_LOSS))[1]) == reason
+
+
+@pytest.mark.parametrize(("target", "winner"), [("link:link-lan", "P1"), ("link:link-lan+race:site-s", "S1")])
+def test_one_ending_of_a_race_names_the_other(target: str, winner: str) -> None:
+    design = built(Blueprint(1, 1, WitnessPlace.THIRD, vms=1))
+    scenario = SITE_LOSS.evolve(actions=(Action(kind=ActionKind.FAIL, target=target),))
+
+    detail = str(closing_caption(design, run(design, scenario))[1])
+
+    assert detail.endswith(f"The race for the witness can also end the other way, with {winner} out of the cluster.")

@@ -1,6 +1,9 @@
 """The failures that the scenario list offers."""
 
-from designer.app.modes.simulate.scenarios.standard_scenarios import standard_failures, standard_moves
+from designer.app.modes.simulate.scenarios.standard_scenarios import parameters_of, standard_failures, standard_moves
+from designer.engine.run import run
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from tests.support.blueprints import built
 from tests.support.networked import networked
 from tests.support.unstretched import replicated, single_site
 
@@ -27,3 +30,21 @@ def test_without_a_stretched_cluster_a_vm_migrates_to_its_neighbour() -> None:
     assert str(planned.title) == "Planned failover"
     assert migration.scenario.movement.to == at_one_site.scenario.movement.to == "p2"
     assert [str(offer.title) for offer in standard_moves(replicated(1, 1, vms=1), {})] == ["Planned failover"]
+
+
+def lan_failure(design, wanted):
+    return next(offer for offer in standard_failures(design, wanted) if str(offer.title) == "The LAN")
+
+
+def test_either_site_can_win_the_race_after_a_lan_failure() -> None:
+    design = built(Blueprint(1, 1, WitnessPlace.THIRD, vms=1))
+    usual = lan_failure(design, {})
+    other = lan_failure(design, {"race": "site-s"})
+
+    assert [run(design, offer.scenario).end.vm("vm-01").node for offer in (usual, other)] == ["p1", "s1"]
+    assert lan_failure(design, parameters_of(other.scenario)) == other
+    assert lan_failure(design, parameters_of(other.scenario) | parameters_of(usual.scenario)) == usual
+
+
+def test_a_site_with_a_majority_of_its_own_has_no_race() -> None:
+    assert lan_failure(built(Blueprint(2, 1, vms=1)), {"race": "site-s"}).choices == ()

@@ -9,7 +9,9 @@ from designer.model.link import NetworkLink
 from designer.model.scenario import Movement, MovementKind, Scenario
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.fault_syntax import LossKind
+from designer.resilience.cluster.votes import count_votes, initial_votes
 from designer.resilience.failover.options import choose_node_apart, designed_neighbours
+from designer.topology.down import Down
 
 
 class OneSiteScenarios:
@@ -21,6 +23,10 @@ class OneSiteScenarios:
 
     def degradable_links(self, design: Design) -> tuple[NetworkLink, ...]:
         return design.network_links
+
+    def racing_sites(self, design: Design) -> list[str]:
+        """Return the sites that race for the witness when the LAN fails, the usual winner first."""
+        return []
 
     def usual_targets(self, design: Design, home: str, nodes: Iterable[str]) -> list[str]:
         """Return those of the nodes that a move from ``home`` usually goes to."""
@@ -46,6 +52,11 @@ class OneSiteScenarios:
 
 class StretchedScenarios(OneSiteScenarios):
     impossible_losses = frozenset({LossKind.FAILOVER})
+
+    def racing_sites(self, design: Design) -> list[str]:
+        without_lan = Down(links=frozenset(link.id for link in design.network_links))
+        quorum = count_votes(design, initial_votes(design), without_lan)
+        return [design.node(nodes[0]).site for nodes in quorum.winners] if quorum.is_race else []
 
     def usual_targets(self, design: Design, home: str, nodes: Iterable[str]) -> list[str]:
         return [node for node in nodes if design.node(node).site != design.node(home).site]

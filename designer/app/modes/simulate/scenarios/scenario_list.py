@@ -34,6 +34,7 @@ _LABELS = {
     ScenarioParameter.DRIVE: msg("Node"),
     ScenarioParameter.SWITCH: msg("Switch"),
     ScenarioParameter.ROUTE: msg("Route"),
+    ScenarioParameter.RACE_WINNER: msg("Race won by"),
     ScenarioParameter.TO: msg_in("movement", "To"),
     ScenarioParameter.KIND: msg_in("movement", "Type"),
 }

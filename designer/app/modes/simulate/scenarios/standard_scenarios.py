@@ -1,6 +1,6 @@
 """The moves and failures that every design offers, and the titles of scenarios."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from enum import StrEnum
 
 from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
@@ -11,6 +11,7 @@ from designer.base.texts import Message, msg, msg_n, with_semicolons
 from designer.engine.scripted_failover import with_failover
 from designer.help.choice_labels import movement_kind_name
 from designer.model.design import Design
+from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.products import mediator_of
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.replica.clusters import each_cluster
@@ -31,6 +32,7 @@ class ScenarioParameter(StrEnum):
     DRIVE = "drive"
     SWITCH = "switch"
     ROUTE = "link"
+    RACE_WINNER = "race"
     TO = "to"
     KIND = "kind"
 
@@ -82,12 +84,10 @@ def _failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
     node = _choice(ScenarioParameter.NODE, _node_names(design), wanted, busiest.id)
     yield Offer(msg("A node"), failure(f"node:{node.value}"), (node,))
     yield from (Offer(site.name, failure(f"site:{site.id}")) for site in design.sites)
-    for title, links in (
-        (scenarios_of(design).links_title, design.network_links),
-        (msg("The replication link"), design.replication_links),
-    ):
-        if links:
-            yield Offer(title, failure("+".join(f"link:{link.id}" for link in links)))
+    if design.network_links:
+        yield _lan_failure(design, wanted)
+    if design.replication_links:
+        yield Offer(msg("The replication link"), failure(_all_links(design.replication_links)))
     if design.switches:
         switch = _choice(ScenarioParameter.SWITCH, {switch.id: switch.name for switch in design.switches}, wanted)
         yield Offer(msg("A switch"), failure(f"switch:{switch.value}"), (switch,))
@@ -106,11 +106,34 @@ def _failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
         yield Offer(msg("The mediator"), failure("mediator"))
 
 
+def _lan_failure(design: Design, wanted: Mapping[str, str]) -> Offer:
+    """Where the sites then race for the witness, either can be chosen to win."""
+    scenarios = scenarios_of(design)
+    target = _all_links(design.network_links)
+    site_ids = scenarios.racing_sites(design)
+    if not site_ids:
+        return Offer(scenarios.links_title, failure(target))
+    winner = _choice(ScenarioParameter.RACE_WINNER, {site_id: design.name_of(site_id) for site_id in site_ids}, wanted)
+    if winner.value != site_ids[0]:
+        target = f"{target}+{Loss(LossKind.RACE, winner.value)}"
+    return Offer(scenarios.links_title, failure(target), (winner,))
+
+
+def _all_links(links: Iterable[NetworkLink | ReplicationLink]) -> str:
+    return "+".join(f"link:{link.id}" for link in links)
+
+
 def parameters_of(scenario: Scenario) -> dict[str, str]:
     """Return the parameter values with which a standard scenario would equal this one."""
     if scenario.movement is not None:
         return scenario.movement.model_dump(mode="json", exclude_none=True)
-    return dict(action.target.partition(":")[::2] for action in scenario.actions)
+    parameters: dict[str, str] = {}
+    for action in scenario.actions:
+        for loss in action.target.split("+"):
+            kind, _, element_id = loss.partition(":")
+            parameters.setdefault(kind, element_id)
+    parameters.setdefault(ScenarioParameter.RACE_WINNER, "")  # the usual winner is not written in a scenario
+    return parameters
 
 
 def has_same_events(first: Scenario, second: Scenario) -> bool:
