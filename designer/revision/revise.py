@@ -40,6 +40,7 @@ from designer.revision.following import FollowedProject, follow
 from designer.revision.proposals import ReplaceProposals, with_adopted_proposals, with_changed_proposals_adopted
 from designer.revision.regenerate import KeepValues, Regenerate
 from designer.revision.repositories import refuse_edited_repositories, with_drawn_repositories
+from designer.revision.repository_prices import with_kept_repository_prices
 from designer.revision.sharing import SharedFacts, share_facts
 from designer.revision.typed_distance import with_distance_from_link
 
@@ -151,7 +152,7 @@ def _finished(before: Project, edited: Project, project: Project) -> Project:
     """Drop stale scenarios, draw the repositories, keep labels apart, and leave each price with its part."""
     if project is not edited:
         project = without_stale_scenarios(edited, project)
-    project = with_drawn_repositories(project)
+    project = with_kept_repository_prices(before, with_drawn_repositories(project))
     return with_kept_quotations(before, with_distinct_labels(before, project))
 
 
