@@ -42,7 +42,7 @@ def components_of(part: BomItem) -> tuple[Component, ...]:  # noqa: PLR0911 - on
     match specification_of(part.kind):
         case ServerSpec() as server:
             drives = (_drives(server.drives),) if server.drives else ()
-            return Component(1, _server_size(server), part.preset), *drives
+            return Component(1, _server_size(server)), *drives
         case LocalDisksSpec() if part.drives:
             return (_drives(part.drives),)
         case ArraySpec(capacity_gib=int(capacity_gib)) as array:

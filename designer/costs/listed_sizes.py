@@ -23,7 +23,6 @@ from designer.model.product_size import (
     ListedSizes,
     ListedSwitch,
     ProductKind,
-    family_named,
 )
 from designer.model.project import Project
 from designer.planning.network.switching import with_fitting_switches
@@ -75,12 +74,7 @@ def _ordered_sizes(_list: ProductList, design: Design, prices: PriceList) -> Lis
         elif size.kind is ProductKind.DRIVE and size.capacity_gib not in drives:
             drives[size.capacity_gib] = pricing.row_amount(row)
         elif size.kind in {ProductKind.ARRAY, ProductKind.ACTIVE_ACTIVE_ARRAY}:
-            array = ListedArray(
-                capacity_gib=size.capacity_gib,
-                includes_mirroring=size.kind is ProductKind.ACTIVE_ACTIVE_ARRAY,
-                family=family_named(row.product.name),
-            )
-            arrays.setdefault(array, pricing.row_amount(row))
+            arrays.setdefault(row.product.as_array, pricing.row_amount(row))
         elif size.kind in {ProductKind.SWITCH, ProductKind.FC_SWITCH}:
             is_fibre_channel = size.kind is ProductKind.FC_SWITCH
             switch = ListedSwitch(ports=size.ports, rate_mbit=size.rate_mbit, is_fibre_channel=is_fibre_channel)

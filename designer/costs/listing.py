@@ -1,7 +1,7 @@
 """Find the rows of the firm's price list that make up a part, and so its name, part number and price.
 
 A row serves a part of exactly its size, whether sizing chose that size or the architect set it. Of several such rows,
-the one that the design names wins, as a server's preset does, and otherwise the least costly.
+the one that the design names wins, by a preset or a model, and otherwise the least costly.
 
 A backup repository is not sized from the list, and hardly ever has the size of a row. A larger row serves it too.
 """
@@ -124,17 +124,17 @@ class ListIndex:
     def listing_of(self, part: BomItem) -> PartListing:
         if not self._by_size or part.owned:
             return NOT_LISTED
-        components = tuple(ListedComponent(component, self._row_for(component)) for component in components_of(part))
+        components = tuple(
+            ListedComponent(component, self._row_for(component, part.preset)) for component in components_of(part)
+        )
         unlisted_kinds = {listed.component.size.kind for listed in components if listed.row is None}
         return PartListing(components, lacks_size=bool(unlisted_kinds & self._chosen_kinds))
 
-    def _row_for(self, component: Component) -> ListRow | None:
+    def _row_for(self, component: Component, preset: str) -> ListRow | None:
         suitable = [row for row in self._rows_of_size(component.size) if _suits(row, component)]
-        for row in suitable:
-            is_server = component.size.kind is ProductKind.SERVER
-            if component.model and component.model == (row.product.preset_name if is_server else row.product.name):
-                return row
-        return suitable[0] if suitable else None
+        picked = [row for row in suitable if preset and row.product.preset_name == preset]
+        named = [row for row in suitable if component.model and row.product.name == component.model]
+        return next(iter(picked or named or suitable), None)
 
     def _rows_of_size(self, needed: ProductSize) -> Sequence[ListRow]:
         if needed.kind is not ProductKind.REPOSITORY:

@@ -102,7 +102,7 @@ class BomItem:
     is_replaced: bool = False
     """Whether it is a box or a further cost for backup, in whose place the repositories count."""
 
-    # The price list needs to know more than the kind: a server's preset, a switch's speed, and a host's own drives.
+    # The price list needs to know more than the kind: the picked preset, a switch's speed, and a host's own drives.
     preset: str = ""
     rate_mbit: int = 0
     drives: EqualUnits | None = None
@@ -231,6 +231,7 @@ def array_parts(design: Design) -> Iterator[BomItem]:
             Price(once=array.cost),
             owned=array.owned,
             unsized_kind=unsized_kind,
+            preset=array.preset,
         )
 
 

@@ -9,7 +9,7 @@ from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
 from designer.base.record import record
 from designer.base.texts import msg
-from designer.model.product_size import ProductSize
+from designer.model.product_size import ListedArray, ProductKind, ProductSize, family_named
 
 MOST_PRICE = 1e12
 LEAST_EXCHANGE_RATE = 0.001
@@ -83,10 +83,24 @@ class ListedProduct(Frozen):
 
     @property
     def preset_name(self) -> str:
-        """What a node remembers of the server that was picked for it. Rows may share a name, or have none."""
+        """What a node or an array remembers of the row that was picked for it. Rows may share a name, or have none."""
         size = self.size
-        sizes = f"{size.sockets} × {size.cores // size.sockets}, {size.memory_mib // 1024} GiB"
+        if size.kind is ProductKind.SERVER:
+            sizes = f"{size.sockets} × {size.cores // size.sockets}, {size.memory_mib // 1024} GiB"
+        elif size.kind is ProductKind.ACTIVE_ACTIVE_ARRAY:
+            sizes = f"{size.capacity_gib} GiB, mirrored"
+        else:
+            sizes = f"{size.capacity_gib} GiB"
         return f"{(self.part_number or self.name)[:50]} {sizes}".strip()
+
+    @property
+    def as_array(self) -> ListedArray:
+        """What sizing needs to know of a row that is an array."""
+        return ListedArray(
+            capacity_gib=self.size.capacity_gib,
+            includes_mirroring=self.size.kind is ProductKind.ACTIVE_ACTIVE_ARRAY,
+            family=family_named(self.name),
+        )
 
     @property
     def is_priced(self) -> bool:

@@ -1,4 +1,4 @@
-"""Hardware presets for the palette and inspector: built-in ones, the user's own, and the price list's servers."""
+"""Hardware presets for the palette and inspector: built-in ones, the user's own, and those of the price list."""
 
 from enum import Enum
 from pathlib import Path
@@ -8,18 +8,20 @@ from designer.assets.catalogue import catalogue
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n, with_commas
 from designer.base.units import memory_text
+from designer.costs.short_names import capacity_text
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.server_model import MODEL_FIELDS
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.array import Array
-from designer.model.design import Element
+from designer.model.design import Design, Element
 from designer.model.node import Node
 from designer.model.prices import ListedProduct, ProductList
 from designer.model.product_size import ProductKind
 from designer.model.reference.limits import Standing
 from designer.persistence.user_presets import Plain, UserPreset, load_user_presets, save_user_presets
+from designer.planning.sizing.listed import can_take_place_of
 
 NODE_FIELDS = (*MODEL_FIELDS, "hbas")
 ARRAY_FIELDS = ("family", "model", "storage_processors", "licences")
@@ -57,20 +59,13 @@ class Preset:
     @property
     def title(self) -> Message:
         """The display name; translated for built-in presets that are named by their size."""
+        if self.listed is not None:
+            return _listed_title(self.listed)
         facts = dict(self.facts)
         sockets, cores, memory = facts.get("sockets"), facts.get("cores_per_socket"), facts.get("memory_mib")
         if self.is_own or not (isinstance(sockets, int) and isinstance(cores, int) and isinstance(memory, int)):
             return msg("{name}", name=self.name)
-        size = msg_n(
-            "{sockets} × {n} core, {ram}",
-            "{sockets} × {n} cores, {ram}",
-            cores,
-            sockets=sockets,
-            ram=memory_text(memory),
-        )
-        if self.listed is not None:
-            model = self.listed.name or self.listed.part_number
-            return msg("{name}: {value}", name=model, value=size) if model else size
+        size = _server_size_text(sockets, cores, memory)
         cpu = str(facts.get("cpu_family"))
         return msg("{size} ({cpu})", size=size, cpu=cpu) if cpu in self.name else size
 
@@ -90,6 +85,12 @@ class Preset:
         if source is None:
             return self.source_text
         return msg("{source} ({grade})", source=titled(source), grade=GRADES[Standing.PUBLISHED])
+
+    def suits(self, design: Design, element: Node | Array) -> bool:
+        """A listed array prices only an array with the same kind of replication, and of the same vendor."""
+        if self.listed is None or not isinstance(element, Array):
+            return True
+        return can_take_place_of(design, element, self.listed.as_array)
 
     def value(self, path: str) -> object:
         """Return the preset's value for a field, or ``...`` if it has none."""
@@ -119,11 +120,11 @@ class PresetLibrary:
         self.reload()
 
     def follow_price_list(self, product_list: ProductList | None) -> bool:
-        """Offer the servers of the open project's price list; return whether it is another than before."""
+        """Offer the servers and arrays of the project's price list; return whether it is another than before."""
         if product_list is self._product_list:
             return False
         self._product_list = product_list
-        self._listed = _listed_servers(product_list) if product_list else ()
+        self._listed = _listed_presets(product_list) if product_list else ()
         return True
 
     def reload(self) -> bool:
@@ -135,7 +136,7 @@ class PresetLibrary:
 
     def of(self, kind: ElementKind) -> tuple[Preset, ...]:
         """Return the presets of a kind: the price list's, the built-in ones, and the user's own."""
-        listed = self._listed if kind is ElementKind.NODE else ()
+        listed = tuple(preset for preset in self._listed if preset.kind is kind)
         shipped = _nodes() if kind is ElementKind.NODE else _arrays() if kind is ElementKind.ARRAY else ()
         own = tuple(Preset(kind, preset.name, preset.facts) for preset in self._own if preset.kind == kind.value)
         return (*listed, *shipped, *own)
@@ -202,16 +203,39 @@ def _nodes() -> tuple[Preset, ...]:
     )
 
 
-def _listed_servers(product_list: ProductList) -> tuple[Preset, ...]:
+def _listed_presets(product_list: ProductList) -> tuple[Preset, ...]:
     presets: dict[str, Preset] = {}
     for product in product_list.products:
         size = product.size
+        name = product.preset_name
         if size.kind is ProductKind.SERVER:
             cores_per_socket = size.cores // size.sockets
             facts = ("sockets", size.sockets), ("cores_per_socket", cores_per_socket), ("memory_mib", size.memory_mib)
-            name = product.preset_name
             presets.setdefault(name, Preset(ElementKind.NODE, name, facts, listed=product))
+        elif size.kind in {ProductKind.ARRAY, ProductKind.ACTIVE_ACTIVE_ARRAY}:
+            capacity = "usable_gib", size.capacity_gib
+            presets.setdefault(name, Preset(ElementKind.ARRAY, name, (capacity,), listed=product))
     return tuple(presets.values())
+
+
+def _listed_title(product: ListedProduct) -> Message:
+    size = product.size
+    if size.kind is ProductKind.SERVER:
+        size_text = _server_size_text(size.sockets, size.cores // size.sockets, size.memory_mib)
+    else:
+        size_text = capacity_text(size.capacity_gib)
+    model = product.name or product.part_number
+    return msg("{name}: {value}", name=model, value=size_text) if model else size_text
+
+
+def _server_size_text(sockets: int, cores_per_socket: int, memory_mib: int) -> Message:
+    return msg_n(
+        "{sockets} × {n} core, {ram}",
+        "{sockets} × {n} cores, {ram}",
+        cores_per_socket,
+        sockets=sockets,
+        ram=memory_text(memory_mib),
+    )
 
 
 def _arrays() -> tuple[Preset, ...]:

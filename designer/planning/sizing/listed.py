@@ -7,7 +7,7 @@ none suffices, these functions return None, and sizing takes a usual size as it 
 from designer.model.array import Array
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.model.product_size import can_stand_for
+from designer.model.product_size import ListedArray, can_stand_for
 from designer.model.products import includes_mirroring
 from designer.planning.arithmetic.hardware import NodeSize
 
@@ -38,10 +38,10 @@ def is_listed_array(design: Design, array: Array, capacity_gib: int) -> bool:
     return not array.owned and capacity_gib in _listed_capacities_gib(design, array)
 
 
+def can_take_place_of(design: Design, array: Array, listed: ListedArray) -> bool:
+    has_same_replication = listed.includes_mirroring == includes_mirroring(design, array.id)
+    return has_same_replication and can_stand_for(listed.family, array.family)
+
+
 def _listed_capacities_gib(design: Design, array: Array) -> list[int]:
-    """Return those of the listed arrays that can take this one's place."""
-    if not design.listed_sizes.arrays:
-        return []
-    mirrors = includes_mirroring(design, array.id)
-    of_kind = [listed for listed in design.listed_sizes.arrays if listed.includes_mirroring == mirrors]
-    return [listed.capacity_gib for listed in of_kind if can_stand_for(listed.family, array.family)]
+    return [listed.capacity_gib for listed in design.listed_sizes.arrays if can_take_place_of(design, array, listed)]

@@ -11,12 +11,16 @@ from designer.app.bars.palette_rail import PaletteRail
 from designer.app.commands.actions import ActionSet
 from designer.app.panels.properties.inspector import Inspector
 from designer.app.services.presets import PresetLibrary
+from designer.costs.parts import array_parts
+from designer.costs.pricing import Pricing
 from designer.editing.commands.prices import SetPriceList
 from designer.editing.support.new_elements import ElementKind
+from designer.model.product_size import ProductKind
 from designer.model.project import Project
 from designer.persistence.user_presets import UserPreset, load_user_presets, save_user_presets
 from designer.planning.blueprint import Blueprint, build
-from tests.support.price_lists import list_of, server
+from tests.support.estates import estate
+from tests.support.price_lists import array, list_of, server
 
 
 @pytest.fixture
@@ -196,3 +200,21 @@ def test_the_servers_of_the_price_list_are_offered_first_until_it_goes(workspace
     controller.undo()
     controller.undo()
     assert window.canvas.placer.find(f"preset:node:{listed.preset_name}") is None
+
+
+def test_a_listed_array_far_above_the_need_can_be_picked_and_has_its_own_price(workspace) -> None:
+    window, controller = workspace.window, workspace.controller
+    window.files.new_from(Project(designs=(estate("storage-replica", (1, 1), 2),)))
+    wanted = array(51_200, 70_000, name="Flash 50", number="F-50")
+    mirrored = array(61_440, 90_000, kind=ProductKind.ACTIVE_ACTIVE_ARRAY)
+    controller.run(SetPriceList(list_of(wanted, array(51_200, 40_000), mirrored)))
+    controller.select(("array-p", "array-s"))
+    inspector = window.each.inspector
+
+    assert inspector.form.preset_bar.choice.itemText(1) == "Flash 50: 50\u00a0TiB"
+    assert inspector.form.preset_bar.choice.findData(mirrored.preset_name) == -1
+    _use(inspector, wanted.preset_name)
+
+    (part,) = array_parts(controller.design)
+    cost = Pricing(controller.design, controller.project.prices).cost_of(part)
+    assert (cost.listing.part_number, cost.purchase) == ("F-50", 2 * 70_000)

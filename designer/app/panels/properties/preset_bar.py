@@ -70,18 +70,20 @@ class PresetBar(QWidget):
         """Show the elements' preset, or a dash if they differ."""
         shown = tuple(element for element in elements if isinstance(element, Node | Array))
         kind = kind_of(shown[0]) if shown else None
-        if kind is None:
+        design = self._controller.design
+        if kind is None or design is None:
             return
         self._elements = shown
         followed = {element.preset for element in shown}
-        listed = frozenset(followed), len(shown), self._context.presets.of(kind)
+        offered = [preset for preset in self._context.presets.of(kind) if preset.suits(design, shown[0])]
+        listed = frozenset(followed), len(shown), offered
         if listed == self._listed:
             return
         self._listed = listed
         with QSignalBlocker(self.choice):
             self.choice.clear()
             self.choice.addItem("–" if len(followed) > 1 else self._context.text(msg("none")), "")
-            for candidate in self._context.presets.of(kind):
+            for candidate in offered:
                 self.choice.addItem(self._context.text(candidate.title), candidate.name)
                 description = self._context.text(candidate.source_text)
                 self.choice.setItemData(self.choice.count() - 1, description, Qt.ItemDataRole.ToolTipRole)
