@@ -14,7 +14,7 @@ from designer.app.modes.simulate.scenarios.fork_chooser import ForkChooser
 from designer.app.modes.simulate.scenarios.forking import Branches, ForkedRun, forked
 from designer.app.modes.simulate.scenarios.saved_scenarios import SavedScenarios
 from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
-from designer.app.modes.simulate.scenarios.standard_scenarios import AD_HOC_ID, failure, scenario_title
+from designer.app.modes.simulate.scenarios.standard_scenarios import AD_HOC_ID, assessed_failure, scenario_title
 from designer.app.modes.simulate.simulation_job import run_with_fingerprint
 from designer.app.modes.simulate.views.run_facts import RunFacts, outcome_text
 from designer.app.runtime.background import JobOutcome
@@ -26,7 +26,6 @@ from designer.base.texts import Message, msg, msg_in
 from designer.base.units import US_PER_MS
 from designer.drawing.graphics.geometry import Point
 from designer.engine.kernel.timeline import Moment, Timeline
-from designer.engine.scripted_failover import with_failover
 from designer.film.film import Film
 from designer.model.design import Design
 from designer.model.scenario import Action, MovementKind, Scenario
@@ -103,7 +102,7 @@ class SimulatePage(QWidget):
     def play_event(self, target: str) -> None:
         """Simulate the failure of a target given as a fault expression."""
         if (design := self._controller.design) is not None:
-            self.run_scenario(with_failover(design, failure(target)))
+            self.run_scenario(assessed_failure(design, target))
 
     def focus_default(self) -> None:
         """Set the focus so that Space plays the run and Enter the selected scenario."""

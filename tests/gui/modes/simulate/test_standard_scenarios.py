@@ -1,6 +1,11 @@
 """The failures that the scenario list offers."""
 
-from designer.app.modes.simulate.scenarios.standard_scenarios import parameters_of, standard_failures, standard_moves
+from designer.app.modes.simulate.scenarios.standard_scenarios import (
+    assessed_failure,
+    parameters_of,
+    standard_failures,
+    standard_moves,
+)
 from designer.engine.run import run
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
@@ -48,3 +53,11 @@ def test_either_site_can_win_the_race_after_a_lan_failure() -> None:
 
 def test_a_site_with_a_majority_of_its_own_has_no_race() -> None:
     assert lan_failure(built(Blueprint(2, 1, vms=1)), {"race": "site-s"}).choices == ()
+
+
+def test_a_card_plays_the_ending_that_stops_the_vms() -> None:
+    design = built(Blueprint(1, 1, WitnessPlace.THIRD, vms=1))
+
+    assert assessed_failure(design, "link:link-lan") == lan_failure(design, {"race": "site-s"}).scenario
+    for target in ("node:p1", "node:deleted"):
+        assert [action.target for action in assessed_failure(design, target).actions] == [target]

@@ -1,11 +1,13 @@
 """The moves and failures that every design offers, and the titles of scenarios."""
 
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
 from enum import StrEnum
 
+from designer.analysis.single_verdicts import verdicts_of
 from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
 from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
-from designer.base.errors import UnknownElement
+from designer.base.errors import DesignerError, UnknownElement
 from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, msg_n, with_semicolons
 from designer.engine.scripted_failover import with_failover
@@ -15,7 +17,9 @@ from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.products import mediator_of
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.replica.clusters import each_cluster
-from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe
+from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, format_target, parse_target
+from designer.resilience.evaluation.single_failures import worse_ending
+from designer.resilience.evaluation.verdict import evaluate_in_turn
 
 AD_HOC_ID = "run"
 """The id of a scenario that is not saved."""
@@ -153,6 +157,27 @@ def failure(target: str, *, at_s: float = 0.0, movement: Movement | None = None)
     """Return a scenario in which the target fails, optionally during a migration."""
     action = Action(kind=ActionKind.FAIL, target=target, at_ms=round(at_s * 1000))
     return Scenario(id=AD_HOC_ID, name=target[:LONGEST_NAME], movement=movement, actions=(action,))
+
+
+def assessed_failure(design: Design, target: str) -> Scenario:
+    """Return the scenario that a card or a risk tells of. If it begins with a race, that is the worse ending."""
+    with suppress(DesignerError):  # the run reports a target that the design no longer has
+        target = _with_worse_winner(design, target)
+    return with_failover(design, failure(target))
+
+
+def _with_worse_winner(design: Design, target: str) -> str:
+    first, *later = parse_target(target, design)
+    verdict_of = verdicts_of(design)
+    if not verdict_of(first).branches:
+        return target
+    race = evaluate_in_turn(design, (first, *later), verdict_of)
+    usual_branch = next(branch for side, branch in race.branches if side == race.default)
+    if worse_ending(race) is worse_ending(usual_branch):
+        return target
+    usual_losers = race.quorum.winners[1]
+    winner = Loss(LossKind.RACE, design.node(usual_losers[0]).site)
+    return format_target(((*first, winner), *later))
 
 
 def _summary(design: Design, scenario: Scenario) -> Message:
