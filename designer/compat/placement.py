@@ -17,7 +17,7 @@ from designer.resilience.evaluation.staying import continue_paused, keep_running
 from designer.resilience.failover.durations import is_passed_on
 from designer.resilience.failover.options import Choices, choices, preferred_owners
 from designer.resilience.failover.placement import StartQueue, choose_option, comes_online
-from designer.resilience.failover.preemption import Preemptions
+from designer.resilience.failover.preemption import Preemptions, displaceable_vms
 from designer.resilience.failover.resync_wait import copied_us
 from designer.resilience.failover.vm_failover import Failover, Failovers
 
@@ -71,15 +71,35 @@ def place_in_start_order(
 ) -> Iterator[tuple[VirtualMachine, FailoverOption | None]]:
     """Yield each VM with its option or None. The caller must update ``loads`` and ``claims`` before the next."""
     queue = StartQueue(design, waiting, has_quorum=has_quorum)
+    return _starts(design, queue, turns_of, loads=loads, claims=claims, may_preempt=lambda _vm, _option: False)
+
+
+def _starts(
+    design: Design,
+    queue: StartQueue,
+    turns_of: Callable[[VirtualMachine], Iterable[Iterable[FailoverOption]]],
+    *,
+    loads: Loads,
+    claims: Claims,
+    may_preempt: Callable[[VirtualMachine, FailoverOption], bool],
+) -> Iterator[tuple[VirtualMachine, FailoverOption | None]]:
+    """A VM that is displaced leaves ``loads``, and is yielded in its turn like one that waits."""
     for wave in queue.waves():
-        for vm in queue.take(wave, Preemptions(design, loads)):
-            shortlists = [claims.unclaimed(vm.id, shortlist) for shortlist in turns_of(vm)]
+        preemptions = Preemptions(design, loads)
+        for vm in queue.take(wave, preemptions):
+            shortlists = [tuple(claims.unclaimed(vm.id, shortlist)) for shortlist in turns_of(vm)]
             option = choose_option(design, vm, shortlists, loads, mib=needed_mib(vm))
+            preempting = (candidate for candidate in chain(*shortlists) if may_preempt(vm, candidate))
+            preemption = preemptions.choose(vm, preempting, option)
+            if preemption is not None:
+                option = preemption.option
             due_wave = queue.wave_for(option, wave)
             if due_wave > wave:
                 queue.postpone(vm, due_wave)
-            else:
-                yield vm, option
+                continue
+            if preemption is not None:
+                preemptions.carry_out(vm, preemption)
+            yield vm, option
 
 
 def placed(
@@ -94,20 +114,24 @@ def placed(
 
     ``specimens`` maps the id of each VM, in design order, to the id of the representative VM whose prospect it shares.
     """
-    staying, waiting, off = defaultdict[str, list[str]](list), {}, []
-    for vm_id, first in specimens.items():
-        ahead = prospects[first]
+    by_vm = {vm_id: prospects[first] for vm_id, first in specimens.items()}
+    staying, waiting, off = defaultdict[str, list[str]](list), [], []
+    for vm_id, ahead in by_vm.items():
         if ahead.stays is None:
-            waiting[vm_id] = ahead
+            waiting.append(vm_id)
         else:
             staying[ahead.stays].append(vm_id)
     loads, claims = Loads(design, staying.items()), Claims(design, bonds, chain(*staying.values()))
-    vms = design.vms_by_id(waiting)
-    starts = place_in_start_order(
-        design, vms, lambda vm: waiting[vm.id].turns, loads=loads, claims=claims, has_quorum=has_quorum
+    starts = _starts(
+        design,
+        StartQueue(design, design.vms_by_id(waiting), has_quorum=has_quorum),
+        lambda vm: by_vm[vm.id].turns,
+        loads=loads,
+        claims=claims,
+        may_preempt=lambda vm, option: option.effort not in by_vm[vm.id].in_vain,
     )
     for vm, option in starts:
-        ahead = waiting[vm.id]
+        ahead = by_vm[vm.id]
         if option is None and ahead.is_missed and claims.open(vm.id, chain(*ahead.turns)):
             off.append(vm.id)
         elif option is not None and option.effort not in ahead.in_vain:
@@ -134,5 +158,11 @@ def prospects(case: Case, quorum: Quorum, nodes: tuple[str, ...]) -> dict[str, P
     stopped = recovery.undecided()
     waiting = {vm.id for vm in stopped}
     by_vm = {vm_id: Prospect(recovery.verdict_of(vm_id).node) for vm_id in case.before.vm_ids if vm_id not in waiting}
-    failovers = Failovers(case, quorum, nodes, recovery.claims).of(stopped)
+    ways = Failovers(case, quorum, nodes, recovery.claims)
+    # A VM that stays needs its options too, if another can displace it.
+    for vm in case.design.vms_by_id(displaceable_vms(case.design).intersection(by_vm)):
+        if node_id := by_vm[vm.id].stays:
+            if_displaced = prospect_of(case, quorum, vm, ways.of((vm,))[vm.id].shortlists(vm))
+            by_vm[vm.id] = replace(if_displaced, stays=node_id)
+    failovers = ways.of(stopped)
     return by_vm | {vm.id: prospect_of(case, quorum, vm, failovers[vm.id].shortlists(vm)) for vm in stopped}

@@ -39,6 +39,7 @@ def test_every_vm_is_placed_where_the_failure_matrix_has_it(design):
 
 
 @given(designs, st.sampled_from(("site:site-p", "node:p1")))
+@example(mixed_workloads(Random(558)), "site:site-p")  # a VM of higher priority displaces another
 def test_the_released_steps_place_the_vms_as_the_evaluator_does(design, event):
     start, instants = at_start(design), parse_target(event, design)
     case, quorum = apply_instant(design, start, instants[0])
