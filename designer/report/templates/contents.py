@@ -36,7 +36,7 @@ from designer.report.outline import listed_title
 from designer.report.profile import Profile
 from designer.report.templates.client_names import ClientNames
 from designer.report.wording.names import SLIDES, chapter_of
-from designer.report.wording.own_figures import first_figure
+from designer.report.wording.own_figures import first_amount, first_figure
 from designer.requirements.upgrade import upgrade
 
 _LOOK = ("logo", "heading_colour", "accent_colour", "paper", "names_program")
@@ -57,6 +57,7 @@ def template_entries(project: Project) -> Iterator[TemplateEntry]:
     """Yield all that a template can take from the project, each text followed by its translations."""
     project = upgrade(project)
     details, names = project.document, ClientNames(project)
+    currency = _currency(project)
 
     def entry(key: str, title: Message | str, *texts: str) -> TemplateEntry:
         texts += tuple(known.said for known in details.translations if known.text in texts)
@@ -71,15 +72,15 @@ def template_entries(project: Project) -> Iterator[TemplateEntry]:
         if text.is_own or text.chapter in tuple(Chapter):
             title = listed_title(project, Profile.HLD, text.chapter)
             chapter = entry(f"text:{text.chapter}", title, text.title, text.markdown)
-            yield evolve(chapter, doubt=chapter.doubt or _figure_doubt(text.markdown))
-    yield from (_passage_entry(passage, names) for passage in _general_passages(details))
+            yield evolve(chapter, doubt=chapter.doubt or _figure_doubt(f"{text.title}\n\n{chapter.content}", currency))
+    yield from (_passage_entry(passage, names, currency) for passage in _general_passages(details))
     names_in_products = ClientNames(project, with_tiers=False)
     if product_list := project.prices.product_list:
         yield _price_list_entry(product_list, names_in_products)
     for kind, price in _unit_prices(project).items():
         title = kind_text(kind)
         doubt = names_in_products.found_in(size_words(kind)) or _price_doubt(project, kind, price)
-        yield TemplateEntry(f"price:{kind}", title, price_text(price, _currency(project)), doubt)
+        yield TemplateEntry(f"price:{kind}", title, price_text(price, currency), doubt)
     for edited in project.prices.rates:
         title = msg("Rate for estimates: {title}", title=rate_title(edited.rate))
         amount = sentences(money_text(edited.amount, None), rate_unit(edited.rate))
@@ -164,15 +165,15 @@ def _general_passages(details: DocumentDetails) -> Iterator[OwnPassage]:
             yield passage
 
 
-def _passage_entry(passage: OwnPassage, names: ClientNames) -> TemplateEntry:
+def _passage_entry(passage: OwnPassage, names: ClientNames, currency: str) -> TemplateEntry:
     title = msg("Wording: {text}", text=truncated(" ".join(passage.generated.split()), _QUOTED_LENGTH))
     content = passage.text or msg_in("passage", "hidden")
-    doubt = names.found_in(passage.text or "") or _figure_doubt(passage.text or "")
+    doubt = names.found_in(passage.text or "") or _figure_doubt(passage.text or "", currency)
     return TemplateEntry(passage_key(passage), title, content, doubt)
 
 
-def _figure_doubt(text: str) -> Message | None:
-    figure = first_figure(text)
+def _figure_doubt(text: str, currency: str) -> Message | None:
+    figure = first_amount(text, currency) or first_figure(text)
     return msg("“{figure}” may hold only for this client", figure=figure) if figure else None
 
 

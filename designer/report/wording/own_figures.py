@@ -11,6 +11,7 @@ from designer.assessment.target_texts import targets_text
 from designer.base.record import record
 from designer.base.texts import Translator, msg, msg_n, with_semicolons
 from designer.costs.bill import money_text
+from designer.model.project_data.currency import USUAL_CURRENCIES
 from designer.requirements.table import DISTANCE, GROWTH
 
 _NUMBER = r"\d+(?:[.,]\d+)?"
@@ -18,7 +19,11 @@ _UNITS = r"%|[hs]\b|hour|hod|min|se[ck]|day|d[ne]n?\w?\b|km|vm|virtu|server|nod|
 _FIGURE = re.compile(rf"(?<![\w.,])({_NUMBER})[\s-]?(?:{_UNITS})", re.IGNORECASE)
 _MODEL = re.compile(r"\b(?:[A-Z]+\d{2,}|\d{3,}[A-Z])\w*")
 """Matches R660, DL380 and 500T, but neither S2D nor a word such as Win2022."""
-_MONEY_SIGN = re.compile(r"[$€£¥]|\b(?:kč|kr\b|zł|million|mil\.|milion)", re.IGNORECASE)
+_MONEY_WORDS = r"k[čc]|kr|korun\w*|kron[eo]r|crowns|zł|ft|eur[oa]?s?|dol+ar\w*|pounds|francs|mil+ion\w*|mil|tis"
+_CURRENCY = rf"(?:[$€£¥₹₪₩]|(?<![^\W\d])(?:(?i:{_MONEY_WORDS})|{'|'.join(sorted(USUAL_CURRENCIES))})(?![^\W\d]))"
+_DIGITS = r"\d{1,12}(?:[.,'\s]\d{1,3}){0,4}"
+_AMOUNT = re.compile(rf"{_CURRENCY}\.?\s?{_DIGITS}|{_DIGITS}(?:[.,][-–]|\s?[kmM]?\s?{_CURRENCY})")
+"""Matches "€900", "kr. 85.000", "85 000 Kč", "85k EUR" and "85.000,-"."""
 
 
 @record
@@ -32,8 +37,9 @@ class DesignFacts:
     def behind(self, own: str, generated: str) -> str:
         """Return the facts on which the figures of the ``own`` text rest; nothing if it adds none."""
         facts = [self.main] if has_own_figure(own, generated) else []
-        has_currency = _MONEY_SIGN.search(own) or (self.currency and self.currency in own)
-        if has_currency and not set(re.findall(_NUMBER, own)) <= set(re.findall(_NUMBER, generated)):
+        if first_amount(own, self.currency) and not set(re.findall(_NUMBER, own)) <= set(
+            re.findall(_NUMBER, generated)
+        ):
             facts.append(self.cost)
         return "; ".join(facts)
 
@@ -55,6 +61,15 @@ def first_figure(text: str) -> str | None:
         return None
     rest_of_unit = re.match(r"\w*", text[found.end() :])
     return found[0] + (rest_of_unit[0] if rest_of_unit else "")
+
+
+def first_amount(text: str, currency: str) -> str | None:
+    """Return the first amount of money. The project's ``currency`` counts even if it is not a usual one."""
+    found = _AMOUNT.search(text)
+    if found is None and currency:
+        sign = re.escape(currency)
+        found = re.search(rf"{sign}\s?{_DIGITS}|{_DIGITS}\s?\w*\s?{sign}", text)
+    return found[0] if found else None
 
 
 def design_facts(assessment: Assessment, translator: Translator) -> DesignFacts:
