@@ -74,7 +74,8 @@ class PriceReader:
             around = of_row or row.heading(column).currency or self._sheet_currency
             signs = currencies_in(row.text(column)) or _currencies_in_format(row.number_format(column))
             for sign in signs or [around]:
-                is_sign_of_it = around and currency_code(around) in _SHARED_SIGNS.get(sign.casefold(), ())
+                codes_of_sign = _SHARED_SIGNS.get(sign.casefold().removesuffix("."), ())
+                is_sign_of_it = around and currency_code(around) in codes_of_sign
                 if sign:
                     codes.add(currency_code(around if is_sign_of_it else sign))
         if len(codes) > 1:
