@@ -15,8 +15,8 @@ from designer.model.project import Project
 
 
 def quoted_in_other_size(project: Project, design: Design) -> Iterator[BomItem]:
-    """Yield each part without a price whose product was quoted in a size that no variant has now."""
-    unused = unused_price_rows(project)
+    """Yield each part without a price whose product was quoted for this client in a size that no variant has now."""
+    unused = [row for row in unused_price_rows(project) if not project.prices.is_from_template(row.kind)]
     for part in unpriced_parts(design, project.prices):
         if any(is_same_product(row.kind, part.kind) for row in unused):
             yield part

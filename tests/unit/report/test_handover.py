@@ -189,6 +189,10 @@ def test_a_part_whose_price_was_typed_for_another_size_is_open():
     assert missing.offers_budget
     assert str(lost.text).endswith("The bill has no amount for it: the price was typed for another specification.")
 
+    of_template = tuple(item.evolve(is_from_template=True) for item in resized.prices.items)
+    next_client = resized.evolve(prices=resized.prices.evolve(items=of_template))
+    assert lost not in open_items(subject.find_subject(next_client, with_comparison=False))
+
 
 def test_the_history_of_another_customer_is_open(tmp_path):
     project = project_of(sound()).evolve(document=PROJECT.document.evolve(customer="Northwind"))
