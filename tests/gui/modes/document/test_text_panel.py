@@ -281,6 +281,7 @@ def test_an_own_risk_is_added_and_put_first(page, panel, controller):
     panel.risks_link.click()
     dialog = page.findChild(RisksDialog)
     dialog.list.item(1).setCheckState(Qt.CheckState.Unchecked)
+    assert dialog.list.currentRow() == 1
     dialog.buttons.main.click()
     assert controller.project.document.declined_risks == before[:1]
     QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)

@@ -59,6 +59,7 @@ class RisksDialog(Dialog):
         self.list.setDragDropMode(QAbstractItemView.DragDropMode.InternalMove)
         self.list.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.list.currentRowChanged.connect(self._show_current)
+        self.list.itemChanged.connect(self._select)
         self.up = self._mover("arrow-up", msg("Move up"), "Ctrl+Up", -1)
         self.down = self._mover("arrow-down", msg("Move down"), "Ctrl+Down", 1)
         self.consequence = compact_label(context, Role.DIM)
@@ -98,6 +99,10 @@ class RisksDialog(Dialog):
         added = [risk.key for risk in own_risks(self._controller.project) if risk.key not in self._risks]
         ticked = (*self.ticked_keys(), *added)
         self._fill(ticked, ticked)
+
+    def _select(self, item: QListWidgetItem) -> None:
+        """A risk that has just been ticked is the one to move next."""
+        self.list.setCurrentItem(item)
 
     def _show_current(self, number: int) -> None:
         self.up.setEnabled(number > 0)
