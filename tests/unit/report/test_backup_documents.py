@@ -72,7 +72,7 @@ def test_the_chapter_gives_the_design_in_place_of_general_advice():
     """A full backup of 2,000 GiB, 20 increments of 100, and 2,100 of working space."""
     text = words(backup_chapter(one_site()))
 
-    assert "Each repository needs 6,100 GiB, with working space. The bill rounds this up to 6 TiB." in text
+    assert "Each repository needs 6,100 GiB, with working space. The bill asks for at least 6 TiB." in text
     assert "Daily job It takes 7.2 min" in text
     assert "Daily copy It takes 18 min" in text
     assert "An array is destroyed Office (4 VMs) 51 h 24 h" in text
@@ -141,7 +141,8 @@ def test_the_data_of_a_single_site_leaves_it_with_the_copy():
 @pytest.mark.slow
 def test_the_slide_of_the_risks_has_a_line_on_ransomware_in_place_of_the_general_one():
     slide = next(slide for slide in build_deck(two_clusters()).slides if slide.topic is SlideTopic.RISKS)
-    line = plain(slide.parts[0].paragraphs[-1].text)
+    lines = [plain(paragraph.text) for paragraph in slide.parts[0].paragraphs]
+    line = lines[lines.index("Ransomware encrypts the data") + 1]
 
     assert "at least 6.5 h" in line
     assert "Replication is not a backup" not in plain(line, *slide.notes)

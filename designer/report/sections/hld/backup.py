@@ -119,7 +119,7 @@ def _capacity(plan: BackupPlan) -> Message:
     )
     growth = msg("This includes {growth} growth.", growth=percent_text(load.growth_percent))
     sizes = tuple(msg("{value}\u00a0TiB", value=tib) for tib in dict.fromkeys(map(plan.ordered_tib, plan.repositories)))
-    order = msg("The bill rounds this up to {size}.", size=sizes)
+    order = msg("The bill asks for at least {size}.", size=sizes)
     if plan.policy.owned:
         order = msg("Check that the existing backup has this capacity; none is bought.")
     caveat = msg("Have the vendor confirm a size for this much data.") if load.today_gib > MOST_FITTED_GIB else None

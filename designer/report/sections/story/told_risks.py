@@ -112,7 +112,7 @@ def own_risks(project: Project) -> list[OfferedRisk]:
 
 def _other_tiers_remark(told: Sequence[Risk]) -> Message | None:
     if any(risk.other_tiers for risk in told):
-        return msg("In all these cases, the other tiers can be down for longer.")
+        return msg("Where one tier is named, the others can be down for longer.")
     return None
 
 

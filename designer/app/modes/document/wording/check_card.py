@@ -58,7 +58,7 @@ class CheckCard(QFrame):
 
     def show_settled(self) -> None:
         """Typing has settled the passage, but the architect may still need the difference to finish."""
-        self.reason.setText(self._context.text(msg("Checked by your edit. The generated text is now:")))
+        self.reason.setText(self._context.text(msg("Checked by your edit. What had changed:")))
         self.keep.hide()
         self.use_generated.hide()
 
