@@ -7,8 +7,7 @@ from designer.analysis.sources import titled
 from designer.assets.catalogue import catalogue
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n, with_commas
-from designer.base.units import memory_text
-from designer.costs.short_names import capacity_text
+from designer.base.units import gib_text, memory_text
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.server_model import MODEL_FIELDS
 from designer.editing.support.new_elements import ElementKind
@@ -223,7 +222,7 @@ def _listed_title(product: ListedProduct) -> Message:
     if size.kind is ProductKind.SERVER:
         size_text = _server_size_text(size.sockets, size.cores // size.sockets, size.memory_mib)
     else:
-        size_text = capacity_text(size.capacity_gib)
+        size_text = gib_text(size.capacity_gib)
     model = product.name or product.part_number
     return msg("{name}: {value}", name=model, value=size_text) if model else size_text
 

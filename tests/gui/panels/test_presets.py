@@ -211,7 +211,7 @@ def test_a_listed_array_far_above_the_need_can_be_picked_and_has_its_own_price(w
     controller.select(("array-p", "array-s"))
     inspector = window.each.inspector
 
-    assert inspector.form.preset_bar.choice.itemText(1) == "Flash 50: 50\u00a0TiB"
+    assert inspector.form.preset_bar.choice.itemText(1) == "Flash 50: 51,200\u00a0GiB"
     assert inspector.form.preset_bar.choice.findData(mirrored.preset_name) == -1
     _use(inspector, wanted.preset_name)
 
