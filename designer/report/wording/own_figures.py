@@ -19,7 +19,10 @@ _UNITS = r"%|[hs]\b|hour|hod|min|se[ck]|day|d[ne]n?\w?\b|km|vm|virtu|server|nod|
 _FIGURE = re.compile(rf"(?<![\w.,])({_NUMBER})[\s-]?(?:{_UNITS})", re.IGNORECASE)
 _MODEL = re.compile(r"\b(?:[A-Z]+\d{2,}|\d{3,}[A-Z])\w*")
 """Matches R660, DL380 and 500T, but neither S2D nor a word such as Win2022."""
-_MONEY_WORDS = r"k[čc]|kr|korun\w*|kron[eo]r|crowns|zł|ft|eur[oa]?s?|dol+ar\w*|pounds|francs|mil+ion\w*|mil|tis"
+_MONEY_WORDS = (
+    r"k[čc]|kr|korun\w*|kron[eo]r|crowns|zł|ft|eur[oa]?s?|dol+ar\w*|pounds|francs"
+    r"|mil+ion\w*|mil|mio|thousand|tis|tisíc"
+)
 _CURRENCY = rf"(?:[$€£¥₹₪₩]|(?<![^\W\d])(?:(?i:{_MONEY_WORDS})|{'|'.join(sorted(USUAL_CURRENCIES))})(?![^\W\d]))"
 _DIGITS = r"\d{1,12}(?:[.,'\s]\d{1,3}){0,4}"
 _AMOUNT = re.compile(rf"{_CURRENCY}\.?\s?{_DIGITS}|{_DIGITS}(?:[.,][-–]|\s?[kmM]?\s?{_CURRENCY})")
@@ -37,9 +40,8 @@ class DesignFacts:
     def behind(self, own: str, generated: str) -> str:
         """Return the facts on which the figures of the ``own`` text rest; nothing if it adds none."""
         facts = [self.main] if has_own_figure(own, generated) else []
-        if first_amount(own, self.currency) and not set(re.findall(_NUMBER, own)) <= set(
-            re.findall(_NUMBER, generated)
-        ):
+        has_own_number = not set(re.findall(_NUMBER, own)) <= set(re.findall(_NUMBER, generated))
+        if has_own_number and first_amount(own, self.currency):
             facts.append(self.cost)
         return "; ".join(facts)
 
