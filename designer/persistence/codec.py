@@ -18,7 +18,7 @@ from designer.base.errors import DesignerError, ProjectUnreadable
 from designer.base.texts import Message, msg, truncated
 from designer.model.project import Project
 from designer.persistence.baseline_delta import compress_baselines, expand_baselines
-from designer.persistence.migrations.chain import SCHEMA, upgraded
+from designer.persistence.migrations.chain import SCHEMA, upgrade_in_place
 from designer.persistence.validation_errors import validation_message
 
 FORMAT = "geocluster/project"
@@ -60,8 +60,9 @@ def decode(data: bytes, name: str) -> Project:
         raise too_large(name)
     document = _parse_json(_decode_utf8(data, name), name)
     _check_format(document, name)
-    project = _validated(upgraded(_expand_baselines(document, name), name), name)
-    if document["schema"] == SCHEMA:
+    stored_schema = document.get("schema", 0)
+    project = _validated(upgrade_in_place(_expand_baselines(document, name), name), name)
+    if stored_schema == SCHEMA:
         return project
     from designer.persistence.migrations import (  # noqa: PLC0415 - only for older files
         complete_bills,
@@ -69,9 +70,9 @@ def decode(data: bytes, name: str) -> Project:
         split_prices,
     )
 
-    project = split_prices.with_split_prices(project, document["schema"])
-    project = repository_sizes.with_own_repository_sizes(project, document["schema"])
-    return complete_bills.with_complete_bills_kept(project, document["schema"])
+    project = split_prices.with_split_prices(project, stored_schema)
+    project = repository_sizes.with_own_repository_sizes(project, stored_schema)
+    return complete_bills.with_complete_bills_kept(project, stored_schema)
 
 
 def _validated(document: dict[str, Any], name: str) -> Project:
@@ -119,7 +120,7 @@ def _expand_baselines(document: dict[str, Any], name: str) -> dict[str, Any]:
     try:
         return expand_baselines(document)
     except (KeyError, TypeError, AttributeError) as error:
-        upgraded(document, name)
+        upgrade_in_place(document, name)
         message = msg("A baseline in the file {name} refers to a missing element. Open a backup.", name=name)
         raise ProjectUnreadable("baseline-broken", message) from error
 

@@ -52,7 +52,15 @@ STEPS: Mapping[int, Migration] = {
 def upgraded(
     document: Document, name: str, *, steps: Mapping[int, Migration] = STEPS, target: int = SCHEMA
 ) -> Document:
-    """Upgrade the document to the target schema without modifying the original; ``name`` is used in messages.
+    """Upgrade a copy of the document, so that the original is intact even if a step fails."""
+    own = document if document.get("schema") == target else copy.deepcopy(document)
+    return upgrade_in_place(own, name, steps=steps, target=target)
+
+
+def upgrade_in_place(
+    document: Document, name: str, *, steps: Mapping[int, Migration] = STEPS, target: int = SCHEMA
+) -> Document:
+    """Return the document in the target schema. The steps modify the original; ``name`` is used in messages.
 
     Raises ``ProjectUnreadable`` if the schema is newer or missing, or a step fails.
     """
@@ -62,7 +70,7 @@ def upgraded(
         raise ProjectUnreadable("schema-missing", message)
     if schema > target:
         raise _newer_schema_error(name, schema, target)
-    current = copy.deepcopy(document) if schema < target else document
+    current = document
     while schema < target:
         try:
             current = steps[schema](current)
