@@ -139,9 +139,10 @@ class Decorator:
         classification = marks.classification if has_own_header else ""
         identity = self._joined(marks.document_id, marks.version, classification)
         margins = (*self._parts(section, "header", "default"), *self._parts(section, "footer", "default"))
-        added = run(identity) if identity else ""
+        line = self._joined(self._missing_footer_text(margins), identity)
+        added = run(line) if line else ""
         if not any(map(_has_page_number, margins)):  # the contents refer to pages
-            added += run(" · " if identity else "") + self._page_number()
+            added += run(" · " if line else "") + self._page_number()
         for footer in (*self._parts(section, "footer", "default"), *self._parts(section, "footer", "even")):
             if added and _has_content(footer):
                 footer.element.extend(elements(paragraph(self._styles["Footer Identity"], added)))
@@ -152,6 +153,12 @@ class Decorator:
             footer = self._add(section, "footer", "default")
             footer.element[:] = elements(paragraph(self._styles[f"Footer {orientation}"], self._footer(identity)))
         self._add_watermarks(section)
+
+    def _missing_footer_text(self, margins: tuple[Element, ...]) -> str:
+        """Return the footer that the architect typed, unless the template's header or footer already says it."""
+        typed = self._joined(self._document.template.footer)
+        printed = "".join(text for part in margins for text in part.element.xpath(".//w:t/text()"))
+        return "" if typed in printed else typed
 
     def cover(self, portrait: Element) -> Element:
         """Return the cover's section, which shows only a template's first-page header and footer."""

@@ -321,3 +321,16 @@ def test_a_footer_has_one_page_number(own_footer):
     data = word(DOCUMENT, ENGLISH, BundledRuler(), template=template)
     footer = docx.Document(io.BytesIO(data)).sections[1].footer.part.element
     assert " ".join(footer.xpath(".//w:instrText/text() | .//@w:instr")).split().count("PAGE") == 1
+
+
+@pytest.mark.parametrize("own_footer", ["Fabrikam Ltd", "Fabrikam Ltd, Valid for 30 days"])
+def test_the_typed_footer_is_printed_once_beside_the_firm_s(own_footer):
+    builder = TemplateBuilder()
+    template = builder.saved(CONTENT, section(builder.margin("footer", p(own_footer))))
+    document = replace(DOCUMENT, template=DOCUMENT.template.evolve(footer="Valid for 30 days"))
+
+    _, portrait, landscape = written(template, document)[0].sections
+
+    for pages in (portrait, landscape):
+        printed = text_of(pages.footer.part.element)
+        assert (printed.count("Fabrikam Ltd"), printed.count("Valid for 30 days")) == (1, 1)
