@@ -10,6 +10,7 @@ from designer.costs.bill import excluded_text
 from designer.costs.lost_prices import quoted_in_other_size
 from designer.costs.price_rows import price_rows
 from designer.costs.total import exchange_rate_warning
+from designer.model.project_data.register import DocumentDetails
 from designer.report.handover.concealments import concealments
 from designer.report.open_points import open_errors, placeholders_in, placeholders_of
 from designer.report.profile import Profile
@@ -84,6 +85,7 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
     if subject.warning is not None:
         yield OpenItem(subject.warning, CheckPlace.COMPARE)
     yield from _text_items(subject)
+    yield from _empty_field_items(project.document)
     own = {baseline.id for baseline in history(project)}
     if names := tuple(baseline.name for baseline in project.kept_baselines if baseline.id not in own):
         text = msg(
@@ -103,6 +105,16 @@ def _text_items(subject: DocumentSubject) -> Iterator[OpenItem]:
         names[doubt_about(chapter.markdown)] = chapter_text_name(chapter.chapter)
     for text in (*text_warnings(project, subject.design), *placeholders_in(project, Profile.HLD)):
         yield OpenItem(text, CheckPlace.PASSAGE, names[text]) if text in names else OpenItem(text, CheckPlace.DOCUMENT)
+
+
+def _empty_field_items(details: DocumentDetails) -> Iterator[OpenItem]:
+    """Our cover leaves an empty field out, but a firm's page keeps the words around it, such as "prepared by"."""
+    if not details.template.word_styles:
+        return
+    for label, value in ((msg("Customer"), details.customer), (msg("Author"), details.author)):
+        if not value.strip():
+            text = msg("The field {field} is empty, which leaves a gap if your Word template prints it.", field=label)
+            yield OpenItem(text, CheckPlace.DOCUMENT)
 
 
 def _price_items(subject: DocumentSubject) -> Iterator[OpenItem]:

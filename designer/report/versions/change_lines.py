@@ -12,6 +12,7 @@ from designer.planning.owned_equipment import with_known_equipment
 from designer.report.subject import DocumentSubject
 from designer.report.versions.change_rows import cells_of, change_row
 from designer.report.versions.changed_design import design_changes, minor_changes
+from designer.report.versions.changed_products import product_changes
 from designer.report.versions.changed_requirements import requirement_changes
 from designer.report.versions.changed_results import result_lines
 from designer.report.versions.history import earlier_design, history, is_as_issued, is_other_variant, is_recommended
@@ -27,10 +28,12 @@ def change_lines(subject: DocumentSubject) -> tuple[Message, ...]:
     before = _knowing(earlier_design(earlier[-1], after), earlier[-1].designs)
     stated, primary_site = _with_present_primary_site(before, earlier[-1], subject)
     opening = list(_variant(subject, before, issued))
+    products = () if issued is None else product_changes(before, issued.prices, after, subject.project.prices)
     lines = [
         *primary_site,
         *requirement_changes(stated, after, subject.project.designs),
         *design_changes(before, after, stated),
+        *products,
         *_withdrawn(earlier[-1], subject.project),
     ]
     if not opening and not lines:

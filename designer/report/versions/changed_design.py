@@ -31,7 +31,7 @@ _PRODUCT, _ARRAYS, _UNCOPIED = msg("Storage product"), msg("Arrays"), msg("VMs w
 _CAPACITY, _DRIVES, _LINKS = msg("Volumes"), msg("Drives per node"), msg("Links between the sites")
 _CPUS = msg("CPUs")
 _ARRAY_CAPACITY = msg("Array capacity")
-_REPOSITORIES = msg("Backup repositories")
+_REPOSITORIES = msg("Backup capacity needed")
 _OPTIONS = (_ARRAYS, msg("Mediator"), msg("Data copies"), msg("Replication link"), field_label("interval_s"))
 _TOLD_OR_FOLLOWING = {
     *VM_FACTS, "requirements", "targets", "automatic_failover_wanted", "change_percent", "host_peak_mib_s", "place",

@@ -105,7 +105,7 @@ def test_a_bill_of_format_12_keeps_its_total_with_the_smaller_repository():
 def test_changes_names_the_new_size_of_a_repository():
     (change,) = design_changes(two_clusters(), two_clusters(immutable_days=180))
 
-    assert str(change).startswith("Backup repositories")
+    assert str(change).startswith("Backup capacity needed")
     assert "56\u00a0TiB" in str(change)
 
 

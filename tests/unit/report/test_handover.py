@@ -27,6 +27,7 @@ from designer.report.handover.issued_files import EXPORTED_NAMES
 from designer.report.handover.open_items import CheckPlace, open_items
 from designer.report.handover.order import Deliverable, HandoverOrder, offered_formats
 from designer.report.office.powerpoint import film
+from designer.report.office.word.stored_styles import stored_styles
 from designer.requirements.commands import SetFact
 from designer.revision.revise import revise
 from tests.support.blueprints import built
@@ -35,6 +36,7 @@ from tests.support.client_facts import RESIZE, edited, unnamed
 from tests.support.commands import in_process
 from tests.support.designs import changed_all
 from tests.support.prices import enter
+from tests.support.shipped import sample_project
 from tests.support.switched import switched
 from tests.support.word_files import TemplateBuilder, p, section
 
@@ -224,3 +226,17 @@ def test_two_equal_routes_whose_price_is_lost_are_one_open_item():
     items = open_items(subject.find_subject(slower, with_comparison=False))
 
     assert sum("Inter-site network link" in str(item.text) for item in items) == 1
+
+
+@pytest.mark.parametrize(
+    ("has_word_template", "author", "count"), [(True, "", 1), (True, "Architect", 0), (False, "", 0)]
+)
+def test_an_empty_author_is_an_open_item_with_a_word_template(has_word_template, author, count):
+    project = sample_project("article")
+    word_file = TemplateBuilder().saved(p("Prepared by {{author}}"), p("{{content}}"), section())
+    template = project.document.template.evolve(word_styles=stored_styles(word_file) if has_word_template else "")
+    project = project.evolve(document=project.document.evolve(author=author, template=template))
+
+    items = open_items(subject.find_subject(project, with_comparison=False))
+
+    assert sum("The field Author is empty" in str(item.text) for item in items) == count

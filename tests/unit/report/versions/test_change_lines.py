@@ -42,6 +42,7 @@ from designer.report.versions.issuing import issue_command
 from designer.requirements.commands import SetFact, SetOwnedEquipment, SetWrites, SwapSites
 from designer.requirements.tier_commands import AssignTier, SetTier
 from designer.revision.revise import revise
+from tests.support import price_lists
 from tests.support.client_facts import LINE, in_brno
 from tests.support.prices import enter
 from tests.support.shipped import sample_project
@@ -293,3 +294,17 @@ def test_marks_and_vms_that_followed_are_no_changes_but_a_move_by_hand_is():
     assert not list(minor_changes(before, with_set(before, automatic_values(before))))
     assert not list(minor_changes(before, moved))
     assert list(minor_changes(before, with_set(moved, automatic_values(moved))))
+
+
+def with_listed_server(project, name):
+    node = project.design(ID).nodes[0]
+    listed = price_lists.server(node.sockets * node.cores_per_socket, 512, 9000, sockets=node.sockets, name=name)
+    return price_lists.with_list(project, listed, follows=False)
+
+
+@pytest.mark.parametrize(("name", "expected"), [("Rack 2", ["Server model: Rack 1 → Rack 2."]), ("Rack 1", [])])
+def test_another_listed_model_of_the_same_size_is_a_change(name, expected):
+    first = with_listed_server(offer(), "Rack 1")
+    first = issue_command(subject(first), "1.0", "2026-01-31", ()).apply(first)
+
+    assert lines(with_listed_server(first, name)) == expected
