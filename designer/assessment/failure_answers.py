@@ -1,7 +1,4 @@
-"""The worst failure of a kind in a few words, as Compare, If this fails, the terminal and the films show it.
-
-An issued version keeps these English words, and counts as recalculated when they change.
-"""
+"""The worst failure of a kind in a few words, as Compare, If this fails, the terminal and the films show it."""
 
 from math import inf
 

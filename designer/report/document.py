@@ -121,6 +121,11 @@ class DocumentWriter:
         """The issued version that the documents are; None for a draft."""
         details = printed_details(project, self.version)
         self.subject = replace(self.subject, project=project.evolve(document=details))
+        if self.version is not None and self.version.issued is not None:
+            # The architect is told of a sizing that a later release has outdated; the client's document stays as it is.
+            stated = self.version.issued.out_of_date
+            out_of_date = tuple(design for design in self.subject.out_of_date if design.id in stated)
+            self.subject = replace(self.subject, out_of_date=out_of_date)
         self.translator = document_translators(details, self.translator)[0]
         self._warnings: list[Message] = []
         self.ruler = FallbackRuler()

@@ -132,6 +132,7 @@ from designer.model.project_data.reliability import (
     TypedFigures,
     TypedReliability,
 )
+from designer.model.project_data.text_basis import TextBasis
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, S2D_CAMPUS, STORAGE_REPLICA
@@ -287,6 +288,7 @@ def full_project() -> Project:
             chapters=(ChapterText(chapter="own-1", title="Support", markdown="Call **us**."),),
             outlines=(Outline(profile="hld", order=("own-1", "summary"), omitted=("runbook",)),),
             passages=(_PASSAGE,),
+            text_bases=(TextBasis(key="0" * 16, basis="1" * 16),),
             leading_risks=("site", "ransomware"),
             declined_risks=("failed-failover",),
             template=Template(company="Acme", footer="acme.example", accent_colour="#aa3300", paper=Paper.LETTER),

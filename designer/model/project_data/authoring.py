@@ -45,7 +45,7 @@ class OwnPassage(Frozen):
     An empty ``text`` hides the passage, and None says that the generated text was checked and is to be printed.
     ``generated`` is what the program wrote at that time, about the variant ``design``; it ``is_general`` if it held no
     value of the project. A slide's passage also keeps the architect's ``long_text`` that it was checked against.
-    A text with a figure of the architect's own keeps the design's main ``facts`` of that time.
+    Only format 13 wrote ``facts``: the design's main facts of that time, for a text with a figure of its own.
     """
 
     name: str = Field(min_length=1, max_length=400)

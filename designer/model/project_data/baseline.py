@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Sequence
-from typing import Self
+from typing import Annotated, Self
 
 from pydantic import Field, model_validator
 
@@ -27,6 +27,19 @@ class PrintedText(Frozen):
     language: str = Field(max_length=20)
     text: str = Field(max_length=MAX_PRINTED)
     cells: tuple[str, str, str] | None = None
+
+
+class ResultValues(Frozen):
+    """What the printed result with this ``key`` meant, apart from its words.
+
+    ``outcome`` is the kind of result, and ``count`` that of the VMs or the missed targets; each is None if an older
+    version did not tell. ``times_s`` are the result's durations, such as the outage and the data lost.
+    """
+
+    key: str = Field(max_length=200)
+    outcome: str | None = Field(default=None, max_length=40)
+    count: int | None = None
+    times_s: tuple[Annotated[float, Field(ge=0, le=1e12)], ...] = ()
 
 
 class PrintedCost(Frozen):
@@ -55,6 +68,7 @@ class IssuedDocument(Frozen):
     ``changes`` are the lines that told it from the version before. ``fingerprint`` is that of the project's content.
     ``cost`` is the sum of the bill. Before format 13, a version did not keep its ``budget``, even if it printed one.
     Nor did it keep the ``estimates`` on which its budget and its comparison rest: the totals of all variants.
+    ``out_of_date`` are the variants whose sizing the document called so; before format 14, it did not keep them.
     """
 
     design: IdText
@@ -67,7 +81,9 @@ class IssuedDocument(Frozen):
     budget: PrintedBudget | None = None
     estimates: tuple[int, ...] | None = None
     results: tuple[PrintedText, ...] = ()
+    result_values: tuple[ResultValues, ...] = ()
     changes: tuple[PrintedText, ...] = ()
+    out_of_date: tuple[IdText, ...] = ()
 
     def results_in(self, language: str) -> dict[str, str]:
         return {result.key: result.text for result in self.results if result.language == language}

@@ -1,6 +1,6 @@
 """Registers of the document: requirements, constraints, assumptions, risks, decisions."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from enum import StrEnum
 from typing import Self
 
@@ -8,7 +8,7 @@ from pydantic import Field, model_validator
 
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText, check_unique
-from designer.base.texts import Message, Translator, msg_in
+from designer.base.texts import Message, Translator, msg, msg_in
 from designer.model.project_data.authoring import (
     MAX_MARKDOWN,
     ChapterText,
@@ -19,6 +19,7 @@ from designer.model.project_data.authoring import (
     check_images_fit,
 )
 from designer.model.project_data.priorities import Weight
+from designer.model.project_data.text_basis import TextBasis
 
 
 class RegisterKind(StrEnum):
@@ -31,6 +32,13 @@ class RegisterKind(StrEnum):
     DECISION = "decision"
 
 
+KIND_TITLES: dict[RegisterKind, Message] = {
+    RegisterKind.REQUIREMENT: msg("Requirement"),
+    RegisterKind.CONSTRAINT: msg("Constraint"),
+    RegisterKind.ASSUMPTION: msg("Assumption"),
+    RegisterKind.RISK: msg("Risk"),
+    RegisterKind.DECISION: msg("Decision"),
+}
 REQUIREMENT_ANSWER = msg_in("requirement", "Design response")
 """Label for a requirement's ``reason`` field: how the design meets it."""
 
@@ -115,7 +123,7 @@ class DocumentDetails(Frozen):
     ``passages`` hold the architect's wording of generated text, which also comes before ``summary`` and
     ``decision_asked``. ``leading_risks`` are the keys of the risks for the summary and the slide; None leaves the
     choice to the program. The program's own choice follows them, except for the ``declined_risks``, so that a change
-    of the design can still bring up a grave risk.
+    of the design can still bring up a grave risk. ``text_bases`` tell which of the architect's texts are to check.
     """
 
     title: str = Field(default="", max_length=200)
@@ -138,6 +146,7 @@ class DocumentDetails(Frozen):
     passages: tuple[OwnPassage, ...] = ()
     leading_risks: tuple[str, ...] | None = None
     declined_risks: tuple[str, ...] = ()
+    text_bases: tuple[TextBasis, ...] = ()
 
     @model_validator(mode="after")
     def _check_unique(self) -> Self:
@@ -173,6 +182,15 @@ class DocumentDetails(Frozen):
         if passage is not None:
             passages.append(passage)
         return self.evolve(passages=tuple(sorted(passages, key=lambda known: (known.name, known.language))))
+
+    @property
+    def basis_by_key(self) -> dict[str, str]:
+        return {text.key: text.basis for text in self.text_bases}
+
+    def with_bases(self, basis_by_key: Mapping[str, str]) -> "DocumentDetails":
+        """Add or replace the bases of these texts."""
+        bases = {**self.basis_by_key, **basis_by_key}
+        return self.evolve(text_bases=tuple(TextBasis(key=key, basis=bases[key]) for key in sorted(bases)))
 
     def with_used_images(self, offered: Iterable[StoredImage] = ()) -> "DocumentDetails":
         """Keep the images that a chapter or a passage names, of those stored and those offered."""

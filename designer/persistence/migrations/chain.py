@@ -23,13 +23,14 @@ from designer.persistence.migrations import (
     v010_to_v011,
     v011_to_v012,
     v012_to_v013,
+    v013_to_v014,
 )
 
 Document = dict[str, Any]
 Migration = Callable[[Document], Document]
 
 _MAX_DIGITS = 40
-SCHEMA = 13
+SCHEMA = 14
 """The schema that this version writes."""
 
 STEPS: Mapping[int, Migration] = {
@@ -45,6 +46,7 @@ STEPS: Mapping[int, Migration] = {
     10: v010_to_v011.upgrade,
     11: v011_to_v012.upgrade,
     12: v012_to_v013.upgrade,
+    13: v013_to_v014.upgrade,
 }
 """Migrations by the schema that they start from; the first schema is 1."""
 

@@ -1,7 +1,7 @@
 """How the results and the cost differ from those that a version printed, and why.
 
 The issued design is assessed again, with its own prices and on its own date. Where that differs from what was printed,
-a newer release has corrected the result or its wording. Where today's design differs from that, the architect has
+a newer release has corrected the result. Where today's design differs from that, the architect has
 changed it.
 """
 
@@ -21,9 +21,8 @@ from designer.report.versions.history import (
     is_as_issued,
     printed_budget,
     printed_cost,
-    printed_results,
-    titled_results,
 )
+from designer.report.versions.results import differing_results, printed_results, titled_results
 
 _NO_AMOUNT = msg("not fully priced")
 
@@ -40,19 +39,19 @@ def result_lines(version: Baseline, subject: DocumentSubject) -> list[Message]:
     if reassessed == present and reassessed.expired_waivers == present.expired_waivers:
         reassessed = present
 
+    today = printed_results(present)
+    without_edits = printed_results(reassessed)
+    differing = differing_results(issued, present)
     printed = issued.results_in("en")
-    differing = {key: result for key, result in printed_results(present).items() if printed.get(key) != str(result)}
-    without_edits = printed_results(reassessed) if differing else {}
 
     edits = []
     corrections = []
     for key, (title, value) in titled_results(present).items():
-        if key not in differing:
-            continue
-        if str(without_edits.get(key)) == str(differing[key]):
-            corrections.append(change_row(_recalculated(title), _issued_value(issued, key), value))
-        else:
+        is_edited = str(without_edits.get(key)) != str(today[key])
+        if is_edited and printed.get(key) != str(today[key]):
             edits.append(change_row(title, _issued_value(issued, key), value))
+        elif key in differing:
+            corrections.append(change_row(_recalculated(title), _issued_value(issued, key), value))
     edits += _edited_cost(issued, reassessed, subject)
     corrections += _corrected_cost(issued, reassessed)
     if corrections:

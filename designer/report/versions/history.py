@@ -5,11 +5,7 @@ import re
 from typing import TYPE_CHECKING, Any
 
 from designer.assessment.assess import Assessment
-from designer.assessment.effects import FailureKind
-from designer.assessment.failure_answers import failure_answer
-from designer.assessment.outcome_words import joined
 from designer.base.texts import Message, msg
-from designer.comparison.summary import answers
 from designer.costs.total import comparable_prices, total_of
 from designer.model.design import Design
 from designer.model.prices import ListedPrice, PriceList
@@ -22,16 +18,10 @@ from designer.model.project_data.part_kinds import MIRRORING
 from designer.model.project_data.register import DocumentDetails, DocumentStatus
 from designer.report.stated_cost import stated_budget
 from designer.report.subject import DocumentSubject, draft_date
-from designer.storage.racks import SiteText, worded_for
+from designer.report.versions.results import differing_results
 
 if TYPE_CHECKING:
     from designer.report.evidence import Evidence
-
-_FAILURES: dict[FailureKind, Message | SiteText] = {
-    FailureKind.NODE: msg("A node fails"),
-    FailureKind.SITE: SiteText(msg("A site is lost"), msg("A rack is lost")),
-    FailureKind.LINK: msg("A link or switch fails"),
-}
 
 _WHO_SET = {"__all__": {"set_values"}}
 _NOT_PRINTED: dict[str, Any] = {
@@ -76,7 +66,9 @@ def next_version(project: Project) -> str:
 def content_fingerprint(project: Project) -> str:
     """Hash what the documents say. Defaults are left out, so that a later format's new fields change nothing."""
     template = project.document.template.evolve(paper=Paper.A4)
-    details = project.document.evolve(version="", status=DocumentStatus.DRAFT, date="", template=template)
+    details = project.document.evolve(
+        version="", status=DocumentStatus.DRAFT, date="", template=template, text_bases=()
+    )
     printed = project.evolve(document=details, kept_baselines=(), prices=project.prices.evolve(outside_bill=()))
     content = printed.model_dump_json(exclude_defaults=True, exclude={"designs": {"__all__": _NOT_PRINTED}})
     return hashlib.sha256(content.encode()).hexdigest()
@@ -123,8 +115,8 @@ def current_version(subject: DocumentSubject) -> Baseline | None:
     latest = unedited_version(subject.project)
     if latest is None or latest.issued is None or latest.issued.design != subject.design.id:
         return None
-    results = {key: str(text) for key, text in printed_results(subject.assessment).items()}
-    is_same = results == latest.issued.results_in("en") and printed_cost(subject.assessment) == latest.issued.cost
+    is_same = printed_cost(subject.assessment) == latest.issued.cost
+    is_same = is_same and not differing_results(latest.issued, subject.assessment)
     budget = printed_budget(subject.assessment, with_budget=latest.issued.budget is not None)
     is_same = is_same and budget == latest.issued.budget
     return latest if is_same and has_same_estimates(subject.project, latest.issued) else None
@@ -188,24 +180,6 @@ def printed_details(project: Project, version: Baseline | None) -> DocumentDetai
         return details
     status = DocumentStatus.DRAFT if details.status is DocumentStatus.FINAL else details.status
     return details.evolve(version=next_version(project), status=status, date=draft_date(project))
-
-
-def printed_results(assessment: Assessment) -> dict[str, Message]:
-    """Return the targets and the worst failures in Compare's words, a sentence each."""
-    results = titled_results(assessment)
-    return {key: msg("{title}: {values}.", title=title, values=value) for key, (title, value) in results.items()}
-
-
-def titled_results(assessment: Assessment) -> dict[str, tuple[Message, Message | str]]:
-    """Return the title and the value of each result that a version keeps."""
-    design = assessment.design
-    if not design.vms:
-        return {}
-    cells = {"targets": (msg("Targets"), answers.targets(assessment))}
-    for kind, title in _FAILURES.items():
-        if worst := assessment.singles.worst_case(kind):
-            cells[kind.value] = worded_for(title, design), failure_answer(design, kind, worst)
-    return {key: (title, joined(cell.text, cell.note) or "") for key, (title, cell) in cells.items()}
 
 
 def printed_budget(assessment: Assessment, *, with_budget: bool) -> PrintedBudget | None:

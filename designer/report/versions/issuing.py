@@ -17,8 +17,8 @@ from designer.report.versions.history import (
     printed_budget,
     printed_cost,
     printed_estimates,
-    printed_results,
 )
+from designer.report.versions.results import printed_results, result_values
 
 _LONGEST_VERSION = 30
 
@@ -49,6 +49,8 @@ def issue_command(subject: DocumentSubject, version: str, date: str, changes: Se
         budget=printed_budget(subject.assessment, with_budget=project.document.indicative_budget),
         estimates=printed_estimates(project),
         results=_rendered(plain, printed_results(subject.assessment).items()),
+        result_values=result_values(subject.assessment),
+        out_of_date=tuple(design.id for design in subject.out_of_date),
         changes=_rendered(knowing, (("", line) for line in changes)),
     )
     return KeepBaseline(version, date, issued=issued)
