@@ -13,17 +13,19 @@ from designer.model.project import Project
 from designer.model.project_data.authoring import MAX_MARKDOWN
 from designer.persistence.clock import local_date
 from designer.report.profile import Profile
+from designer.report.wording.basis import NO_FACTS
 from designer.report.wording.edits import confirming, rewording, using_generated
 from designer.report.wording.names import SLIDES, chapter_of, profile_of
 from designer.report.wording.notices import check_text
-from designer.report.wording.own_figures import NO_FACTS
+from designer.report.wording.outdated import ConfirmTexts, outdated_texts
 from designer.report.wording.states import OwnWording, PassageState
+from designer.report.wording.typed_texts import typed_texts
 
 
 def add_text_options(options: Options) -> None:
     about = msg("reword a passage that “geocluster texts” lists, in Markdown; an empty TEXT hides it")
     options.repeatable("--text", metavar="NAME=TEXT", read=_read_text, about=about)
-    options.repeatable("--confirm-text", metavar="NAME", about=msg("keep your text of a passage that is to check"))
+    options.repeatable("--confirm-text", metavar="NAME", about=msg("keep your text that is to check"))
     options.repeatable("--reset-text", metavar="NAME", about=msg("use the generated text of a passage"))
 
 
@@ -60,9 +62,14 @@ def with_own_texts(project: Project, arguments: Namespace, translator: Translato
     # A slide's passage is checked against the wording of its long form, so it comes last.
     for name in sorted(names, key=lambda name: chapter_of(name) == SLIDES):
         states = passages.states_in(project)
+        outdated = [text for text in outdated_texts(project, passages.design_id) if text.name == name]
         command: Command
-        if name in arguments.reset_text and name not in states and _is_stored(project, name, translator):
+        if outdated and name in arguments.confirm_text:
+            command = ConfirmTexts(passages.design_id, tuple((text, text.text) for text in outdated))
+        elif name in arguments.reset_text and name not in states and _is_stored(project, name, translator):
             command = SetPassage(name, translator.language, None)
+        elif name not in states and name in arguments.confirm_text and _is_typed(project, name):
+            continue  # it is not to check
         elif name not in states:
             raise _unknown_passage(name, states)
         elif name in texts:
@@ -83,6 +90,10 @@ def _summary(count: int, states: Collection[PassageState]) -> Iterator[Message]:
 def _is_stored(project: Project, name: str, translator: Translator) -> bool:
     """A passage that is no longer generated keeps its text until that is reset."""
     return any((stored.name, stored.language) == (name, translator.language) for stored in project.document.passages)
+
+
+def _is_typed(project: Project, name: str) -> bool:
+    return any(text.name == name and text.passage is None for text in typed_texts(project))
 
 
 def _unknown_passage(name: str, known: Collection[str]) -> UnknownElement:

@@ -59,8 +59,8 @@ from designer.report.sections.variants import target_section
 from designer.report.sections.views import view_figures
 from designer.report.whole_figures import with_whole_figures
 from designer.report.wording.applying import with_own_wording
+from designer.report.wording.basis import design_facts
 from designer.report.wording.names import chapter_scope, with_full_names
-from designer.report.wording.own_figures import design_facts
 from designer.report.wording.passages import passages_in
 from designer.report.wording.states import OwnWording, PassageState
 
@@ -153,7 +153,8 @@ def prints_comparison(project: Project, profile: Profile, chapters: Collection[s
 
 def fingerprint(project: Project) -> str:
     """Return the SHA-256 of the project's canonical encoding, in hexadecimal."""
-    return hashlib.sha256(encode(project)).hexdigest()
+    printed = project.evolve(document=project.document.evolve(text_bases=()))
+    return hashlib.sha256(encode(printed)).hexdigest()
 
 
 def _chapters(
@@ -200,7 +201,7 @@ def _worded_body(
 def _worded(evidence: Evidence, blocks: tuple[Block, ...]) -> tuple[tuple[Block, ...], tuple[PassageState, ...]]:
     """Return the blocks in the architect's wording, and the passages that were generated."""
     details = evidence.project.document
-    facts = design_facts(evidence.chosen.assessment, evidence.translator)
+    facts = design_facts(evidence.project, evidence.chosen.assessment, evidence.translator)
     wording = OwnWording(details, evidence.translator, evidence.chosen.design.id, facts)
     states = wording.states(passages_in(pruned(blocks), evidence.translator))
     return with_own_wording(blocks, states, details.images), tuple(states.values())

@@ -19,8 +19,9 @@ from designer.report.profile import Profile
 from designer.report.subject import chosen_design, first_ranked, needs_ranking, unexplained_choice, waiver_day
 from designer.report.user_texts import own_texts
 from designer.report.wording.names import profile_of
+from designer.report.wording.notices import outdated_text
+from designer.report.wording.outdated import outdated_texts
 from designer.report.wording.states import printed_fields
-from designer.requirements.stored_texts import doubts
 
 _PLACEHOLDER = re.compile(r"\b(?:TODO|TBD|TBC|FIXME|XXX+|DOPLNIT|(?i:lorem ipsum))\b|\?{3,}|\[(?:\.{3}|…)\]")
 _CONTEXT = 30
@@ -42,7 +43,9 @@ def open_points(project: Project, profile: Profile, design_id: str | None = None
     if design is not None:
         day = waiver_day(project, today)
         errors = tuple(text for _, text in open_errors(design, day))
-    unfinished = [*_missing(project), *placeholders_in(project, profile), *doubts(project)]
+    unfinished = [*_missing(project), *placeholders_in(project, profile)]
+    if design is not None:
+        unfinished += map(outdated_text, outdated_texts(project, design.id))
     for passage in project.document.passages:
         if profile_of(passage.name) is profile:
             unfinished += placeholders_of(passage.text or "")

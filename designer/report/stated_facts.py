@@ -14,11 +14,11 @@ from designer.model.project_data.register import RegisterEntry
 from designer.model.requirements import FactOrigin
 from designer.model.write_load import WriteOrigin, throughput_text, write_load
 from designer.report.content import Text
-from designer.report.wording.named_variants import other_variant_warnings
+from designer.report.wording.notices import outdated_text
+from designer.report.wording.outdated import outdated_texts
 from designer.requirements.backup_texts import setting_text
 from designer.requirements.equipment_texts import equipment_text, owned_items
 from designer.requirements.stored_texts import (
-    doubts,
     is_source,
     left_out_text,
     outdated_entries,
@@ -87,10 +87,13 @@ def printed_entries(project: Project, design: Design) -> tuple[RegisterEntry, ..
 
 
 def text_warnings(project: Project, design: Design) -> Iterator[Message]:
+    yield from left_out_warnings(project, design)
+    yield from map(outdated_text, outdated_texts(project, design.id))
+
+
+def left_out_warnings(project: Project, design: Design) -> Iterator[Message]:
     if count := len(removals(project)) + sum(not holds for holds in _only_records(project, design).values()):
         yield left_out_text(count)
-    yield from doubts(project)
-    yield from (warning for _, warning in other_variant_warnings(project, design))
 
 
 def _only_records(project: Project, design: Design) -> dict[str, bool]:

@@ -6,7 +6,8 @@ For example, the architect adds a VM to the variant 2+2. The command adds it the
 well. The result also holds the project without that second change, so that the window can offer "Only in this variant".
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from dataclasses import replace
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -64,6 +65,15 @@ class RevisedProject:
     facts: tuple[Message, ...] = ()
     kept: tuple[str, ...] = ()
     up_to_date: frozenset[str] = frozenset()
+
+    def with_each_stage(self, change: Callable[[Project], Project]) -> "RevisedProject":
+        """Make a further change in the result, and in the stages from which the other results are made."""
+        return replace(
+            self,
+            before_sharing=change(self.before_sharing),
+            before_following=change(self.before_following),
+            project=change(self.project),
+        )
 
     def unshared(self) -> Project:
         """Return the project for "Only in this variant"."""

@@ -1,7 +1,10 @@
-"""The offer to remove a stored sentence that an edit has made untrue."""
+"""What an edit does to stored texts that it has made untrue."""
 
 from designer.app.document.document_controller import DocumentController
+from designer.editing.commands.authoring import SetChapterText
+from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
+from designer.report.wording.outdated import outdated_texts
 from designer.requirements.commands import SetFact
 from tests.support.old_imports import growth_sentence, with_sentences
 
@@ -19,3 +22,17 @@ def test_the_offer_waits_behind_the_notice_of_the_shared_edit():
 
     offer.action()
     assert (controller.project.registers, offer.holds()) == ((), False)
+
+
+def test_a_text_is_outdated_whichever_result_of_the_edit_the_architect_takes():
+    design, notices = build(Blueprint(2, 2)), []
+    controller = DocumentController(Project(designs=(design, build(Blueprint(1, 1))), recommended=design.id))
+    controller.noticed.connect(notices.append)
+    controller.run(SetChapterText("scope", "It has room for 20 % growth."))
+
+    controller.run(SetFact(design.id, "growth", 30))
+    assert len(outdated_texts(controller.project, design.id)) == 1
+    notices[-1].action()  # Only in this variant
+    assert len(outdated_texts(controller.project, design.id)) == 1
+    controller.undo()
+    assert outdated_texts(controller.project, design.id) == []

@@ -240,7 +240,7 @@ class DocumentController(QObject):
     def attempt(self, command: Command, initiator: object | None = None, *, makes: str | None = None) -> None:
         """Run an edit, raising :class:`DesignerError` on refusal, for forms that display the error themselves."""
         self.cancel_gesture()
-        before, revision = self.project, self.revised(command)
+        before, revision = self.project, self._with_text_bases(self.revised(command))
         step = PrecomputedCommand(command, before, revision.project)
         about = self._selection if makes is None else (makes,)
         self._has_edited = self._session.run(step, about=about, edited=revision.before_following)
@@ -267,6 +267,15 @@ class DocumentController(QObject):
             return revise(self.project, command, self._design_id)
         continued = last if self._session.merges(command) else None
         return revise(self.project, command, self._design_id, continued, up_to_date=last.up_to_date)
+
+    def _with_text_bases(self, revision: "RevisedProject") -> "RevisedProject":
+        """Note what the architect's new texts were written for, if the edit could outdate them."""
+        from designer.report.wording import outdated  # noqa: PLC0415 - loads the analysis
+
+        if not outdated.can_outdate_texts(self.project, revision.project):
+            return revision
+        bases = outdated.missing_bases(self.project)
+        return revision.with_each_stage(partial(outdated.with_bases, bases=bases)) if bases else revision
 
     def break_merging(self) -> None:
         """Make the next edit a separate undo step, even if it could merge with the last."""

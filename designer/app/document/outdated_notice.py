@@ -1,13 +1,13 @@
-"""The notices after an edit that made a stored text untrue. They wait behind the edit's own notice."""
+"""The notice after an edit that made an import's sentence untrue. It waits behind the edit's own notice."""
 
 from collections.abc import Callable, Iterator
 
-from designer.app.services.notices import Notice, NoticeSeverity
+from designer.app.services.notices import Notice
 from designer.base.texts import msg
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.project import Project
-from designer.requirements.stored_texts import doubts, left_out_text, removals
+from designer.requirements.stored_texts import left_out_text, removals
 
 
 def outdated_notices(
@@ -18,8 +18,6 @@ def outdated_notices(
 
     if current().designs is before.designs:
         return
-    if doubt := next((doubt for doubt in doubts(current()) if doubt not in doubts(before)), None):
-        yield Notice(doubt, NoticeSeverity.WARNING, stands=True, holds=lambda: doubt in doubts(current()))
     if (edits := set(removals(current()))) and not edits <= set(removals(before)):
         yield Notice(
             left_out_text(len(edits)),

@@ -16,6 +16,7 @@ from designer.model.design import Design
 from designer.model.policy import FailoverPolicy
 from designer.model.project import Project
 from designer.persistence.codec import encode
+from designer.report.wording.outdated import missing_bases, with_bases
 from designer.resilience.evaluation.name_lists import named
 from designer.resilience.failover.options import policy_of
 
@@ -44,7 +45,9 @@ def run(arguments: Namespace, console: Console) -> int:
         discovery = Discovery(discovery.nodes, ())
     after = design
     if not discovery.blocking:
-        result = project if needless else ConfigureEnabler(design.id, choices).apply(project)
+        result = project
+        if not needless:
+            result = ConfigureEnabler(design.id, choices).apply(with_bases(project, missing_bases(project)))
         after = result.design(design.id)
         console.put_after_answer(PreparedOutput(encode(result), arguments.output, keep_backup=True))
     if arguments.json:

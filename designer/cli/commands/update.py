@@ -53,6 +53,7 @@ from designer.model.site import SiteRole
 from designer.persistence.clock import local_date
 from designer.persistence.codec import encode
 from designer.persistence.files import load, read_bytes, shortened_name
+from designer.report.wording.outdated import missing_bases, with_bases
 from designer.requirements.changes import hardware_changes, size_changes
 from designer.requirements.commands import SetFact, SwapSites
 from designer.requirements.equipment_texts import site_name
@@ -128,9 +129,7 @@ def add_options(options: Options) -> None:
 
 
 def run(arguments: Namespace, console: Console) -> int:
-    before, own = load(arguments.file, name=arguments.file), console.translator
-    if not before.designs:
-        raise DesignerError("project-empty", msg("The project {name} has no design yet.", name=arguments.file))
+    before, own = _opened(arguments.file), console.translator
     update = _planned(before, arguments)
     stated = {fact.id: value for name, fact in _FACTS.items() if (value := getattr(arguments, name)) is not None}
     prices = read_price_options(arguments, arguments.output, console)
@@ -180,6 +179,14 @@ def run(arguments: Namespace, console: Console) -> int:
         _print_variant(variant, console, is_stale=variant.design in out_of_date)
     console.say(msg("Project written to {file}.", file=arguments.output))
     return 0
+
+
+def _opened(file: str) -> Project:
+    """Note what the architect's new texts were written for, since the update can outdate them."""
+    project = load(file, name=file)
+    if not project.designs:
+        raise DesignerError("project-empty", msg("The project {name} has no design yet.", name=file))
+    return with_bases(project, missing_bases(project))
 
 
 def _edited(

@@ -2,6 +2,7 @@
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.editing.support.text_bases import can_become_outdated, passage_text_key
 from designer.editing.undo.command import BaseCommand, MergeKey
 from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText, Outline, OwnPassage, StoredImage
@@ -30,12 +31,16 @@ class SetChapterText(BaseCommand):
 
 @record
 class SetPassage(BaseCommand):
-    """Store the wording of a generated passage in one language, or with None delete it. ``images`` are as above."""
+    """Store the wording of a generated passage in one language, or with None delete it.
+
+    ``images`` are as above. ``basis`` is what the text is written for, if that is known.
+    """
 
     name: str
     language: str
     passage: OwnPassage | None
     images: tuple[StoredImage, ...] = ()
+    basis: str = ""
 
     @property
     def merge_key(self) -> MergeKey:
@@ -48,6 +53,14 @@ class SetPassage(BaseCommand):
 
     def apply(self, project: Project) -> Project:
         details = project.document.with_passage(self.name, self.language, self.passage).with_used_images(self.images)
+        replaced_keys = {
+            passage_text_key(old)
+            for old in project.document.passages
+            if (old.name, old.language) == (self.name, self.language)
+        }
+        details = details.evolve(text_bases=tuple(old for old in details.text_bases if old.key not in replaced_keys))
+        if self.passage is not None and self.basis and can_become_outdated(self.passage.text or "", project):
+            details = details.with_bases({passage_text_key(self.passage): self.basis})
         return project if details == project.document else project.evolve(document=details)
 
 

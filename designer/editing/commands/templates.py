@@ -6,6 +6,7 @@ from itertools import count
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.prices import currencies_in_use
+from designer.editing.support.text_bases import keys_with_figures
 from designer.editing.undo.command import BaseCommand
 from designer.model.prices import PriceList
 from designer.model.project import Project
@@ -13,6 +14,7 @@ from designer.model.project_data.authoring import OWN_PREFIX, ChapterText, Outli
 from designer.model.project_data.company_template import IMAGE_NAME, PRICE_LIST_KEY, CompanyTemplate, passage_key
 from designer.model.project_data.currency import RATES_CURRENCY, is_same_currency
 from designer.model.project_data.register import DocumentDetails
+from designer.model.project_data.text_basis import OTHER_PROJECT
 
 
 @record
@@ -20,7 +22,7 @@ class LoadTemplate(BaseCommand):
     """Add what the project lacks. Its own texts, prices, rates and order stay, unless ``replaced`` names them.
 
     The keys are ``company``, ``footer``, ``outlines``, ``price-list``, ``text:`` with a chapter, ``price:`` with a
-    kind, ``rate:`` with a rate, and those of ``passage_key``.
+    kind, ``rate:`` with a rate, and those of ``passage_key``. A text with a digit that it brings is to check.
     """
 
     template: CompanyTemplate
@@ -52,6 +54,8 @@ class LoadTemplate(BaseCommand):
             entry.evolve(text=_showing(entry.text, images), said=_showing(entry.said, images))
             for entry in self.template.translations
         )
+        brought_figures = keys_with_figures(after) - keys_with_figures(details)
+        after = after.with_bases(dict.fromkeys(brought_figures, OTHER_PROJECT))
         return self._with_price_list(project.evolve(document=after, prices=self._with_rates(self._prices(project))))
 
     def _texts(self, details: DocumentDetails) -> dict[str, ChapterText]:

@@ -22,7 +22,7 @@ from designer.report.subject import DocumentSubject, find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.history import current_version
 from designer.report.versions.issuing import issue_command
-from designer.report.wording.notices import unchecked_refusal
+from designer.report.wording.notices import stops_issue, unchecked_refusal
 from designer.report.wording.states import PassageState
 
 _PDF_LACKS_OWN_PAGES = msg(
@@ -100,7 +100,7 @@ def _refuse_passages_to_check(subject: DocumentSubject, order: HandoverOrder) ->
     """The draft is checked, since that is what the architect has read."""
     if not subject.project.document.passages:
         return
-    to_check = [state for state in handed_over_passages(_writer(subject, order)) if state.is_to_check]
+    to_check = [state for state in handed_over_passages(_writer(subject, order)) if stops_issue(state)]
     if to_check:
         raise unchecked_refusal(to_check)
 

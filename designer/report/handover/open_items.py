@@ -15,16 +15,14 @@ from designer.report.handover.concealments import concealments
 from designer.report.open_points import open_errors, placeholders_in, placeholders_of
 from designer.report.profile import Profile
 from designer.report.stated_cost import stated_budget
-from designer.report.stated_facts import text_warnings
+from designer.report.stated_facts import left_out_warnings
 from designer.report.subject import DocumentSubject
 from designer.report.versions.history import current_version, history, printed_details
-from designer.report.wording.named_variants import other_variant_warnings
-from designer.report.wording.names import chapter_text_name
-from designer.report.wording.notices import check_text
-from designer.report.wording.states import PassageState, printed_fields
+from designer.report.wording.notices import check_text, outdated_text
+from designer.report.wording.outdated import outdated_texts
+from designer.report.wording.states import CheckReason, PassageState, printed_fields
 from designer.requirements.differences import differences
 from designer.requirements.out_of_date import out_of_date_text
-from designer.requirements.stored_texts import doubt_about
 
 
 class CheckPlace(Enum):
@@ -35,6 +33,7 @@ class CheckPlace(Enum):
     DOCUMENT = auto()
     VERSIONS = auto()
     PASSAGE = auto()
+    TEXTS = auto()  # the list of all that were written for other requirements or another bill
 
 
 @record
@@ -50,17 +49,24 @@ class OpenItem:
 def open_items(
     subject: DocumentSubject, today: str = "", passages: Sequence[PassageState] = ()
 ) -> tuple[OpenItem, ...]:
-    """The ``passages`` that are to check come first, then stale values and errors.
+    """The ``passages`` and other texts that are to check come first, then stale values and errors.
 
     Waivers count on the document's date, or else ``today``.
     """
-    items = [OpenItem(check_text(state), CheckPlace.PASSAGE, state.name) for state in passages if state.is_to_check]
+    items = [_check_item(state) for state in passages if state.is_to_check]
+    outdated = outdated_texts(subject.project, subject.design.id)
+    items += [OpenItem(outdated_text(typed), CheckPlace.TEXTS, typed.name) for typed in outdated]
     items += _items(subject, today)
     for state in passages:
         items += [OpenItem(text, CheckPlace.PASSAGE, state.name) for text in placeholders_of(state.printed_own or "")]
     for name, text in concealments(subject.project, subject.assessment, passages):
         items.append(OpenItem(text, CheckPlace.PASSAGE, name))
     return tuple(dict.fromkeys(items))  # equal parts, such as two routes, give equal items
+
+
+def _check_item(state: PassageState) -> OpenItem:
+    place = CheckPlace.TEXTS if state.check_reason is CheckReason.FACTS_CHANGED else CheckPlace.PASSAGE
+    return OpenItem(check_text(state), place, state.name)
 
 
 def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
@@ -96,14 +102,12 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
 
 
 def _text_items(subject: DocumentSubject) -> Iterator[OpenItem]:
-    """A warning about a passage or a chapter's text leads to that, and any other to the document."""
+    """A placeholder in a passage leads to that, and any other warning to the document."""
     project = subject.project
-    names = {warning: name for name, warning in other_variant_warnings(project, subject.design)}
+    names: dict[Message, str] = {}
     for name, typed in printed_fields(project.document).items():
-        names |= dict.fromkeys((*placeholders_of(typed), doubt_about(typed)), name)
-    for chapter in project.document.chapters:
-        names[doubt_about(chapter.markdown)] = chapter_text_name(chapter.chapter)
-    for text in (*text_warnings(project, subject.design), *placeholders_in(project, Profile.HLD)):
+        names |= dict.fromkeys(placeholders_of(typed), name)
+    for text in (*left_out_warnings(project, subject.design), *placeholders_in(project, Profile.HLD)):
         yield OpenItem(text, CheckPlace.PASSAGE, names[text]) if text in names else OpenItem(text, CheckPlace.DOCUMENT)
 
 

@@ -7,7 +7,7 @@ from designer.base.texts import Decimal, Message, msg, sentences
 from designer.help.role_texts import role_kind_name
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.model.project_data.register import RegisterEntry, RegisterKind
+from designer.model.project_data.register import KIND_TITLES, RegisterEntry, RegisterKind
 from designer.model.tiers import start_priority, tier_groups
 from designer.model.workload import VirtualMachine
 from designer.replica.sizing import replicated_vms
@@ -24,7 +24,6 @@ from designer.report.sections.inventory.storage import lun_map, store_heading
 from designer.report.sections.lld.cabling import cable_list
 from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.planned_tests import plan_table
-from designer.report.sections.registers import KIND_TITLES
 from designer.report.stated_cost import stated_budget
 from designer.report.stated_facts import printed_entries, stated_facts
 from designer.report.terms import PRIORITY

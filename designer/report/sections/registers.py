@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.compare import criterion_title
-from designer.model.project_data.register import REQUIREMENT_ANSWER, RegisterEntry, RegisterKind
+from designer.model.project_data.register import KIND_TITLES, REQUIREMENT_ANSWER, RegisterEntry, RegisterKind
 from designer.report.chapter import Chapter
 from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import Evidence
@@ -15,13 +15,6 @@ from designer.report.stated_facts import printed_entries, stated_facts
 from designer.report.user_texts import own_texts
 from designer.requirements.table import GROWTH, HEADROOM, VCPU_RATIO
 
-KIND_TITLES: dict[RegisterKind, Message] = {
-    RegisterKind.REQUIREMENT: msg("Requirement"),
-    RegisterKind.CONSTRAINT: msg("Constraint"),
-    RegisterKind.ASSUMPTION: msg("Assumption"),
-    RegisterKind.RISK: msg("Risk"),
-    RegisterKind.DECISION: msg("Decision"),
-}
 _CAPTIONS: dict[RegisterKind, Message] = {
     RegisterKind.REQUIREMENT: msg("Requirements, and how the design meets them"),
     RegisterKind.CONSTRAINT: msg("Constraints on the design"),

@@ -19,8 +19,8 @@ from designer.report.slides.deck import SlideTopic
 from designer.report.slides.need_texts import need_remark
 from designer.report.slides.order_texts import decision_caveats, equipment_texts, left_out_texts
 from designer.report.wording.applying import own_blocks, plain_lines
+from designer.report.wording.basis import design_facts
 from designer.report.wording.names import SLIDES
-from designer.report.wording.own_figures import design_facts
 from designer.report.wording.passages import GeneratedPassage, PassageKind, list_passage, text_passage
 from designer.report.wording.states import OwnWording, PassageState
 
@@ -54,7 +54,7 @@ class SlideWording:
         evidence = advice.evidence
         self._translator = evidence.translator
         self._forms = {form.name: form for form in _short_forms(advice, document)}
-        facts = design_facts(advice.chosen, evidence.translator)
+        facts = design_facts(evidence.project, advice.chosen, evidence.translator)
         wording = OwnWording(evidence.project.document, evidence.translator, advice.chosen.design.id, facts)
         passages = [*(state.passage for state in document), *map(self._passage, self._forms.values())]
         self._states = wording.states(passages)

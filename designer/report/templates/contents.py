@@ -22,6 +22,7 @@ from designer.costs.specifications import (
     specification_of,
 )
 from designer.editing.commands.templates import LoadTemplate
+from designer.editing.support.text_bases import has_digit
 from designer.help.field_labels import field_label
 from designer.model.prices import ListedPrice, Price, ProductList
 from designer.model.project import Project
@@ -36,7 +37,6 @@ from designer.report.outline import listed_title
 from designer.report.profile import Profile
 from designer.report.templates.client_names import ClientNames
 from designer.report.wording.names import SLIDES, chapter_of
-from designer.report.wording.own_figures import first_amount, first_figure
 from designer.requirements.upgrade import upgrade
 
 _LOOK = ("logo", "heading_colour", "accent_colour", "paper", "names_program")
@@ -72,8 +72,8 @@ def template_entries(project: Project) -> Iterator[TemplateEntry]:
         if text.is_own or text.chapter in tuple(Chapter):
             title = listed_title(project, Profile.HLD, text.chapter)
             chapter = entry(f"text:{text.chapter}", title, text.title, text.markdown)
-            yield evolve(chapter, doubt=chapter.doubt or _figure_doubt(f"{text.title}\n\n{chapter.content}", currency))
-    yield from (_passage_entry(passage, names, currency) for passage in _general_passages(details))
+            yield evolve(chapter, doubt=chapter.doubt or _figure_doubt(f"{text.title}\n\n{chapter.content}"))
+    yield from (_passage_entry(passage, names) for passage in _general_passages(details))
     names_in_products = ClientNames(project, with_tiers=False)
     if product_list := project.prices.product_list:
         yield _price_list_entry(product_list, names_in_products)
@@ -165,16 +165,15 @@ def _general_passages(details: DocumentDetails) -> Iterator[OwnPassage]:
             yield passage
 
 
-def _passage_entry(passage: OwnPassage, names: ClientNames, currency: str) -> TemplateEntry:
+def _passage_entry(passage: OwnPassage, names: ClientNames) -> TemplateEntry:
     title = msg("Wording: {text}", text=truncated(" ".join(passage.generated.split()), _QUOTED_LENGTH))
     content = passage.text or msg_in("passage", "hidden")
-    doubt = names.found_in(passage.text or "") or _figure_doubt(passage.text or "", currency)
+    doubt = names.found_in(passage.text or "") or _figure_doubt(passage.text or "")
     return TemplateEntry(passage_key(passage), title, content, doubt)
 
 
-def _figure_doubt(text: str, currency: str) -> Message | None:
-    figure = first_amount(text, currency) or first_figure(text)
-    return msg("“{figure}” may hold only for this client", figure=figure) if figure else None
+def _figure_doubt(text: str) -> Message | None:
+    return msg("Its figures may hold only for this client") if has_digit(text) else None
 
 
 def _price_list_entry(product_list: ProductList, names: ClientNames) -> TemplateEntry:

@@ -6,5 +6,8 @@ Chapters only give each block its ``name``; ``names`` completes it, and ``passag
 The project stores the architect's text together with the generated text that it replaced. ``states`` compares that
 with today's: if it differs, the passage is *to check*, like a fuzzy translation. ``applying`` then puts the architect's
 texts into the content tree, before any format is written. ``edits`` makes the commands for a passage, and ``notices``
-and ``named_variants`` word what the architect must check.
+words what the architect must check.
+
+Figures of the architect's own are not in the generated text, and a chapter's text or a risk replaces none.
+``outdated`` has the one rule for all these ``typed_texts``: it compares the ``basis`` that each was written for.
 """

@@ -21,4 +21,4 @@ def _without_wording(details: DocumentDetails) -> DocumentDetails:
 
 
 def _without_passages(details: DocumentDetails) -> DocumentDetails:
-    return details.evolve(passages=(), images=())
+    return details.evolve(passages=(), images=(), text_bases=())

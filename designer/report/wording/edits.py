@@ -12,7 +12,7 @@ from designer.report.wording.states import STORED_FIELDS, PassageState
 
 def rewording(state: PassageState, markdown: str, images: tuple[StoredImage, ...] = ()) -> SetPassage:
     """An empty text hides the passage. Those of the ``images`` that the text names are stored."""
-    return SetPassage(state.name, state.language, _stored(state, markdown.strip()), images)
+    return SetPassage(state.name, state.language, _stored(state, markdown.strip()), images, state.facts.fingerprint)
 
 
 def confirming(state: PassageState, project: Project) -> Command:
@@ -20,7 +20,7 @@ def confirming(state: PassageState, project: Project) -> Command:
     if state.own is None:
         return using_generated(state, project)
     if state.is_stored_field:
-        return SetPassage(state.name, state.language, None)  # a field is never to check, so nothing changes
+        return SetPassage(state.name, state.language, None)  # a field replaces nothing generated
     return rewording(state, state.own)
 
 
@@ -54,5 +54,4 @@ def _stored(state: PassageState, text: str | None) -> OwnPassage:
         design=state.design,
         long_text=state.long_text,
         is_general=state.passage.is_general,
-        facts=state.facts.behind(text or "", state.passage.generated),
     )

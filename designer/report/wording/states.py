@@ -12,14 +12,15 @@ from enum import Enum, auto
 from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import Translator
+from designer.editing.support.text_bases import passage_text_key
 from designer.model.project_data.authoring import OwnPassage
 from designer.model.project_data.register import DocumentDetails
+from designer.report.wording.basis import NO_FACTS, DesignFacts
 from designer.report.wording.names import name_in_document
-from designer.report.wording.own_figures import NO_FACTS, DesignFacts
 from designer.report.wording.passages import GeneratedPassage
 
 STORED_FIELDS = {"summary/need": "summary", "summary/decision": "decision_asked"}
-"""The passages for which a project may have a field of ``DocumentDetails``. It is plain text, and never to check."""
+"""The passages for which a project may have a field of ``DocumentDetails``. It is plain text."""
 
 
 def printed_fields(details: DocumentDetails) -> dict[str, str]:
@@ -42,7 +43,7 @@ class PassageState:
 
     ``own`` is the architect's text: None if there is none, and empty if it hides the passage. It was written in place
     of the generated text ``replaced``. ``long_text`` is the architect's wording of a slide's long form, if any.
-    ``facts`` are the design's main facts, and ``earlier_facts`` those that a text with own figures was written for.
+    ``facts`` are the basis that a text gets if it is written or confirmed now.
     """
 
     passage: GeneratedPassage
@@ -55,7 +56,6 @@ class PassageState:
     long_text: str = ""
     is_hidden_with_long: bool = False
     facts: DesignFacts = NO_FACTS
-    earlier_facts: str = ""
 
     @property
     def name(self) -> str:
@@ -86,6 +86,7 @@ class OwnWording:
         self._translator = translator
         self._design_id = design_id
         self._facts = facts
+        self._bases = details.basis_by_key
         self._stored = group_by(details.passages, lambda stored: stored.name)
 
     def states(self, passages: Iterable[GeneratedPassage]) -> dict[str, PassageState]:
@@ -106,17 +107,19 @@ class OwnWording:
             stored = next((other for other in self._stored.get(passage.name, ()) if other.text is not None), None)
         if stored is None or stored.text is None:
             return generated
-        worded = replace(generated, own=stored.text, replaced=stored.generated, earlier_facts=stored.facts)
+        worded = replace(generated, own=stored.text, replaced=stored.generated)
         return replace(worded, check_reason=self._why(stored, passage))
 
     def _why(self, stored: OwnPassage, passage: GeneratedPassage) -> CheckReason | None:
-        if stored.generated == passage.generated:
-            facts = self._facts.behind(stored.text or "", passage.generated)
-            has_other_facts = stored.language == self._translator.language and stored.facts not in {"", facts}
-            return CheckReason.FACTS_CHANGED if has_other_facts else None
+        is_same_generated = stored.generated == passage.generated
+        # A heading such as "Monitoring" is the same in two languages. Hiding it holds for both, but words do not.
         if stored.language != self._translator.language:
-            return CheckReason.OTHER_LANGUAGE
-        return CheckReason.CHANGED if stored.design == self._design_id else CheckReason.OTHER_VARIANT
+            return None if is_same_generated and not stored.text else CheckReason.OTHER_LANGUAGE
+        if not is_same_generated:
+            return CheckReason.CHANGED if stored.design == self._design_id else CheckReason.OTHER_VARIANT
+        basis = self._bases.get(passage_text_key(stored))
+        is_outdated = basis not in {None, self._facts.fingerprint} or self._facts.contradict(stored.facts)
+        return CheckReason.FACTS_CHANGED if is_outdated else None
 
     def _as_short_form(self, state: PassageState, long_form: PassageState) -> PassageState:
         if long_form.is_hidden:
@@ -125,7 +128,8 @@ class OwnWording:
         stored = self._in_this_language(state.name)
         was_checked = long_text == (stored.long_text if stored else "")
         could_contradict = state.own != "" and bool(long_text or state.own)
-        if could_contradict and not was_checked and not state.is_to_check:
+        has_own_change = state.check_reason not in {None, CheckReason.FACTS_CHANGED}
+        if could_contradict and not was_checked and not has_own_change:
             state = replace(state, check_reason=CheckReason.LONG_FORM_REWORDED)
         return replace(state, long_text=long_text)
 

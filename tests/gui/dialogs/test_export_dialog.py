@@ -8,16 +8,20 @@ from PySide6.QtWidgets import QPushButton
 from designer.app.dialogs.export import export_jobs
 from designer.app.dialogs.export.export_dialog import ExportDialog
 from designer.app.dialogs.export.export_fields import ChangesField, DeliverableTicks
+from designer.app.dialogs.export.outdated_dialog import OutdatedTextsDialog
 from designer.app.document.document_controller import Mode
 from designer.app.widgets.message_box import Answer, QuestionBox
 from designer.assets.translations import translator
 from designer.base.texts import msg
-from designer.editing.commands.authoring import SetPassage
+from designer.editing.commands.authoring import SetChapterText, SetPassage
 from designer.editing.commands.prices import PriceChange, SetPrices
 from designer.editing.commands.properties import SetDocumentDetail
+from designer.editing.commands.variants import AddRegisterEntry
 from designer.model.prices import Price
 from designer.model.project_data.authoring import OwnPassage
+from designer.model.project_data.register import RegisterKind
 from designer.report.handover.open_items import CheckPlace, OpenItem
+from designer.requirements.commands import SetFact
 from tests.support.prices import row
 
 pytestmark = [pytest.mark.mostly_slow, pytest.mark.qt_log_ignore("does not support")]
@@ -181,7 +185,7 @@ def test_a_passage_to_check_prevents_issuing_and_is_shown_in_its_document(ask, w
 
     dialog = ask()
     assert (dialog.issue.isEnabled(), dialog.buttons.main.isEnabled()) == (False, True)
-    assert dialog.issue_refusal.text() == "Check 1 passage first. You can export a draft."
+    assert dialog.issue_refusal.text() == "Check 1 text first. You can export a draft."
     check = dialog.open_list.findChildren(QPushButton)[0]
     assert "of the low-level design (“Hosts”)" in check.accessibleDescription()
     check.click()
@@ -190,6 +194,34 @@ def test_a_passage_to_check_prevents_issuing_and_is_shown_in_its_document(ask, w
     assert (controller.mode, panel.name) == (Mode.DOCUMENT, passage.name)
     panel.passage.card.keep.click()
     assert ask().issue.isEnabled()
+
+
+def test_outdated_texts_are_corrected_and_confirmed_together_before_an_issue(ask, workspace):
+    controller = workspace.controller
+    controller.run(SetChapterText("scope", "We deliver it for 132,936 EUR.\n\nWe install it."))
+    controller.run(AddRegisterEntry(RegisterKind.RISK, "Delivery takes 12 weeks."))
+    controller.run(SetFact(controller.design_id, "growth", 100))
+    outdated = controller.project
+
+    dialog = ask()
+    assert dialog.issue_refusal.text() == "Check 2 texts first. You can export a draft."
+    assert not dialog.issue.isEnabled()
+    dialog.open_list.findChildren(QPushButton)[0].click()
+    texts = dialog.findChild(OutdatedTextsDialog)
+    scope, risk = texts.editors
+    assert (scope.text(), risk.text()) == ("We deliver it for 132,936 EUR.", "Delivery takes 12 weeks.")
+    scope.setPlainText("We deliver it for 148,484 EUR.")
+    risk.clear()
+    texts.buttons.main.click()
+    assert (texts.error.text(), controller.project) == ("Risk: the text cannot be empty.", outdated)
+    risk.setPlainText("Delivery takes 12 weeks.")
+    texts.buttons.main.click()
+
+    assert controller.project.document.text_of("scope").markdown == "We deliver it for 148,484 EUR.\n\nWe install it."
+    assert dialog.isVisible()
+    assert dialog.issue.isEnabled()
+    controller.undo()
+    assert controller.project == outdated
 
 
 def test_a_placeholder_in_the_summary_leads_there_until_it_is_reworded(ask, workspace):

@@ -229,33 +229,21 @@ def test_names_are_found_as_people_write_them(text, reason):
     assert (found and translator("en").render(found)) == reason
 
 
-def test_a_text_with_a_figure_starts_unticked():
-    scope = ChapterText(chapter="scope", markdown="The platform is sized for 60 % growth.")
+@pytest.mark.parametrize(
+    ("text", "starts_unticked"),
+    [
+        ("The platform is sized for 60 % growth.", True),
+        ("Installation is offered for kr. 85.000.", True),
+        ("We follow ISO 27001.", True),
+        ("Prices are in EUR.", False),
+    ],
+)
+def test_a_text_with_a_digit_starts_unticked(text, starts_unticked):
+    scope = ChapterText(chapter="scope", markdown=text)
 
     (entry,) = template_entries(Project(document=DocumentDetails(chapters=(scope,))))
 
-    assert str(entry.doubt) == "“60 %” may hold only for this client"
-
-
-@pytest.mark.parametrize(
-    "amount",
-    ["85.000 kr", "kr. 85.000", "85.000,-", "85,000 EUR", "DKK 85.000", "85 000 Kč", "€900", "12k USD", "900 ISK"],
-)
-def test_a_text_with_an_amount_of_money_starts_unticked(amount):
-    offer = ChapterText(chapter="scope", markdown=f"Installation is offered at a special price of {amount}.")
-    project = Project(document=DocumentDetails(chapters=(offer,)))
-
-    (entry,) = template_entries(project.evolve(prices=project.prices.evolve(currency="ISK")))
-
-    assert str(entry.doubt) == f"“{amount}” may hold only for this client"
-
-
-def test_a_currency_without_an_amount_suits_any_client():
-    terms = ChapterText(chapter="scope", markdown="Prices are in EUR. We follow ISO 27001 in 3 European offices.")
-
-    (entry,) = template_entries(Project(document=DocumentDetails(chapters=(terms,))))
-
-    assert entry.doubt is None
+    assert (entry.doubt is not None) == starts_unticked
 
 
 def test_what_one_client_gets_for_free_starts_unticked():

@@ -13,8 +13,7 @@ from designer.planning.storage_choice import StorageChoice
 from designer.report.sections.hld.servers import servers_section
 from designer.report.sections.registers import registers_section
 from designer.report.stated_facts import printed_entries, stated_facts, text_warnings
-from designer.requirements.stored_texts import current_description, doubts, is_source
-from designer.requirements.table import DISTANCE
+from designer.requirements.stored_texts import current_description, is_source
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.old_imports import growth_sentence, with_sentences
 from tests.support.shipped import gathered
@@ -122,30 +121,11 @@ def test_a_stored_growth_is_printed_only_while_it_is_true_and_the_only_record(gr
 
 
 @pytest.mark.parametrize("edit", [{"text": growth_sentence(25)[0]}, {"reason": "The budget"}, {"status": "agreed"}])
-def test_an_edited_sentence_is_printed_with_a_warning(edit):
+def test_an_edited_sentence_is_printed(edit):
     project = with_sentences(loaded(30), growth_sentence(20))
     project = project.evolve(registers=(project.registers[0].evolve(**edit),))
 
-    assert len(printed(project)) == len(doubts(project)) == 1
-
-
-@pytest.mark.parametrize(
-    ("true", "untrue"),
-    [
-        ("Eight virtual servers", "Six virtual servers"),
-        ("8 VMs, of which 2 VMs", "9 virtuálních strojů"),
-        ("1,500 km", "30 km"),
-        ("růst o 30 %", "20 % growth"),
-        ("Pure ActiveCluster, not Storage Replica", "Storage Replica"),
-    ],
-)
-def test_a_summary_that_no_variant_bears_out_is_pointed_out(true, untrue):
-    project = Project(designs=(DISTANCE.write(loaded(30), {"": 1500}),))
-
-    assert [len(doubts(project.evolve(document=project.document.evolve(summary=text)))) for text in (true, untrue)] == [
-        0,
-        1,
-    ]
+    assert len(printed(project)) == 1
 
 
 def test_an_old_count_of_vms_is_dropped_from_a_description():
@@ -154,19 +134,6 @@ def test_an_old_count_of_vms_is_dropped_from_a_description():
 
 def test_the_name_of_a_format_is_no_reason():
     assert all(is_source(known.product) for known in FORMATS)
-
-
-@pytest.mark.parametrize(
-    ("asked", "warns"),
-    [("Approve 2+2 Replica.", True), ("Approve 2+2, not 2+2 Replica.", False), ("Approve 12+2 Replicas.", False)],
-)
-def test_a_decision_that_names_only_another_variant_draws_a_warning(asked, warns):
-    design = build(Blueprint(2, 2)).evolve(label="2+2")
-    project = Project(designs=(design, design.evolve(id="other", label="2+2 Replica")))
-    project = project.evolve(document=project.document.evolve(decision_asked=asked))
-
-    warning = "The decision requested names 2+2 Replica, but the document describes 2+2."
-    assert [*map(str, text_warnings(project, design))] == [warning] * warns
 
 
 @pytest.mark.parametrize(("product", "is_printed"), [("s2d-stretch", True), ("activecluster", False)])

@@ -12,6 +12,7 @@ from PySide6.QtWidgets import QCheckBox, QFileDialog, QLabel, QLineEdit, QProgre
 
 from designer.app.dialogs.export.export_fields import ChangesField, DeliverableTicks
 from designer.app.dialogs.export.export_jobs import ExportReview, holds_issued_version, review_export, write_export
+from designer.app.dialogs.export.outdated_dialog import OutdatedTextsDialog
 from designer.app.dialogs.export.single_file import FORMATS, SingleFile, SingleKind
 from designer.app.dialogs.export.single_file_choice import SingleFileChoice
 from designer.app.document.document_controller import DocumentController
@@ -32,7 +33,7 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.properties import SetDocumentDetail
-from designer.report.handover.open_items import OpenItem
+from designer.report.handover.open_items import CheckPlace, OpenItem
 from designer.report.handover.order import Handover, HandoverOrder
 from designer.report.versions.history import next_version
 
@@ -132,7 +133,7 @@ class ExportDialog(Dialog):
         self._review = None
         self._is_reviewing = False
         self.error.hide()
-        self._allow_issuing(passages_to_check=0)
+        self._allow_issuing(to_check=0)
         self._follow_scope()
 
     def _follow_scope(self) -> None:
@@ -189,19 +190,19 @@ class ExportDialog(Dialog):
                 link.setAccessibleDescription(text.text())
                 self.setTabOrder(previous, link)
                 previous = link
-        self._allow_issuing(review.passages_to_check)
+        self._allow_issuing(review.to_check)
         self._show_subject()
 
-    def _allow_issuing(self, passages_to_check: int) -> None:
+    def _allow_issuing(self, to_check: int) -> None:
         refusal = msg_n(
-            "Check {n} passage first. You can export a draft.",
-            "Check {n} passages first. You can export a draft.",
-            passages_to_check,
+            "Check {n} text first. You can export a draft.",
+            "Check {n} texts first. You can export a draft.",
+            to_check,
         )
-        self.issue_refusal.setText(self._context.text(refusal) if passages_to_check else "")
+        self.issue_refusal.setText(self._context.text(refusal) if to_check else "")
         self.issue.setAccessibleDescription(self.issue_refusal.text())
-        self.issue.setEnabled(not passages_to_check)
-        if passages_to_check:
+        self.issue.setEnabled(not to_check)
+        if to_check:
             self.issue.setChecked(False)
 
     def _give_budget(self) -> None:
@@ -211,6 +212,11 @@ class ExportDialog(Dialog):
         self._forget_review()
 
     def _check(self, item: OpenItem, review: ExportReview) -> None:
+        if item.place is CheckPlace.TEXTS:
+            dialog = OutdatedTextsDialog(self._controller, self._context, review, self)
+            dialog.accepted.connect(self._forget_review)
+            dialog.open_once()
+            return
         self.reject()
         self.check_asked.emit(item, review.design_id)
 

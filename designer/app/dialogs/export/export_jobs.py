@@ -1,5 +1,6 @@
 """The export dialog's background jobs."""
 
+from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 
@@ -9,26 +10,34 @@ from designer.app.runtime.worker import report_progress
 from designer.assessment.conclusion import shortage_sentences, status_sentence
 from designer.assets.translations import translator
 from designer.base.record import record
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.project import Project
-from designer.report.handover.open_items import OpenItem, open_items
+from designer.report.handover.open_items import CheckPlace, OpenItem, open_items
 from designer.report.handover.order import Handover, HandoverOrder
 from designer.report.subject import DocumentSubject, find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.history import current_version
-from designer.report.wording.states import PassageState
+from designer.report.wording.basis import design_facts
+from designer.report.wording.outdated import outdated_texts
+from designer.report.wording.states import CheckReason, PassageState
+from designer.report.wording.typed_texts import TypedText, typed_texts
 
 
 @record
 class ExportReview:
-    """What the dialog shows before an export. ``issued_as`` is empty for a draft."""
+    """What the dialog shows before an export. ``issued_as`` is empty for a draft.
+
+    ``to_check`` counts all texts that are, and ``outdated`` are those of them that were written for other ``facts``.
+    """
 
     design_id: str
     status: Message
     open_items: tuple[OpenItem, ...]
     changes: tuple[Message, ...]
     issued_as: str
-    passages_to_check: int
+    to_check: int
+    outdated: tuple[TypedText, ...]
+    facts: str
 
 
 def review_export(project: Project, order: DocumentOrder, today: str) -> ExportReview:
@@ -44,13 +53,20 @@ def review_export(project: Project, order: DocumentOrder, today: str) -> ExportR
     if issued := current_version(subject):
         status.append(msg("Unchanged since version {version}.", version=issued.name))
     passages = _own_passages(subject, order)
+    outdated = (*_outdated_passages(project, passages), *outdated_texts(project, subject.design.id))
+    changed = [state for state in passages if state.check_reason not in {None, CheckReason.FACTS_CHANGED}]
+    items = [item for item in open_items(subject, today, passages) if item.place is not CheckPlace.TEXTS]
+    if outdated:
+        items.insert(0, OpenItem(_outdated_count_text(len(outdated)), CheckPlace.TEXTS))
     return ExportReview(
         subject.design.id,
         sentences(*status),
-        _each_once(open_items(subject, today, passages), project),
+        _each_once(tuple(items), project),
         change_lines(subject),
         issued_as=issued.name if issued else "",
-        passages_to_check=sum(state.is_to_check for state in passages),
+        to_check=len(changed) + len(outdated),
+        outdated=outdated,
+        facts=design_facts(project, subject.assessment, translator(order.language)).text if outdated else "",
     )
 
 
@@ -72,6 +88,21 @@ def write_export(project: Project, order: HandoverOrder, word_template: str) -> 
     if word_template and has_word and not project.document.template.word_styles:
         order = replace(order, word_template=read_office_template(Path(word_template)))
     return export_handover(project, order, report_progress)
+
+
+def _outdated_passages(project: Project, passages: list[PassageState]) -> Iterator[TypedText]:
+    flagged = {(state.name, state.language) for state in passages if state.check_reason is CheckReason.FACTS_CHANGED}
+    for text in typed_texts(project):
+        if text.passage is not None and (text.name, text.passage.language) in flagged:
+            yield text
+
+
+def _outdated_count_text(count: int) -> Message:
+    return msg_n(
+        "{n} text of yours has figures or names, and was written for other requirements or another bill.",
+        "{n} texts of yours have figures or names, and were written for other requirements or another bill.",
+        count,
+    )
 
 
 def _each_once(items: tuple[OpenItem, ...], project: Project) -> tuple[OpenItem, ...]:

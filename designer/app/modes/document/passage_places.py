@@ -15,6 +15,10 @@ def with_passage_places(message: Message, project: Project) -> Message:
     return replace(message, params=params)
 
 
+def passage_title(name: str, project: Project) -> Message:
+    return msg("Your wording: {passage}", passage=_place(name, project))
+
+
 def _with_places(value: Param, project: Project) -> Param:
     if isinstance(value, tuple):
         return tuple(_with_place(part, project) for part in value)

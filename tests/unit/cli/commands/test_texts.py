@@ -4,6 +4,8 @@ import json
 
 import pytest
 
+from designer.editing.commands.authoring import SetChapterText
+from designer.persistence.files import load, save
 from tests.support.commands import in_process
 
 pytestmark = pytest.mark.slow
@@ -75,3 +77,25 @@ def test_a_growth_that_only_the_own_text_states_is_to_check_when_it_changes(run)
     assert texts(run)["summary/diagram"]["to_check"]
     update(run, "--confirm-text", "summary/diagram")
     assert not texts(run)["summary/diagram"]["to_check"]
+
+
+def test_export_names_an_outdated_chapter_text_until_it_is_confirmed(run, tmp_path):
+    file = tmp_path / "p.geocluster"
+    save(SetChapterText("scope", "We deliver it for 132,936 EUR.").apply(load(file)), file)
+    update(run, "--growth", "100", "--follow")
+
+    code, _, errors = run("export", "p.geocluster", "-o", "out", "--issue", "1.1")
+
+    assert code == 0
+    assert "To check: text:scope (“We deliver it for 132,936 EUR.”)" in errors
+    assert update(run, "--confirm-text", "text:scope")[0] == 0
+    assert "To check" not in run("report", "p.geocluster", "-o", "a.pdf")[2]
+
+
+def test_no_version_is_issued_with_the_earlier_days_of_backup(run):
+    update(run, "--backup", "days=14", "--text", "backup/advice=Backups are kept for 14 days.")
+    update(run, "--backup", "days=7")
+
+    code, _, errors = run("export", "p.geocluster", "-o", "out", "--issue", "1.0")
+
+    assert (code, "backup/advice" in errors) == (2, True)

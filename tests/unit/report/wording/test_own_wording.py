@@ -7,7 +7,7 @@ import pytest
 from designer.assessment.assess import Assessment
 from designer.base.errors import EditRefused
 from designer.base.texts import ENGLISH, msg
-from designer.editing.commands.authoring import SetChapterText, SetLeadingRisks
+from designer.editing.commands.authoring import SetLeadingRisks
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.editing.commands.templates import LoadTemplate
 from designer.model.project import Project
@@ -19,11 +19,10 @@ from designer.report.handover.export import export_handover, handed_over_passage
 from designer.report.handover.open_items import open_items
 from designer.report.handover.order import HandoverOrder
 from designer.report.sections.story.told_risks import leading_risks
-from designer.report.stated_facts import text_warnings
 from designer.report.templates.contents import template_entries, template_of
 from designer.report.wording.applying import with_own_wording
 from designer.report.wording.edits import confirming, using_generated
-from designer.report.wording.names import chapter_text_name, with_full_names
+from designer.report.wording.names import with_full_names
 from designer.report.wording.passages import passages_in
 from designer.report.wording.states import PassageState
 from tests.support.estates import estate
@@ -124,15 +123,6 @@ class TestChecking:
         assert "Keep *all*" not in printed(reworded(project, {NEED: MINE}))
         assert decided(project, using_generated, NEED) == with_vms()
 
-    @pytest.mark.parametrize(("text", "is_listed"), [("We recommend BBB.", True), ("AAA beats BBB.", False)])
-    def test_a_chapter_text_that_names_another_variant_is_listed(self, text, is_listed):
-        both = Project(designs=(*with_vms().designs, *with_vms(design_id="b").designs))
-        project = SetChapterText("capacity", text).apply(both)
-
-        warnings = [str(warning) for warning in text_warnings(project, project.design("a"))]
-
-        assert any("names BBB, but the document describes AAA" in warning for warning in warnings) == is_listed
-
 
 @pytest.mark.slow
 class TestSlides:
@@ -167,17 +157,6 @@ class TestSlides:
 
         assert long_text in slide_texts(writer.deck(lambda _share: None))["need"]
         assert list(map(str, writer.warnings())) == ["Slide 2 has more text than fits in a readable size. Shorten it."]
-
-
-@pytest.mark.slow
-def test_the_warning_about_an_outdated_chapter_text_leads_to_that_text():
-    project = SetChapterText("scope", "The platform is sized for 77 % growth.").apply(sample_project("three-variants"))
-    writer = writer_of(project)
-
-    items = open_items(writer.subject, "", handed_over_passages(writer))
-
-    (item,) = (item for item in items if "may no longer match" in str(item.text))
-    assert item.key == chapter_text_name("scope")
 
 
 @pytest.mark.slow

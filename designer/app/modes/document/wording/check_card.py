@@ -44,14 +44,15 @@ class CheckCard(QFrame):
         self._buttons.setDirection(QBoxLayout.Direction.LeftToRight if both_fit else QBoxLayout.Direction.TopToBottom)
 
     def show_change(self, state: PassageState) -> None:
-        """Show how the generated text differs from the one that the architect replaced, or else how the facts do."""
+        """Show how the generated text differs from the one that the architect replaced, or else today's facts."""
         earlier, now = state.replaced, state.passage.generated
-        if state.check_reason is CheckReason.FACTS_CHANGED:
-            earlier, now = state.earlier_facts, state.facts.behind(state.own or "", state.passage.generated)
-        # The words of two languages have nothing in common.
-        before = now if state.check_reason is CheckReason.OTHER_LANGUAGE else earlier
-        self.difference.setText(difference_html(before, now, self._context.ink))
         spoken = msg("Generated before: {before} Generated now: {now}", before=earlier, now=now)
+        if state.check_reason is CheckReason.FACTS_CHANGED:
+            spoken = msg("Now: {facts}", facts=state.facts.text)
+            earlier = now = self._context.text(spoken)
+        elif state.check_reason is CheckReason.OTHER_LANGUAGE:
+            earlier = now  # the words of two languages have nothing in common
+        self.difference.setText(difference_html(earlier, now, self._context.ink))
         self.difference.setAccessibleName(self._context.text(spoken))
         self._show_decision(_reason(state), msg("Keep hidden") if state.own == "" else _KEEP_MINE)
         self.use_generated.show()

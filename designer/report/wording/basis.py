@@ -1,0 +1,106 @@
+"""The basis of the architect's texts: the client's facts, and the bill of the variant that the document describes."""
+
+import hashlib
+from collections.abc import Iterator
+from enum import Enum
+from operator import is_
+
+from designer.assessment.assess import Assessment
+from designer.assessment.target_texts import targets_text
+from designer.base.frozen import Frozen
+from designer.base.memoize import memoize
+from designer.base.record import record
+from designer.base.texts import Translator, msg, msg_n, with_semicolons
+from designer.costs.bill import money_text
+from designer.costs.pricing import cost_terms, part_costs
+from designer.model.design import Design
+from designer.model.prices import PriceList
+from designer.model.project import Project
+from designer.requirements.table import CONFIRMED, DISTANCE, FACTS, GROWTH
+from designer.requirements.upgrade import upgrade
+from designer.requirements.vms import VM_FACTS
+
+_FINGERPRINT_LENGTH = 16
+_NOT_SET = (None, "", ())
+
+
+@record
+class DesignFacts:
+    """A variant's basis: its ``fingerprint``, and for the architect to read, its ``main`` facts and its ``cost``."""
+
+    fingerprint: str = ""
+    main: str = ""
+    cost: str = ""
+
+    @property
+    def text(self) -> str:
+        return f"{self.main}; {self.cost}"
+
+    def contradict(self, stored_words: str) -> bool:
+        """Format 13 kept a passage's basis in words: the main facts, the cost, both or neither."""
+        return stored_words not in {"", self.main, self.cost, self.text}
+
+
+NO_FACTS = DesignFacts()
+
+
+def basis_of(project: Project, design_id: str) -> str:
+    """Return a fingerprint that changes with the client's facts and the variant's bill, and with nothing else."""
+    project = upgrade(project)  # so that the first edit of an older file changes no basis by itself
+    return _fingerprint(project.design(design_id), project.prices)
+
+
+def design_facts(project: Project, assessment: Assessment, translator: Translator) -> DesignFacts:
+    total = assessment.total
+    cost = msg("{title}: {value}", title=msg("Cost"), value=money_text(round(total.amount), total.currency))
+    fingerprint = basis_of(project, assessment.design.id)
+    return DesignFacts(fingerprint, _main_facts(assessment, translator), translator.render(cost))
+
+
+@memoize(key=lambda _design, prices: prices, same=is_)
+def _fingerprint(design: Design, prices: PriceList) -> str:
+    lines = sorted((*_fact_lines(design), *_bill_lines(design, prices)))
+    return hashlib.sha256("\n".join(lines).encode(errors="replace")).hexdigest()[:_FINGERPRINT_LENGTH]
+
+
+def _fact_lines(design: Design) -> Iterator[str]:
+    """What is not set is left out, so that a later release's new facts change no fingerprint."""
+    for fact in FACTS:
+        if fact is CONFIRMED:  # confirming an assumption changes no value
+            continue
+        for key, value in fact.read(design).items():
+            if value not in _NOT_SET:
+                yield f"{fact.id} {key} {_plain(value)}"
+    vm_facts = set(VM_FACTS)
+    for vm in design.vms:
+        yield vm.model_dump_json(include=vm_facts, exclude_defaults=True)
+
+
+def _bill_lines(design: Design, prices: PriceList) -> Iterator[str]:
+    currency, years = cost_terms(design, prices)
+    yield f"{design.id} {currency} {years}"
+    for cost in part_costs(design, prices):
+        yield f"{cost.part.count} {cost.part.kind} {cost.listing.name} {cost.purchase:.2f} {cost.yearly:.2f}"
+
+
+def _plain(value: object) -> str:
+    """Write a value as it reads after saving and opening, too."""
+    if isinstance(value, Frozen):
+        return value.model_dump_json(exclude_defaults=True)
+    if isinstance(value, tuple):
+        return ", ".join(map(_plain, value))
+    if isinstance(value, Enum):
+        return str(value.value)
+    return f"{value:.6g}" if isinstance(value, float) else str(value)
+
+
+def _main_facts(assessment: Assessment, translator: Translator) -> str:
+    """Word the VMs, the servers, the growth, the distance, the targets and the products from the price list."""
+    design = assessment.design
+    facts = [msg_n("{n} VM", "{n} VMs", len(design.vms)), assessment.hardware.size_text]
+    for fact in (GROWTH, DISTANCE):
+        value = fact.read(design).get("")
+        if value is not None:
+            facts.append(msg("{title}: {value}", title=fact.title, value=fact.text(value)))
+    products = dict.fromkeys(cost.listing.name for cost in assessment.total.parts if cost.listing.name)
+    return "; ".join((translator.render(with_semicolons(*facts, targets_text(design))), *products))

@@ -1,0 +1,118 @@
+"""The one rule that finds outdated figures in the architect's texts (docs/own-wording.md).
+
+A text that holds a digit, or the name of a variant or a product, is to check once the client's facts or the documented
+variant's bill have changed since it was written or confirmed. Nothing here tries to understand the text.
+
+The project keeps each such text's ``basis``. Finding the documented variant can take a ranking, which is too slow for
+typing, so a new text has no basis at first and counts as current. It gets one just before the next edit that could
+outdate it. The texts of an older file get theirs in the same way, so opening one adds no flag.
+"""
+
+from designer.analysis.design_cache import is_equal_but_for
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.editing.support.text_bases import can_become_outdated
+from designer.editing.undo.command import BaseCommand, refusal
+from designer.model.project import Project
+from designer.report.wording.basis import basis_of
+from designer.report.wording.typed_texts import TypedText, typed_texts, with_text_replaced
+
+_NOT_IN_BASIS = frozenset(
+    {"title", "document", "registers", "scenarios", "kept_baselines", "recommendation_reason"}
+    | {"label", "description", "layout", "notes", "arrows"}
+)
+"""Fields of a project, and of a design."""
+
+
+def outdated_texts(project: Project, design_id: str) -> list[TypedText]:
+    """Return those of the document about this variant. Its passages are not among them; ``states`` decides those."""
+    stored = project.document.basis_by_key
+    if not stored:
+        return []
+    basis = basis_of(project, design_id)
+    outdated = []
+    for text in typed_texts(project):
+        is_printed = not text.design_ids or design_id in text.design_ids
+        if text.passage is None and is_printed and stored.get(text.key, basis) != basis:
+            outdated.append(text)
+    return outdated
+
+
+def can_outdate_texts(before: Project, after: Project) -> bool:
+    """Whether the edit can have changed a fact, a bill or which variant is documented."""
+    if not is_equal_but_for((before,), (after,), _NOT_IN_BASIS | {"designs"}):
+        return True
+    return not is_equal_but_for(before.designs, after.designs, _NOT_IN_BASIS)
+
+
+def texts_without_basis(project: Project) -> list[TypedText]:
+    stored = project.document.basis_by_key
+    return [text for text in typed_texts(project) if text.key not in stored and can_become_outdated(text.text, project)]
+
+
+def missing_bases(project: Project, documented_id: str | None = None) -> dict[str, str]:
+    """Return the project's present basis for each text that lacks one, by the text's key.
+
+    The variants are ranked, unless the architect has chosen one or the caller knows the ``documented_id``.
+    """
+    new = texts_without_basis(project)
+    if not new or not project.designs:
+        return {}
+    basis = basis_of(project, documented_id or documented_design_id(project))
+    return {text.key: basis for text in new}
+
+
+def documented_design_id(project: Project) -> str:
+    if project.recommended is not None or len(project.designs) == 1:
+        return project.recommended or project.designs[0].id
+    from designer.report.subject import documented_design  # noqa: PLC0415 - loads the comparison
+
+    return documented_design(project).id
+
+
+def with_bases(project: Project, bases: dict[str, str]) -> Project:
+    """Give these bases to the texts that have none, and forget those of texts that are gone."""
+    if not bases:
+        return project
+    known = bases | project.document.basis_by_key
+    kept = {text.key: known[text.key] for text in typed_texts(project) if text.key in known}
+    return project.evolve(document=project.document.evolve(text_bases=()).with_bases(kept))
+
+
+@record
+class ConfirmTexts(BaseCommand):
+    """Store each of the ``texts`` as the architect has left or corrected it, as true of the variant ``design_id``."""
+
+    design_id: str
+    texts: tuple[tuple[TypedText, str], ...]
+
+    def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
+        return msg("Confirm texts")
+
+    def apply(self, project: Project) -> Project:
+        earlier_keys = {text.key for text in typed_texts(project)}
+        for typed, new_text in self.texts:
+            project = _with_correction(project, typed, new_text.strip())
+
+        basis = basis_of(project, self.design_id)
+        confirmed = {typed.key for typed, _ in self.texts}
+        details = project.document
+        for text in typed_texts(project):
+            is_checked = text.key in confirmed or text.key not in earlier_keys
+            if is_checked and can_become_outdated(text.text, project):
+                details = details.with_bases({text.key: basis})
+            if is_checked and text.passage is not None:
+                details = details.with_passage(text.name, text.passage.language, text.passage.evolve(facts=""))
+        return project.evolve(document=details.with_used_images())
+
+
+def _with_correction(project: Project, typed: TypedText, new_text: str) -> Project:
+    if new_text == typed.text.strip():
+        return project
+    try:
+        return with_text_replaced(project, typed, new_text)
+    except ValueError as error:
+        problem = msg("{place}: the text is too long.", place=typed.title)
+        if not new_text:
+            problem = msg("{place}: the text cannot be empty.", place=typed.title)
+        raise refusal("value-refused", problem) from error

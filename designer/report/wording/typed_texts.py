@@ -1,0 +1,170 @@
+"""List all that the architect has typed for the document, wherever the project stores it.
+
+Names and the cover's particulars are left out, as are the history of versions and the sentences that an import wrote.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Any
+
+from designer.base.frozen import Frozen
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.editing.support.sizing_sentences import SIZED_FOR
+from designer.editing.support.text_bases import (
+    chapter_place,
+    paragraphs_of,
+    passage_place,
+    text_key,
+    with_paragraph_replaced,
+)
+from designer.help.field_labels import field_label
+from designer.model.design import Design
+from designer.model.prices import NamedCost
+from designer.model.project import Project
+from designer.model.project_data.authoring import OwnPassage
+from designer.model.project_data.register import KIND_TITLES
+from designer.report.chapter import Chapter
+from designer.report.outline import listed_title
+from designer.report.profile import Profile
+from designer.report.wording.states import STORED_FIELDS, printed_fields
+from designer.requirements.stored_texts import is_source, sizing_entries
+
+FieldPath = tuple[str | int, ...]
+"""The way from the project to a field, such as ``("registers", 2, "mitigation")``."""
+
+_DRAWN_FIELDS = {"boxes": ("name", "detail"), "arrows": ("name",), "notes": ("text",)}
+
+
+@record
+class TypedText:
+    """A reworded ``passage``, or one paragraph of any other text. ``name`` and ``title`` say where it stands.
+
+    A text that several variants share has one of the ``paths`` for each. Only the documents about ``design_ids`` print
+    it, or all if there are none.
+    """
+
+    name: str
+    title: Message | str
+    text: str
+    paths: tuple[FieldPath, ...]
+    design_ids: tuple[str, ...] = ()
+    passage: OwnPassage | None = None
+
+    @property
+    def key(self) -> str:
+        return text_key(self.name if self.passage is None else passage_place(self.passage), self.text)
+
+
+def typed_texts(project: Project) -> list[TypedText]:
+    """Return each text once."""
+    found = [*_statements(project), *_chapter_texts(project), *_passages(project), *_register_texts(project)]
+    found += _cost_names(project.prices.named_costs, ("prices",))
+    for index, design in enumerate(project.designs):
+        path = ("designs", index)
+        found += _description(design, path)
+        found += [replace(text, design_ids=(design.id,)) for text in _variant_texts(design, path)]
+
+    by_key: dict[str, TypedText] = {}
+    for text in found:
+        first = by_key.setdefault(text.key, text)
+        if first is not text:
+            paths = tuple(dict.fromkeys((*first.paths, *text.paths)))
+            by_key[text.key] = replace(first, paths=paths, design_ids=(*first.design_ids, *text.design_ids))
+    return list(by_key.values())
+
+
+def with_text_replaced(project: Project, typed: TypedText, new_text: str) -> Project:
+    """Raises pydantic's ``ValidationError`` if the field cannot hold the text."""
+    for path in typed.paths:
+        project = _replaced(project, path, typed.text, new_text)
+    return project
+
+
+def _replaced(value: Any, path: FieldPath, old_text: str, new_text: str) -> Any:  # noqa: ANN401 - any part of a project
+    if isinstance(value, str):
+        return with_paragraph_replaced(value, old_text, new_text)
+    step, rest = path[0], path[1:]
+    if isinstance(step, int):
+        return (*value[:step], _replaced(value[step], rest, old_text, new_text), *value[step + 1 :])
+    return value.evolve(**{step: _replaced(getattr(value, step), rest, old_text, new_text)})
+
+
+@record
+class _Place:
+    name: str
+    title: Message | str
+
+    def texts(self, owner: Frozen, path: FieldPath, *fields: str) -> Iterator[TypedText]:
+        """Yield the paragraphs of these fields of the ``owner``, to which the ``path`` leads."""
+        for field in fields:
+            for paragraph in paragraphs_of(getattr(owner, field)):
+                yield TypedText(self.name, self.title, paragraph, ((*path, field),))
+
+
+def _statements(project: Project) -> Iterator[TypedText]:
+    details = project.document
+    yield from _Place("title", field_label("title")).texts(details, ("document",), "title")
+    for name in printed_fields(details):
+        field = STORED_FIELDS[name]
+        yield from _Place(name, field_label(field)).texts(details, ("document",), field)
+    if project.recommended is not None:
+        yield from _Place("reason", field_label("recommendation_reason")).texts(project, (), "recommendation_reason")
+
+
+def _chapter_texts(project: Project) -> Iterator[TypedText]:
+    details = project.document
+    for index, chapter in enumerate(details.chapters):
+        if chapter.is_own or chapter.chapter in tuple(Chapter):
+            title = msg("Chapter “{title}”", title=listed_title(project, Profile.HLD, chapter.chapter))
+            place = _Place(chapter_place(chapter), title)
+            yield from place.texts(chapter, ("document", "chapters", index), "title", "markdown")
+
+
+def _passages(project: Project) -> Iterator[TypedText]:
+    for index, passage in enumerate(project.document.passages):
+        if passage.text:
+            path = ("document", "passages", index, "text")
+            yield TypedText(passage.name, passage.name, passage.text, (path,), passage=passage)
+
+
+def _register_texts(project: Project) -> Iterator[TypedText]:
+    sizing = sizing_entries(project)
+    translated = {translation.text for translation in project.document.translations}
+    for index, entry in enumerate(project.registers):
+        place = _Place(entry.id, KIND_TITLES[entry.kind])
+        path = ("registers", index)
+        # An import stores its sentences in both languages, and an edited one has no translation.
+        names_import = bool(entry.reason) and is_source(entry.reason)
+        is_imported = entry.id in sizing or (names_import and entry.text in translated)
+        if not is_imported:
+            yield from place.texts(entry, path, "text", "reason")
+        yield from place.texts(entry, path, "mitigation", "verified_by")
+        for number, option in enumerate(entry.options):
+            yield from place.texts(option, (*path, "options", number), "speaks_for", "speaks_against")
+
+
+def _cost_names(costs: tuple[NamedCost, ...], path: FieldPath) -> Iterator[TypedText]:
+    for index, cost in enumerate(costs):
+        yield from _Place("costs", field_label("named_costs")).texts(cost, (*path, "named_costs", index), "name")
+
+
+def _description(design: Design, path: FieldPath) -> Iterator[TypedText]:
+    place = _Place(f"description:{design.id}", msg("Description of {label}", label=design.label))
+    for text in place.texts(design, path, "description"):
+        if SIZED_FOR.sub("", text.text):
+            yield text
+
+
+def _variant_texts(design: Design, path: FieldPath) -> Iterator[TypedText]:
+    """Yield what only the document about this variant prints."""
+    diagram = _Place("diagram", msg("Diagram"))
+    drawn_ids = {element.id for element in (*design.client_boxes, *design.shown_arrows, *design.notes)}
+    for collection, fields in _DRAWN_FIELDS.items():
+        for index, element in enumerate(getattr(design, collection)):
+            if element.id in drawn_ids:
+                yield from diagram.texts(element, (*path, collection, index), *fields)
+    yield from _cost_names(design.cluster.costs.named_costs, (*path, "cluster", "costs"))
+    for index, waiver in enumerate(design.waivers):
+        place = _Place(f"waiver:{waiver.rule}", msg("Waiver of {rule}", rule=waiver.rule))
+        yield from place.texts(waiver, (*path, "waivers", index), "reason")

@@ -1,0 +1,268 @@
+"""A text with a digit or a name is to check once the client's facts or the documented variant's bill have changed."""
+
+import gzip
+from functools import cache
+from pathlib import Path
+
+import pytest
+
+from designer.base.errors import EditRefused
+from designer.costs.parts import parts_of
+from designer.editing.commands.authoring import SetChapterText
+from designer.editing.commands.templates import LoadTemplate
+from designer.model.note import Note, Waiver
+from designer.model.prices import NamedCost, Price
+from designer.model.project import Project
+from designer.model.project_data.authoring import ChapterText
+from designer.model.project_data.company_template import CompanyTemplate
+from designer.model.project_data.register import RegisterEntry, RegisterKind, Revision, Translation
+from designer.model.surroundings import ExternalBox
+from designer.persistence.codec import decode, encode
+from designer.report.templates.contents import template_entries
+from designer.report.wording.basis import basis_of
+from designer.report.wording.notices import stops_issue
+from designer.report.wording.outdated import ConfirmTexts, can_outdate_texts, missing_bases, outdated_texts, with_bases
+from designer.report.wording.passages import GeneratedPassage, PassageKind
+from designer.report.wording.states import CheckReason, PassageState
+from designer.requirements.commands import SetFact
+from designer.requirements.table import GROWTH
+from tests.support.client_facts import edited
+from tests.support.designs import changed
+from tests.support.estates import estate
+from tests.support.own_wording import reworded, states_of, to_check
+from tests.support.price_lists import server, with_list
+
+PRICE = "We deliver the cluster for 132,936 EUR."
+RELEASED = Path(__file__).parents[3] / "released"
+
+
+@cache
+def variants():
+    """The ranking is spared: Gold is recommended, with a reason."""
+    designs = (
+        estate("active-active", (2, 2), 4).evolve(id="gold", label="Gold"),
+        estate("active-active", (1, 1), 4).evolve(id="silver", label="Silver"),
+    )
+    return Project(designs=designs, recommended="gold", recommendation_reason="The client wants it.")
+
+
+def with_scope(text, project=None):
+    return SetChapterText("scope", text).apply(project or variants())
+
+
+def noted(project):
+    """Do what the window and ``update`` do before an edit."""
+    return with_bases(project, missing_bases(project))
+
+
+def grown(project):
+    return project.evolve(designs=tuple(GROWTH.write(design, {"": 77}) for design in project.designs))
+
+
+def with_server_price(project, design_id, amount):
+    kind = parts_of(project.design(design_id))[0].kind
+    return project.evolve(prices=project.prices.with_price(kind, Price(once=amount)))
+
+
+def flagged(project, design_id="gold"):
+    return [text.text for text in outdated_texts(project, design_id)]
+
+
+@pytest.mark.parametrize(
+    ("text", "is_flagged"),
+    [
+        (PRICE, True),
+        ("All 40 VMs are monitored.", True),
+        ("See ISO 27001.", True),
+        ("We recommend Silver.", True),
+        ("It rests on Storage Replica.", True),
+        ("We supply the Brick model.", True),
+        ("We deliver, install and hand over four servers.", False),
+    ],
+)
+def test_a_digit_or_a_name_counts_and_nothing_else(text, is_flagged):
+    project = noted(with_scope(text, with_list(variants(), server(32, 512, 9000, name="Brick"))))
+
+    assert flagged(project) == []
+    assert flagged(grown(project)) == [text] * is_flagged
+
+
+def test_every_place_in_which_the_architect_types_is_checked():
+    project = variants()
+    box = ExternalBox(id="box-1", name="Firewall 7", detail="8 ports")
+    gold = project.design("gold").evolve(
+        description="9 racks",
+        notes=(Note(id="note-1", text="10 m"),),
+        waivers=(Waiver(rule="QU03", reason="11 votes"),),
+        boxes=(box,),
+    )
+    risk = RegisterEntry(id="risk-1", kind=RegisterKind.RISK, text="5 weeks", mitigation="6 spares")
+    details = project.document.evolve(
+        title="1 cluster",
+        summary="2 sites",
+        decision_asked="3 million",
+        chapters=(ChapterText(chapter="own-1", title="13 steps", markdown="14 days"),),
+        revisions=(Revision(version="0.9", date="2027-01-01", change="It cost 99 then."),),
+    )
+    prices = project.prices.evolve(named_costs=(NamedCost(name="12 days of work"),))
+    project = project.with_design(gold).evolve(
+        document=details, registers=(risk,), prices=prices, recommendation_reason="4 nodes"
+    )
+
+    found = flagged(grown(noted(project)))
+
+    assert sorted(int("".join(filter(str.isdigit, text))) for text in found) == list(range(1, 15))
+
+
+def test_an_imports_sentence_is_not_the_architects_until_it_is_edited():
+    entry = RegisterEntry(id="asm-1", kind=RegisterKind.ASSUMPTION, text="Each VM changes 10 MiB/s.", reason="CSV")
+    details = variants().document.with_translations([Translation(text=entry.text, language="cs", said="10 MiB/s")])
+
+    def flagged_with(entry):
+        return flagged(grown(noted(variants().evolve(document=details, registers=(entry,)))))
+
+    assert flagged_with(entry) == []
+    assert flagged_with(entry.evolve(text="Each changes 20 MiB/s.")) == ["Each changes 20 MiB/s."]
+
+
+@pytest.mark.parametrize(
+    ("change", "is_flagged"),
+    [
+        (lambda project: with_server_price(project, "gold", 11_111), True),
+        (lambda project: edited(project, SetFact("gold", "distance", 61)), True),
+        (lambda project: project.with_design(changed(project.designs[0], "vms", "vm-01", vcpus=7)), True),
+        (lambda project: project.with_design(changed(project.designs[0], "nodes", "p1", memory_mib=2**21)), True),
+        (lambda project: project.with_design(changed(project.designs[1], "nodes", "p1", memory_mib=2**21)), False),
+        (lambda project: project.with_design(changed(project.designs[0], "vms", "vm-01", node="s2")), False),
+        (lambda project: edited(project, SetFact("gold", "confirmed", value=True, key="growth")), False),
+        (lambda project: decode(encode(project), "saved"), False),
+    ],
+    ids=["price", "distance", "vm", "server", "rival", "placement", "confirmed", "reopened"],
+)
+def test_only_a_fact_or_the_documented_bill_outdates_a_text(change, is_flagged):
+    project = noted(with_scope(PRICE))
+
+    assert flagged(change(project)) == [PRICE] * is_flagged
+    assert can_outdate_texts(project, change(project)) or not is_flagged
+
+
+def test_a_text_is_outdated_in_the_document_about_another_variant():
+    assert flagged(noted(with_scope("We recommend Gold.")), "silver") == ["We recommend Gold."]
+
+
+def test_a_text_is_written_for_the_variant_that_ranks_first():
+    """The 1+1 stands last, but costs less."""
+    designs = [
+        design.evolve(cluster=design.cluster.evolve(targets=design.cluster.targets.evolve(restart_on_site=False)))
+        for design in variants().designs
+    ]
+    project = noted(with_scope(PRICE, Project(designs=tuple(designs))))
+
+    assert (flagged(project, "silver"), flagged(project, "gold")) == ([], [PRICE])
+
+
+def test_a_new_paragraph_does_not_confirm_the_others():
+    project = grown(noted(with_scope(PRICE)))
+
+    assert flagged(noted(with_scope(f"Dear client,\n\n{PRICE}\n\nSupport is 24/7.", project))) == [PRICE]
+    assert flagged(noted(with_scope("We deliver it for 148,484 EUR.", project))) == []
+
+
+def test_confirming_stores_the_corrections_and_holds_until_the_next_change():
+    project = grown(noted(with_scope(f"- Our offer\n    - is firm\n\n{PRICE}\n\nSupport is 24/7.")))
+    price, support = outdated_texts(project, "gold")
+
+    project = ConfirmTexts("gold", ((price, "It costs 148,484 EUR."), (support, support.text))).apply(project)
+
+    scope = project.document.text_of("scope").markdown
+    assert scope == "- Our offer\n    - is firm\n\nIt costs 148,484 EUR.\n\nSupport is 24/7."
+    assert flagged(project) == []
+    assert flagged(with_server_price(project, "gold", 1)) == ["It costs 148,484 EUR.", "Support is 24/7."]
+
+
+def test_a_correction_reaches_every_variant_that_shows_the_box_and_a_bad_one_is_refused():
+    box = ExternalBox(id="box-1", name="40 users")
+    project = variants().evolve(designs=tuple(design.evolve(boxes=(box,)) for design in variants().designs))
+    project = grown(noted(project))
+    (text,) = outdated_texts(project, "gold")
+
+    corrected = ConfirmTexts("gold", ((text, "70 users"),)).apply(project)
+
+    assert [design.boxes[0].name for design in corrected.designs] == ["70 users"] * 2
+    with pytest.raises(EditRefused, match="Diagram: the text cannot be empty"):
+        ConfirmTexts("gold", ((text, " "),)).apply(project)
+
+
+def test_a_templates_text_with_a_digit_starts_unticked_and_is_to_check_in_the_next_project():
+    chapter = ChapterText(chapter="scope", markdown="We supply Dell R660 servers.\n\nWe install them.")
+    (entry,) = template_entries(with_scope(chapter.markdown))
+
+    project = LoadTemplate(CompanyTemplate(chapters=(chapter,))).apply(variants())
+
+    assert str(entry.doubt) == "Its figures may hold only for this client"
+    assert flagged(project) == flagged(noted(project)) == ["We supply Dell R660 servers."]
+
+
+@pytest.mark.parametrize(
+    ("own", "stops"),
+    [
+        ("The sites are 20 km apart.", True),
+        ("We supply two R660.", True),
+        ("All **8 VMs** of 2+2 are back in 15\u00a0min.", False),
+        ("They are back in 8 min.", True),
+        ("We trust Storage Replica.", False),
+    ],
+)
+def test_a_script_may_issue_a_passage_whose_figures_all_stand_in_the_generated_text(own, stops):
+    generated = "2+2 restarts the 8 VMs within 15 min, in all years but one in 20."
+    passage = GeneratedPassage("a/b", PassageKind.PARAGRAPH, generated, generated)
+
+    assert stops_issue(PassageState(passage, "en", "a", own, check_reason=CheckReason.FACTS_CHANGED)) == stops
+
+
+def test_the_basis_of_a_stored_design_is_the_same_in_every_release():
+    """Another fingerprint would put every stored text up for checking; a migration must then convert them."""
+    project = decode(gzip.decompress((RELEASED / "issued-by-0.8.0.geocluster.gz").read_bytes()), "old")
+
+    assert basis_of(project, "two-plus-one") == "312b7ebdf688f8a5"
+
+
+@pytest.mark.slow
+class TestPassages:
+    @staticmethod
+    def alone():
+        return Project(designs=variants().designs[:1])
+
+    def test_a_figure_that_the_generated_text_happens_to_hold_is_checked_too(self):
+        project = reworded(self.alone(), {"outages/downtime/limits": "The sites are 20 km apart."})
+
+        assert to_check(project) == set()
+        assert to_check(edited(project, SetFact("gold", "distance", 60))) == {"outages/downtime/limits"}
+
+    def test_a_templates_passage_is_to_check_until_it_is_confirmed(self):
+        own = {"security/conclusion": "We supply Dell R660 servers."}
+        first = reworded(self.alone(), own)
+        (entry,) = template_entries(first)
+
+        second = LoadTemplate(CompanyTemplate(passages=first.document.passages)).apply(self.alone())
+
+        assert entry.doubt is not None
+        assert to_check(second) == set(own)
+        assert to_check(reworded(second, own)) == set()
+
+    def test_an_english_heading_is_not_printed_in_czech_although_the_generated_ones_are_equal(self):
+        project = reworded(self.alone(), {"monitoring/heading": "Keeping watch"})
+
+        state = states_of(project, "cs")["monitoring/heading"]
+
+        assert (state.passage.generated, state.is_to_check, state.printed_own) == ("Monitoring", True, None)
+
+    def test_an_older_file_keeps_its_flag_and_gains_none(self):
+        project = decode(gzip.decompress((RELEASED / "issued-by-0.8.0.geocluster.gz").read_bytes()), "old")
+        assert (to_check(project), flagged(project, "one-plus-one")) == (set(), [])
+
+        # As 0.8.0 would have stored it after a change of the growth: without bases.
+        outdated = grown(project)
+
+        assert "summary/diagram" in to_check(outdated) & to_check(noted(outdated))
+        assert flagged(noted(outdated), "one-plus-one") == []
