@@ -25,7 +25,7 @@ from designer.persistence.files import save
 from designer.report.content import texts_in
 from designer.report.evidence import gather
 from designer.report.sections.summary import summary_section
-from designer.report.versions.history import printed_results
+from designer.report.versions.results import printed_results
 from designer.requirements.fit import FitState, fit_of
 from tests.support.commands import in_process
 from tests.support.designs import changed_all, with_settings
