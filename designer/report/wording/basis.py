@@ -26,19 +26,17 @@ _NOT_SET = (None, "", ())
 
 @record
 class DesignFacts:
-    """A variant's basis: its ``fingerprint``, and for the architect to read, its ``main`` facts and its ``cost``."""
+    """A variant's basis: its ``fingerprint``, and the main facts and the cost as a ``text`` for the architect.
+
+    Format 13 kept a passage's basis in words. ``older_words`` are all that it can have stored for this variant.
+    """
 
     fingerprint: str = ""
-    main: str = ""
-    cost: str = ""
-
-    @property
-    def text(self) -> str:
-        return f"{self.main}; {self.cost}"
+    text: str = ""
+    older_words: tuple[str, ...] = ()
 
     def contradict(self, stored_words: str) -> bool:
-        """Format 13 kept a passage's basis in words: the main facts, the cost, both or neither."""
-        return stored_words not in {"", self.main, self.cost, self.text}
+        return bool(stored_words) and stored_words not in self.older_words
 
 
 NO_FACTS = DesignFacts()
@@ -52,9 +50,17 @@ def basis_of(project: Project, design_id: str) -> str:
 
 def design_facts(project: Project, assessment: Assessment, translator: Translator) -> DesignFacts:
     total = assessment.total
-    cost = msg("{title}: {value}", title=msg("Cost"), value=money_text(round(total.amount), total.currency))
+    main = _main_facts(assessment, translator)
+    amount = money_text(round(total.amount), total.currency)
+    cost = translator.render(msg("{title}: {value}", title=msg("Cost"), value=amount))
+
+    # The architect may copy the amount into a text, so an estimate must not pass for the bill's total.
+    shown_cost = cost
+    if total.is_estimated:
+        priced = money_text(round(total.typed_amount), total.currency)
+        shown_cost = translator.render(msg("priced: {priced}, with estimates: {total}", priced=priced, total=amount))
     fingerprint = basis_of(project, assessment.design.id)
-    return DesignFacts(fingerprint, _main_facts(assessment, translator), translator.render(cost))
+    return DesignFacts(fingerprint, f"{main}; {shown_cost}", (main, cost, f"{main}; {cost}"))
 
 
 @memoize(key=lambda _design, prices: prices, same=is_)
