@@ -179,10 +179,11 @@ class _Heard(logging.Handler):
 
 
 def _mark_slow(items: list[pytest.Item]) -> None:
-    """Turns ``release``, ``mostly_slow`` and ``sweep`` into ``slow``; pyproject.toml explains the markers."""
+    """Turns the markers that imply it into ``slow``; pyproject.toml explains them."""
     seen: Counter[str] = Counter()
     for item in items:
-        if item.get_closest_marker("release"):
+        is_every_case_slow = item.get_closest_marker("every_case") and not item.get_closest_marker("sweep")
+        if item.get_closest_marker("release") or is_every_case_slow:
             item.add_marker(pytest.mark.slow)
         if item.get_closest_marker("mostly_slow") and not item.get_closest_marker("quick"):
             item.add_marker(pytest.mark.slow)

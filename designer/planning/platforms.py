@@ -1,6 +1,7 @@
 """The platform of a design, and the parts that the New cluster wizard would use on it."""
 
 from dataclasses import replace
+from functools import cache
 
 from designer.base.texts import Message, msg
 from designer.model.design import Design
@@ -46,6 +47,7 @@ def product_label(product: StorageProduct, era: Era) -> Message | str:
     return msg("{product} (needs {first} or later)", product=product.label, first=facts(product.first_era).label)
 
 
+@cache
 def template(platform: Platform) -> Design:
     """Return the wizard's default cluster on this platform, whose parts a drawn design copies."""
     product = platform.product

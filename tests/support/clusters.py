@@ -8,7 +8,8 @@ from designer.model.array import ReplicationMode, ReplicationTechnology
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.policy import EnablerProduct
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from tests.support.blueprints import built
 from tests.support.designs import changed_all, with_settings
 from tests.support.mixed_workloads import on_volumes
 
@@ -43,7 +44,7 @@ def real_cluster(seed: int) -> Design:
     rng = Random(seed)
     era = tuple(Era)[seed % len(Era)]
     primary, secondary = rng.choice(((1, 1), (2, 1), (2, 2), (3, 2)))
-    design = uneven(build(Blueprint(primary, secondary, WitnessPlace.THIRD, vms=rng.choice((3, 5, 11)), era=era)), rng)
+    design = uneven(built(Blueprint(primary, secondary, WitnessPlace.THIRD, vms=rng.choice((3, 5, 11)), era=era)), rng)
     at_primary = [node.id for node in design.nodes_in("site-p")]
     design = design.evolve(vms=tuple(vm.evolve(node=rng.choice(at_primary)) for vm in design.vms))
     if rng.randint(0, 2):

@@ -36,12 +36,13 @@ from designer.planning.advice import advised, usual_choice
 from designer.planning.arithmetic.hardware import node_sizes
 from designer.planning.arithmetic.vm_mix import GENERAL
 from designer.planning.auto_layout import arrange
-from designer.planning.blueprint import LAN, PRIMARY, REPLICATION, SECONDARY, THIRD, Blueprint, WitnessPlace, build
+from designer.planning.blueprint import LAN, PRIMARY, REPLICATION, SECONDARY, THIRD, Blueprint, WitnessPlace
 from designer.planning.generate import generate
 from designer.planning.labels import distinguished
 from designer.planning.network.layouts import layout_for, suitable_layout, with_network
 from designer.planning.storage_choice import StorageChoice
 from designer.requirements.table import ACCEPTED_STORAGE, BACKUP, GROWTH
+from tests.support.blueprints import built
 from tests.support.tiers import STANDARD, TEST, tiered
 
 _Text = tuple[str, str]
@@ -77,7 +78,7 @@ class _Sample:
         return text[0]
 
     def design(self, blueprint: Blueprint, description: _Text, targets: Targets = _NO_DATA_LOST) -> None:
-        design = build(advised(replace(blueprint, era=Era.W2025, spread=True, mix=GENERAL)))
+        design = built(advised(replace(blueprint, era=Era.W2025, spread=True, mix=GENERAL)))
         is_replicated_by_nodes = blueprint.storage.product is STORAGE_REPLICA
         layout = NetworkLayout.SEPARATE_STORAGE if is_replicated_by_nodes else suitable_layout(design)
         design = generate(with_stated_growth(with_network(design, layout)))
@@ -286,7 +287,7 @@ def _with_named_vms(primary: int, secondary: int) -> Design:
         automatic_array_csvs=True,
         automatic_votes=True,
     )
-    design = with_stated_growth(build(advised(blueprint)))
+    design = with_stated_growth(built(advised(blueprint)))
     vms, groups = [], []
     for vm, group, row in zip(design.vms, design.groups, _NAMED_VMS, strict=True):
         name, vcpus, memory_gib, disk_gib, dirty_mib_s = row

@@ -9,8 +9,9 @@ from designer.engine.run import run
 from designer.film.beat import Cue
 from designer.film.film import Film
 from designer.model.scenario import Movement, MovementKind, Scenario
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint
 from designer.report.animation.raster import Raster
+from tests.support.blueprints import built
 from tests.support.designs import changed
 
 
@@ -21,7 +22,7 @@ class _Excerpt(Film):
 
 def migration_film(name: str = "sql-01", language: Language = "en", *, beats: int | None = None) -> Film:
     """The live migration of a VM with this name across a 1+1, cut after some ``beats`` to keep a test quick."""
-    design = changed(build(Blueprint(1, 1, vms=1)), "vms", "vm-01", name=name)
+    design = changed(built(Blueprint(1, 1, vms=1)), "vms", "vm-01", name=name)
     scenario = Scenario(id="move", name="move", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1"))
     film = (Film if beats is None else _Excerpt)(design, run(design, scenario), BundledRuler(), translator(language))
     if beats is not None:

@@ -7,7 +7,8 @@ from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.policy import EnablerProduct
 from designer.model.workload import MemoryKind, ResourceSettings, RestartAction, StartPriority, VmMemory
-from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from tests.support.blueprints import built
 from tests.support.designs import changed, with_settings
 
 GIB = 1024
@@ -53,7 +54,7 @@ def mixed_workloads(chance: Random) -> Design:
         secondary_memory_mib=chance.choice((12, 64)) * GIB,
         era=chance.choice(tuple(Era)),
     )
-    design = build(blueprint)
+    design = built(blueprint)
     design = design.evolve(
         vms=tuple(vm.evolve(memory=_memory(chance), dirty_mib_s=chance.choice((5.0, 200.0))) for vm in design.vms),
         consistency_groups=tuple(ConsistencyGroup(id=name, name=name) for name in ("set-a", "set-b")),
@@ -87,10 +88,10 @@ def usual_estate(chance: Random) -> Design:
     )
     if has_volumes:
         technology = chance.choice((ReplicationTechnology.STORAGE_REPLICA, ReplicationTechnology.VPLEX_METRO))
-        design = on_volumes(build(blueprint), chance.randint(1, 3), technology=technology)
+        design = on_volumes(built(blueprint), chance.randint(1, 3), technology=technology)
         design = with_settings(design, "enabler", product=EnablerProduct.NONE)
     else:
-        design = _with_data_disks(build(blueprint))
+        design = _with_data_disks(built(blueprint))
     return _at_both_sites(design) if chance.randint(0, 2) == 2 else design
 
 

@@ -27,9 +27,10 @@ from designer.model.value_kind import ValueKind
 from designer.model.workload import MemoryKind, VmMemory
 from designer.persistence.codec import encode
 from designer.planning.auto_layout import arrange
-from designer.planning.blueprint import LAN, PRIMARY, REPLICATION, SECONDARY, Blueprint, WitnessPlace, build
+from designer.planning.blueprint import LAN, PRIMARY, REPLICATION, SECONDARY, Blueprint, WitnessPlace
 from designer.planning.kept_values import with_kept_values
 from designer.requirements.table import CONFIRMED, HEADROOM, TARGETS, VCPU_RATIO
+from tests.support.blueprints import built
 from tests.support.current_samples import (
     active_active,
     s2d_campus,
@@ -159,7 +160,7 @@ _ARTICLE_VMS: tuple[tuple[str, int, int, int, int, float, int], ...] = (
 
 
 def _article_design(blueprint: Blueprint, description: str) -> Design:
-    design = build(replace(blueprint, distance_km=60, rtt_us=600))
+    design = built(replace(blueprint, distance_km=60, rtt_us=600))
     vms = tuple(
         vm.evolve(
             name=name,
@@ -545,7 +546,7 @@ def _survivor_design(design_id: str, label: str, *, dynamic: bool) -> Design:
 
 
 def _variant(blueprint: Blueprint, design_id: str, label: str) -> Design:
-    return with_stated_growth(build(blueprint)).evolve(id=design_id, label=label)
+    return with_stated_growth(built(blueprint)).evolve(id=design_id, label=label)
 
 
 def _project(name: str, **fields: object) -> Project:

@@ -1,0 +1,42 @@
+"""The program's four jobs in one go, from an empty canvas. This stays in the quick run, however long it takes."""
+
+import pypdfium2
+from PySide6.QtTest import QTest
+
+from designer.app.document.document_controller import Mode
+from designer.editing.commands.variants import AddDesign
+from designer.engine.kernel.timeline import RunOutcome
+from designer.planning.blueprint import Blueprint
+from tests.support.exporting import save_one_file
+from tests.support.first_drawing import drop, on, take
+
+
+def test_a_cluster_is_drawn_compared_simulated_and_written_as_pdf(open_window, project, workspace, qtbot, tmp_path):
+    window, controller, pdf = open_window(project), workspace.controller, tmp_path / "design.pdf"
+    window.files.new_blank()
+    QTest.qWait(1)
+
+    take(window, "sites", "nodes")
+    drop(window, "node", on(window, "site-p"))
+    take(window, "storage", "vms", "witness")
+    drawn = controller.design
+    assert [len(drawn.nodes_in(site)) for site in ("site-p", "site-s")] == [2, 1]
+
+    controller.run(AddDesign(Blueprint(1, 1)))
+    window.actions_set.trigger("mode.compare")
+    qtbot.waitUntil(lambda: window.pages.compare.comparison is not None)
+    assert [len(column.design.nodes) for column in window.pages.compare.comparison.columns] == [3, 2]
+
+    controller.show_design(drawn.id)
+    window.actions_set.trigger("mode.design")
+    take(window, "migration")
+    assert controller.mode is Mode.SIMULATE
+    assert window.pages.simulate.facts.timeline.outcome is RunOutcome.COMPLETED
+
+    window.actions_set.trigger("mode.document")
+    window.actions_set.trigger("file.export_pdf")
+    save_one_file(window, pdf)
+    with pypdfium2.PdfDocument(pdf.read_bytes()) as document:
+        text = " ".join(page.get_textpage().get_text_bounded() for page in document)
+    assert "Options considered" in text
+    assert "2+1" in text
