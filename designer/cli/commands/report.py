@@ -4,7 +4,6 @@ from argparse import Namespace
 from pathlib import Path, PurePath
 from typing import TYPE_CHECKING
 
-from designer.base.errors import ReportFailed
 from designer.base.texts import Message, msg
 from designer.cli.console import Console
 from designer.cli.exchange_rate import note_missing_exchange_rate
@@ -18,6 +17,7 @@ from designer.persistence.files import load
 from designer.persistence.template_file import load_template
 from designer.report.chapter import Chapter
 from designer.report.document import REPORT_KINDS, ReportKind, report
+from designer.report.office.template_files import read_office_template
 from designer.report.profile import Profile
 from designer.requirements.out_of_date import out_of_date_designs
 
@@ -174,9 +174,4 @@ def _with_template(project: Project, name: str, kind: ReportKind) -> tuple[Proje
             "template-not-for-format",
             msg("A Word template applies only to .docx output. For other formats, use a saved template (.json)."),
         )
-    try:
-        return project, Path(name).read_bytes()
-    except (OSError, ValueError) as error:
-        raise ReportFailed(
-            "template-unreadable", msg("The template {name} does not exist or cannot be read.", name=name)
-        ) from error
+    return project, read_office_template(Path(name))

@@ -1,7 +1,7 @@
 """Open a firm's .potx or .pptx file, and keep only what new slides need of it: masters, layouts, themes and fonts.
 
 The file is often a presentation for an earlier client. So its slides go, and with them their notes, comments and
-sections, the thumbnail and the document's properties.
+sections, the thumbnail, the document's properties and the data of add-ins.
 """
 
 import base64
@@ -14,6 +14,7 @@ import pptx
 from pptx.exc import PythonPptxError
 from pptx.opc.constants import RELATIONSHIP_TYPE
 from pptx.oxml import parse_xml
+from pptx.oxml.simpletypes import ST_SlideSizeCoordinate
 from pptx.presentation import Presentation
 
 from designer.base.errors import ReportFailed
@@ -22,15 +23,15 @@ from designer.model.project_data.authoring import MAX_SLIDE_MASTER_BYTES
 from designer.report.office.archive import repacked
 from designer.report.office.powerpoint.markup import Element, local_name
 from designer.report.office.powerpoint.slide_master import SlideMaster
+from designer.report.office.template_files import CONTENT_TYPES, packed, unpacked
 
-_TYPES = "[Content_Types].xml"
-_MOST_UNPACKED_MIB = 200
 _KEPT_RELATIONS = (
     RELATIONSHIP_TYPE.SLIDE_MASTER,
     RELATIONSHIP_TYPE.THEME,
     RELATIONSHIP_TYPE.TABLE_STYLES,
     RELATIONSHIP_TYPE.FONT,
 )
+_UNSEEN_RELATIONS = (RELATIONSHIP_TYPE.TAGS, RELATIONSHIP_TYPE.CUSTOM_XML)
 _KEPT_ELEMENTS = ("sldMasterIdLst", "sldSz", "notesSz", "embeddedFontLst", "defaultTextStyle")
 _DAMAGE = (
     *(zipfile.BadZipFile, zlib.error, EOFError, RuntimeError),  # the archive
@@ -41,7 +42,9 @@ _DAMAGE = (
 def firm_master(data: bytes) -> SlideMaster:
     """Return the file without slides. Raises ``ReportFailed`` if it is damaged, has macros or no usable layout."""
     try:
-        return SlideMaster(_without_slides(data))
+        presentation = _without_slides(data)
+        _check_values(presentation)
+        return SlideMaster(presentation)
     except _DAMAGE as error:
         message = msg(
             "The slide master cannot be read: the file is damaged, password-protected or not a PowerPoint file. "
@@ -54,15 +57,15 @@ def stored_master(data: bytes) -> str:
     """Return what a project keeps of the file, in Base64."""
     target = io.BytesIO()
     firm_master(data).presentation.save(target)
-    packed = repacked(target.getvalue())
-    if len(packed) > MAX_SLIDE_MASTER_BYTES:
+    stored = repacked(target.getvalue())
+    if len(stored) > MAX_SLIDE_MASTER_BYTES:
         message = msg(
             "The slide master's pictures and fonts exceed {most}\u00a0MiB. "
             "In PowerPoint, compress its pictures or delete the layouts that you do not use.",
             most=MAX_SLIDE_MASTER_BYTES >> 20,
         )
         raise ReportFailed("template-unreadable", message)
-    return base64.b64encode(packed).decode()
+    return base64.b64encode(stored).decode()
 
 
 def master_texts(data: bytes) -> tuple[str, str]:
@@ -87,21 +90,17 @@ def _as_lines(texts: list[str]) -> str:
 
 
 def _without_slides(data: bytes) -> Presentation:
-    with zipfile.ZipFile(io.BytesIO(data)) as archive:
-        if sum(entry.file_size for entry in archive.infolist()) > _MOST_UNPACKED_MIB << 20:
-            message = msg("The slide master is larger than {most}\u00a0MiB when unpacked.", most=_MOST_UNPACKED_MIB)
-            raise ReportFailed("template-unreadable", message)
-        types = archive.read(_TYPES)
-        package_relations = parse_xml(archive.read("_rels/.rels"))
+    parts = unpacked(data)
+    types = parts[CONTENT_TYPES]
     if b"macroEnabled.main" in types or b"/vbaProject" in types:
         message = msg("The slide master has macros. Save it in PowerPoint as .potx or .pptx, and use that file.")
         raise ReportFailed("template-macros", message)
 
     # A template differs from a presentation only in this type, which python-pptx refuses.
-    types = types.replace(b"presentationml.template.main", b"presentationml.presentation.main")
-    presentation = pptx.Presentation(io.BytesIO(repacked(data, {_TYPES: types})))
+    parts[CONTENT_TYPES] = types.replace(b"presentationml.template.main", b"presentationml.presentation.main")
+    presentation = pptx.Presentation(packed(parts))
 
-    for relation in package_relations:
+    for relation in parse_xml(parts["_rels/.rels"]):
         if relation.get("Type") != RELATIONSHIP_TYPE.OFFICE_DOCUMENT:
             presentation.part.package.drop_rel(relation.get("Id"))
     for key, relation in list(presentation.part.rels.items()):
@@ -112,7 +111,18 @@ def _without_slides(data: bytes) -> Presentation:
     root.attrib.pop("firstSlideNum", None)
     for page in _masters_and_layouts(presentation):
         _unlink_slides(page)
+        _drop_remnants(page)
     return presentation
+
+
+def _check_values(presentation: Presentation) -> None:
+    """Raise python-pptx's error now for a value that it would otherwise read only while the slides are written."""
+    ST_SlideSizeCoordinate.validate(presentation.slide_width)
+    ST_SlideSizeCoordinate.validate(presentation.slide_height)
+    for page in _masters_and_layouts(presentation):
+        for mark in page.element.xpath(".//p:ph"):
+            for name in ("type", "idx", "orient", "sz"):
+                setattr(mark.makeelement(mark.tag), name, getattr(mark, name))  # as add_slide copies it
 
 
 def _masters_and_layouts(presentation: Presentation) -> Iterator[Element]:
@@ -129,3 +139,14 @@ def _unlink_slides(page: Element) -> None:
             for link in page.element.xpath(".//*[@r:id]"):
                 if key in link.attrib.values():
                     link.getparent().remove(link)
+
+
+def _drop_remnants(page: Element) -> None:
+    """Add-ins keep their data in tags, and PowerPoint up to 2016 describes a picture by the path of its file."""
+    for listed in page.element.xpath(".//p:custDataLst"):
+        listed.getparent().remove(listed)
+    for key, relation in list(page.part.rels.items()):
+        if relation.reltype in _UNSEEN_RELATIONS:
+            page.part.rels.pop(key)
+    for label in page.element.xpath(".//p:cNvPr[contains(@descr, '\\')]"):
+        del label.attrib["descr"]

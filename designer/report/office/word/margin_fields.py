@@ -13,7 +13,12 @@ from designer.report.office.word.template.bound_controls import value_name
 _REFERENCE = re.compile(
     r'(?:^|\{)\s*((?:PAGE|NOTE|STYLE)?REF|DOCPROPERTY|DOCVARIABLE)\s+("[^"]*"|[^\s\\{]+)', re.IGNORECASE
 )
-_PROPERTY = re.compile(r"\{\s*(TITLE|SUBJECT|AUTHOR)\b", re.IGNORECASE)
+_PROPERTY = re.compile(r"\{\s*(?:INFO\s+)?(TITLE|SUBJECT|AUTHOR)\b", re.IGNORECASE)
+_REFRESHED = re.compile(
+    r"\{\s*(?:FILENAME|TEMPLATE|KEYWORDS|COMMENTS|LASTSAVEDBY|INFO|USER(?:NAME|INITIALS|ADDRESS)|STYLEREF)\b",
+    re.IGNORECASE,
+)
+"""Word fills these again. Until then, they hold what they showed in the template, such as an earlier offer's name."""
 _CONTENTS = re.compile(r"\{\s*TOC\b(?!.*\\[ac] )", re.IGNORECASE)
 """A table of contents, but no list of figures or tables."""
 _HEADING = re.compile(r"^(?:nadpis |überschrift )?(?=\d$)")
@@ -36,7 +41,7 @@ def settle_fields(file: Element, values: Mapping[str, str], pages: Sequence[Elem
             code = "".join(map(_code, pieces))
             if root in pages and _CONTENTS.match(code):
                 yield msg("The Word template has a table of contents, and so has the document. Remove the template's.")
-            elif pages and (named := _PROPERTY.match(code)):
+            elif named := _PROPERTY.match(code):
                 _replace(pieces, values[named[1].casefold()])
             elif found := _broken_reference(code, styles, bookmarks):
                 is_text = found.start() == 0 and found[1].casefold() not in {"pageref", "noteref"}
@@ -44,6 +49,8 @@ def settle_fields(file: Element, values: Mapping[str, str], pages: Sequence[Elem
                 text = _replace(pieces, value)
                 if value is None or not pages:
                     yield _replaced(f"{found[1]} {found[2]}", text)
+            elif _REFRESHED.match(code):
+                _clear_result(pieces)
 
 
 def _broken_reference(code: str, styles: set[str], bookmarks: set[str]) -> re.Match[str] | None:
@@ -84,6 +91,12 @@ def _code(piece: Element) -> str:
     if piece.tag == qn("w:instrText"):
         return piece.text or ""
     return "" if piece.tag == qn("w:t") else f"{{{piece.get(qn('w:instr'), '')}"
+
+
+def _clear_result(pieces: list[Element]) -> None:
+    for piece in pieces:
+        if piece.tag == qn("w:t"):
+            piece.text = ""
 
 
 def _replace(pieces: list[Element], value: str | None) -> str:

@@ -19,6 +19,7 @@ _NAMESPACES = (
     + ' xmlns:v="urn:schemas-microsoft-com:vml" xmlns:o="urn:schemas-microsoft-com:office:office"'
 )
 _EMU_PER_POINT = 12700
+_STYLE_ID = qn("w:styleId")
 _RIGHT_TO_LEFT = re.compile(
     "([\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]+(?: +[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]+)*)"
 )
@@ -61,7 +62,12 @@ def with_its_styles(holder: Element, styles: Element) -> Iterator[Element]:
         seen.append(holder)
         yield holder
         base_ids = select(holder, "./w:pPr/w:pStyle/@w:val | ./w:basedOn/@w:val")
-        holder = styles.get_by_id(base_ids[0]) if base_ids else None
+        holder = style_by_id(styles, base_ids[0]) if base_ids else None
+
+
+def style_by_id(styles: Element, style_id: str) -> Element | None:
+    """python-docx's own search fails for an id that holds a quotation mark."""
+    return next((style for style in styles if style.get(_STYLE_ID) == style_id), None)
 
 
 def set_text(text: Element, value: str) -> None:

@@ -1,6 +1,5 @@
 """Open the file that a Word document starts from: an empty one, or what is kept of a company's template."""
 
-import io
 import zipfile
 import zlib
 from collections import defaultdict
@@ -19,19 +18,16 @@ from docx.parts.numbering import NumberingPart
 
 from designer.base.errors import ReportFailed
 from designer.base.texts import Message, msg
-from designer.report.office.archive import repacked
+from designer.report.office.template_files import CONTENT_TYPES, packed, unpacked
 from designer.report.office.word.markup import Element, elements, remove, select
 from designer.report.office.word.template.own_pages import is_printed
 from designer.report.office.word.template.placeholders import CONTENT, content_paragraph, fill_placeholders
+from designer.report.office.word.template.remnants import clean_package, clean_text
 from designer.report.office.word.template.revisions import accept_changes
 from designer.report.office.word.template.sections import main_section
+from designer.report.office.word.template.values import check_values
 
-_TYPES = "[Content_Types].xml"
-_MOST_BYTES = 200 * 1024 * 1024
-_KEPT_PARTS = frozenset(
-    {"styles", "numbering", "settings", "fontTable", "theme", "header", "footer", "footnotes", "endnotes", "customXml"}
-)
-_DROPPED_SETTINGS = ("attachedTemplate", "mailMerge", "trackRevisions", "documentProtection", "writeProtection")
+_KEPT_PARTS = frozenset({"styles", "numbering", "settings", "fontTable", "theme"})
 _AFTER_UPDATE_FIELDS = frozenset(
     {"hdrShapeDefaults", "footnotePr", "endnotePr", "compat", "docVars", "rsids", "mathPr", "attachedSchema"}
     | {"themeFontLang", "clrSchemeMapping", "shapeDefaults", "decimalSymbol", "listSeparator"}
@@ -52,7 +48,7 @@ _CURRENT_WORD = (
 def blank() -> WordFile:
     """A file without styles and lists."""
     file = docx.Document()
-    _reduce(file, with_pages=False)
+    _reduce(file, with_pages=False, with_headers=False)
     styles = file.styles.element
     styles[:] = [*elements(_DEFAULTS), *styles.findall(qn("w:latentStyles"))]
     numbering(file)[:] = []
@@ -60,21 +56,23 @@ def blank() -> WordFile:
     return file
 
 
-def from_template(data: bytes, *, with_pages: bool = False) -> WordFile:
-    """Open a .docx or .dotx file and keep its styles, page setup, headers and footers. Raises ``ReportFailed``.
+def from_template(data: bytes, *, with_pages: bool = False, with_headers: bool = True) -> WordFile:
+    """Open a .docx or .dotx file and keep only its styles, page setup, headers and footers. Raises ``ReportFailed``.
 
-    ``with_pages`` also keeps the body, if it has a paragraph ``{{content}}``.
+    ``with_pages`` also keeps the body, if it has a paragraph ``{{content}}``. Every template is cleaned here, whether
+    it is about to be stored or used.
     """
     with _refusing_damage():
-        file = docx.Document(io.BytesIO(_as_document(data)))
-        _reduce(file, with_pages=with_pages)
+        file = _opened(data)
+        _reduce(file, with_pages=with_pages, with_headers=with_headers)
+        check_values(file.element.body, file.styles.element, numbering(file))
     return file
 
 
 def dropped_pages_notice(data: bytes) -> Message | None:
     """Say how to keep the template's pages, if it has some that are dropped. Raises ``ReportFailed``."""
     with _refusing_damage():
-        body = docx.Document(io.BytesIO(_as_document(data))).element.body
+        body = _opened(data).element.body
         accept_changes(body)
         if content_paragraph(body) is not None or not is_printed(body):
             return None
@@ -103,6 +101,14 @@ def margins(file: Element, pages: Sequence[Element] = ()) -> list[Element]:
     return [part for key, part in file.part.related_parts.items() if key in keys]
 
 
+def drop_unused_margins(file: Element) -> None:
+    """Drop the headers and footers that no section has, such as those for landscape pages in a document with none."""
+    used = used_relationships(file.element.body)
+    for key, relation in list(file.part.rels.items()):
+        if _kind(relation) in {"header", "footer"} and key not in used:
+            del file.part.rels[key]
+
+
 def used_relationships(root: Element) -> set[str]:
     """Return the ids of the relationships that the XML refers to."""
     return set(select(root, _RELATIONSHIP_IDS))
@@ -127,15 +133,18 @@ def update_fields_on_opening(file: WordFile) -> None:
         settings.insert(next(later, len(settings)), elements('<w:updateFields w:val="true"/>')[0])
 
 
-def _as_document(data: bytes) -> bytes:
-    with zipfile.ZipFile(io.BytesIO(data)) as archive:
-        if sum(entry.file_size for entry in archive.infolist()) > _MOST_BYTES:
-            raise ReportFailed("template-unreadable", msg("The Word template is larger than 200 MiB when unpacked."))
-        types = archive.read(_TYPES)
+def _opened(data: bytes) -> WordFile:
+    parts = unpacked(data)
+    types = parts[CONTENT_TYPES]
     if b"macroEnabled.main" in types or b"macroEnabledTemplate.main" in types or b"vbaProject" in types:
         message = msg("The Word template is macro-enabled. Save it in Word as .docx or .dotx, and use that file.")
         raise ReportFailed("template-macros", message)
-    return repacked(data, {_TYPES: types.replace(b"wordprocessingml.template.main", b"wordprocessingml.document.main")})
+    parts[CONTENT_TYPES] = types.replace(b"wordprocessingml.template.main", b"wordprocessingml.document.main")
+    file = docx.Document(packed(parts))
+    package: Element = file.part.package
+    if None in package.rels or any(None in part.rels or not part.content_type for part in package.iter_parts()):
+        raise KeyError("id or type")  # python-docx opens such a file, but cannot save it
+    return file
 
 
 @contextmanager
@@ -150,40 +159,28 @@ def _refusing_damage() -> Iterator[None]:
         raise ReportFailed("template-unreadable", message) from error
 
 
-def _reduce(file: WordFile, *, with_pages: bool) -> None:
-    """Remove the body, or only its comments and tracked changes, and then every part that is no longer needed."""
-    body = file.element.body
+def _reduce(file: Element, *, with_pages: bool, with_headers: bool) -> None:
+    """Remove the body, or only what it does not show, and then every part that is no longer needed."""
+    body, styles = file.element.body, file.styles.element
     accept_changes(body)
     content = content_paragraph(body)
     if content is not None:
         body.get_or_add_sectPr()
     if content is not None and with_pages:
-        _clean_pages(file)
+        clean_text(body, styles, content)
+        if not used_relationships(body) <= set(file.part.rels):
+            raise KeyError("relationship")
     else:
         body[:] = [main_section(body, content)]
-    _drop_unused_parts(file)
+    if not with_headers:
+        remove(select(body, ".//w:headerReference | .//w:footerReference"))
+    for part in margins(file):
+        clean_text(part.element, styles)
+        _keep_relationships(part, used_relationships(part.element))
     for background in file.element.findall(qn("w:background")):
         background[:] = []
-    package: Element = file.part.package
-    for key, relation in list(package.rels.items()):
-        if relation.reltype.endswith(("/thumbnail", "/extended-properties", "/origin")):
-            del package.rels[key]
-    settings: Element = file.settings
-    file.part.part_related_by(RELATIONSHIP_TYPE.SETTINGS).rels.clear()
-    for name in _DROPPED_SETTINGS:
-        for setting in settings.element.findall(qn(f"w:{name}")):
-            settings.element.remove(setting)
-
-
-def _clean_pages(file: Element) -> None:
-    for part in margins(file):
-        accept_changes(part.element)
-        _keep_relationships(part, used_relationships(part.element))
-    for root in (file.element.body, *(part.element for part in margins(file))):
-        remove(select(root, ".//w:sdtPr/w:placeholder"))  # it names a building block, and those are dropped
-    remove(select(file.element.body, ".//w:printerSettings"))
-    if not used_relationships(file.element.body) <= set(file.part.rels):
-        raise KeyError("relationship")
+    _drop_unused_parts(file)
+    clean_package(file)
 
 
 def _drop_unused_parts(file: Element) -> None:
@@ -198,7 +195,7 @@ def _drop_unused_parts(file: Element) -> None:
         is_smart_art = any(f'relId="{key}"'.encode() in data.target_part.blob for data in smart_art)
         if kind in {"footnotes", "endnotes"}:
             note_ids = select(body, f".//w:{kind.removesuffix('s')}Reference/@w:id")
-            _keep_notes(relation.target_part, note_ids)
+            _keep_notes(relation.target_part, note_ids, file.styles.element)
         elif kind not in _KEPT_PARTS and key not in used and not is_smart_art:
             del file.part.rels[key]
 
@@ -207,13 +204,13 @@ def _kind(relation: Element) -> str:
     return str(relation.reltype.rpartition("/")[2])
 
 
-def _keep_notes(part: Element, note_ids: list[str]) -> None:
+def _keep_notes(part: Element, note_ids: list[str], styles: Element) -> None:
     """Keep these notes, and the separators, which the settings refer to."""
     root = parse_xml(part.blob)
     root[:] = [
         note for note in root if note.get(qn("w:type"), "normal") != "normal" or note.get(qn("w:id")) in note_ids
     ]
-    accept_changes(root)
+    clean_text(root, styles)
     part._blob = serialize_part_xml(root)  # noqa: SLF001 - python-docx has no class for these parts
     _keep_relationships(part, used_relationships(root))
 

@@ -9,6 +9,7 @@ from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.oxml.ns import qn
 from docx.parts.hdrftr import FooterPart, HeaderPart
 
+from designer.base.errors import ReportFailed
 from designer.base.record import record
 from designer.base.texts import Translator, msg
 from designer.model.project_data.authoring import Paper
@@ -33,6 +34,8 @@ from designer.report.paper import Sheet, sheets_of
 _HEADER_LOGO = (90.0, 16.0)
 _TOP, _BOTTOM = 66.0, 56.0
 """Narrower than the PDF's margins, so that what fills one page there also fits one in Word."""
+_LEAST_ROOM = 144.0
+_NO_ROOM = msg("The Word template's page size and margins leave too little room for text. Change them in Word.")
 _FIRST_SHAPE = 100_000
 """Shapes in headers are numbered from here, apart from those in the body and in a template."""
 
@@ -76,7 +79,10 @@ def page_setups(
             abs(length.pt) if length else 0.0
             for length in (margins.left, margins.right, margins.gutter, margins.top, margins.bottom)
         )
-        setups.append(PageSetup(section, Sheet(*lengths, side=(left + right + gutter) / 2, top=top, bottom=bottom)))
+        page = Sheet(*lengths, side=(left + right + gutter) / 2, top=top, bottom=bottom)
+        if min(page.room_width, page.room_height) < _LEAST_ROOM:
+            raise ReportFailed("template-unreadable", _NO_ROOM)
+        setups.append(PageSetup(section, page))
     return setups[0], setups[1]
 
 

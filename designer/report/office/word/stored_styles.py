@@ -11,7 +11,7 @@ from designer.base.texts import msg
 from designer.model.project_data.authoring import MAX_WORD_BYTES
 from designer.report.office.archive import repacked
 from designer.report.office.word.markup import Element, paragraphs_in, remove, select
-from designer.report.office.word.package import from_template, used_relationships
+from designer.report.office.word.package import from_template
 from designer.report.office.word.template.own_pages import is_printed
 from designer.report.office.word.template.placeholders import content_paragraph
 
@@ -23,21 +23,11 @@ _PARTS_WITH_TEXT = ("/footnotes", "/endnotes", "/diagramData", "/chart")
 
 
 def stored_styles(data: bytes, *, with_headers: bool = True, with_pages: bool = True) -> str:
-    """Return the file in Base64, without its properties, variables, comments and unused headers.
+    """Return what ``from_template`` keeps of the file, in Base64.
 
     The body is kept only ``with_pages``, and if it has a paragraph ``{{content}}``. Raises ``ReportFailed``.
     """
-    file: Element = from_template(data, with_pages=with_pages)
-    if not with_headers:
-        remove(select(file.element, ".//w:headerReference | .//w:footerReference"))
-    remove(file.settings.element.findall(qn("w:docVars")))
-    used = used_relationships(file.element.body)
-    for key, relation in list(file.part.rels.items()):
-        if relation.reltype.endswith(("/customXml", *_MARGINS)) and key not in used:
-            del file.part.rels[key]
-    for key, relation in list(file.part.package.rels.items()):
-        if not relation.reltype.endswith("/officeDocument"):
-            del file.part.package.rels[key]
+    file = from_template(data, with_pages=with_pages, with_headers=with_headers)
     file.save(target := io.BytesIO())
     if len(packed := repacked(target.getvalue())) > MAX_WORD_BYTES:
         most = MAX_WORD_BYTES >> 20
@@ -47,7 +37,7 @@ def stored_styles(data: bytes, *, with_headers: bool = True, with_pages: bool = 
 
 
 def kept_pages_text(data: bytes) -> str:
-    """Return all text of the pages that are kept, with hidden text, alternative texts and link targets.
+    """Return all text of the pages that are kept, with alternative texts and link targets.
 
     Headers and footers are read by ``word_texts``. Pictures and embedded files are not read.
     """
@@ -69,8 +59,8 @@ def kept_pages_text(data: bytes) -> str:
 
 
 def word_texts(data: bytes) -> tuple[str, str]:
-    """Return the names of the company's own styles, and the text of the headers and footers, hidden text last."""
-    file: Element = from_template(base64.b64decode(stored_styles(data)))
+    """Return the names of the company's own styles, and the text of the headers and footers, unseen text last."""
+    file: Element = from_template(data)
     parts = [relation.target_part for relation in file.part.rels.values() if relation.reltype.endswith(_MARGINS)]
     lines = [
         "".join(piece.text or " " for piece in paragraph.xpath(".//w:t | .//w:r/w:tab | .//w:br"))

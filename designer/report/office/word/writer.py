@@ -20,6 +20,7 @@ from designer.report.office.word.margin_fields import settle_fields
 from designer.report.office.word.markup import Element, elements
 from designer.report.office.word.package import (
     blank,
+    drop_unused_margins,
     dropped_pages_notice,
     from_template,
     margins,
@@ -86,6 +87,7 @@ def word(  # noqa: PLR0913 - the document's options
         _surround(file, own_pages, styles)
     for warning in dict.fromkeys(warnings):
         warn(warning)
+    drop_unused_margins(file)  # their fields were not settled
     update_fields_on_opening(file)
     _describe(file, document, translator, reproducible=reproducible)
     target = io.BytesIO()
@@ -119,10 +121,7 @@ def _field_values(document: Document, details: DocumentDetails | None, translato
 
 def _fill(file: WordFile, own_bodies: tuple[Element, ...], values: dict[str, str]) -> list[Message]:
     roots = [*own_bodies, *(part.element for part in margins(file, own_bodies))]
-    warnings = fill_placeholders(roots, values)
-    if own_bodies:
-        warnings += settle_controls(roots, values)
-    return warnings
+    return fill_placeholders(roots, values) + settle_controls(roots, values)
 
 
 def _parsed(flow: BodyWriter) -> list[Element]:

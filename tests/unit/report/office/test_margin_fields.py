@@ -60,7 +60,7 @@ def test_a_field_without_a_source_becomes_text(form, code, last, shown):
 
     assert bool(warnings) is not is_kept
     for margin in (section.header.part.element, section.footer.part.element):
-        assert "".join(margin.xpath("./w:p[1]//w:r/w:t/text()")) == f"<{last if is_kept else shown}>1"
+        assert "".join(margin.xpath("./w:p[1]//w:r/w:t/text()")) == f"<{shown or ''}>1"
         assert len(margin.xpath(".//w:fldSimple | .//w:fldChar[@w:fldCharType='end']")) == 1 + is_kept
 
 

@@ -10,7 +10,9 @@ from collections.abc import Iterable, Mapping
 from designer.base.texts import Message, msg
 from designer.report.office.word.markup import Element, remove, select, set_text, unwrap_control
 
-_BOUND = "descendant-or-self::w:sdt[w:sdtPr/w:dataBinding]"
+_BINDING = "w:sdtPr/*[local-name() = 'dataBinding']"
+"""Word 2013 added a second one, for formatted text, in a namespace of its own."""
+_BOUND = f"descendant-or-self::w:sdt[{_BINDING}]"
 _PREFIX_OR_INDEX = re.compile(r"^.*:|\[.*")
 _AFFIXES = re.compile(r"^(?:cover|document|doc)|name$|[\W_]")
 _VALUE_NAMES = {"creator": "author", "publishdate": "date"}
@@ -26,7 +28,7 @@ def settle_controls(roots: Iterable[Element], values: Mapping[str, str]) -> list
     warnings = []
     for root in roots:
         for control in select(root, _BOUND):
-            address = "".join(select(control, "./w:sdtPr/w:dataBinding/@w:xpath"))
+            address = "".join(select(control, f"./{_BINDING}/@w:xpath"))
             property_name = _PREFIX_OR_INDEX.sub("", address.rpartition("/")[2])
             name = value_name(property_name)
             value = values.get(_VALUE_NAMES.get(name, name))

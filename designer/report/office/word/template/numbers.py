@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 
 from docx.oxml.ns import qn
 
-from designer.report.office.word.markup import Element, paragraphs_in, remove, select, with_its_styles
+from designer.report.office.word.markup import Element, paragraphs_in, remove, select, style_by_id, with_its_styles
 
 _ID, _NAME = qn("w:id"), qn("w:name")
 _FIRST_BOOKMARK = 100_000
@@ -12,7 +12,7 @@ _FIRST_BOOKMARK = 100_000
 
 def unnumber_headings(bodies: Sequence[Element], styles: Element, heading_style_id: str) -> None:
     """Take paragraphs out of the list of chapters. A numbered heading on the cover would shift every reference."""
-    chapters = _list_of(styles.get_by_id(heading_style_id), styles)
+    chapters = _list_of(style_by_id(styles, heading_style_id), styles)
     for paragraph in paragraphs_in(bodies):
         if _list_of(paragraph, styles) == chapters:
             paragraph.get_or_add_pPr().get_or_add_numPr().get_or_add_numId().val = 0

@@ -58,9 +58,10 @@ class OwnPages:
         sections = sections_of(self.front)
         if not sections:
             return 0
-        breaks = select(self.front, f".//{_PAGE_BREAK} | ./*[position() > 1]//{_BREAK_BEFORE}")
+        breaks = select(self.front, f".//{_PAGE_BREAK} | .//{_BREAK_BEFORE}")
+        before_first_page = select(self.front[0], f".//{_BREAK_BEFORE}")
         new_pages = [section for section in sections[1:] if select(section, f"self::{_NEW_PAGE_SECTION}")]
-        return 1 + len(breaks) + len(new_pages)
+        return 1 + len(breaks) - len(before_first_page) + len(new_pages)
 
     def continue_from(self, portrait: Element) -> None:
         """Give the back the header and footer of the generated portrait pages, where it shared the content's."""
