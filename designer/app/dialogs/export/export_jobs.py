@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 
-from designer.app.modes.document.document_job import DocumentOrder, read_office_template
+from designer.app.modes.document.document_job import DocumentOrder
 from designer.app.modes.document.passage_places import with_passage_places
 from designer.app.runtime.worker import report_progress
 from designer.assessment.conclusion import shortage_sentences, status_sentence
@@ -14,6 +14,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.project import Project
 from designer.report.handover.open_items import CheckPlace, OpenItem, open_items
 from designer.report.handover.order import Handover, HandoverOrder
+from designer.report.office.template_files import read_office_template
 from designer.report.subject import DocumentSubject, find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.history import current_version

@@ -10,8 +10,9 @@ from designer.base.errors import ReportFailed
 from designer.base.record import record
 from designer.base.texts import Language, Message, msg
 from designer.model.project import Project
-from designer.persistence.files import read_bytes, shown_name, write_atomically
+from designer.persistence.files import write_atomically
 from designer.report.chapter import Chapter
+from designer.report.office.template_files import read_office_template
 from designer.report.profile import Profile
 
 if TYPE_CHECKING:
@@ -21,8 +22,6 @@ if TYPE_CHECKING:
     from designer.report.sections.story.told_risks import OfferedRisk
     from designer.report.typesetting.regions import PassageRegion
     from designer.report.wording.states import PassageState
-
-_MAX_TEMPLATE_MIB = 64
 
 
 @record
@@ -113,10 +112,6 @@ def generate_preview(project: Project, order: DocumentOrder) -> Generated:
     )
 
 
-def read_office_template(path: Path) -> bytes:
-    return read_bytes(path, shown_name(path), _MAX_TEMPLATE_MIB << 20, _template_too_large)
-
-
 def generate_pdf(project: Project, order: DocumentOrder) -> bytes:
     return generate(project, order).data
 
@@ -153,8 +148,3 @@ def _previewer() -> "Previewer":
     from designer.report.preview import Previewer  # noqa: PLC0415 - not needed at startup
 
     return Previewer()
-
-
-def _template_too_large(name: str) -> ReportFailed:
-    text = msg("The template {name} is larger than {most}\u00a0MiB.", name=name, most=_MAX_TEMPLATE_MIB)
-    return ReportFailed("template-unreadable", text)

@@ -11,7 +11,6 @@ from PySide6.QtWidgets import QCheckBox, QColorDialog, QComboBox, QLabel, QLineE
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import container, form
-from designer.app.modes.document.document_job import read_office_template
 from designer.app.modes.document.file_choice import FileChoice, ask_file
 from designer.app.modes.document.start_template import FOR_NEW_PROJECTS, TEMPLATES, StartTemplateChoice
 from designer.app.modes.document.template_ticks import TemplateTicks
@@ -31,6 +30,7 @@ from designer.persistence.files import read_bytes, shown_name
 from designer.persistence.template_file import load_company_template, save_template
 from designer.report.branding import logo_of, logo_too_large, read_logo
 from designer.report.office.powerpoint.firm_file import stored_master
+from designer.report.office.template_files import read_office_template
 from designer.report.office.word.package import dropped_pages_notice, unknown_fields_notice
 from designer.report.office.word.stored_styles import stored_styles
 from designer.report.templates.contents import template_conflicts, template_entries, template_of
