@@ -20,10 +20,11 @@ _NOT_IN_A_NAME = re.compile(r'[<>:"|?*/\\\x00-\x1f]')
 
 @record
 class FilesToKeep:
-    """Files of one folder, and the ``name`` after which their subfolder is called."""
+    """The files of an issued version or a draft, and the ``name`` after which their subfolder is called."""
 
     name: str
     files: tuple[Path, ...]
+    is_draft: bool = False
 
 
 def folder_name(name: str) -> str:

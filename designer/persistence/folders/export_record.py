@@ -32,18 +32,29 @@ class ExportRecord:
     def knows(self, path: Path) -> bool:
         return path.name in self._earlier
 
+    def is_as_written(self, path: Path) -> bool:
+        """Whether an export to this very folder wrote the file, and nothing has changed it. Raises ``OSError``."""
+        return self.knows(path) and _checksum(path.read_bytes()) == self._earlier[path.name]
+
+    def is_left_over(self, path: Path) -> bool:
+        """Whether an earlier export wrote the file, edited since or not, and this one does not. Raises ``OSError``."""
+        if path.name in self._new:
+            return False
+        return self.knows(path) or self._is_in_any_record(path.name, _checksum(path.read_bytes()))
+
     def files_to_keep(self) -> list[Path]:
         """Return the files whose content the export would destroy. Raises ``OSError``."""
         paths = (self._folder / name for name in self._new)
         return [path for path in paths if path.is_file() and not self._is_generated(path)]
 
     def save(self) -> None:
-        """Add the new files. The export has succeeded by now, so an error is ignored."""
+        """Add the new files, and forget those that have left. The export has succeeded, so an error is ignored."""
         with suppress(OSError):
             records = self._file.parent
             records.parent.mkdir(mode=0o700, parents=True, exist_ok=True)  # private, because the log lies there too
             records.mkdir(exist_ok=True)
-            write_atomically(json.dumps(self._earlier | self._new).encode(), self._file)
+            staying = {name: checksum for name, checksum in self._earlier.items() if (self._folder / name).is_file()}
+            write_atomically(json.dumps(staying | self._new).encode(), self._file)
             oldest_first = sorted(self._all_records(), key=os.path.getmtime)
             for file in oldest_first[:-_MOST_RECORDS]:
                 file.unlink()
@@ -54,8 +65,11 @@ class ExportRecord:
             return True
         if self.knows(path):
             return checksum == self._earlier[path.name]
-        # The folder may have been renamed or copied since its export.
-        return any(_read(file).get(path.name) == checksum for file in self._all_records())
+        return self._is_in_any_record(path.name, checksum)
+
+    def _is_in_any_record(self, name: str, checksum: str) -> bool:
+        """The folder may have been renamed or copied since its export."""
+        return any(_read(file).get(name) == checksum for file in self._all_records())
 
     def _all_records(self) -> list[Path]:
         try:

@@ -34,9 +34,9 @@ _NOT_RESTORED = "file-not-restored"
 
 @record
 class KeptFiles:
-    """``moved`` is the name and the subfolder of the files that were moved. ``copies`` says where changed files are."""
+    """``moved`` is the files that were moved, and their subfolder. ``copies`` says where changed files are."""
 
-    moved: tuple[str, Path] | None
+    moved: tuple[FilesToKeep, Path] | None
     copies: Mapping[Path, Path]
 
 
@@ -64,7 +64,7 @@ def write_together(
                 changed = written.files_to_keep() if written else []
                 if kept := find_kept():
                     archive = _archive(folder, kept, contents.keys(), undo)
-                    moved = kept.name, archive
+                    moved = kept, archive
                     copies = {path: archive / path.name for path in changed if path in kept.files}
                     taken_out = [_take_out(path, undo) for path in kept.files]
             files: dict[Path, Prepared] = {}

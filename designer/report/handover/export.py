@@ -1,5 +1,6 @@
 """Write the ticked files from one assessment, all or nothing."""
 
+from collections.abc import Collection
 from dataclasses import replace
 from functools import partial
 from os.path import realpath
@@ -10,17 +11,17 @@ from designer.base.errors import ProjectUnwritable
 from designer.base.texts import Message, msg, sentences
 from designer.model.project import Project
 from designer.persistence.codec import encode
+from designer.persistence.folders.archive import FilesToKeep
 from designer.persistence.folders.export_record import ExportRecord
 from designer.persistence.folders.file_set import KeptFiles, check_writable, write_together
 from designer.report.document import DocumentWriter, Progress, printed_today, scaled_progress
 from designer.report.handover.contents import planned_files
-from designer.report.handover.issued_files import DOCUMENTS, VERSION_NOTE, issued_files
+from designer.report.handover.issued_files import DOCUMENTS, VERSION_NOTE, exported_names_in, issued_files, stale_files
 from designer.report.handover.open_items import open_items
 from designer.report.handover.order import Deliverable, Handover, HandoverOrder
 from designer.report.profile import Profile
 from designer.report.subject import DocumentSubject, find_subject
 from designer.report.versions.change_lines import change_lines
-from designer.report.versions.history import current_version
 from designer.report.versions.issuing import issue_command
 from designer.report.wording.notices import stops_issue, unchecked_refusal
 from designer.report.wording.states import PassageState
@@ -39,8 +40,9 @@ def export_handover(
     """Raises ``DesignerError``, or whatever ``progress`` raises to cancel; no file has changed then.
 
     An issued version is saved in ``project_file`` together with the other files. One that the folder already holds is
-    first moved into a subfolder, and a file that was changed after its export is kept under another name. No
-    version is issued while a passage is to check.
+    first moved into a subfolder, and a file that was changed after its export is kept under another name. An
+    issued version's export also moves the files of a draft that it does not replace. No version is issued while a
+    passage is to check.
     """
     today, words = printed_today(reproducible=order.reproducible), translator(order.language)
     compares = order.design_id is None and len(project.designs) > 1
@@ -69,15 +71,16 @@ def export_handover(
         progress(done)
         start, done = done, done + step * _EFFORTS.get(path.suffix, 1)
         contents[path] = generate(scaled_progress(progress, start, done))
-    written = ExportRecord(order.folder, contents)
     warnings = documents.warnings()
     if order.ticks.get(Deliverable.ANIMATIONS) and not any(path.stem == "failover" for path in planned):
         warnings += (msg("The animation of {label} is left out: it cannot be played.", label=subject.design.label),)
     if any(path.name in DOCUMENTS and path.suffix == ".pdf" for path in planned) and _has_own_pages(project, order):
         warnings += (_PDF_LACKS_OWN_PAGES,)
     has_cover = any(path.name in DOCUMENTS for path in planned)
-    if planned and not has_cover and (version := current_version(subject)):
+    version = documents.version if planned else None
+    if version and not has_cover:
         contents[order.folder / VERSION_NOTE] = version.name.encode()
+    written = ExportRecord(order.folder, contents)
     still_open = open_items(subject, today, handed_over_passages(documents))
     handover = Handover(tuple(planned), command, subject.design.id, still_open, warnings)
     kept = write_together(
@@ -85,10 +88,12 @@ def export_handover(
         contents | saved,
         backed_up=project_file,
         confirm=partial(progress, 1.0),
-        find_kept=partial(issued_files, order.folder, project),
+        find_kept=partial(_files_to_move, order.folder, project, written, is_issued=version is not None),
         written=written,
     )
-    return replace(handover, moved=_kept_text(kept, written, order.folder))
+    if version:
+        warnings += _other_files_warnings(order.folder, contents, version.name)
+    return replace(handover, warnings=warnings, moved=_kept_text(kept, written, order.folder))
 
 
 def handed_over_passages(documents: DocumentWriter) -> list[PassageState]:
@@ -121,6 +126,34 @@ def _writer(subject: DocumentSubject, order: HandoverOrder) -> DocumentWriter:
     )
 
 
+def _files_to_move(folder: Path, project: Project, written: ExportRecord, *, is_issued: bool) -> FilesToKeep | None:
+    """An earlier version makes way for any export, and the rest of a draft only for an issued one."""
+    earlier_version = issued_files(folder, project)
+    if earlier_version is None and is_issued:
+        return stale_files(folder, written)
+    return earlier_version
+
+
+def _other_files_warnings(folder: Path, own_files: Collection[Path], version: str) -> tuple[Message, ...]:
+    """Name the files that look like part of the version, but that no export is known to have written."""
+    others = tuple(path.name for path in exported_names_in(folder) if path not in own_files)
+    if not others:
+        return ()
+    warning = msg(
+        "The folder also holds files that are not part of version {version}: {files}.", version=version, files=others
+    )
+    return (warning,)
+
+
+def _moved_text(moved: FilesToKeep, archive: Path) -> Message:
+    if moved.is_draft:
+        names = tuple(path.name for path in moved.files)
+        return msg("Files of an earlier draft were moved to {folder}: {files}.", folder=str(archive), files=names)
+    return msg(
+        "The files of the issued version {version} were moved to {folder}.", version=moved.name, folder=str(archive)
+    )
+
+
 def _kept_text(kept: KeptFiles, written: ExportRecord, folder: Path) -> Message | None:
     changed, unknown = [], []
     for path, copy in kept.copies.items():
@@ -131,10 +164,7 @@ def _kept_text(kept: KeptFiles, written: ExportRecord, folder: Path) -> Message 
 
     texts = []
     if kept.moved is not None:
-        name, archive = kept.moved
-        texts.append(
-            msg("The files of the issued version {version} were moved to {folder}.", version=name, folder=str(archive))
-        )
+        texts.append(_moved_text(*kept.moved))
     if changed:
         texts.append(msg("What was changed after the last export is kept as {files}.", files=tuple(changed)))
     if unknown:

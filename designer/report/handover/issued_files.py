@@ -4,6 +4,9 @@ The files themselves are asked, not the project: the version may be of another p
 project that was not saved afterwards. The cover of an issued document gives its version and the status Final. The
 slides, runbook, tables and diagrams have no such cover, and belong to the documents beside them. A version that is
 exported without any document gets a hidden note with its name instead.
+
+So that nothing else passes for part of a version, its export moves away what earlier exports have left. A file that no
+export wrote is neither moved then, nor later archived with the version.
 """
 
 import html
@@ -21,6 +24,7 @@ from designer.model.project_data.register import DocumentStatus
 from designer.persistence.files import why_unwritable
 from designer.persistence.folders.archive import FilesToKeep, create_archive, find_archive
 from designer.persistence.folders.claim import claimed
+from designer.persistence.folders.export_record import ExportRecord
 from designer.persistence.folders.file_set import INCOMPLETE_NOTE
 from designer.report.terms import STATUS
 
@@ -37,20 +41,32 @@ _WITHOUT_COVER = (
 )
 EXPORTED_NAMES = (*_WITHOUT_COVER, *DOCUMENTS, VERSION_NOTE)
 """Those that name the version come last, so that a move which is cut short leaves a folder that is still recognised."""
+_DRAFT_FOLDER = "draft"
 _LABELS = (msg("Document type"), msg("Version"), msg("Status"))
 _MOST_WORD_BYTES = 2_000_000
 
 
 def issued_files(folder: Path, project: Project | None) -> FilesToKeep | None:
-    """Return the version that the folder holds, with all files that an export can have written. Raises ``OSError``."""
+    """Return the version that the folder holds, with its files. Raises ``OSError``."""
     if (folder / INCOMPLETE_NOTE).exists():
         return None  # that export had kept the earlier version, and never issued its own
-    files = tuple(folder / name for name in EXPORTED_NAMES if (folder / name).is_file())
+    files = exported_names_in(folder)
     for path in files:
         version = _stated_version(path)
         if version and (project is None or not _is_only_marked_final(project, version)):
-            return FilesToKeep(version, files)
+            return FilesToKeep(version, _exported_with(path, files))
     return None
+
+
+def stale_files(folder: Path, written: ExportRecord) -> FilesToKeep | None:
+    """Return the files of earlier exports that this one does not replace. Raises ``OSError``."""
+    stale = tuple(path for path in exported_names_in(folder) if written.is_left_over(path))
+    return FilesToKeep(_DRAFT_FOLDER, stale, is_draft=True) if stale else None
+
+
+def exported_names_in(folder: Path) -> tuple[Path, ...]:
+    """Return the files that an export can have written, to judge by their names."""
+    return tuple(folder / name for name in EXPORTED_NAMES if (folder / name).is_file())
 
 
 def keep_issued_copy(output: Path, project: Project | None) -> tuple[str, Path] | None:
@@ -72,6 +88,14 @@ def keep_issued_copy(output: Path, project: Project | None) -> tuple[str, Path] 
             return issued.name, create_archive(folder, issued)
     except OSError as error:
         raise ProjectUnwritable(*why_unwritable(error, output.name)) from error
+
+
+def _exported_with(naming: Path, files: tuple[Path, ...]) -> tuple[Path, ...]:
+    """Return the files of the export that wrote the file ``naming``; all of them if there is no record of it."""
+    record = ExportRecord(naming.parent, {})
+    if not record.is_as_written(naming):
+        return files
+    return tuple(path for path in files if record.knows(path))
 
 
 def _is_only_marked_final(project: Project, version: str) -> bool:

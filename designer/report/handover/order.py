@@ -66,7 +66,7 @@ class HandoverOrder:
 class Handover:
     """The files that were written, and the ``command`` that records their version in the project.
 
-    ``moved`` says where the issued version and the edited files that the folder held have gone.
+    ``moved`` says where the issued version, the stale and the edited files that the folder held have gone.
     """
 
     files: tuple[Path, ...]

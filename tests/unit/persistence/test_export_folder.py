@@ -42,7 +42,7 @@ def export(folder: Path, contents: dict[str, bytes] = NEW, **options: object) ->
 
 def test_a_file_that_is_not_written_again_moves_too_and_an_equal_one_is_written(folder):
     modified = (folder / "hld.pdf").stat().st_mtime_ns
-    assert export(folder, {"hld.pdf": b"sent"}).moved == ("1.0", folder / "1.0")
+    assert export(folder, {"hld.pdf": b"sent"}).moved[1] == folder / "1.0"
     assert held(folder) == ARCHIVED | {"hld.pdf": b"sent"}
     assert (folder / "1.0/hld.pdf").stat().st_mtime_ns == modified
 

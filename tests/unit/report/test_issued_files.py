@@ -1,5 +1,6 @@
 """What was issued is recognised by its files, and no command overwrites it."""
 
+from concurrent.futures import CancelledError
 from functools import cache
 from pathlib import Path
 
@@ -103,6 +104,59 @@ def test_a_version_without_documents_is_kept_too(tmp_path):
     export_handover(DRAFT, HandoverOrder(tmp_path, RUNBOOK, "cs"))
     assert held(tmp_path / "1.0") == sent
     assert issued_files(tmp_path, DRAFT) is None
+
+
+@pytest.mark.slow
+def test_a_version_moves_away_the_files_of_a_draft_that_it_does_not_replace(tmp_path):
+    export_handover(DRAFT, HandoverOrder(tmp_path, {Deliverable.RUNBOOK: ("md", "ps1")}))
+    script = held(tmp_path)["runbook.ps1"] + b"# edited"
+    (tmp_path / "runbook.ps1").write_bytes(script)
+
+    first = export_handover(DRAFT, HandoverOrder(tmp_path, RUNBOOK, version="1.0"))
+    assert held(tmp_path).keys() == {"runbook.md", ".geocluster-version"}
+    export_handover(first.command.apply(DRAFT), HandoverOrder(tmp_path, RUNBOOK, version="1.1"))
+
+    assert str(first.moved) == f"Files of an earlier draft were moved to {tmp_path / 'draft'}: runbook.ps1."
+    assert held(tmp_path / "draft") == {"runbook.ps1": script}
+    assert held(tmp_path / "1.0").keys() == {"runbook.md", ".geocluster-version"}
+
+
+@pytest.mark.slow
+def test_a_version_that_is_exported_again_moves_a_draft_too_even_in_a_renamed_folder(tmp_path):
+    export_handover(DRAFT, HandoverOrder(tmp_path / "old", {Deliverable.RUNBOOK: ("ps1",)}))
+    folder = (tmp_path / "old").rename(tmp_path / "new")
+
+    export_handover(issued("1.0"), HandoverOrder(folder, RUNBOOK))
+
+    assert (held(folder / "draft").keys(), "runbook.ps1" in held(folder)) == ({"runbook.ps1"}, False)
+
+
+@pytest.mark.slow
+def test_a_file_that_no_export_wrote_is_named_but_neither_moved_nor_archived(tmp_path):
+    (tmp_path / "slides.pptx").write_bytes(b"mine")
+    first = export_handover(DRAFT, HandoverOrder(tmp_path, RUNBOOK, version="1.0"))
+    (tmp_path / "network.png").write_bytes(b"added later")
+
+    export_handover(DRAFT, HandoverOrder(tmp_path, RUNBOOK))
+
+    assert list(map(str, first.warnings)) == [
+        "The folder also holds files that are not part of version 1.0: slides.pptx."
+    ]
+    assert held(tmp_path / "1.0").keys() == {"runbook.md", ".geocluster-version"}
+    assert held(tmp_path).keys() == {"runbook.md", "slides.pptx", "network.png"}
+
+
+@pytest.mark.slow
+def test_a_cancelled_issue_puts_the_files_of_the_draft_back(tmp_path):
+    def progress(share):
+        if share == 1:
+            raise CancelledError
+
+    export_handover(DRAFT, HandoverOrder(tmp_path, {Deliverable.RUNBOOK: ("ps1",)}))
+    with pytest.raises(CancelledError):
+        export_handover(DRAFT, HandoverOrder(tmp_path, RUNBOOK, version="1.0"), progress)
+
+    assert [path.name for path in tmp_path.iterdir()] == ["runbook.ps1"]
 
 
 def test_a_single_output_replaces_its_file_after_the_version_is_copied_once(tmp_path):
