@@ -1,12 +1,15 @@
 """Convert the architect's Markdown (CommonMark with tables) to content blocks.
 
-Raw HTML stays text, images come from the project, and nothing is ever fetched.
+Raw HTML stays text, images come from the project, and nothing is ever fetched. ``typed_characters`` says where we
+depart from CommonMark, so that products and paths keep their characters.
 """
 
-from collections.abc import Iterator, Sequence
+import re
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 
-from markdown_it import MarkdownIt
+from markdown_it import MarkdownIt, rules_block, rules_inline
 from markdown_it.tree import SyntaxTreeNode as Node
 
 from designer.base.texts import msg, truncated
@@ -26,14 +29,19 @@ from designer.report.content import (
     plain_text,
 )
 from designer.report.images import Bitmap, bitmap_of
+from designer.report.typed_characters import may_close_emphasis, may_open_emphasis, path_backslashes, starts_with_sign
 
 _SCHEMES = ("http://", "https://", "mailto:")
+_ADDRESS = re.compile(rf"<(?:{'|'.join(_SCHEMES)}|[^\s<>:@]+@[^\s<>.]+\.)", re.IGNORECASE)
 _ALIGNS = {"text-align:right": Align.RIGHT, "text-align:center": Align.CENTRE}
 _LISTS = ("bullet_list", "ordered_list")
 _MAX_NESTING = 60
 _LONGEST_HEADING = 200
 _LONGEST_NAME = 80
 _PLAIN = Span("")
+_INTERRUPTED = ("paragraph", "reference", "blockquote")
+"""The blocks that a quotation or a heading ends without an empty line, as in markdown-it's own table of rules."""
+_BlockRule = Callable[[rules_block.StateBlock, int, int, bool], bool]
 
 
 def blocks_of(markdown: str, images: Sequence[StoredImage] = ()) -> tuple[Block, ...]:
@@ -46,6 +54,15 @@ def blocks_of(markdown: str, images: Sequence[StoredImage] = ()) -> tuple[Block,
         return (Prose((Span(markdown),)),)
 
 
+def line_of(markdown: str) -> Prose:
+    """Read a line that is printed as plain text: it has no lists, quotations or links, and no underscore is a mark."""
+    parser = _parser(emphasis_marks="*").disable(["link", "image", "autolink"])
+    try:
+        return Prose(_spans(Node(parser.parseInline(markdown.strip()))))
+    except RecursionError:
+        return Prose((Span(markdown),))
+
+
 def missing_images(markdown: str, images: Sequence[StoredImage]) -> tuple[str, ...]:
     """Return the names and addresses of the images whose description is printed instead."""
     try:
@@ -56,8 +73,54 @@ def missing_images(markdown: str, images: Sequence[StoredImage]) -> tuple[str, .
 
 
 def _tree(markdown: str) -> Node:
+    return Node(_parser(emphasis_marks="*_").parse(markdown))
+
+
+def _parser(*, emphasis_marks: str) -> MarkdownIt:
     parser = MarkdownIt("commonmark", {"html": False, "maxNesting": _MAX_NESTING}).enable("table")
-    return Node(parser.parse(markdown))
+    parser.inline.ruler.before("escape", "path", _path_rule)
+    parser.inline.ruler.at("emphasis", partial(_emphasis_rule, emphasis_marks))
+    parser.inline.ruler.at("autolink", _autolink_rule)
+    blocks = parser.block.ruler
+    blocks.at("blockquote", _unless_sign(rules_block.blockquote), {"alt": [*_INTERRUPTED, "list"]})
+    blocks.at("heading", _unless_sign(rules_block.heading), {"alt": [*_INTERRUPTED]})
+    return parser
+
+
+def _path_rule(state: rules_inline.StateInline, silent: bool) -> bool:  # noqa: FBT001 - markdown-it's signature
+    if state.src[state.pos] != "\\" or state.pos not in path_backslashes(state.src):
+        return False
+    if not silent:
+        state.push("text", "", 0).content = "\\"
+    state.pos += 1
+    return True
+
+
+def _emphasis_rule(counting: str, state: rules_inline.StateInline, silent: bool) -> bool:  # noqa: FBT001 - as above
+    """Let markdown-it read a run of marks, and then narrow what they may do."""
+    start = state.pos
+    if state.src[start] not in counting or not rules_inline.emphasis.tokenize(state, silent):
+        return False
+    marks = state.src[start : state.pos]
+    before = state.src[start - 1] if start else " "
+    after = state.src[state.pos] if state.pos < state.posMax else " "
+    for delimiter in state.delimiters[-len(marks) :]:
+        delimiter.open = delimiter.open and may_open_emphasis(before, marks, after)
+        delimiter.close = delimiter.close and may_close_emphasis(before, marks, after)
+    return True
+
+
+def _autolink_rule(state: rules_inline.StateInline, silent: bool) -> bool:  # noqa: FBT001 - as above
+    """A placeholder such as ``<host:port>`` keeps its brackets."""
+    return _ADDRESS.match(state.src, state.pos) is not None and rules_inline.autolink(state, silent)
+
+
+def _unless_sign(rule: _BlockRule) -> _BlockRule:
+    def narrowed(state: rules_block.StateBlock, line: int, end: int, silent: bool) -> bool:  # noqa: FBT001 - as above
+        text = state.src[state.bMarks[line] + state.tShift[line] : state.eMarks[line]]
+        return not starts_with_sign(text) and rule(state, line, end, silent)
+
+    return narrowed
 
 
 def _image_nodes(parent: Node) -> Iterator[Node]:

@@ -1,9 +1,11 @@
 """Put the architect's wording into a content tree, so that every format prints it.
 
 A paragraph or a list gives way to whatever the Markdown holds. A heading or a caption has room for one short line of
-plain text, and a callout for plain paragraphs; the rest of the Markdown follows them as body text.
+plain text, and a callout for plain paragraphs; the rest of the Markdown follows them as body text. A section whose
+content is all hidden goes with it.
 """
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
@@ -15,17 +17,20 @@ from designer.report.content import (
     Landscape,
     Look,
     NestedList,
+    PageBreak,
     Paragraph,
     Prose,
     Section,
     Storyboard,
     Table,
     plain_text,
+    walk,
 )
 from designer.report.wording.names import chapter_of_text, continues_passage, marked, name_of, note_name
 from designer.report.wording.passages import PassageKind
 from designer.report.wording.states import PassageState
 
+_EMPTY_LINE = re.compile(r"\n[ \t]*\n")
 _LONGEST_HEADING = 200
 _LONGEST_CAPTION = 600
 _LONGEST_INTRODUCTION = 1000
@@ -45,14 +50,15 @@ def with_own_wording(
                 if inner := with_own_wording(block.blocks, states, images):
                     result.append(Landscape(inner))
             case Section():
-                section = replace(block, blocks=with_own_wording(block.blocks, states, images))
-                result += _worded(section, state, images)
+                result += _worded_section(block, states, images)
             case Table():
                 result += _worded_table(block, states, images)
             case _:
                 result += _worded(block, state, images)
         previous = block
-    return tuple(result)
+    # A page break would leave an empty page where hidden content stood.
+    is_all_hidden = _has_content(blocks) and not _has_content(tuple(result))
+    return () if is_all_hidden else tuple(result)
 
 
 def is_paragraph(block: Block) -> bool:
@@ -64,9 +70,16 @@ def is_paragraph(block: Block) -> bool:
 
 def own_blocks(state: PassageState, images: Sequence[StoredImage] = ()) -> tuple[Block, ...]:
     """Return the architect's text of a reworded passage as blocks, each with the passage's name."""
-    from designer.report.markdown import blocks_of  # noqa: PLC0415 - most documents have no own wording
+    from designer.report.markdown import blocks_of, line_of  # noqa: PLC0415 - most documents have no own wording
 
-    return marked(blocks_of(state.printed_own or "", images), state.name)
+    typed = (state.printed_own or "").strip()
+    blocks = blocks_of(typed, images)
+    first_line, *rest = _EMPTY_LINE.split(typed, maxsplit=1)
+    is_one_line = bool(first_line) and "\n" not in first_line and "![" not in first_line
+    is_marked_heading = state.passage.kind is PassageKind.HEADING and bool(blocks) and isinstance(blocks[0], Section)
+    if state.passage.is_plain_line and is_one_line and not is_marked_heading:
+        blocks = (line_of(first_line), *blocks_of("".join(rest), images))
+    return marked(blocks, state.name)
 
 
 def plain_lines(block: Block) -> list[str] | None:
@@ -81,6 +94,18 @@ def plain_lines(block: Block) -> list[str] | None:
         text = plain_text(entry.spans)
         lines.append(text if entry.continued else f"{marker} {text}")
     return lines
+
+
+def _has_content(blocks: tuple[Block, ...]) -> bool:
+    return not all(isinstance(block, Landscape | PageBreak) for block in walk(blocks))
+
+
+def _worded_section(section: Section, states: Mapping[str, PassageState], images: Sequence[StoredImage]) -> list[Block]:
+    inner = with_own_wording(section.blocks, states, images)
+    worded = _worded(replace(section, blocks=inner), states.get(section.name), images)
+    is_all_hidden = bool(section.blocks) and not inner
+    has_own_text = any(isinstance(block, Section) and block.blocks for block in worded)  # typed below the heading
+    return [] if is_all_hidden and not has_own_text else worded
 
 
 def _worded_table(table: Table, states: Mapping[str, PassageState], images: Sequence[StoredImage]) -> list[Block]:
@@ -109,10 +134,10 @@ def _worded(block: Block, state: PassageState | None, images: Sequence[StoredIma
 def _reworded(block: Block, state: PassageState, own: tuple[Block, ...]) -> list[Block]:
     match block:
         case Section():
-            title, rest = _first_line(own, state, _LONGEST_HEADING)
+            title, rest = _first_line(own, _LONGEST_HEADING)
             return [replace(block, title=title or block.title, blocks=(*rest, *block.blocks))]
         case Table() | Figure() | Storyboard():
-            caption, rest = _first_line(own, state, _LONGEST_CAPTION)
+            caption, rest = _first_line(own, _LONGEST_CAPTION)
             return [replace(block, caption=caption or block.caption), *rest]
         case Callout():
             return _in_callout(block, own)
@@ -123,18 +148,14 @@ def _reworded(block: Block, state: PassageState, own: tuple[Block, ...]) -> list
             return [*own, block] if state.passage.kind is PassageKind.TABLE else list(own)
 
 
-def _first_line(own: tuple[Block, ...], state: PassageState, longest: int) -> tuple[str, tuple[Block, ...]]:
+def _first_line(own: tuple[Block, ...], longest: int) -> tuple[str, tuple[Block, ...]]:
     """Return the line for a heading or a caption, or none if the text does not begin with one, and the rest."""
     first, rest = (own[0], own[1:]) if own else (None, ())
-    typed = state.printed_own or ""
     if isinstance(first, Section) and isinstance(first.title, str):
         return first.title, (*first.blocks, *rest)
-    if isinstance(first, Prose):
-        line = " ".join(plain_text(first.spans).splitlines())
-    elif "\n" not in typed and isinstance(first, NestedList):
-        line = typed  # "1. Scope" is meant as it is typed
-    else:
+    if not isinstance(first, Prose):
         return "", own
+    line = " ".join(plain_text(first.spans).splitlines())
     return (line, rest) if len(line) <= longest else ("", own)
 
 

@@ -23,14 +23,13 @@ from designer.report.content import (
     Text,
     walk,
 )
+from designer.report.typed_characters import escaped
 from designer.report.wording.names import chapter_of_text, continues_passage, name_in_document, name_of, note_name
 
 _CITATION = re.compile(r"(?<=\.)(?: \[S\d+\])+")
 """A citation gets its number last, from the passages that are printed, so it is no part of their wording."""
 _FINGERPRINT_NOTE = "control/approval/note"
 """It is no passage: every edit changes the fingerprint, so it would be to check for ever. The template can omit it."""
-_MARKUP = re.compile(r"[\\*`\[\]]|(?<!\w)_|_(?!\w)|&(?=#?\w+;)|^[#>+-]")
-_LIST_NUMBER = re.compile(r"^(\d+)([.)] )")
 
 
 class PassageKind(StrEnum):
@@ -57,6 +56,11 @@ class GeneratedPassage:
     markdown: str
     is_general: bool = False
     short_for: str = ""
+
+    @property
+    def is_plain_line(self) -> bool:
+        """Whether it is a heading, a slide's title or a caption."""
+        return self.kind not in {PassageKind.PARAGRAPH, PassageKind.LIST} and bool(self.generated)
 
 
 def passages_in(blocks: tuple[Block, ...], translator: Translator) -> list[GeneratedPassage]:
@@ -108,12 +112,12 @@ def text_passage(
 ) -> GeneratedPassage:
     """A paragraph's ``label`` is reworded with it, as its bold beginning."""
     label_text, body = _printed(label, translator), _printed(text, translator)
-    bold_label = f"**{_escaped(label_text)}**" if label_text else ""
+    bold_label = f"**{escaped(label_text, is_bold=True)}**" if label_text else ""
     return GeneratedPassage(
         name,
         kind,
         generated=f"{label_text} {body}".strip(),
-        markdown=f"{bold_label} {_escaped(body)}".strip(),
+        markdown=f"{bold_label} {escaped(body)}".strip(),
         is_general=bool(label or text) and all(_is_general(part) for part in (label, text) if part),
     )
 
@@ -125,7 +129,7 @@ def list_passage(
     marked_lines = []
     for number, line in enumerate(lines, start=1):
         marker = f"{number}." if is_numbered else "-"
-        marked_lines.append(f"{marker} {_escaped(line)}")
+        marked_lines.append(f"{marker} {escaped(line)}")
     return GeneratedPassage(
         name, PassageKind.LIST, "\n".join(lines), "\n".join(marked_lines), all(map(_is_general, items))
     )
@@ -135,18 +139,13 @@ def as_markdown(plain: str) -> str:
     """Return the Markdown that prints a plain text as it is, with its paragraphs and line breaks."""
     paragraphs = []
     for paragraph in re.split(r"\n\s*\n", plain.strip()):
-        lines = [_escaped(line.strip()) for line in paragraph.splitlines()]
+        lines = [escaped(line.strip()) for line in paragraph.splitlines()]
         paragraphs.append("  \n".join(lines))
     return "\n\n".join(paragraphs)
 
 
 def _printed(text: Text, translator: Translator) -> str:
     return _CITATION.sub("", translator.render(text)).strip()
-
-
-def _escaped(text: str) -> str:
-    """Keep a name such as ``vm_*`` from being read as Markdown."""
-    return _LIST_NUMBER.sub(r"\1\\\2", _MARKUP.sub(r"\\\g<0>", text))
 
 
 def _is_general(value: Param) -> bool:
