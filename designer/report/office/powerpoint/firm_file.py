@@ -117,8 +117,8 @@ def _without_slides(data: bytes) -> Presentation:
 
 def _check_values(presentation: Presentation) -> None:
     """Raise python-pptx's error now for a value that it would otherwise read only while the slides are written."""
-    ST_SlideSizeCoordinate.validate(presentation.slide_width)
-    ST_SlideSizeCoordinate.validate(presentation.slide_height)
+    for length in (presentation.slide_width, presentation.slide_height):
+        ST_SlideSizeCoordinate.validate(length)  # type: ignore[no-untyped-call]  # python-pptx has no types here
     for page in _masters_and_layouts(presentation):
         for mark in page.element.xpath(".//p:ph"):
             for name in ("type", "idx", "orient", "sz"):

@@ -299,11 +299,11 @@ class Body:
 
 
 def _with_cover_facts(document: Document) -> tuple[Block, ...]:
-    """Return the blocks, with what the cover would have said at the top of the first section, Document control."""
+    """Return the blocks, with what the cover would have said at the top of Document control, or in its place."""
     cover = document.cover
     facts = Facts(((msg("Title"), cover.title), (msg("Document type"), cover.kind), *cover.facts))
     match document.blocks:
-        case (Section(plain=True) as first, *rest):
+        case (Section(plain=True) as first, *rest) if first.title != msg("Contents"):
             return replace(first, blocks=(facts, *first.blocks)), *rest
     return facts, *document.blocks
 

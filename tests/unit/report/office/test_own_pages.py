@@ -20,6 +20,7 @@ from designer.report.office.word.markup import field, list_item, run
 from designer.report.office.word.package import dropped_pages_notice, unknown_fields_notice
 from designer.report.office.word.stored_styles import kept_pages_text, stored_styles, word_texts
 from designer.report.office.word.writer import word
+from designer.report.sections.control import contents_section
 from tests.support.content_trees import box_scene, document_of
 from tests.support.office_files import parts_of
 from tests.support.word_files import (
@@ -112,6 +113,15 @@ def test_the_legal_page_starts_upright_with_the_firm_s_header_after_a_landscape_
     assert legal.header.part is portrait.header.part is not landscape.header.part
     assert legal.header.paragraphs[0].text == "Fabrikam for Contoso"
     assert text_of(legal.footer.part.element).startswith("v1.0v1.0")
+
+
+@pytest.mark.slow
+def test_without_document_control_the_cover_s_details_stand_before_the_contents():
+    document = replace(DOCUMENT, blocks=(contents_section(),))
+
+    text = text_of(written(firm(), document)[0].element)
+
+    assert text.index("StatusDraft") < text.index("Contents")
 
 
 def test_what_only_our_cover_said_is_still_in_the_document():

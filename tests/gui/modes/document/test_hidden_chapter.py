@@ -1,0 +1,34 @@
+"""A chapter whose content is all hidden leaves the preview, and its place in the list leads back to it."""
+
+import pytest
+
+from designer.app.document.document_controller import Mode
+from designer.app.modes.document.document_page import DocumentPage
+
+
+@pytest.mark.slow
+def test_the_hidden_passage_of_a_chapter_that_is_left_out_can_be_shown_again(qtbot, controller, context):
+    page = DocumentPage(controller, context)
+    qtbot.addWidget(page)
+    with qtbot.waitExposed(page):
+        page.show()
+    controller.set_mode(Mode.DOCUMENT)
+    panel = page.settings.text
+    qtbot.waitUntil(lambda: page.is_current, timeout=60_000)
+    for state in panel.passages.in_reading_order():
+        if state.name.startswith("directory/") and state.name != "directory/heading":
+            panel.select(state.name)
+            panel.passage.hide_link.click()
+    panel.select("summary/need")
+    qtbot.waitUntil(lambda: page.is_current, timeout=60_000)
+    assert not page.preview.go_to_chapter("directory")
+
+    page.chapters.show_current("directory")
+    page.chapters.picked.emit("directory")
+    assert panel.hidden_link.isVisible()
+    panel.hidden_link.click()
+    panel.passage.show_link.click()
+    qtbot.waitUntil(lambda: page.is_current, timeout=60_000)
+
+    assert page.preview.go_to_chapter("directory")
+    page.hide()
