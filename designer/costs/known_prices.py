@@ -7,7 +7,10 @@ are joined by straight lines. If arrays rated at 50,000 and 70,000 are quoted at
 Servers with and without pool drives are *siblings*, as are arrays with and without active-active replication. Each has
 its own lines, and uses its sibling's line for a column in which it has no known price.
 
-A known price is a typed one, or that of a row of the firm's price list.
+The rates take a link to be rented. One that is quoted with a purchase and a yearly 0 is *bought*, and such links have a
+line of their own, on which they are rated as fibre and optics. Other links follow it in place of their rent.
+
+A known price is a typed one, or that of a row of the firm's price list. ``price_ceilings`` has the last word.
 """
 
 from collections import defaultdict
@@ -15,18 +18,14 @@ from collections.abc import Iterable, Sequence
 
 from designer.base.record import record
 from designer.costs.estimates import KINDS_WITH_SUPPORT, EstimateKind, PriceEstimate, plain_estimate, support_for
+from designer.costs.part_sizes import is_no_larger, is_richer_sibling
+from designer.costs.parts import FIBRE
+from designer.costs.price_ceilings import PriceCeiling, PriceCeilings
 from designer.costs.rates import Rates
-from designer.costs.specifications import (
-    ArraySpec,
-    CircuitSpec,
-    FibreSpec,
-    PartSpec,
-    RepositorySpec,
-    ServerSpec,
-    SwitchSpec,
-    specification_of,
-)
+from designer.costs.specifications import CircuitSpec, product_word, specification_of
 from designer.model.prices import ListedPrice, Price, PriceColumn
+from designer.model.project_data.part_kinds import spelled_kind
+from designer.model.requirements import USUAL_DISTANCE_KM
 
 
 @record
@@ -45,45 +44,60 @@ class KnownPrices:
     """
 
     def __init__(
-        self, prices: Iterable[tuple[str, Price]], rates: Rates, per_euro: float, base: "KnownPrices | None" = None
+        self,
+        prices: Iterable[tuple[str, Price]],
+        rates: Rates,
+        per_euro: float,
+        years: int,
+        *,
+        base: "KnownPrices | None" = None,
     ) -> None:
         self._rates = rates
         self._per_euro = per_euro
+        self._years = years
         self._known: dict[tuple[EstimateKind, bool, PriceColumn], list[_KnownPrice]] = {}
+        self._ceilings: dict[EstimateKind, list[PriceCeiling]] = {}
+        self._bought_links: list[_KnownPrice] = []
         if base is not None:
-            self._known = {key: list(known) for key, known in base._known.items()}  # noqa: SLF001 - of the same class
+            known, ceilings, bought_links = base._known, base._ceilings, base._bought_links  # noqa: SLF001 - of the same class
+            self._known = {key: list(cells) for key, cells in known.items()}
+            self._ceilings = {kind: list(of_kind) for kind, of_kind in ceilings.items()}
+            self._bought_links = list(bought_links)
         for part_kind, price in prices:
             plain = plain_estimate(part_kind, rates)
-            if plain is None:
-                continue
-            for column in PriceColumn:
-                amount = price.cell(column)
-                rated = plain.cell(column) * per_euro
-                if amount is None or not rated:  # a circuit's set-up fee, for example, has no rate
-                    continue
-                # A free part tells nothing of the others, but support that a purchase includes does.
-                if amount or (price.once and plain.kind in KINDS_WITH_SUPPORT):
-                    key = plain.kind, _is_richer_sibling(part_kind), column
-                    self._known.setdefault(key, []).append(_KnownPrice(part_kind, rated, amount))
+            # A free part tells nothing of the others.
+            if plain is not None and (price.once or price.yearly):
+                self._add(part_kind, plain, price)
 
-    def estimate(self, part_kind: str, plain: PriceEstimate, typed_purchase: float | None) -> PriceEstimate:
+    def estimate(self, part_kind: str, plain: PriceEstimate, own_price: Price) -> PriceEstimate:
+        """Estimate both cells. The empty one may follow the other, which is the part's ``own_price``."""
+        ceilings = self._ceilings_for(part_kind, plain)
+        # A typed rent, even one of 0, says that nothing is bought.
+        bought_links = self._followed_links(part_kind) if own_price.yearly is None else []
+        if bought_links:
+            once = _estimated(part_kind, self._as_fibre(part_kind).once * self._per_euro, bought_links)
+            return ceilings.capped_total(PriceEstimate(plain.kind, once), own_price)
+
         purchases, yearly_costs = self._followed(part_kind, plain.kind)
-        once = _estimated(part_kind, plain.once * self._per_euro, purchases)
+        once = ceilings.capped_purchase(_estimated(part_kind, plain.once * self._per_euro, purchases))
         if yearly_costs:
             yearly = _estimated(part_kind, plain.yearly * self._per_euro, yearly_costs)
         else:
-            yearly = self._yearly_for(plain, once if typed_purchase is None else typed_purchase)
-        return PriceEstimate(plain.kind, once, yearly)
+            yearly = self._yearly_for(plain, once if own_price.once is None else own_price.once)
+        return ceilings.capped_total(PriceEstimate(plain.kind, once, ceilings.capped_yearly(yearly)), own_price)
 
     def least_estimate(self, part_kind: str, plain: PriceEstimate) -> PriceEstimate:
         """Return a lower bound for the estimate of any such part that is rated at ``plain`` or more."""
+        if plain.kind is EstimateKind.CIRCUITS and self._bought_links:
+            return PriceEstimate(plain.kind)  # it may have no rent, and a rented one has no purchase
+        capped_once, capped_yearly = self._ceilings_for(part_kind, plain).lowest_cells()
         purchases, yearly_costs = self._followed(part_kind, plain.kind)
-        once = _lowest_from(plain.once * self._per_euro, purchases)
+        once = min(_lowest_from(plain.once * self._per_euro, purchases), capped_once)
         if yearly_costs:
             yearly = _lowest_from(plain.yearly * self._per_euro, yearly_costs)
         else:
             yearly = self._yearly_for(plain, once)
-        return PriceEstimate(plain.kind, once, yearly)
+        return PriceEstimate(plain.kind, once, min(yearly, capped_yearly))
 
     def has_price_like(self, part_kind: str, kind: EstimateKind) -> bool:
         return any(self._followed(part_kind, kind))
@@ -91,20 +105,57 @@ class KnownPrices:
     def nearest_kind(self, part_kind: str, plain: PriceEstimate) -> str | None:
         """Return the kind of part whose known price is nearest to this one on its line; None if it follows none."""
         purchases, yearly_costs = self._followed(part_kind, plain.kind)
+        if bought_links := self._followed_links(part_kind):
+            purchases = bought_links
+            plain = self._as_fibre(part_kind)
         rated = (plain.once if purchases else plain.yearly) * self._per_euro
         nearest = min(purchases or yearly_costs, key=lambda known: abs(known.rated - rated), default=None)
         return nearest.part_kind if nearest else None
 
     def has_own_purchase(self, part_kind: str, kind: EstimateKind) -> bool:
         """Whether a purchase of the part's kind is known, and not only one of its sibling."""
-        return (kind, _is_richer_sibling(part_kind), PriceColumn.ONCE) in self._known
+        return (kind, is_richer_sibling(part_kind), PriceColumn.ONCE) in self._known
+
+    def _add(self, part_kind: str, plain: PriceEstimate, price: Price) -> None:
+        self._ceilings.setdefault(plain.kind, []).append(PriceCeiling(part_kind, plain, price))
+        if plain.kind is EstimateKind.CIRCUITS and price.once and price.yearly == 0:
+            as_fibre = self._as_fibre(part_kind)
+            self._ceilings.setdefault(EstimateKind.FIBRE, []).append(PriceCeiling(part_kind, as_fibre, price))
+            if as_fibre.once:
+                self._bought_links.append(_KnownPrice(part_kind, as_fibre.once * self._per_euro, price.once))
+        for column in PriceColumn:
+            amount = price.cell(column)
+            rated = plain.cell(column) * self._per_euro
+            if amount is None or not rated:  # a circuit's set-up fee, for example, has no rate
+                continue
+            # Support that a purchase includes is known support.
+            if amount or (price.once and plain.kind in KINDS_WITH_SUPPORT):
+                key = plain.kind, is_richer_sibling(part_kind), column
+                self._known.setdefault(key, []).append(_KnownPrice(part_kind, rated, amount))
+
+    def _ceilings_for(self, part_kind: str, plain: PriceEstimate) -> PriceCeilings:
+        return PriceCeilings(self._ceilings.get(plain.kind, ()), part_kind, plain, self._years)
+
+    def _followed_links(self, part_kind: str) -> list[_KnownPrice]:
+        """Return the bought links that are at least as long as this one, unless one for its purpose is rented."""
+        if not self._bought_links or not isinstance(specification_of(part_kind), CircuitSpec):
+            return []
+        _, rents = self._followed(part_kind, EstimateKind.CIRCUITS)
+        if any(product_word(rent.part_kind) == product_word(part_kind) for rent in rents):
+            return []
+        return [link for link in self._bought_links if _length_km(link.part_kind) >= _length_km(part_kind)]
+
+    def _as_fibre(self, circuit_kind: str) -> PriceEstimate:
+        plain = plain_estimate(spelled_kind(FIBRE, circuit_kind), self._rates)
+        assert plain is not None
+        return plain
 
     def _followed(self, part_kind: str, kind: EstimateKind) -> tuple[list[_KnownPrice], list[_KnownPrice]]:
         """Return the known purchases and yearly costs that the part's estimate follows.
 
         Each column falls back to the sibling by itself, so that typing the estimated purchase changes no total.
         """
-        is_richer = _is_richer_sibling(part_kind)
+        is_richer = is_richer_sibling(part_kind)
 
         def followed(column: PriceColumn) -> list[_KnownPrice]:
             return self._known.get((kind, is_richer, column)) or self._known.get((kind, not is_richer, column), [])
@@ -134,7 +185,7 @@ def typed_quotations(listed: Sequence[ListedPrice]) -> dict[str, Price]:
 def _estimated(part_kind: str, rated: float, known: Sequence[_KnownPrice]) -> float:
     amount = _on_line(rated, known)
     for price in known:
-        if price.amount > amount and price.rated <= rated and _is_no_larger(price.part_kind, part_kind):
+        if price.amount > amount and price.rated <= rated and is_no_larger(price.part_kind, part_kind):
             amount = price.amount
     return amount
 
@@ -167,34 +218,7 @@ def _on_line(rated: float, known: Sequence[_KnownPrice]) -> float:
     return max(with_extra, in_proportion)
 
 
-def _is_no_larger(part_kind: str, other_kind: str) -> bool:
-    pairs = zip(_sizes(specification_of(part_kind)), _sizes(specification_of(other_kind)), strict=True)
-    return all(size <= other_size for size, other_size in pairs)
-
-
-def _sizes(spec: PartSpec | None) -> tuple[int, ...]:
-    """Return nothing for a part with a single size: its rated amount orders it."""
-    sizes: tuple[int, ...] = ()
-    match spec:
-        case ServerSpec(processors=processors, drives=drives):
-            drives_gib = drives.count * drives.size if drives else 0
-            sizes = processors.count, processors.count * processors.size, spec.memory_mib, drives_gib
-        case ArraySpec():
-            sizes = spec.capacity_gib or 0, spec.storage_processors
-        case CircuitSpec():
-            sizes = spec.rate_mbit, spec.distance_km, spec.paths or 1
-        case FibreSpec():
-            sizes = _sizes(spec.circuit)
-        case SwitchSpec():
-            sizes = spec.ports, spec.has_pfc
-        case RepositorySpec():
-            sizes = spec.usable_tib, spec.is_immutable, spec.is_offline
-    return sizes
-
-
-def _is_richer_sibling(part_kind: str) -> bool:
-    """Whether it is a server with pool drives, or an array with active-active replication."""
-    spec = specification_of(part_kind)
-    if isinstance(spec, ServerSpec):
-        return spec.drives is not None
-    return isinstance(spec, ArraySpec) and spec.includes_mirroring
+def _length_km(circuit_kind: str) -> int:
+    circuit = specification_of(circuit_kind)
+    assert isinstance(circuit, CircuitSpec)
+    return circuit.distance_km or USUAL_DISTANCE_KM

@@ -110,7 +110,7 @@ class Pricing:
             )
             self.price_list, from_list = _read_list(prices.product_list, terms)
         quotations = typed_quotations(() if self.lacks_exchange_rate else prices.items)
-        self.known_prices = KnownPrices(quotations.items(), self._rates, self._per_euro, from_list)
+        self.known_prices = KnownPrices(quotations.items(), self._rates, self._per_euro, self.years, base=from_list)
 
     def cost_of(self, part: BomItem) -> PartCost:
         listing = self.price_list.listing_of(part)
@@ -144,12 +144,12 @@ class Pricing:
         plain = plain_estimate(part.kind, self._rates, part.protected_vms)
         if plain is None:
             return None
-        known_purchase = None if self.lacks_exchange_rate else price.once
-        both_cells = self.known_prices.estimate(part.kind, plain, known_purchase)
+        own_price = NO_PRICE if self.lacks_exchange_rate else price
+        both_cells = self.known_prices.estimate(part.kind, plain, own_price)
         if self._is_sum_of_products(part, plain, listing):
             from_products = self._sum_of_products(plain, listing)
             # Support that the list does not give follows a known purchase, as that of any other part does.
-            follows_purchase = known_purchase is not None and listing.price.yearly is None
+            follows_purchase = own_price.once is not None and listing.price.yearly is None
             both_cells = replace(from_products, yearly=both_cells.yearly) if follows_purchase else from_products
 
         def estimated(column: PriceColumn) -> float:
@@ -207,7 +207,7 @@ class Pricing:
         assert plain is not None
         if price.once is not None and price.yearly is not None:
             return PriceEstimate(plain.kind, price.once, price.yearly)
-        estimate = self.known_prices.estimate(part_kind, plain, price.once)
+        estimate = self.known_prices.estimate(part_kind, plain, price)
         once = estimate.once if price.once is None else price.once
         return PriceEstimate(plain.kind, once, estimate.yearly if price.yearly is None else price.yearly)
 
@@ -240,7 +240,7 @@ def _read_list(product_list: ProductList, terms: _ListTerms) -> tuple[ListIndex,
         is_too_slow = size.kind is ProductKind.SWITCH and 0 < size.rate_mbit < terms.node_port_mbit
         if row.price.is_entered and not is_too_slow:
             known.append((bare_part_kind(size, row.product.name, terms.distance_km), row.price))
-    return index, KnownPrices(known, rates_of(rates_only), per_euro)
+    return index, KnownPrices(known, rates_of(rates_only), per_euro, terms.years)
 
 
 def part_costs(design: Design, prices: PriceList) -> tuple[PartCost, ...]:

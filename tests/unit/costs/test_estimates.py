@@ -217,3 +217,71 @@ def test_one_more_server_is_never_a_tie():
 
     assert not difference.is_tie
     assert difference.estimated_kinds[0] is EstimateKind.SERVERS
+
+
+def server(cores, gib, drives=""):
+    return f"server/Xeon/2x{cores}/{gib * 1024}///{drives}"
+
+
+@pytest.mark.parametrize(
+    "kinds",
+    [
+        (server(8, 256), server(16, 512), server(32, 1024)),
+        (server(8, 256), server(16, 512), server(16, 512, "4x2048")),
+        ("array/SAN/2/10240", "array/SAN/2/20480", ARRAY),
+        ("array/SAN/2/10240", ARRAY, f"{ARRAY}/{MIRRORING}"),
+        ("own-disks/1024", "own-disks/4096", "own-disks/16384"),
+        ("switch/12/", "switch/24/", "switch/48/pfc"),
+        ("fabric/8", "fabric/16", "fabric/48"),
+        ("repository/10", "repository/20", "repository/40/immutable"),
+        ("network-link/500/20", "network-link/1000/20", "replication-link/2/8000/30"),
+        ("fibre/network-link/1000/0", "fibre/network-link/10000/0", "fibre/network-link/25000/0"),
+        ("backup-line/100", "backup-line/500", "backup-line/1000"),
+    ],
+    ids=lambda kinds: kinds[2],
+)
+@pytest.mark.parametrize(("once", "yearly"), [(900, 20), (1000, 0), (0, 200)], ids=["both", "bought", "rented"])
+def test_no_part_is_estimated_above_the_quotation_of_a_larger_one(kinds, once, yearly):
+    """The largest costs 1,000 over five years however it is paid for, also if the smallest was quoted for more."""
+    smallest, middle, largest = kinds
+    prices = quoted(largest, once, yearly)
+
+    assert 0 < estimate(middle, prices).over(5) <= 1000
+    assert 0 < estimate(middle, quoted(smallest, 9000, 900, prices)).over(5) <= 1000
+
+
+@pytest.mark.parametrize(
+    ("kind", "other"),
+    [(server(16, 256), server(8, 1024)), (f"array/SAN/2/10240/{MIRRORING}", ARRAY), ("switch/24/pfc", "switch/48/")],
+)
+def test_a_part_that_lacks_something_sets_no_limit(kind, other):
+    smaller = kind.replace("2x16", "2x12").replace("10240", "5120").replace("/24/", "/20/")
+
+    assert estimate(kind, quoted(smaller, 9000, prices=quoted(other, 1000))).once >= 9000
+
+
+BOUGHT_LINK = quoted("network-link/25000/0", 9500, 0)
+"""Twice the 4,000 + 25 × 30 at which fibre and optics are rated."""
+
+
+@pytest.mark.parametrize(
+    ("kind", "once"), [("network-link/1000/0", 2 * 4030), ("replication-link/2/16000/20", 2 * (8000 + 480))]
+)
+def test_links_follow_one_that_is_bought_and_have_no_rent(kind, once):
+    assert (estimate(kind, BOUGHT_LINK).once, estimate(kind, BOUGHT_LINK).yearly) == pytest.approx((once, 0))
+
+
+def test_a_longer_link_than_the_bought_one_is_rented_and_so_is_one_whose_like_is():
+    assert estimate("network-link/1000/100", BOUGHT_LINK) == estimate("network-link/1000/100")
+    with_rent = quoted("replication-link/2/8000/0", 0, 5000, BOUGHT_LINK)
+
+    assert estimate("replication-link/2/16000/0", with_rent).yearly > 5000
+    assert estimate("network-link/40000/0", with_rent).yearly == 0
+
+
+def test_a_free_link_stays_free_beside_a_bought_one():
+    assert estimate("network-link/1000/0", quoted("network-link/1000/0", None, 0, BOUGHT_LINK)) is None
+
+
+def test_own_fibre_costs_no_more_than_a_faster_link_that_is_bought():
+    assert estimate("fibre/network-link/1000/0", quoted("network-link/25000/0", 2000, 0)).over(5) == 2000
