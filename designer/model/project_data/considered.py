@@ -24,6 +24,7 @@ class Rejection(StrEnum):
     COST = "cost"
     WORSE_OUTCOME = "worse-outcome"
     MORE_SERVERS = "more-servers"
+    UNLISTED_SERVERS = "unlisted-servers"
 
 
 class ConsideredOption(Frozen):
