@@ -150,7 +150,7 @@ def _to_confirm(advice: ClientAdvice) -> Iterator[Paragraph]:
     if advice.to_confirm:
         yield Paragraph("", Look.LEAD, label=TO_CONFIRM_TITLE, name="to-confirm")
     for question in advice.to_confirm:
-        yield Paragraph(question.client_text, label=question.title, name=f"question-{question.topic}")
+        yield Paragraph(question.client_text, label=question.title, name=f"question-{question.name}")
 
 
 def _risks(advice: ClientAdvice) -> Iterator[Paragraph]:
