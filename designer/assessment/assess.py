@@ -132,10 +132,12 @@ class Assessment:
         judged.cannot_mirror = compliance.cannot_mirror
         return judged
 
-    def with_costs_of(self, design: Design) -> "Assessment":
-        """Return a copy for ranking, which has the costs of a similar design and this one's other conclusions."""
+    def with_total(self, total: TotalCost) -> "Assessment":
+        """Return a copy for ranking, which has another total and this one's other conclusions."""
+        costs = _Costs(self.design, self.prices)
+        costs.total = total
         repriced = copy(self)
-        repriced._costs = _Costs(design, self.prices)  # noqa: SLF001 - a copy of this object
+        repriced._costs = costs  # noqa: SLF001 - a copy of this object
         return repriced
 
     @property

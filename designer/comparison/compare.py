@@ -11,7 +11,13 @@ from designer.comparison.by_architecture import contender_of
 from designer.comparison.criteria import criteria_of, criterion_title
 from designer.comparison.criterion import Criterion
 from designer.comparison.ranking.order import can_be_ranked
-from designer.comparison.recommend import Recommendation, dismissed_questions, first_place_of, recommendation_of
+from designer.comparison.recommend import (
+    Recommendation,
+    dismissed_questions,
+    first_place_of,
+    recommendation_of,
+    with_unlisted_saving,
+)
 from designer.comparison.suggestion import Suggestion, suggestion_for
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
@@ -140,13 +146,14 @@ def rank(project: Project, variants: Sequence[Assessment], progress: Callable[[f
         for done, variant in enumerate(variants, start=1):
             _ = variant.singles, variant.stated_targets  # of what every ranking needs, these take longest
             progress(done / len(variants))
-    return Ranking(tuple(variants), recommendation_of(built, project.priorities.dismissed), suggestion_for(built))
+    recommendation = with_unlisted_saving(project, recommendation_of(built, project.priorities.dismissed))
+    return Ranking(tuple(variants), recommendation, suggestion_for(built))
 
 
 def rank_early(project: Project, variants: Sequence[Assessment]) -> Ranking:
     """Rank the variants as :func:`rank` does, with only the opening of the recommendation."""
     built = _rankable(project, variants)
-    return Ranking(tuple(variants), first_place_of(built), suggestion_for(built))
+    return Ranking(tuple(variants), with_unlisted_saving(project, first_place_of(built)), suggestion_for(built))
 
 
 def in_detail(ranking: Ranking | Comparison) -> Comparison:

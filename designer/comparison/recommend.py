@@ -13,6 +13,7 @@ from designer.assessment.risks import Risk
 from designer.base.record import record
 from designer.base.texts import Message, sentences
 from designer.comparison.automatic_failover import FailoverAdvice, failover_advice, vote_trade_off
+from designer.comparison.proposal.considered_texts import unlisted_saving_text
 from designer.comparison.questions.question import OpenQuestion
 from designer.comparison.questions.selection import open_questions
 from designer.comparison.ranking import wording
@@ -180,6 +181,17 @@ def first_place_of(variants: Sequence[Assessment]) -> Recommendation | None:
     """
     as_stated = _ranked_with_vms(variants)
     return _first_place(on_common_targets(as_stated), as_stated) if as_stated else None
+
+
+def with_unlisted_saving(project: Project, recommendation: Recommendation | None) -> Recommendation | None:
+    """Add to the deciding reason, wherever that is shown, the cheaper variant that the firm's price list kept out."""
+    if recommendation is None:
+        return None
+    saving = unlisted_saving_text(project, recommendation.design)
+    if saving is None:
+        return recommendation
+    grounds = tuple(replace(reason, text=sentences(reason.text, saving)) for reason in recommendation.grounds)
+    return replace(recommendation, grounds=grounds)
 
 
 def dismissed_questions(stored: Collection[str]) -> tuple[ReasonTopic, ...]:

@@ -10,6 +10,7 @@ from designer.base.grouping import group_by
 from designer.base.texts import Decimal, Message, msg, msg_n, with_commas
 from designer.base.units import gib_text, memory_text, rate_text
 from designer.costs.kind_texts import PRODUCT_NAMES, kind_details
+from designer.costs.listing import PartListing
 from designer.costs.price_rows import PriceRow
 from designer.costs.specifications import (
     ArraySpec,
@@ -30,7 +31,7 @@ _Details = Sequence[Message | str]
 
 def short_names(rows: Sequence[PriceRow], variant_labels: Sequence[str]) -> list[Message]:
     """Return a different name for each row."""
-    names = [_short_name(row) for row in rows]
+    names = [short_name(row.kind, row.title, row.listing) for row in rows]
     _tell_apart(names, [kind_details(row.kind) for row in rows])
     _tell_apart(names, [[row.listing.part_number] for row in rows])
     _tell_apart(names, [_users(row, variant_labels) for row in rows])
@@ -38,6 +39,35 @@ def short_names(rows: Sequence[PriceRow], variant_labels: Sequence[str]) -> list
         for number, at in enumerate(alike[1:], start=2):
             names[at] = msg("{name} ({number})", name=names[at], number=number)
     return names
+
+
+def short_name(kind: str, title: Message, listing: PartListing) -> Message:
+    """A part without a usual short name keeps its ``title``."""
+    model = _listed_model(listing)
+    match specification_of(kind):
+        case ServerSpec() as server:
+            return _server_name(server, model)
+        case ArraySpec(capacity_gib=int(capacity_gib)) as array:
+            noun = msg("Active-active array") if array.includes_mirroring else msg("Array")
+            size = capacity_text(capacity_gib)
+        case LocalDisksSpec(usable_gib=usable_gib):
+            return with_commas(msg("Local disks"), capacity_text(usable_gib))
+        case SwitchSpec(ports=ports):
+            noun = msg("Ethernet switch")
+            size = msg_n("{n} port", "{n} ports", ports)
+        case FabricSwitchSpec(ports=ports):
+            noun = msg("Fibre Channel switch")
+            size = msg_n("{n} port", "{n} ports", ports)
+        case RepositorySpec(usable_tib=usable_tib):
+            noun = msg("Backup repository")
+            size = capacity_text(usable_tib * _GIB_PER_TIB)
+        case CircuitSpec(rate_mbit=rate_mbit):
+            product = product_word(kind)
+            noun = msg("Circuit") if product == "network-link" else PRODUCT_NAMES[product]
+            return with_commas(noun, rate_text(rate_mbit))
+        case _:
+            return title
+    return msg("{name} · {size}", name=model, size=size) if model else with_commas(noun, size)
 
 
 def server_size_text(server: ServerSpec) -> Message:
@@ -72,37 +102,9 @@ def _users(row: PriceRow, variant_labels: Sequence[str]) -> _Details:
     return [label for label, count in zip(variant_labels, row.counts, strict=True) if count]
 
 
-def _short_name(row: PriceRow) -> Message:
-    model = _listed_model(row)
-    match specification_of(row.kind):
-        case ServerSpec() as server:
-            return _server_name(server, model)
-        case ArraySpec(capacity_gib=int(capacity_gib)) as array:
-            noun = msg("Active-active array") if array.includes_mirroring else msg("Array")
-            size = capacity_text(capacity_gib)
-        case LocalDisksSpec(usable_gib=usable_gib):
-            return with_commas(msg("Local disks"), capacity_text(usable_gib))
-        case SwitchSpec(ports=ports):
-            noun = msg("Ethernet switch")
-            size = msg_n("{n} port", "{n} ports", ports)
-        case FabricSwitchSpec(ports=ports):
-            noun = msg("Fibre Channel switch")
-            size = msg_n("{n} port", "{n} ports", ports)
-        case RepositorySpec(usable_tib=usable_tib):
-            noun = msg("Backup repository")
-            size = capacity_text(usable_tib * _GIB_PER_TIB)
-        case CircuitSpec(rate_mbit=rate_mbit):
-            product = product_word(row.kind)
-            noun = msg("Circuit") if product == "network-link" else PRODUCT_NAMES[product]
-            return with_commas(noun, rate_text(rate_mbit))
-        case _:
-            return row.title
-    return msg("{name} · {size}", name=model, size=size) if model else with_commas(noun, size)
-
-
-def _listed_model(row: PriceRow) -> str:
+def _listed_model(listing: PartListing) -> str:
     """Return the name that the price list gives the part's main product, if any."""
-    main_row = row.listing.components[0].row if row.listing.components else None
+    main_row = listing.components[0].row if listing.components else None
     return main_row.product.name if main_row else ""
 
 

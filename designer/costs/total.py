@@ -64,6 +64,12 @@ def total_of(design: Design, prices: PriceList = NO_PRICES) -> TotalCost:
     return total
 
 
+def repriced(total: TotalCost, design: Design, prices: PriceList) -> TotalCost:
+    """Price the same parts again, after a price was typed for one of them. The total must not lack an exchange rate."""
+    pricing = Pricing(design, prices)
+    return replace(total, parts=tuple(pricing.cost_of(cost.part) for cost in total.parts))
+
+
 def comparable_prices(project: Project) -> PriceList:
     """Return the prices by which the project's variants get totals that compare.
 

@@ -1,6 +1,5 @@
 """The rules of prices hold, whatever is typed and whatever is estimated."""
 
-import re
 from functools import cache
 
 import pytest
@@ -12,7 +11,7 @@ from designer.assets.estimates import shipped_exchange_rates
 from designer.base.texts import msg
 from designer.comparison.compare import rank
 from designer.comparison.questions.storage import storage_question
-from designer.comparison.ranking.order import ranked
+from designer.comparison.ranking.order import exact_figures, ranked, standing
 from designer.costs.difference import cost_difference
 from designer.costs.parts import BomItem, PartGroup, parts_of
 from designer.costs.pricing import Pricing
@@ -22,7 +21,7 @@ from designer.model.project import Project
 from designer.model.project_data.part_kinds import MIRRORING
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
-from tests.support.open_questions import variant_on
+from tests.support.open_questions import stated_price, variant_on
 from tests.support.product_designs import offered_designs
 from tests.support.shipped import sample_project
 
@@ -120,7 +119,8 @@ def test_a_quoted_array_that_grows_a_little_costs_a_little_more(tib, level, supp
 @given(
     st.dictionaries(st.sampled_from(SERVER_SIZES), st.integers(1, 500_000), min_size=1), st.sampled_from(PriceColumn)
 )
-def test_no_estimate_is_below_the_quotation_of_a_smaller_part(quotations, column):
+def test_an_estimate_lies_between_the_quotations_of_smaller_and_larger_parts(quotations, column):
+    """Where a larger part is quoted for less than a smaller one, it can be bought instead, and so decides."""
     kinds = {(cores, gib): f"server/Xeon/2x{cores}/{gib * 1024}///" for cores, gib in SERVER_SIZES}
     prices = PriceList()
     for size, amount in quotations.items():
@@ -128,8 +128,11 @@ def test_no_estimate_is_below_the_quotation_of_a_smaller_part(quotations, column
 
     for cores, gib in kinds.keys() - quotations.keys():
         estimated = cost_of(kinds[cores, gib], prices).cell(column)
-        for (quoted_cores, quoted_gib), amount in quotations.items():
-            assert estimated >= amount or quoted_cores > cores or quoted_gib > gib
+        floor = max((amount for size, amount in quotations.items() if size[0] <= cores and size[1] <= gib), default=0)
+        larger = [amount for size, amount in quotations.items() if size[0] >= cores and size[1] >= gib]
+
+        assert estimated >= min([floor, *larger])
+        assert all(estimated <= amount for amount in larger)
 
 
 @cache
@@ -188,9 +191,17 @@ def quoted_rivals():
     return project, [assess(design, project) for design in project.designs]
 
 
+@cache
+def assessed(product):
+    variant = Assessment(variant_on(product, vms=100))
+    _ = standing(variant), exact_figures(variant)
+    return variant
+
+
 @given(st.sampled_from(["storage-replica", "activecluster"]), st.sampled_from(["EUR", "CZK"]), st.data())
-def test_at_the_printed_price_the_two_totals_are_equal_within_its_rounding(on_arrays, currency, data):
-    designs = variant_on("s2d-stretch", vms=100), variant_on(on_arrays, vms=100)
+def test_the_printed_price_changes_the_winner_and_the_next_round_one_does_not(on_arrays, currency, data):
+    products = "s2d-stretch", on_arrays
+    designs = [variant_on(product, vms=100) for product in products]
     drives = EditedRate(rate=Rate.DRIVE_TIB, amount=data.draw(st.integers(1000, 2500)))
     prices = PriceList(currency=currency, years=data.draw(st.integers(1, 8)), rates=(drives,))
     pricing = Pricing(designs[0], prices)
@@ -198,16 +209,16 @@ def test_at_the_printed_price_the_two_totals_are_equal_within_its_rounding(on_ar
         if (level := data.draw(st.sampled_from([None, None, None, 0.6, 1.5]))) is not None:
             purchase = pricing.cost_of(part).cell(PriceColumn.ONCE)
             prices = prices.with_price(part.kind, Price(once=level * purchase))
-    first, rival = ranked([Assessment(design, prices=prices) for design in designs])
+    first, rival = ranked(
+        [assessed(product).carried_over(variant_on(product, vms=100), prices) for product in products]
+    )
     question = storage_question((first, rival))
     assume(question is not None)
-    side, digits = re.search(r"cheaper (below|above) about ([\d,]+)", str(question.text)).groups()
-    printed = int(digits.replace(",", ""))
-    step = 10 ** (len(str(printed)) - 2)
+    label, printed, next_price = stated_price(question)
 
-    def is_rival_cheaper(purchase):
+    def winner_at(purchase):
         typed = with_cell(prices, question.part_kind, PriceColumn.ONCE, purchase)
-        return total_of(rival.design, typed).amount < total_of(first.design, typed).amount
+        return ranked([variant.carried_over(variant.design, typed) for variant in (first, rival)])[0].design.label
 
-    assert is_rival_cheaper(printed - 0.6 * step) is (side == "below")
-    assert is_rival_cheaper(printed + 0.6 * step) is (side == "above")
+    assert winner_at(printed) == label == rival.design.label
+    assert winner_at(next_price) == first.design.label

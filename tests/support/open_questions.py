@@ -1,5 +1,6 @@
 """Projects whose recommendation has open questions."""
 
+import re
 from functools import cache
 
 from designer.model.prices import EditedRate, PriceList, Rate
@@ -44,3 +45,13 @@ def with_dear_routes(*, is_busy):
         designs = [generate(changed(design, "vms", "vm-01", dirty_mib_s=400.0)) for design in designs]
     rates = {"circuit_yearly": 0, "circuit_gbit_yearly": 6000, "witness_link_yearly": 0}
     return edited(project_of(*designs, **rates), SetFact("storage-replica", "automatic-site-recovery", value=False))
+
+
+def stated_price(question):
+    """Return the variant that is said to win, its price, and the next round price, at which it should not."""
+    found = re.search(r"(?:^|\. )([^.]+) wins at or (below|above) ([\d,]+)", str(question.text))
+    label, side, digits = found.groups()
+    price = int(digits.replace(",", ""))
+    if side == "below":
+        return label, price, price + 10 ** (len(str(price)) - 2)
+    return label, price, price - 10 ** (len(str(price - 1)) - 2)

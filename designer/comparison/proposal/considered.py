@@ -65,8 +65,19 @@ def lost_option(
     project: Project, product: StorageProduct, variant: Assessment, winner: Assessment, *, rival: Design
 ) -> ConsideredOption:
     """``rival`` is the winner's design as the project will have it."""
+    return _with_figures(ruled_out_option(project, product, _rejection(variant, winner), rival), variant, winner)
+
+
+def unlisted_option(
+    project: Project, product: StorageProduct, variant: Assessment, winner: Assessment, *, rival: Design
+) -> ConsideredOption:
+    """Record a variant that loses only because the firm's price list lacks its servers."""
+    return _with_figures(ruled_out_option(project, product, Rejection.UNLISTED_SERVERS, rival), variant, winner)
+
+
+def _with_figures(option: ConsideredOption, variant: Assessment, winner: Assessment) -> ConsideredOption:
     difference = difference_of(variant, winner)
-    return ruled_out_option(project, product, _rejection(variant, winner), rival).evolve(
+    return option.evolve(
         node_counts=counts_of(variant.design),
         extra_percent=round(difference.percent),
         is_estimated=bool(difference.estimated_kinds),

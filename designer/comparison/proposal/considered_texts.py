@@ -1,13 +1,14 @@
 """Word the table "Also considered", and what each kind of storage gives up."""
 
 from collections.abc import Callable
+from dataclasses import replace
 
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import percent_text
-from designer.comparison.proposal.considered import current_options
+from designer.comparison.proposal.considered import current_options, products_in
 from designer.comparison.proposal.products import has_own_disks, storage_of
 from designer.comparison.proposal.start import counts_of, product_of
-from designer.model.defaults.names import DefaultNames
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.era import facts
 from designer.model.products import product_named
 from designer.model.project import Project
@@ -19,6 +20,7 @@ CONSIDERED_TITLE = msg("Also considered")
 CONSIDERED_HEADINGS = (msg("Option"), msg("Why it is not proposed"))
 DRAWBACKS_TITLE = msg("What each kind of storage gives up")
 
+_NAMES_IN_ANY_LANGUAGE = replace(ENGLISH_NAMES, one_site="{nodes}+0")
 _REASONS = {
     Rejection.ONE_LOCATION: msg("Needs both sites in one location."),
     Rejection.CAMPUS_IS_SIMPLER: msg("In one location, a campus cluster is simpler: one pool, and no replication."),
@@ -34,18 +36,24 @@ _REASONS = {
 
 def considered_rows(project: Project, words: DefaultNames) -> list[tuple[Message | str, Message]]:
     """Return the name and the reason of each option that still holds, and that is no variant of the project."""
-    present = {(product_of(design), counts_of(design)) for design in project.designs}
-    rows = []
-    name: Message | str
-    for option in current_options(project):
-        product = product_named(option.product)
-        if (product, option.node_counts) not in present:
-            name = product_label_of(*option.node_counts, product, words) if option.node_counts else product.title
-            is_on_arrays = storage_of(product) is AcceptedStorage.ARRAYS
-            if is_on_arrays and option.node_counts and not has_own_disks(product, max(option.node_counts)):
-                name = msg("{label} (arrays)", label=name)
-            rows.append((name, _reason(option, project.design(option.rival).label)))
-    return rows
+    options = [option for option in current_options(project) if not _is_a_variant(option, project)]
+    return [(_name(option, words), _reason(option, project.design(option.rival).label)) for option in options]
+
+
+def unlisted_saving_text(project: Project, design_id: str) -> Message | None:
+    """Name the variant that would beat this one, were its servers in the firm's price list."""
+    unlisted = (option for option in project.also_considered if option.rejection is Rejection.UNLISTED_SERVERS)
+    option = next((option for option in unlisted if option.rival == design_id and products_in([option])), None)
+    if option is None or project.prices.product_list is None or _is_a_variant(option, project):
+        return None
+    label = _name(option, _NAMES_IN_ANY_LANGUAGE)
+    if option not in current_options(project):  # an edit has outdated the figure
+        return msg("On servers that are not in the price list, {label} may cost less.", label=label)
+    return msg(
+        "On servers that are not in the price list, {label} would cost {difference}.",
+        label=label,
+        difference=_saving_text(option),
+    )
 
 
 def storage_drawbacks(project: Project, cite: Callable[[str], Message | str] = "({})".format) -> list[Message]:
@@ -81,6 +89,20 @@ def storage_drawbacks(project: Project, cite: Callable[[str], Message | str] = "
     return [of_arrays, of_pools]
 
 
+def _is_a_variant(option: ConsideredOption, project: Project) -> bool:
+    shape = product_named(option.product), option.node_counts
+    return any((product_of(design), counts_of(design)) == shape for design in project.designs)
+
+
+def _name(option: ConsideredOption, words: DefaultNames) -> Message | str:
+    product = product_named(option.product)
+    if option.node_counts is None:
+        return product.title
+    label = product_label_of(*option.node_counts, product, words)
+    is_on_arrays = storage_of(product) is AcceptedStorage.ARRAYS and not has_own_disks(product, max(option.node_counts))
+    return msg("{label} (arrays)", label=label) if is_on_arrays else label
+
+
 def _reason(option: ConsideredOption, rival: str) -> Message:
     match option.rejection:
         case Rejection.LATER_WINDOWS:
@@ -91,6 +113,12 @@ def _reason(option: ConsideredOption, rival: str) -> Message:
             return msg("Is tied on cost with {rival}, which has fewer servers.", rival=rival)
         case Rejection.COST:
             return _cost_reason(option, rival)
+        case Rejection.UNLISTED_SERVERS:
+            return msg(
+                "Needs servers that are not in the price list. Compared with {rival}, it would cost {difference}.",
+                rival=rival,
+                difference=_saving_text(option),
+            )
     return _REASONS[option.rejection]
 
 
@@ -101,3 +129,8 @@ def _cost_reason(option: ConsideredOption, rival: str) -> Message:
     if option.is_estimated:
         return msg("Costs about {percent} more than {rival}, by our estimate.", percent=percent, rival=rival)
     return msg("Costs about {percent} more than {rival}.", percent=percent, rival=rival)
+
+
+def _saving_text(option: ConsideredOption) -> Message:
+    saving = msg("about {percent} less", percent=percent_text(-option.extra_percent))
+    return msg("{difference} by our estimate", difference=saving) if option.is_estimated else saving

@@ -52,7 +52,9 @@ def proposed_draft(
         named[design.id] = design.evolve(id=drafted.id, label=drafted.label, layout=arrange(design))
     first, *others = named.values()
     shortfalls = tuple(proposed.reason for proposed in proposal if proposed.reason)
-    lost = proposal_command(proposal).also_considered if target.tries_storage else ()
+    lost = proposal_command(proposal).also_considered
+    if not target.tries_storage:  # each named product has its variant
+        lost = tuple(proposed.unlisted for proposed in proposal if proposed.unlisted)
     considered = tuple(option.evolve(rival=named[option.rival].id) for option in lost)
     return replace(draft, design=first, others=tuple(others), shortfalls=shortfalls, also_considered=considered)
 

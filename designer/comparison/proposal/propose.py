@@ -10,10 +10,16 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.comparison.by_architecture import contender_of
 from designer.comparison.proposal.assessor import Assessor
-from designer.comparison.proposal.considered import current_options, lost_option, products_in, ruled_out_option
+from designer.comparison.proposal.considered import (
+    current_options,
+    lost_option,
+    products_in,
+    ruled_out_option,
+    unlisted_option,
+)
 from designer.comparison.proposal.placing import as_proposal, labelled, predecessors
 from designer.comparison.proposal.products import is_for_own_disks, obstacle, products_to_try, storage_of
-from designer.comparison.proposal.search import CountSearch, SearchTerms, best_of, is_replaceable
+from designer.comparison.proposal.search import CountSearch, SearchTerms, best_of, best_unlisted, is_replaceable
 from designer.comparison.proposal.shortfalls import shortfall_text, too_far_text
 from designer.comparison.proposal.start import agreeing_designs, counts_of, product_of, sizable_designs
 from designer.comparison.ranking.order import first_ranked, is_too_far, standing
@@ -37,7 +43,8 @@ class ProposedVariant:
     """What became of one product. ``design`` is None unless it is proposed; if it is not new, the project has it.
 
     ``reason`` says why it cannot meet the requirements. A new design takes the place of the ``replaced`` proposal, and
-    the ``outdated`` ones go without a successor. ``considered`` is its row of "Also considered".
+    the ``outdated`` ones go without a successor. ``considered`` is its row of "Also considered". The one that ranks
+    first has a row for the cheaper variant on ``unlisted`` servers, if there is any.
     """
 
     product: StorageProduct
@@ -47,6 +54,7 @@ class ProposedVariant:
     replaced: Design | None = None
     outdated: tuple[Design, ...] = ()
     considered: ConsideredOption | None = None
+    unlisted: ConsideredOption | None = None
 
 
 @record
@@ -119,6 +127,14 @@ def propose(
     for product, result in results.items():
         if product not in chosen:
             proposal[product] = _not_proposed(project, product, result, chosen=chosen, proposal=proposal)
+
+    # 4. Say what it costs to keep to the firm's price list.
+    if chosen and project.prices.product_list is not None:
+        winner = first_ranked(list(chosen.values()))
+        proposed = proposal[_product(winner)]
+        if proposed.design and (cheaper := best_unlisted(searches, winner)):
+            option = unlisted_option(project, _product(cheaper), cheaper, winner, rival=proposed.design)
+            proposal[proposed.product] = replace(proposed, unlisted=option)
     progress(1.0)
     return tuple(proposal[product] for product in scope.products or proposal)
 
@@ -127,11 +143,10 @@ def proposal_command(proposal: Iterable[ProposedVariant]) -> ReplaceProposals:
     """Return the one edit that adds, replaces and removes the proposals, and records what else was considered."""
     added: list[Design] = []
     successors: dict[str, Design | None] = {}
-    considered = []
+    considered: list[ConsideredOption] = []
     for proposed in proposal:
         successors |= dict.fromkeys(design.id for design in proposed.outdated)
-        if proposed.considered is not None:
-            considered.append(proposed.considered)
+        considered += filter(None, (proposed.unlisted, proposed.considered))
         if proposed.design is None or not proposed.is_new:
             continue
         if proposed.replaced is None:

@@ -2,7 +2,7 @@
 
 The search only narrows the field to the cheapest sound candidate and those that tie with it. Compare's own order then
 decides among them, in :func:`best_of`. Where the servers of the firm's price list can carry some node counts, only
-those take part.
+those take part, and :func:`best_unlisted` tells what that costs.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -56,8 +56,11 @@ class SearchTerms:
 class CountSearch:
     """The candidates on one product. The project's ``present`` variants compete with them. Raises ``DesignerError``."""
 
-    def __init__(self, terms: SearchTerms, product: StorageProduct, present: Sequence[Design] = ()) -> None:
+    def __init__(
+        self, terms: SearchTerms, product: StorageProduct, present: Sequence[Design] = (), *, prefers_list: bool = True
+    ) -> None:
         self.product = product
+        self._prefers_list = prefers_list
         self._terms = terms
         start = search_start(terms.designs, product, terms.words, terms.copies)
         self._start = start.evolve(listed_sizes=listed_sizes_for(start, terms.assessor.project.prices))
@@ -107,6 +110,15 @@ class CountSearch:
                 tied.append(variant)
         return tied
 
+    def with_unlisted_servers(self) -> "CountSearch | None":
+        """Return the search over all node counts; None if this one already is that."""
+        if not self._keeps_to_list:
+            return None
+        wider = CountSearch(self._terms, self.product, prefers_list=False)
+        wider._built = self._built
+        wider.least_costs = self.least_costs
+        return wider
+
     def built(self, counts: tuple[int, int]) -> Assessment:
         if counts not in self._built:
             self._terms.step()
@@ -137,7 +149,7 @@ class CountSearch:
     @cached_property
     def _keeps_to_list(self) -> bool:
         """Whether listed servers can carry any of the node counts. The bound may hope so in vain, so it is built."""
-        if not self._start.listed_sizes.servers:
+        if not (self._prefers_list and self._start.listed_sizes.servers):
             return False
         hopeful = (candidate for candidate in self.least_costs if candidate.is_listed and any(candidate.bought))
         return any(_has_listed_servers(self.built(candidate.counts).design) for candidate in hopeful)
@@ -222,6 +234,20 @@ def best_of(searches: Sequence[CountSearch]) -> Assessment:
         if standing(search.cheapest) == best_standing:
             field += search.tied_with(soundest)
     return first_ranked(list({id(variant): variant for variant in field}.values()))
+
+
+def best_unlisted(searches: Sequence[CountSearch], winner: Assessment) -> Assessment | None:
+    """Return the cheaper candidate that would beat the winner, had it not been left out for its unlisted servers."""
+    as_sound = [search for search in searches if standing(search.cheapest) <= standing(winner)]
+    widened = filter(None, (search.with_unlisted_servers() for search in as_sound))
+    cheaper = [search for search in widened if search.cheapest_below(winner.total.amount)]
+    if not cheaper:
+        return None
+    best = best_of(cheaper)
+    is_cheaper = round(difference_of(best, winner).percent) < 0
+    if is_cheaper and not _has_listed_servers(best.design) and first_ranked([winner, best]) is best:
+        return best
+    return None
 
 
 def is_replaceable(design: Design) -> bool:

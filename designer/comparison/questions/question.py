@@ -47,6 +47,13 @@ class OpenQuestion:
     part_kind: str | None = None
     """The part whose price answers the question."""
     slower_routes: SlowerRoutes | None = None
+    subject: str = ""
+    """What tells it from an earlier question on its topic."""
+
+    @property
+    def name(self) -> str:
+        """Ends the name of its passage in the summary, under which projects store the architect's wording."""
+        return f"{self.topic}-{self.subject}" if self.subject else self.topic.value
 
     @property
     def paragraph(self) -> Message:

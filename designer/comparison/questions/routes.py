@@ -14,6 +14,7 @@ from designer.base.units import rate_text
 from designer.comparison.questions.question import OpenQuestion, QuestionTopic, SlowerRoutes
 from designer.comparison.ranking.order import best_on_common_targets, difference_of
 from designer.costs.estimates import EstimateKind
+from designer.costs.total import total_of
 from designer.model.design import Design
 from designer.model.reference import limits
 from designer.model.requirements import FactOrigin
@@ -54,6 +55,7 @@ def routes_question(order: Sequence[Assessment]) -> OpenQuestion | None:
         amount=difference_of(as_sized, winner).amount,
         assumptions=_open_assumptions(design),
         slower_routes=slower,
+        subject="rate",
     )
 
 
@@ -94,8 +96,15 @@ def writes_question(first: Assessment) -> OpenQuestion | None:
         if is_for_writes and not is_fixed(route, ValueKind.BANDWIDTH):
             text = msg("The {rate} between the sites rests on an assumed figure.", rate=rate_text(route.rate_mbit))
             rent = sum(cost.amount for cost in first.total.parts if cost.kind is EstimateKind.CIRCUITS)
-            title = msg("How much do the VMs write?")
-            return OpenQuestion(QuestionTopic.ROUTES, title, text, client_text=text, amount=rent / 2, field=WRITES)
+            return OpenQuestion(
+                QuestionTopic.ROUTES,
+                title=msg("How much do the VMs write?"),
+                text=text,
+                client_text=text,
+                amount=rent / 2,
+                field=WRITES,
+                subject="writes",
+            )
     return None
 
 
@@ -135,7 +144,8 @@ def _busy_vm(design: Design) -> str | None:
 def _with_rent_of(variant: Assessment, slower: SlowerRoutes | None) -> Assessment:
     if slower is None:
         return variant
-    return variant.with_costs_of(with_set_rate(variant.design, slower.route_ids, slower.rate_mbit))
+    slowed = with_set_rate(variant.design, slower.route_ids, slower.rate_mbit)
+    return variant.with_total(total_of(slowed, variant.prices))
 
 
 def _cause_text(design: Design) -> Message:

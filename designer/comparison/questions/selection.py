@@ -1,6 +1,7 @@
 """The questions that the recommendation asks: three at most, the largest amount first."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
 
 from designer.assessment.assess import Assessment
 from designer.comparison.questions.distance import distance_question
@@ -9,7 +10,7 @@ from designer.comparison.questions.question import OpenQuestion
 from designer.comparison.questions.routes import full_route_question, routes_question, writes_question
 from designer.comparison.questions.single_servers import single_servers_question
 from designer.comparison.questions.storage import storage_question
-from designer.comparison.questions.targets import targets_question
+from designer.comparison.questions.targets import targets_questions
 
 _MOST_QUESTIONS = 3
 
@@ -18,12 +19,27 @@ def open_questions(order: Sequence[Assessment]) -> tuple[OpenQuestion, ...]:
     """``order`` holds the ranked variants on their common targets."""
     about_storage = storage_question(order)
     candidates = (
-        targets_question(order) or single_servers_question(order),
+        *targets_questions(order),
+        single_servers_question(order),
         about_storage,
-        full_route_question(order[0]) or routes_question(order) or writes_question(order[0]),
-        prices_question(order, is_storage_asked=about_storage is not None),
+        full_route_question(order[0]),
+        routes_question(order),
+        writes_question(order[0]),
+        prices_question(order, about_storage),
         distance_question(order),
     )
-    questions = [question for question in candidates if question is not None]
+    questions = _distinct(question for question in candidates if question is not None)
     questions.sort(key=lambda question: -question.amount)
     return tuple(questions[:_MOST_QUESTIONS])
+
+
+def _distinct(candidates: Iterable[OpenQuestion]) -> list[OpenQuestion]:
+    """Ask nothing twice, and leave the topic's plain passage name to its first question."""
+    questions: list[OpenQuestion] = []
+    for question in candidates:
+        on_topic = [other for other in questions if other.topic is question.topic]
+        if not on_topic:
+            questions.append(replace(question, subject=""))
+        elif not any((other.title, other.field) == (question.title, question.field) for other in on_topic):
+            questions.append(question)
+    return questions

@@ -52,6 +52,7 @@ def single_servers_question(order: Sequence[Assessment]) -> OpenQuestion | None:
         amount=saving,
         assumptions=(RESTART_ON_SITE.id,),
         field=RESTART_ON_SITE.id,
+        subject="single-servers",
     )
 
 

@@ -1,19 +1,17 @@
 """Ask for the price that decides between arrays and Storage Spaces Direct.
 
 Say a variant with a pool costs 400,000, and one with two arrays 430,000 at our estimate of 42,000 an array. With five
-years of support, each 1,000 off an array saves 3,000. So the totals are equal at 32,000 an array, and the architect
+years of support, each 1,000 off an array saves 3,000. So the arrays win at about 32,000 each, and the architect
 usually knows whether that can be had.
 """
 
 from collections.abc import Sequence
-from math import floor, log10
 
 from designer.assessment.assess import Assessment
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import msg
+from designer.comparison.questions.deciding_price import DecidingPrice, deciding_price
 from designer.comparison.questions.question import OpenQuestion, QuestionTopic
-from designer.comparison.ranking.order import difference_of, standing
-from designer.costs.bill import money_text
-from designer.costs.break_even import BreakEven, break_even
+from designer.comparison.ranking.order import standing
 from designer.costs.difference import ESTIMATE_ERROR
 from designer.costs.estimates import EstimateKind
 from designer.costs.pricing import PartCost, Pricing
@@ -25,7 +23,7 @@ def storage_question(order: Sequence[Assessment]) -> OpenQuestion | None:
     first, *rivals = order
     equals = [rival for rival in rivals if standing(rival) == standing(first)]
     rival = next((rival for rival in equals if _have_other_storage(first, rival)), None)
-    if rival is None or first.total.lacks_exchange_rate or first.total.currency != rival.total.currency:
+    if rival is None or first.total.currency != rival.total.currency:
         return None
 
     # The arrays come first, because their prices vary most.
@@ -35,10 +33,8 @@ def storage_question(order: Sequence[Assessment]) -> OpenQuestion | None:
     if not unknown:
         return None
     largest = max(unknown, key=lambda cost: cost.amount)
-    point = break_even(largest, (rival.design, rival.total), (first.design, first.total), first.prices)
-    if point is None:
-        return None
-    return _question(first, rival, largest, point)
+    deciding = deciding_price(order, largest)
+    return None if deciding is None else _question(largest, deciding)
 
 
 def _have_other_storage(first: Assessment, rival: Assessment) -> bool:
@@ -75,38 +71,18 @@ def _without_known_price(variant: Assessment, costs: Sequence[PartCost]) -> list
     return unknown
 
 
-def _question(first: Assessment, rival: Assessment, cost: PartCost, point: BreakEven) -> OpenQuestion:
-    assert cost.estimate is not None
-    label = rival.design.label
-    currency = rival.total.currency
-    price = money_text(_rounded(point.price), currency)
+def _question(cost: PartCost, deciding: DecidingPrice) -> OpenQuestion:
     if cost.kind is EstimateKind.ARRAYS:
         title = msg("What do arrays cost?")
-        unit_price = msg("{price} an array", price=price)
+        unit_price = msg("{price} an array", price=deciding.price_text)
     else:
         title = msg("What do servers with drives cost?")
-        unit_price = msg("{price} a server", price=price)
-    estimate = msg("We estimate {price}.", price=money_text(_rounded(cost.estimate.once), currency))
-    if _rounded(cost.estimate.once) == _rounded(point.price):
-        estimate = msg("That is close to our estimate.")
-    is_already_cheaper = difference_of(rival, first).amount < 0
-    condition = msg("It wins only if it is clearly cheaper.") if is_already_cheaper else None
+        unit_price = msg("{price} a server", price=deciding.price_text)
     return OpenQuestion(
         QuestionTopic.STORAGE,
         title,
-        text=sentences(_threshold_text(label, unit_price, point), estimate, condition),
-        client_text=msg("A quotation could make {label} the better choice.", label=label),
+        text=deciding.text(unit_price),
+        client_text=msg("A quotation could make {label} the better choice.", label=deciding.winner),
         amount=cost.estimated_amount * ESTIMATE_ERROR,
         part_kind=cost.part.kind,
     )
-
-
-def _threshold_text(label: str, unit_price: Message, point: BreakEven) -> Message:
-    if point.is_cheaper_below:
-        return msg("{label} is cheaper below about {price}.", label=label, price=unit_price)
-    return msg("{label} is cheaper above about {price}.", label=label, price=unit_price)
-
-
-def _rounded(price: float) -> float:
-    """Keep two significant digits."""
-    return round(price, 1 - floor(log10(price)))

@@ -18,6 +18,7 @@ from designer.comparison.ranking.steps import missed_recovery_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.requirements import FactOrigin
+from designer.planning.sizing.distance import stated_distance_km
 from designer.requirements import table
 from designer.requirements.fact import ClientFact
 from designer.storage.racks import SiteText, worded_for
@@ -58,18 +59,29 @@ class _Concession:
     saving: float
 
 
-def targets_question(order: Sequence[Assessment]) -> OpenQuestion | None:
-    """Ask for the smallest concession, and of equal ones for that which saves most."""
+def targets_questions(order: Sequence[Assessment]) -> list[OpenQuestion]:
+    """Ask for the smallest concession, and of equal ones for that which saves most; then for the others likewise.
+
+    One that includes a target which is already asked about is left out, since either answer to that would end it.
+    """
     first, *rivals = order
     concessions = list(filter(None, (_concession_for(rival, order) for rival in rivals)))
-    if not concessions:
-        return None
-    smallest = min(concessions, key=lambda concession: (len(concession.fact_ids), -concession.saving))
+    concessions.sort(key=lambda concession: (len(concession.fact_ids), -concession.saving))
+    questions = []
+    asked: set[str] = set()
+    for concession in concessions:
+        if asked.isdisjoint(concession.fact_ids):
+            question = _question(first, concession)
+            questions.append(question)
+            asked.update(question.assumptions)
+    return questions
 
-    winner = smallest.winner
+
+def _question(first: Assessment, concession: _Concession) -> OpenQuestion:
+    winner = concession.winner
     label = winner.design.label
     difference = difference_of(winner, first).text
-    subjects = _subjects(smallest.fact_ids)
+    subjects = _subjects(concession.fact_ids)
     if len(subjects) == 1:
         title = worded_for(TITLES[subjects[0]], first.design)
         text = msg(
@@ -90,9 +102,10 @@ def targets_question(order: Sequence[Assessment]) -> OpenQuestion | None:
         title,
         text=sentences(text, missed_recovery_text(winner, first)),
         client_text=text,
-        amount=smallest.saving,
+        amount=concession.saving,
         assumptions=tuple(subjects),
         field=subjects[0],
+        subject=subjects[0],
     )
 
 
@@ -130,11 +143,15 @@ def _assumed_fact_id(design: Design, check: TargetCheck) -> str | None:
     fact = _FACT_BY_TARGET.get((check.id, check.case))
     if fact is None or fact.origin(design) is FactOrigin.STATED:
         return None
-    # Whoever says how the VMs are to recover from a lost site has said that they must.
-    has_site_target = any(target.origin(design) is FactOrigin.STATED for target in _SITE_TARGETS)
-    if fact is table.COVERS_SITE_LOSS and has_site_target:
+    if fact is table.COVERS_SITE_LOSS and _wants_second_site(design):
         return None
     return fact.id
+
+
+def _wants_second_site(design: Design) -> bool:
+    """Whoever says how far apart the sites are, or how the VMs are to recover from a lost one, wants two."""
+    has_site_target = any(target.origin(design) is FactOrigin.STATED for target in _SITE_TARGETS)
+    return has_site_target or stated_distance_km(design) is not None
 
 
 def _subjects(fact_ids: Sequence[str]) -> list[str]:

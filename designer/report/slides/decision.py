@@ -76,7 +76,7 @@ def decision_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slid
     steps = typesetter.panels(typesetter.frame.placed(_PHASES), _PHASE_GAP, phases)
     notes = [*wording.as_in_document("summary/recommendation", advice.headline), *request]
     for question in advice.to_confirm:
-        notes += wording.as_in_document(f"summary/question-{question.topic}", question.client_paragraph)
+        notes += wording.as_in_document(f"summary/question-{question.name}", question.client_paragraph)
     for caveat in decision_caveats(advice):
         notes += wording.as_in_document("summary/reasons", caveat)
     slide = typesetter.slide(SlideTopic.DECISION, title, (typesetter.area(room, paragraphs), *steps), notes)

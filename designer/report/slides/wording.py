@@ -150,7 +150,7 @@ def _of_decision(advice: ClientAdvice, document: Sequence[PassageState]) -> Iter
         yield _ShortForm("decision/conditions", "summary/reasons", (advice.ranking.depends_on,))
     yield _ShortForm("decision/left-out", "materials/conclusion", left_out_texts(advice.chosen), PassageKind.LIST)
     hidden = {state.name for state in document if state.is_hidden}
-    questions = [question for question in advice.to_confirm if f"summary/question-{question.topic}" not in hidden]
+    questions = [question for question in advice.to_confirm if f"summary/question-{question.name}" not in hidden]
     if questions:
         asked = sentences(*(question.short_text for question in questions))
         to_confirm = msg("{field}: {reason}", field=TO_CONFIRM_TITLE, reason=asked)

@@ -18,7 +18,14 @@ from designer.requirements.differences import WRITES
 from tests.support.client_facts import edited, plain
 from tests.support.commands import in_process
 from tests.support.designs import changed_all
-from tests.support.open_questions import pool_or_arrays, project_of, stretch_or_replicate, variant_on, with_dear_routes
+from tests.support.open_questions import (
+    pool_or_arrays,
+    project_of,
+    stated_price,
+    stretch_or_replicate,
+    variant_on,
+    with_dear_routes,
+)
 from tests.support.prices import enter
 
 
@@ -27,7 +34,7 @@ def advice(project):
 
 
 def asked(project):
-    return {question.topic.value: question for question in advice(project).questions}
+    return {question.name: question for question in advice(project).questions}
 
 
 def totals(project):
@@ -67,8 +74,34 @@ def test_automatic_recovery_is_not_asked_about_where_a_stated_target_rules_the_v
     assert asked(project)["targets"].assumptions == ("restart-on-site",)
 
 
+def one_or_two_sites():
+    return project_of(variant_on("storage-replica", distance_km=0), variant_on("none", (2, 0), distance_km=0))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("distance_km", [15, 0])
+def test_one_site_is_not_offered_once_a_distance_is_stated(distance_km):
+    project = edited(one_or_two_sites(), SetFact("storage-replica", "distance", distance_km))
+
+    assert [question.assumptions for question in advice(project).questions] == [("restart-on-site",)]
+
+
+@pytest.mark.slow
+def test_two_targets_that_each_rule_out_a_variant_are_both_asked_about_the_larger_saving_first():
+    single = variant_on("storage-replica", (1, 1)).evolve(id="single", label="single")
+    project = project_of(variant_on("storage-replica"), variant_on("hyper-v-replica", (2, 1)), single)
+    first, of_replica, of_single = totals(project)
+    savings = {"automatic-site-recovery": first - of_replica, "restart-on-site": first - of_single}
+
+    questions = advice(project).questions
+
+    assert [question.field for question in questions] == sorted(savings, key=savings.get, reverse=True)
+    assert {question.field: question.amount for question in questions} == pytest.approx(savings)
+    assert len({question.name for question in questions}) == 2
+
+
 def test_confirming_that_a_site_loss_counts_does_not_confirm_automatic_recovery():
-    question = asked(project_of(variant_on("storage-replica"), variant_on("none", (2, 0))))["targets"]
+    question = asked(one_or_two_sites())["targets"]
 
     assert (plain(question.title), question.assumptions) == ("Must the VMs survive the loss of a site?", ("site-loss",))
 
@@ -108,17 +141,15 @@ def test_a_route_that_the_vms_own_traffic_would_fill_is_asked_about():
     assert "which one route alone cannot carry" in plain(question.client_text)
 
 
-def test_the_price_of_an_array_at_which_the_totals_are_equal_is_given():
+def test_the_price_of_an_array_at_which_the_winner_changes_is_given():
     project = pool_or_arrays()
     with_pool, without_arrays = totals(enter(project, "array", 0))
-    # Two arrays, each with five years of support at a tenth of its price.
+    # Two arrays, each with five years of support at a tenth of its price. In this tie, the lower total wins.
     price = (with_pool - without_arrays) / 2 / 1.5
 
     question = asked(project)["storage"]
 
-    assert plain(question.text).startswith(
-        f"storage-replica is cheaper below about {round(price, -3):,.0f} EUR an array"
-    )
+    assert plain(question.text).startswith(f"storage-replica wins at or below {price // 1000:.0f},000 EUR an array.")
     assert "EUR" not in plain(question.client_paragraph)
 
 
@@ -129,7 +160,7 @@ def test_a_pool_that_costs_a_fifth_more_is_not_tied_with_arrays():
 
     assert 1.15 < with_pool / with_arrays < 1.3
     assert (advice(project).design, advice(project).tied_with) == ("storage-replica", ())
-    assert plain(asked(project)["storage"].text).startswith("s2d-stretch is cheaper above about")
+    assert plain(asked(project)["storage"].text).startswith("s2d-stretch wins at or above")
 
 
 def test_the_pool_is_asked_for_after_the_arrays_and_then_nothing():
@@ -146,6 +177,7 @@ def test_no_price_is_asked_for_that_could_not_change_the_order():
     assert "storage" not in asked(pool_or_arrays(drive_tib=0))
 
 
+@pytest.mark.slow
 def test_a_tie_asks_for_the_estimate_that_makes_it_until_its_parts_have_prices():
     small = changed_all(variant_on("storage-replica", (3, 3)), "nodes", memory_mib=128 * 1024, cores_per_socket=8)
     large = changed_all(variant_on("storage-replica"), "nodes", memory_mib=480 * 1024, cores_per_socket=12)
@@ -153,7 +185,10 @@ def test_a_tie_asks_for_the_estimate_that_makes_it_until_its_parts_have_prices()
 
     for price in (17_000, 26_000):
         question = asked(project)["prices"]
+        label, winning, losing = stated_price(question)
+        winners = [advice(enter(project, question.part_kind, typed)).design for typed in (winning, losing)]
         assert plain(question.title) == "Is there a quotation for the servers?"
+        assert label == winners[0] != winners[1] == advice(project).design
         project = enter(project, question.part_kind, price)
 
     assert "prices" not in asked(project)

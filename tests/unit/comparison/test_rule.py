@@ -355,7 +355,7 @@ def test_a_tier_without_targets_of_its_own_rests_on_the_defaults(own, is_default
     tiered = (with_settings(design, "requirements", tiers=(Tier(name="Gold", site=own),)) for design in designs)
     found = recommended(*(changed_all(design, "vms", tier="Gold") for design in tiered))
 
-    assert (about_targets(found) == [("automatic-site-recovery",)]) is is_default
+    assert (("automatic-site-recovery",) in about_targets(found)) is is_default
 
 
 def test_a_race_that_every_variant_has_is_not_given_up():
