@@ -21,9 +21,9 @@ def compared(open_window, workspace):
     return opened
 
 
-def links(window, topic):
+def links(window, name):
     cards = window.pages.compare.card.findChildren(QuestionCard)
-    return {link.text(): link for card in cards if card.question.topic == topic for link in card.links}
+    return {link.text(): link for card in cards if card.question.name == name for link in card.links}
 
 
 def test_a_target_is_confirmed_by_keyboard_and_undo_asks_again(qtbot, compared, workspace):
