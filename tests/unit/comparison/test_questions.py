@@ -7,6 +7,7 @@ import pytest
 from designer.assessment.assess import assess
 from designer.assessment.target_texts import targets_text
 from designer.comparison.compare import rank
+from designer.costs.price_rows import price_rows
 from designer.editing.commands.properties import SetProperty
 from designer.model.prices import Price
 from designer.model.project import Project
@@ -266,3 +267,19 @@ def test_three_questions_at_most_come_with_the_largest_amount_first(tmp_path):
         {"targets", "storage", "distance"},
         None,
     )
+
+
+@pytest.mark.slow
+def test_the_winner_stays_when_links_that_were_quoted_without_rent_get_another_rate():
+    """Every part costs 1,000, except a server with drives. Rent for its faster links would sink the arrays."""
+    project = project_of(variant_on("storage-replica"), variant_on("s2d-stretch"))
+    for row in price_rows(project):
+        project = enter(project, row.kind, 1000, 0)
+    project = enter(project, assess(project.designs[1], project).total.parts[0].part.kind, 5000, 0)
+    on_arrays = project.designs[0]
+    edits = [SetProperty(on_arrays.id, route.id, "rate_mbit", 2 * route.rate_mbit) for route in on_arrays.routes]
+
+    faster = edited(project, *edits)
+
+    assert advice(project).design == advice(faster).design == "storage-replica"
+    assert assess(faster.designs[0], faster).total.yearly == 0
