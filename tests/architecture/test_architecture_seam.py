@@ -70,6 +70,7 @@ def test_a_flag_of_an_architectures_class_is_a_way_to_ask():
     assert traits(source) == {"has_wan", "is_far"}
 
 
+@pytest.mark.every_case
 def test_only_the_listed_modules_ask_for_the_architecture():
     modules = modules_with(asks, SPELLINGS | ATTRIBUTES | TRAITS | {"each_cluster"})
 

@@ -6,6 +6,8 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
+import pytest
+
 from designer.analysis.caveats import CAVEATS
 from designer.analysis.sources import SOURCES
 from designer.persistence.migrations.chain import SCHEMA
@@ -37,6 +39,7 @@ def unresolved(citing: Path, pattern: re.Pattern[str], base: Path) -> Iterator[s
             yield f"{citing.relative_to(ROOT)}: {target}"
 
 
+@pytest.mark.every_case
 def test_the_generated_pages_are_current() -> None:
     script = ROOT / "packaging" / "reference.py"
 
@@ -45,11 +48,13 @@ def test_the_generated_pages_are_current() -> None:
     assert (done.returncode, done.stdout + done.stderr) == (0, "")
 
 
+@pytest.mark.every_case
 def test_every_cited_page_and_heading_exists() -> None:
     assert any(CITATION.search(text(path)) for path in CODE)
     assert [target for path in (*CODE, *PAGES) for target in unresolved(path, CITATION, ROOT)] == []
 
 
+@pytest.mark.every_case
 def test_every_link_resolves() -> None:
     assert [target for page in PAGES for target in unresolved(page, LINK, page.parent)] == []
 

@@ -16,6 +16,7 @@ def code_block(language: str, heading: str = "Example") -> str:
     return section.partition(f"```{language}\n")[2].partition("```")[0]
 
 
+@pytest.mark.every_case
 def test_the_example_prints_what_the_page_shows(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -54,6 +54,7 @@ def _fields():
         yield from ((design.cluster, name) for name in SIZING_CHOICES)
 
 
+@pytest.mark.every_case
 def test_every_field_of_the_inspector_has_a_meaning():
     """A new field needs an entry in model/element_meanings.py or model/cluster_meanings.py."""
     unexplained = {
@@ -65,6 +66,7 @@ def test_every_field_of_the_inspector_has_a_meaning():
     assert unexplained == set()
 
 
+@pytest.mark.every_case
 def test_no_meaning_is_left_over():
     used = {id(meaning_of(owner, path)) for owner, path in _fields()}
     used |= {id(CLUSTER_MEANINGS[field.meaning]) for field in FIELDS if field.meaning}

@@ -26,6 +26,7 @@ def lint_imports(folder: Path) -> subprocess.CompletedProcess[str]:
     )
 
 
+@pytest.mark.every_case
 def test_every_contract_holds() -> None:
     result = lint_imports(ROOT)
 

@@ -3,9 +3,12 @@
 import re
 from pathlib import Path
 
+import pytest
+
 ROOT = Path(__file__).resolve().parents[2]
 
 
+@pytest.mark.every_case
 def test_screens_are_asked_of_the_application() -> None:
     sources = [*(ROOT / "designer").rglob("*.py"), *(ROOT / "tests").rglob("*.py")]
 

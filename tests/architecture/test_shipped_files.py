@@ -3,6 +3,8 @@
 from pathlib import Path
 from xml.etree import ElementTree as ET
 
+import pytest
+
 from designer.assets.loader import resource_path, sample_names
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -24,6 +26,7 @@ def takes_a_colour(icon: ET.Element) -> bool:
     return recoloured and icon.get("viewBox") == "0 0 24 24" and all(part.get("stroke") is None for part in icon)
 
 
+@pytest.mark.every_case
 def test_every_sample_is_used_by_a_test() -> None:
     here = Path(__file__)
     tests = [path.read_text(encoding="utf-8") for path in (ROOT / "tests").rglob("*.py") if path != here]

@@ -43,6 +43,7 @@ def test_no_file_is_a_drain_for_everything() -> None:
     assert found == []
 
 
+@pytest.mark.every_case
 def test_no_public_class_name_is_defined_twice() -> None:
     places = defaultdict(list)
     for path in SOURCES:
@@ -54,6 +55,7 @@ def test_no_public_class_name_is_defined_twice() -> None:
     assert {name: paths for name, paths in places.items() if len(paths) > 1} == {}
 
 
+@pytest.mark.every_case
 def test_every_suppression_names_its_rule_and_its_reason() -> None:
     found = [place for place, line in lines_of(SOURCES) if is_suppression(line) and not is_explained(line)]
 
@@ -68,6 +70,7 @@ def is_explained(line: str) -> bool:
     return re.search(r"# (noqa: [A-Z]+\d+(, ?[A-Z]+\d+)*|type: ignore\[[a-z, -]+\]) +(-|#) \w+", line) is not None
 
 
+@pytest.mark.every_case
 def test_nothing_is_left_for_later() -> None:
     # After a bar or "?:" the word is part of a pattern, such as the one that finds placeholders in the user's texts.
     mark = re.compile(r"(?<!\|)(?<!\?:)\b(TODO|FIXME|XXX|HACK)\b")
@@ -77,6 +80,7 @@ def test_nothing_is_left_for_later() -> None:
     assert found == []
 
 
+@pytest.mark.every_case
 def test_only_the_command_line_and_the_entry_speak_to_the_terminal() -> None:
     speaking = re.compile(r"(?<![\w.])print\(|sys\.std(out|err)")
 
@@ -90,6 +94,7 @@ def test_only_the_command_line_and_the_entry_speak_to_the_terminal() -> None:
     assert found <= {"designer/__main__.py"}
 
 
+@pytest.mark.every_case
 def test_a_blind_except_stands_only_where_the_program_ends() -> None:
     """A background outcome, the window's last hook, the command line's main, and the start of the window."""
     found = {

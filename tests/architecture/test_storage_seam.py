@@ -61,6 +61,7 @@ def test_the_search_finds_each_way_to_name_a_product() -> None:
     assert {name for _, name in mentions(source)} == {"SRDF_CE", "VPLEX_METRO", "S2D_CAMPUS", "activecluster"}
 
 
+@pytest.mark.every_case
 def test_no_module_outside_the_catalogue_names_a_product() -> None:
     words = (ReplicationTechnology.__name__, "catalogue", *IDS)
     found = [
@@ -145,6 +146,7 @@ def test_the_search_finds_each_way_to_ask_for_the_kind(source: str) -> None:
     assert any(map(asks_for_kind, ast.walk(ast.parse(source))))
 
 
+@pytest.mark.every_case
 def test_only_the_listed_modules_know_the_kind_of_storage() -> None:
     modules = modules_with(asks_for_kind, NAMES | ATTRIBUTES | {"storage.kinds"})
 
@@ -152,5 +154,6 @@ def test_only_the_listed_modules_know_the_kind_of_storage() -> None:
     assert_listed(modules, "storage_kind.txt")
 
 
+@pytest.mark.every_case
 def test_only_the_listed_modules_ask_about_racks() -> None:
     assert_listed(modules_with(asks_for_racks, RACKS), "racks.txt")

@@ -23,10 +23,12 @@ def _sources_and_catalogue_are_read_once():
         yield
 
 
+@pytest.mark.every_case
 def test_every_text_of_the_program_is_translated():
     assert texts.unfinished(texts.merged()) == []
 
 
+@pytest.mark.every_case
 def test_no_translation_is_left_over():
     assert texts.unused() == []
 

@@ -13,6 +13,7 @@ USER_PATH = runpy.run_path(str(WINDOWS / "bundled/user_path.py"))
 FOLDER = r"C:\Geocluster Designer\bin"
 
 
+@pytest.mark.every_case
 def test_every_qt_module_that_the_program_imports_is_bundled():
     listed = re.search(r"^_QT_MODULES = (\(.*?\))", (WINDOWS / "runtime.py").read_text("utf-8"), re.MULTILINE)
     sources = "\n".join(path.read_text("utf-8") for path in (ROOT / "designer").rglob("*.py"))

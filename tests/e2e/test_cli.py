@@ -47,6 +47,7 @@ def test_the_run_is_the_same_under_any_hash_seed() -> None:
     assert json.loads(first.stdout)["fingerprint"]
 
 
+@pytest.mark.every_case
 def test_json_is_utf_8_whatever_the_locale_says() -> None:
     done = command(
         "check", str(ARTICLE), "--json", "--language", "cs", LC_ALL="C", PYTHONUTF8="0", PYTHONIOENCODING="ascii"
@@ -56,7 +57,7 @@ def test_json_is_utf_8_whatever_the_locale_says() -> None:
     assert done.returncode == 1
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("damage", [b"", b"\x00\xff\xfe", b"{", b"[" * 100_000, b'{"format": "geocluster/project"}'])
 def test_hostile_files_get_one_sentence(tmp_path: Path, damage: bytes) -> None:
     path = tmp_path / "bad.geocluster"

@@ -38,6 +38,7 @@ def errors(found: dict[str, Any], start: str, end: str = "") -> list[float]:
     return [100 * abs(row["predicted_s"] / row["measured_s"] - 1) for row in rows]
 
 
+@pytest.mark.every_case
 def test_the_answer_has_the_promised_shape(found: dict[str, Any]) -> None:
     assert list(found)[:5] == ["format", "rows", "mean_pct", "median_pct", "groups"]
     assert found["format"] == "geocluster/calibration/1"
@@ -46,6 +47,7 @@ def test_the_answer_has_the_promised_shape(found: dict[str, Any]) -> None:
     assert found["rows"][0]["id"] == "finn-1vm-1g"
 
 
+@pytest.mark.every_case
 def test_figures_follow_from_the_rows(found: dict[str, Any]) -> None:
     of_rows = [abs(row["error_pct"]) for row in found["rows"] if row["error_pct"] is not None]
 

@@ -116,6 +116,7 @@ def test_a_drawing_for_others_comes_back_as_the_design_it_was(tmp_path: Path, ki
     assert load(tmp_path / "back.geocluster").designs[0].nodes == load(tmp_path / "plan.geocluster").designs[0].nodes
 
 
+@pytest.mark.every_case
 def test_flags_correct_the_mapping_and_the_answer_names_what_was_not_read(tmp_path: Path) -> None:
     sheets = {"A": [["Gerät", "RAM", "Disk", "Note"], ["crm", 512, 300, "old"]], "B": [["Name", "RAM"], ["web", 4]]}
     (tmp_path / "list.xlsx").write_bytes(workbook(sheets))

@@ -35,6 +35,7 @@ def test_the_file_is_the_same_under_any_hash_seed(tmp_path: Path, ending: str) -
     assert b"2+1" in first
 
 
+@pytest.mark.every_case
 def test_a_script_says_its_encoding_to_windows_powershell(tmp_path: Path) -> None:
     in_process("runbook", str(ARTICLE), "-o", "a.ps1", "--language", "cs", cwd=tmp_path)
 

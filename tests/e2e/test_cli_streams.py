@@ -38,7 +38,7 @@ NO_ANSWER = [">&-", pytest.param(">/dev/full", marks=full_disk)]
 NOT_HEARD = ["2>&-", pytest.param("2>/dev/full", marks=full_disk)]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("redirection", NO_ANSWER)
 @pytest.mark.parametrize("words", ["--version", "--help", "check --help", "schema", "check plan.geocluster --json"])
 def test_an_answer_that_cannot_be_given_is_one_sentence(folder: Path, words: str, redirection: str) -> None:
@@ -49,7 +49,7 @@ def test_an_answer_that_cannot_be_given_is_one_sentence(folder: Path, words: str
     assert b"Cannot write to standard output" in done.stderr
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("redirection", NO_ANSWER)
 @pytest.mark.parametrize(
     "words",
@@ -64,6 +64,7 @@ def test_no_file_is_left_behind_by_an_answer_that_cannot_be_given(folder: Path, 
     assert names(folder) == ["plan.geocluster"]
 
 
+@pytest.mark.every_case
 def test_a_file_replaced_by_force_stays_when_the_answer_cannot_be_given(folder: Path) -> None:
     assert shell(folder, "new plan.geocluster --nodes 1+1 --force", ">&-").returncode == 2
     assert (folder / "plan.geocluster").read_bytes() == ARTICLE
@@ -77,6 +78,7 @@ def test_a_picture_needs_no_standard_output(folder: Path, redirection: str) -> N
     assert (folder / "plan.svg").read_bytes().startswith(b"<svg")
 
 
+@pytest.mark.every_case
 def test_files_are_written_though_the_reader_of_the_answer_has_left(folder: Path) -> None:
     environment = os.environ | {"PYTHONPATH": str(ROOT)}
     line = [sys.executable, "-m", "designer", "new", "other.geocluster", "--nodes", "1+1"]
@@ -163,6 +165,7 @@ def test_what_is_wrong_is_named_as_it_was_typed(folder: Path, words: str, named:
     assert names(folder) == ["plan.geocluster"]
 
 
+@pytest.mark.every_case
 def test_a_name_that_is_no_text_is_shown_escaped(folder: Path) -> None:
     environment = os.environ | {"PYTHONPATH": str(ROOT), "LC_ALL": "C"}
     line = [sys.executable, "-m", "designer", "check", b"\xff.geocluster"]

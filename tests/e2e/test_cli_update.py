@@ -71,6 +71,7 @@ def notes() -> str:
     return "\n".join(entry.text for entry in load(FILE).registers)
 
 
+@pytest.mark.every_case
 def test_every_variant_gets_the_vms_and_keeps_its_hardware():
     before = imported(FIRST, nodes="2+2,3+0")
     assert names(update(SECOND)) == [["crm"], ["fax"], ["erp"]]
@@ -84,6 +85,7 @@ def test_every_variant_gets_the_vms_and_keeps_its_hardware():
     assert str(source_text(after)) == "From vms.csv: 1 added, 1 removed, 1 changed"
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("nodes", ["2+2", ""])
 def test_the_same_file_changes_nothing(nodes):
     before = imported(FIRST, nodes=nodes)
@@ -95,6 +97,7 @@ def test_the_same_file_changes_nothing(nodes):
     assert FILE.read_bytes() == once
 
 
+@pytest.mark.every_case
 def test_work_done_by_hand_stays():
     imported(FIRST)
     dynamic = VmMemory(kind=MemoryKind.DYNAMIC, startup_mib=2048, maximum_mib=16_384, demand_mib=6000)
@@ -109,6 +112,7 @@ def test_work_done_by_hand_stays():
     assert names(update(FIRST)) == [["fax"], ["crm"], ["SAP"]]
 
 
+@pytest.mark.every_case
 def test_a_vm_that_got_the_id_of_a_deleted_one_stays():
     imported(FIRST)
     edit(lambda design: without(design, ("vm-03",)))
@@ -116,6 +120,7 @@ def test_a_vm_that_got_the_id_of_a_deleted_one_stays():
     assert names(update(SECOND)) == [["crm"], [], ["erp"]]
 
 
+@pytest.mark.every_case
 def test_no_default_replaces_a_size_and_the_notes_follow():
     imported(FIRST)
     assert "powered-off" in notes()
@@ -128,6 +133,7 @@ def test_no_default_replaces_a_size_and_the_notes_follow():
     assert notes().count("10 MiB") == 1
 
 
+@pytest.mark.every_case
 def test_answers_follow_columns_and_rows_that_have_moved():
     answers = "--column #1=name --column Heft=memory --unit memory=GiB --row 3=skip --exclude-vm tmp*"
     imported("Gizmo,Heft\nerp,2048\nspare,7\nweb,8\ntmp1,3\n", *answers.split())
@@ -135,6 +141,7 @@ def test_answers_follow_columns_and_rows_that_have_moved():
     assert names(update("Name,Memory (MiB)\nweb,8192\ncrm,16384\ntmp2,1024\n")) == [[], ["erp"], []]
 
 
+@pytest.mark.every_case
 def test_the_sheet_is_remembered_and_a_tools_export_may_follow():
     head = ["Name", "RAM (GB)"]
     imported(workbook({"Old": [head, ["fax", 2]], "Now": [head, ["web", 8]]}), "--sheet", "Now")
@@ -144,12 +151,14 @@ def test_the_sheet_is_remembered_and_a_tools_export_may_follow():
     assert sizes() == {"web": (4, 12, 100)}
 
 
+@pytest.mark.every_case
 def test_the_encoding_applies_only_to_a_file_that_is_not_unicode():
     text = "Name,RAM (GB)\nsøk,8\n"
     imported(text.encode("cp850"), "--encoding", "cp850")
     assert names(update(text.encode("cp850"))) == names(update(text)) == [[], [], []]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("options", [(), ("--switched-off",)])
 def test_an_older_project_goes_by_its_summary(options):
     project = imported(FIRST, *options)
@@ -158,6 +167,7 @@ def test_an_older_project_goes_by_its_summary(options):
     assert names(update(SECOND)) == [["crm"], ["fax"], ["erp"]]
 
 
+@pytest.mark.every_case
 def test_resizing_an_older_project_keeps_the_growth_that_it_states():
     design = GROWTH.write(imported(FIRST).designs[0], {"": None})
     save(with_sentences(design, growth_sentence(45)), FILE)
@@ -165,6 +175,7 @@ def test_resizing_an_older_project_keeps_the_growth_that_it_states():
     assert GROWTH.read(load(FILE).designs[0]) == {"": 45}
 
 
+@pytest.mark.every_case
 def test_an_inventory_replaces_generated_vms():
     in_process("new", FILE, "--nodes", "2+1")
     update(FIRST)
@@ -184,6 +195,7 @@ def test_a_project_with_pseudonyms_stores_no_name_and_refuses():
     assert not any(f'"{name}"' in FILE.read_text(encoding="utf-8") for name in ("erp", "fax"))
 
 
+@pytest.mark.every_case
 def test_growth_makes_a_variant_too_small_until_it_is_resized():
     imported(FIRST)
     (small,) = update(FIRST, "--growth", "900")["variants"]
@@ -208,6 +220,7 @@ def test_an_update_with_resize_equals_a_fresh_import(storage):
     assert parts_of(design) == parts_of(fresh)
 
 
+@pytest.mark.every_case
 def test_a_variant_with_an_error_can_meet_its_targets_as_in_compare():
     in_process("samples", "--copy", "article", ".")
 
@@ -217,6 +230,7 @@ def test_a_variant_with_an_error_can_meet_its_targets_as_in_compare():
     assert met == {"1+1": False, "2+2": True, "2+1": True}
 
 
+@pytest.mark.every_case
 def test_tiers_reach_the_new_inventory_and_the_last_assignment_wins():
     imported(FIRST)
     words = "--tier Gold=900,0 --tier Test=backup --in-tier *=test --in-tier ?R?=Gold --in-tier erp= --in-tier x*=Gold"
@@ -227,6 +241,7 @@ def test_tiers_reach_the_new_inventory_and_the_last_assignment_wins():
     assert (gold.site.rto_s, gold.site.rpo_s, gold.site.is_automatic, test.from_backup) == (900, 0, False, True)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("words", ["--tier A=9", "--tier =backup", "--tier A=-1,0", "--in-tier web", "--in-tier *=B"])
 def test_a_wrong_tier_is_refused(words):
     before = imported(FIRST)
@@ -235,6 +250,7 @@ def test_a_wrong_tier_is_refused(words):
     assert b"-tier" in done.stderr
 
 
+@pytest.mark.every_case
 def test_version_swap_and_bandwidth_reach_every_variant():
     save(in_brno(), FILE)
 

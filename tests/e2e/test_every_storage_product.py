@@ -135,13 +135,13 @@ def result(run: Run, command: str, *options: object, code: int = 0) -> Any:
     return json.loads(run(command, *options, "--json", code=code))
 
 
-@pytest.mark.sweep(every=7)
+@pytest.mark.every_case
 def test_a_new_design_has_no_errors(run: Run) -> None:
     assert not [finding for finding in result(run, "check")["findings"] if finding["severity"] == "error"]
     run("check", "--figures")
 
 
-@pytest.mark.sweep(every=7)
+@pytest.mark.every_case
 def test_the_failure_matrix_has_the_loss_of_each_site(product: StorageProduct, run: Run) -> None:
     events = {event["id"]: event for event in result(run, "failures")["events"]}
     lost = events["site:site-p"]
@@ -158,7 +158,7 @@ def test_the_failure_matrix_has_the_loss_of_each_site(product: StorageProduct, r
         assert (lost["outcome"] in {"L", "T"}, lost["rpo_s"]) == (True, 0)
 
 
-@pytest.mark.sweep(every=7)
+@pytest.mark.every_case
 def test_a_vm_migrates_within_its_cluster_only(product: StorageProduct, run: Run) -> None:
     target = "s1" if product in OFFERED else "p2"
 
@@ -174,12 +174,12 @@ def test_only_a_stretched_cluster_recovers_from_a_site_loss_automatically(produc
     assert outcome == ("recovered" if product in OFFERED else "stopped")
 
 
-@pytest.mark.sweep
+@pytest.mark.every_case
 def test_the_availability_is_estimated(run: Run) -> None:
     assert re.search(r"99\.\d+\s%", run("availability"))
 
 
-@pytest.mark.sweep
+@pytest.mark.every_case
 def test_the_design_is_compared(product: StorageProduct, run: Run) -> None:
     assert ("2+0 single-site" if product.is_for_one_site else smallest(product)) in run("compare")
     run("compare", "--full")
@@ -207,7 +207,7 @@ def test_the_drawing_has_the_products_own_words(product: StorageProduct, run: Ru
     assert not (found := foreign_words(product, text)), "\n".join(found)
 
 
-@pytest.mark.sweep
+@pytest.mark.every_case
 @pytest.mark.parametrize("ending", ["md", "ps1"])
 def test_the_runbook_names_the_product(product: StorageProduct, run: Run, tmp_path: Path, ending: str) -> None:
     run("runbook", "-o", tmp_path / f"runbook.{ending}")

@@ -24,6 +24,7 @@ def run(share: Path, *words: str) -> None:
     subprocess.run([sys.executable, str(SCRIPT), *words], env=environment, check=True, capture_output=True)
 
 
+@pytest.mark.every_case
 def test_the_entry_is_written_and_taken_away_again(tmp_path: Path) -> None:
     run(tmp_path)
     entry = ConfigParser(interpolation=None, strict=True)

@@ -48,6 +48,7 @@ def test_a_command_says_it_first_and_once(stale, tmp_path, words):
     assert text.count("out of date") == text.count("update --follow") == 1
 
 
+@pytest.mark.every_case
 def test_json_lists_the_variant_until_its_values_follow(stale, tmp_path):
     def answer(*words):
         return json.loads(in_process(*words, "--json", cwd=tmp_path).stdout)
@@ -58,6 +59,7 @@ def test_json_lists_the_variant_until_its_values_follow(stale, tmp_path):
     assert answer("compare", "q.geocluster")["out_of_date"] == []
 
 
+@pytest.mark.every_case
 def test_the_client_reads_it_before_the_advice(stale):
     evidence = gather(load(stale), translator("en"), BundledRuler())
     caveat = "The sizing is out of date, so costs and advice may change."

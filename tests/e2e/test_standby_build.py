@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from designer.persistence.codec import decode
 from designer.replica.clusters import clusters_of
 from tests.support.commands import in_process
@@ -20,6 +22,7 @@ def standby_steps(runbook):
     return re.search(r"### 2\.1 .*### 3\.1 ", runbook, re.DOTALL)[0]
 
 
+@pytest.mark.every_case
 def test_the_copies_of_arrays_equal_their_sources_and_are_mounted_only_at_a_failover(tmp_path):
     design, runbook = project_and_runbook(tmp_path, "--nodes", "2+2", by_arrays=True)
 
@@ -28,12 +31,14 @@ def test_the_copies_of_arrays_equal_their_sources_and_are_mounted_only_at_a_fail
     assert "Promote the copies, and mount them on HVSTANDBY" in runbook
 
 
+@pytest.mark.every_case
 def test_the_standbys_fabrics_have_its_own_letter(tmp_path):
     _, runbook = project_and_runbook(tmp_path, "--nodes", "2+2")
 
     assert set(re.findall(r"FC \w-\w", standby_steps(runbook))) == {"FC S-A", "FC S-B"}
 
 
+@pytest.mark.every_case
 def test_a_single_host_gets_nothing_of_the_pools_cluster(tmp_path):
     _, runbook = project_and_runbook(tmp_path, "--nodes", "3+1", "--site-storage", "s2d")
     words = r"PFC|Live Migration: VLAN|Cluster: VLAN"

@@ -9,6 +9,7 @@ from designer.assets.samples import SAMPLES
 from designer.persistence.codec import decode
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("name", [sample.name for sample in SAMPLES])
 def test_the_findings_of_a_sample_are_the_ones_that_were_reviewed(name, golden):
     content = next(sample.content for sample in SAMPLES if sample.name == name)

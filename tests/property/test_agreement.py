@@ -115,6 +115,7 @@ def test_the_engine_and_the_evaluator_come_to_the_same_end(case: tuple[Design, s
     assert all(vm.never_ran for vm in verdict.vms)
 
 
+@pytest.mark.every_case
 @given(offered_designs(), st.data())
 def test_they_agree_on_every_offered_storage_product(design: Design, data: st.DataObject) -> None:
     assert differences(design, data.draw(st.sampled_from(events_of(design))), bound_us=rto_bound_us(design)) == []
@@ -171,6 +172,7 @@ def test_they_agree_on_s2d_at_one_site(size: tuple[int, int], witness: WitnessPl
     assert differences(design, data.draw(one_or_two_failures(design)), bound_us=rto_bound_us(design)) == []
 
 
+@pytest.mark.every_case
 @given(
     st.sampled_from(("hyper-v-replica", "other-replication")),
     st.sampled_from(("", "-s2d", "-s2d-primary", "-s2d-secondary")),
@@ -209,6 +211,7 @@ def test_a_lan_cut_stops_a_vm_at_once_only_if_its_writes_need_the_lan(product_id
     assert differences(design, event) == []
 
 
+@pytest.mark.every_case
 def test_the_arrays_pause_io_even_if_the_cluster_loses_quorum_later() -> None:
     design, event = spread_on("activecluster"), "link:link-replication+link:link-lan+witness"
     verdict = row(design, event).verdict
@@ -240,6 +243,7 @@ CROWDED = {
 }
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("architecture", CROWDED)
 @settings(max_examples=15)
 @given(data=st.data(), seed=st.integers(0, 999))

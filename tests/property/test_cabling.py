@@ -34,6 +34,7 @@ WAYS = {
 }
 
 
+@pytest.mark.every_case
 @given(st.sampled_from(sorted(WAYS)), st.integers(1, 3), st.integers(1, 3), st.integers(1, 64), st.data())
 def test_a_node_gets_the_line_that_its_new_neighbours_have(way, here, there, paths, data):
     design = build(Blueprint(here, there, vms=2))

@@ -89,7 +89,7 @@ def test_every_conversion_gives_the_hardware_of_a_fresh_design(form, network, sa
         assert_like_new(design, form)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new"),
     [

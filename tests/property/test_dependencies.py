@@ -114,6 +114,7 @@ def test_what_is_online_rests_on_what_is_online(drawn):
                 assert all(clause & online for clause in clauses), (name, step.n)
 
 
+@pytest.mark.every_case
 @given(designs())
 def test_the_order_brings_providers_first(design):
     chain = chain_of(design.groups[0], tuple(ResourceKind))

@@ -41,12 +41,14 @@ def test_the_designs_of_the_samples_come_back(name: str, kind: str) -> None:
         _comes_back(design, kind)
 
 
+@pytest.mark.every_case
 @KINDS
 @pytest.mark.parametrize("design", [replicated(3, 2), replicated(1, 1), replicated(1, 3), single_site()])
 def test_two_clusters_and_a_single_site_come_back(design: Design, kind: str) -> None:
     _comes_back(design, kind)
 
 
+@pytest.mark.every_case
 def test_a_drawing_in_czech_comes_back() -> None:
     design = replicated(3, 2)
     data = diagram(design, "drawio", View.OVERVIEW, translator("cs"))

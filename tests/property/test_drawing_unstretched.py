@@ -96,6 +96,7 @@ def test_each_cluster_gets_a_disk_witness_on_its_own_array() -> None:
     ]
 
 
+@pytest.mark.every_case
 def test_the_steps_alone_lead_to_two_single_hosts() -> None:
     design = finished(canvas(1)).design(DESIGN)
 
@@ -123,7 +124,7 @@ def random_edit(design: Design, chance: random.Random):
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("shape", SHAPES, ids=str)
 def test_edits_leave_a_sound_design(shape: tuple[int, int], seed: int) -> None:
@@ -146,6 +147,7 @@ def test_swapping_the_sites_keeps_every_vm_replicated() -> None:
     assert_unstretched(design)
 
 
+@pytest.mark.every_case
 def test_the_vms_of_a_single_host_get_roles_with_its_second_node() -> None:
     host = drawn(1, 0).design(DESIGN).evolve(groups=())
 
@@ -154,6 +156,7 @@ def test_the_vms_of_a_single_host_get_roles_with_its_second_node() -> None:
     assert row(project.design(DESIGN), "node:p1").verdict.outcome is Outcome.L
 
 
+@pytest.mark.every_case
 def test_one_site_takes_no_second() -> None:
     with pytest.raises(EditRefused, match="has one site"):
         AddElement(DESIGN, ElementKind.SITE, wired=True).apply(drawn(3, 0))

@@ -127,7 +127,7 @@ class EditingMachine(RuleBasedStateMachine):
             assert self.session.project is self.initial
 
 
-TestEditingMachine = EditingMachine.TestCase
+TestEditingMachine = pytest.mark.every_case(EditingMachine.TestCase)
 TestEditingMachine.settings = settings(stateful_step_count=30)
 
 
@@ -139,6 +139,7 @@ def test_a_command_gives_the_same_project_every_time(project, data):
     assert _outcome(wanted, project) == _outcome(wanted, project)
 
 
+@pytest.mark.every_case
 def test_every_command_is_drawn():
     modules = [import_module(module.name) for module in walk_packages(editing.__path__, f"{editing.__name__}.")]
     elsewhere = "requirements.commands", "requirements.tier_commands", "revision.proposals", "revision.regenerate"

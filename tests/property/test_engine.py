@@ -132,6 +132,7 @@ def runs(draw: st.DrawFn) -> tuple[Design, Scenario]:
     return design, scenario
 
 
+@pytest.mark.every_case
 @given(runs())
 def test_no_promise_is_ever_broken_and_every_run_ends(drawn):
     design, scenario = drawn

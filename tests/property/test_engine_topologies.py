@@ -119,6 +119,7 @@ def runs(draw: st.DrawFn, *, mended: bool = False) -> tuple[Design, Scenario]:
     return design, draw(scripts(design, mended=mended))
 
 
+@pytest.mark.every_case
 @given(runs())
 def test_no_promise_is_ever_broken_and_every_run_ends(drawn):
     design, scenario = drawn

@@ -55,6 +55,7 @@ def test_a_file_cut_off_anywhere_is_unreadable():
             decode(_WHOLE[:length], "cut.geocluster")
 
 
+@pytest.mark.every_case
 @given(place=st.integers(0, len(_WHOLE) - 1), byte=st.integers(0, 255))
 def test_a_changed_byte_is_told_or_harmless(place, byte):
     damaged = _WHOLE[:place] + bytes([byte]) + _WHOLE[place + 1 :]

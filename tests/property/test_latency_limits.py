@@ -64,6 +64,7 @@ def test_a_design_at_its_printed_limits_passes(*, product, layout, san, km, dema
 
 
 # 5 ms, less 0.6 ms in the arrays or 1 ms on the nodes, less the transmission, in whole tenths.
+@pytest.mark.every_case
 @pytest.mark.parametrize(("product", "most_us"), [("activecluster", 4300), ("s2d-stretch", 3900), ("s2d-campus", 1000)])
 def test_a_tenth_of_a_millisecond_more_fails(product, most_us):
     design = between_sites(product)

@@ -2,6 +2,7 @@
 
 from string import ascii_letters, digits
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -25,6 +26,7 @@ def vm_rows(group: int, sizes: list[Size]) -> list[str]:
     return [f"guest-{group}{at},{vcpus},{memory},{disk}" for at, (vcpus, memory, disk) in enumerate(sizes)]
 
 
+@pytest.mark.every_case
 @settings(max_examples=max(200, settings().max_examples))
 @given(GROUPS, st.data())
 def test_totals_under_random_names_never_enlarge_the_estate_without_a_warning(groups, data):
@@ -52,6 +54,7 @@ def test_a_total_that_is_repeated_is_no_vm():
     assert sums(estate) == (3, 6, 24, 150)
 
 
+@pytest.mark.every_case
 @given(GROUPS)
 def test_a_list_without_totals_keeps_every_vm(groups):
     every = [size for sizes in groups for size in sizes]

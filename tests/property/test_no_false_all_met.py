@@ -118,6 +118,7 @@ def claiming(texts, language):
     return {name: text for name, text in texts.items() if CLAIMS[language].search(text)}
 
 
+@pytest.mark.every_case
 @settings(max_examples=5)
 @given(
     form=st.sampled_from((STRETCHED, WITH_LOGS, REPLICA, OTHER_PRODUCT, ONE_SITE)),
@@ -144,6 +145,7 @@ def test_a_claim_to_meet_every_target_is_true_and_names_the_errors(tmp_path_fact
         assert all(title in text for title in error_titles(praised, language)), (name, text)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("form", "language"), [(STRETCHED, "en"), (REPLICA, "cs"), (ONE_SITE, "cs")])
 def test_every_output_makes_the_claim_of_a_sound_variant(tmp_path, form, language):
     """So the patterns above do find it."""

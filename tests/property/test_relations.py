@@ -89,7 +89,7 @@ def test_a_longer_wait_never_lowers_an_rto(seed, part, setting, short, long):
     assert lowered == set()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_the_resiliency_period_adds_to_the_rto_of_a_node_where_windows_has_it(seed):
     design = real_cluster(seed)

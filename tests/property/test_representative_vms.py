@@ -38,6 +38,7 @@ def test_every_vm_is_placed_where_the_failure_matrix_has_it(design):
         assert {vm.id for vm in placement.left_out} == set(verdict.not_started), event
 
 
+@pytest.mark.every_case
 @given(designs, st.sampled_from(("site:site-p", "node:p1")))
 @example(mixed_workloads(Random(558)), "site:site-p")  # a VM of higher priority displaces another
 def test_the_released_steps_place_the_vms_as_the_evaluator_does(design, event):
@@ -52,6 +53,7 @@ def test_the_released_steps_place_the_vms_as_the_evaluator_does(design, event):
     assert places == {vm.vm: vm.node for vm in evaluate(design, instants).vms if vm.started}
 
 
+@pytest.mark.every_case
 @given(designs)
 @example(changed_all(build(Blueprint(1, 1)), "vms", luns=("lun-01",)))
 @example(build(Blueprint(1, 1, vms=300)))
@@ -63,6 +65,7 @@ def test_a_rule_that_judges_by_make_is_broken_by_the_representatives_if_it_is_br
         assert any(rule.findings(few)) or not any(rule.findings(design)), rule.id
 
 
+@pytest.mark.every_case
 @given(designs)
 def test_a_vm_migrates_alike_whichever_vm_stands_for_it(design):
     first, last = Moves(design), Moves(design.evolve(vms=design.vms[::-1]))
@@ -71,6 +74,7 @@ def test_a_vm_migrates_alike_whichever_vm_stands_for_it(design):
         assert (first.across(vm), first.inside(vm)) == (last.across(vm), last.inside(vm))
 
 
+@pytest.mark.every_case
 @given(st.randoms(use_true_random=False))
 def test_groups_changed_by_make_are_those_changed_one_by_one(chance: Random) -> None:
     def change(group: ResourceGroup) -> ResourceGroup:

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -45,6 +46,7 @@ def losses(draw: st.DrawFn) -> tuple[Design, str]:
     return design, ">".join(draw(st.lists(instant, min_size=1, max_size=3)))
 
 
+@pytest.mark.every_case
 @given(losses())
 def test_two_partitions_never_both_have_quorum_of_their_own(case: tuple[Design, str]) -> None:
     design, event = case
@@ -57,6 +59,7 @@ def test_two_partitions_never_both_have_quorum_of_their_own(case: tuple[Design, 
     )
 
 
+@pytest.mark.every_case
 @given(losses())
 def test_vms_run_only_where_they_may_and_fit(case: tuple[Design, str]) -> None:
     design, event = case
@@ -74,6 +77,7 @@ def test_vms_run_only_where_they_may_and_fit(case: tuple[Design, str]) -> None:
                 assert held_at_least_mib([design.vm(vm_id) for vm_id in vm_ids], node.os) <= node.available_mib
 
 
+@pytest.mark.every_case
 @given(losses())
 def test_nothing_crosses_the_sites_by_itself_under_a_restrictive_policy(case: tuple[Design, str]) -> None:
     design, event = case
@@ -84,6 +88,7 @@ def test_nothing_crosses_the_sites_by_itself_under_a_restrictive_policy(case: tu
         assert not {vm.outcome for vm in verdict.vms} & {Outcome.X, Outcome.T, Outcome.T_SPLIT}
 
 
+@pytest.mark.every_case
 @given(losses())
 def test_positions_on_the_canvas_change_no_verdict(case: tuple[Design, str]) -> None:
     design, event = case
@@ -93,6 +98,7 @@ def test_positions_on_the_canvas_change_no_verdict(case: tuple[Design, str]) -> 
     assert evaluate(moved, parse_target(event, moved)) == evaluate(design, parse_target(event, design))
 
 
+@pytest.mark.every_case
 @given(losses())
 def test_a_lost_vm_has_no_recovery_time_and_an_untouched_one_none_to_wait(case: tuple[Design, str]) -> None:
     design, event = case

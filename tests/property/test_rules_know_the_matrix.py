@@ -85,6 +85,7 @@ def check(design: Design, change: object) -> None:
             assert warnings & ABOUT_OUTAGES, (change, element.id)
 
 
+@pytest.mark.every_case
 def test_no_false_all_clear_after_a_sample_of_changes():
     for change, design in islice(changed_designs(design_on(OFFERED[0], nodes=1)), None, None, 6):
         check(design, change)

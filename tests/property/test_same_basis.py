@@ -68,6 +68,7 @@ def test_the_order_of_elements_changes_no_figure(product, vms):
     assert criteria_of(other) == pytest.approx(criteria_of(design))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("product", "event"), [("storage-replica", "array:array-p"), ("s2d-stretch", "node:p1+node:p3")]
 )

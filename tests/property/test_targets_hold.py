@@ -91,6 +91,7 @@ def test_vms_that_stay_off_miss_a_target_even_where_manual_recovery_is_accepted(
     assert not checks(with_settings(design, "quorum", automatic_failover_wanted=False))["recovery", SITE].is_met
 
 
+@pytest.mark.every_case
 def test_a_stored_rto_applies_to_both_cases_and_is_met_exactly_at_its_value():
     design = build(Blueprint(2, 2, witness=WitnessPlace.THIRD))
     slowest_s = checks(design)["rto", SITE].effect.rto_s

@@ -39,6 +39,7 @@ def price_lists(draw, *designs, amounts=AMOUNTS):
     return prices
 
 
+@pytest.mark.every_case
 @given(offered_designs(), st.data())
 def test_a_variant_with_the_same_parts_and_one_more_never_costs_less(design, data):
     """A part that the client owns is not bought, so the design as it is has one part more."""
@@ -61,6 +62,7 @@ def with_cell(prices, kind, column, amount):
     return prices.with_price(kind, prices.price_of(kind).evolve(**{column.value: amount}))
 
 
+@pytest.mark.every_case
 @given(offered_designs(), offered_designs(), st.data())
 def test_typing_what_the_rates_give_changes_no_total(design, rival, data):
     prices = PriceList(rates=tuple(data.draw(RATES)))
@@ -75,6 +77,7 @@ def test_typing_what_the_rates_give_changes_no_total(design, rival, data):
             assert total_of(variant, typed).amount == pytest.approx(total_of(variant, prices).amount)
 
 
+@pytest.mark.every_case
 @given(offered_designs(), offered_designs(), st.data())
 def test_a_quotation_at_the_estimate_makes_no_tie(design, rival, data):
     parts = [cost for cost in total_of(design).parts if cost.part.protected_vms is None]
@@ -87,6 +90,7 @@ def test_a_quotation_at_the_estimate_makes_no_tie(design, rival, data):
     assert set(after.deciding_kinds) <= set(before.deciding_kinds)
 
 
+@pytest.mark.every_case
 @given(offered_designs(), offered_designs(), st.sampled_from([1.01, 1.5, 100]), st.data())
 def test_raising_a_positive_price_lowers_no_total(design, rival, rise, data):
     """A 0 is no quotation, so the first price of a part that was free can correct the other estimates downwards."""
@@ -105,6 +109,7 @@ def cost_of(kind, prices):
     return Pricing(built(Blueprint(1, 1)), prices).cost_of(BomItem(kind, PartGroup.OTHER, msg("Item"), 1))
 
 
+@pytest.mark.every_case
 @given(st.integers(10, 500), st.floats(0.2, 5), st.sampled_from([None, 0, 0.05, 0.2]), AMOUNTS, AMOUNTS)
 def test_a_quoted_array_that_grows_a_little_costs_a_little_more(tib, level, support, sibling_once, sibling_yearly):
     """It grows by under 1 %. At a fifth of the rates with support included, that adds under 5 × 1.5 %."""
@@ -116,6 +121,7 @@ def test_a_quoted_array_that_grows_a_little_costs_a_little_more(tib, level, supp
     assert 1 < cost_of(f"array/SAN/2/{tib * 1034}", prices).amount / cost_of(kind, prices).amount < 1.075
 
 
+@pytest.mark.every_case
 @given(
     st.dictionaries(st.sampled_from(SERVER_SIZES), st.integers(1, 500_000), min_size=1), st.sampled_from(PriceColumn)
 )
@@ -153,6 +159,7 @@ def in_currency(prices, per_euro):
     return converted
 
 
+@pytest.mark.every_case
 @given(st.sampled_from([0.85, 1.1, 24.5, 400]), st.data())
 def test_a_currency_with_its_rate_changes_no_ranking(per_euro, data):
     project, variants = rivals()
@@ -170,6 +177,7 @@ def test_a_currency_with_its_rate_changes_no_ranking(per_euro, data):
     )
 
 
+@pytest.mark.every_case
 @given(st.sampled_from(["Kč", "$", "£", "EUR", *shipped_exchange_rates()]), st.data())
 def test_an_unpriced_part_in_all_variants_changes_no_ranking(currency, data):
     """The variants have the same arrays. These add nothing while they are free, and their estimate otherwise."""
@@ -198,6 +206,7 @@ def assessed(product):
     return variant
 
 
+@pytest.mark.every_case
 @given(st.sampled_from(["storage-replica", "activecluster"]), st.sampled_from(["EUR", "CZK"]), st.data())
 def test_the_printed_price_changes_the_winner_and_the_next_round_one_does_not(on_arrays, currency, data):
     products = "s2d-stretch", on_arrays

@@ -90,6 +90,7 @@ sys.exit(entry.main(["samples"]))
 """
 
 
+@pytest.mark.every_case
 @pytest.mark.skipif(sys.platform == "win32", reason="there no process ends by a signal")
 def test_an_interrupt_that_was_answered_does_not_kill_afterwards(tmp_path: Path) -> None:
     (tmp_path / "interrupted.py").write_text(INTERRUPTED_WHILE_A_CLASS_IS_MADE, encoding="utf-8")

@@ -31,6 +31,7 @@ def test_no_forwarding_file_is_left_behind():
     assert [place for place in places if place.with_suffix(".py").exists() or (place / "__init__.py").exists()] == []
 
 
+@pytest.mark.every_case
 def test_every_old_name_warns_and_gives_the_new_object():
     for owner, names in MOVED_NAMES.items():
         for old, place in names.items():

@@ -95,6 +95,7 @@ def test_a_folder_with_other_files_is_refused_and_kept(run: ModuleType, monkeypa
     assert [path.read_text(encoding="utf-8") for path in paths] == ["mine"] * len(paths)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("is_empty", [True, False])
 def test_an_empty_folder_or_an_outdated_environment_is_made_anew(run: ModuleType, monkeypatch, is_empty) -> None:
     without_pip = run.choose_python()._replace(has_ensurepip=False)  # installing pip takes seconds

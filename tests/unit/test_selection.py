@@ -47,7 +47,6 @@ RELEASE = {"test_exploration", "test_seeds[2]", "test_first[b]", "test_some[b]"}
 SLOW = SLOW_IN_CI | RELEASE
 
 
-@pytest.mark.sweep
 @pytest.mark.every_case
 @pytest.mark.parametrize(
     ("words", "expected"),

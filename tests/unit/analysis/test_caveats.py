@@ -48,6 +48,7 @@ def test_commands_print_the_caveats_with_their_figures(command, tmp_path, capsys
     assert REPLICA_WORDS in " ".join(capsys.readouterr().out.split())
 
 
+@pytest.mark.every_case
 def test_the_comparison_gives_the_caveat_as_part_of_the_reason_for_an_rto(tmp_path, capsys):
     save(Project(designs=(REPLICA,)), tmp_path / "a.geocluster")
 

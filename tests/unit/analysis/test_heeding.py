@@ -55,6 +55,7 @@ def test_a_rule_heeds_every_figure_that_it_reads(rule, read):
         assert read & FIGURES <= rule.heeds
 
 
+@pytest.mark.every_case
 def test_rules_that_judge_by_make_read_neither_figures_nor_names():
     assert not [rule.id for rule in RULES if rule.by_make and (rule.heeds or rule.judges_names)]
 

@@ -32,6 +32,7 @@ def test_a_windows_version_newer_than_the_enabler_guide_is_unconfirmed(product, 
     assert bool(found(changed_all(on(product), "nodes", os=era), "ST58")) is is_unconfirmed
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("waivers", [(), (Waiver(rule="ST58", reason="Confirmed", owner="Architect"),)])
 def test_the_approval_asks_for_the_vendor_until_the_finding_is_accepted(waivers):
     project = Project(title="SRDF", designs=(on("srdf-ce", (1, 1)).evolve(waivers=waivers),))

@@ -26,7 +26,7 @@ def test_every_port_has_a_number_and_a_purpose():
     assert list(PORTS) == list(PURPOSES) == list(PortUse)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("product", "further"), [("srdf-ce", set()), ("storage-replica", {"TCP 5985"}), ("s2d-campus", {"TCP 5985"})]
 )

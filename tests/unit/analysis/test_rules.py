@@ -970,6 +970,7 @@ def test_pressure_is_demand_over_what_is_assigned():
     assert "VM-04" in str(finding.message)
 
 
+@pytest.mark.every_case
 def test_judgement_is_never_passed_off_as_a_publication():
     texts = {rule.id: found(CASES[rule.id][0](), rule.id)[0].source for rule in RULES if rule.standing != "published"}
 

@@ -55,6 +55,7 @@ def test_the_only_node_of_a_stretched_site_is_a_component():
     assert found(tiered(design, (TEST, ALL)), "ME01")
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("make", "rule", "off"), [(small_second_site, "ME01", 7), (lambda: standby_memory(24), "HR04", 8)]
 )
@@ -71,6 +72,7 @@ def test_backup_vms_that_start_first_are_named_as_the_cause():
     assert "start earlier" in str(found(design, "ME01")[0].remedy)
 
 
+@pytest.mark.every_case
 def test_backup_vms_need_neither_owners_nor_a_mirror_at_the_other_site():
     for design, rule in ((confined(stretched()), "CL10"), (changed_all(stretched(), "luns", r2=None), "ST05")):
         assert rule in complaints(design)
@@ -132,7 +134,7 @@ def test_the_standby_is_licensed_for_the_vms_that_start_there():
     assert windows_licences(tiered(design, (TEST, REST)))[0].count == 8 * (3 * 6 + 2)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("make", [replicated, single_site, small_second_site])
 def test_easing_a_tier_adds_no_downtime_that_a_target_counts(make):
     design = tiered(make(), (STANDARD, FIRST), (Tier(name="Test"), REST))
@@ -141,6 +143,7 @@ def test_easing_a_tier_adds_no_downtime_that_a_target_counts(make):
     assert 0 < after.total - after.excused < before.total <= after.total + 1e-9
 
 
+@pytest.mark.every_case
 def test_a_site_of_backup_vms_is_no_single_point_of_failure():
     design = confined(stretched())
     before, after = downtime_of(design), downtime_of(tiered(design, (TEST, ALL)))

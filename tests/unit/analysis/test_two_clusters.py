@@ -73,6 +73,7 @@ def test_a_finding_of_both_clusters_is_given_once_with_the_nodes_of_both():
     assert even.subjects == ("p1", "p2", "s1", "s2")
 
 
+@pytest.mark.every_case
 def test_the_primary_must_survive_a_node_but_the_standby_need_not():
     small = {"memory_mib": 34 * 1024, "reserve_mib": 4096}  # twelve VMs of 4 GiB fit on two such nodes, not on one
 
@@ -80,6 +81,7 @@ def test_the_primary_must_survive_a_node_but_the_standby_need_not():
     assert "ME01" in serious(changed_all(manual(replicated(2, 2)), "nodes", **small))
 
 
+@pytest.mark.every_case
 def test_a_fault_is_named_by_its_own_rule():
     design = manual(replicated())
 
@@ -97,12 +99,14 @@ def minutes_of(design, part_id):
     return next(one for one in assess(design, reliability()).solution.parts if one.part.id == part_id)
 
 
+@pytest.mark.every_case
 def test_a_single_site_waits_for_the_repair_of_its_site():
     disaster = minutes_of(single_site(), "site-p-disaster")
 
     assert disaster.minutes_per_year == pytest.approx(525_600 * disaster.part.unavailability, rel=0.01)
 
 
+@pytest.mark.every_case
 def test_a_disaster_costs_the_failover_or_the_repair_while_the_standby_is_down():
     design = replicated()
     parts = {part.id: part for part in Study(design, reliability()).wiring.parts}

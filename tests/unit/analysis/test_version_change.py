@@ -124,6 +124,7 @@ def test_two_plus_one_with_a_share_loses_its_trap_but_not_the_clear_text():
     assert "QU03" not in rules(found.appear)
 
 
+@pytest.mark.every_case
 def test_shared_volumes_flip_between_releases():
     """3.1 does not take them at all; the release that 2016 needs takes them in part."""
     found = version_change_effects(changed(release("3.1"), "luns", "lun-01", csv=True), Era.W2016)

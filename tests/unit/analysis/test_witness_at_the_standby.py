@@ -2,9 +2,12 @@
 
 import re
 
+import pytest
+
 from tests.support.commands import in_process
 
 
+@pytest.mark.every_case
 def test_the_availability_is_estimated(tmp_path):
     path = tmp_path / "design.geocluster"
     in_process("new", path, "--nodes", "2+1", "--vms", "2", "--storage", "hyper-v-replica", "--witness", "secondary")

@@ -62,12 +62,14 @@ def circuits(design, uses=BETWEEN_SITES):
     return {cable.rate_mbit for cable in cables_of(design) if cable.use in uses}
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("most_mbit", "expected"), [(104, [TARGET]), (105, [])])
 def test_the_target_turns_at_the_need_and_replaces_the_shortage_of_the_link(most_mbit, expected):
     """10 MiB/s are 83.9 Mbit/s; on 80 % of the link, 104.9."""
     assert missed(limited(REPLICA, most_mbit)) == expected
 
 
+@pytest.mark.every_case
 def test_two_circuits_do_not_double_what_can_be_had():
     """100 MiB/s are 839 Mbit/s; with a margin of 20 % on 80 % of the link, 1,258."""
     design = limited(FORMS[2], 1000, writes_mib_s=100)
@@ -77,6 +79,7 @@ def test_two_circuits_do_not_double_what_can_be_had():
     assert plain(shortage_sentences(Assessment(design))[0]).endswith("1.3 Gbit/s; 1 Gbit/s can be had.")
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("form", FORMS, ids=lambda form: form.product)
 def test_a_variant_that_needs_less_meets_it_with_no_larger_circuit(form):
     design = limited(form, 1000)
@@ -86,6 +89,7 @@ def test_a_variant_that_needs_less_meets_it_with_no_larger_circuit(form):
     assert max(circuits(design)) <= 1000
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("form", [REPLICA, MIRRORED], ids=lambda form: form.product)
 def test_every_output_has_the_same_words_and_the_figure_of_the_link_needed(form):
     design = limited(form, 50)
@@ -117,6 +121,7 @@ def test_no_remedy_or_quick_fix_asks_for_more_than_can_be_had(form):
             assert max(circuits(fix.apply(project).designs[0])) <= 50, finding.rule
 
 
+@pytest.mark.every_case
 def test_a_link_that_could_be_faster_is_still_told_as_too_slow():
     design = with_link_rate(limited(REPLICA, 1000), 100)
 
@@ -124,6 +129,7 @@ def test_a_link_that_could_be_faster_is_still_told_as_too_slow():
     assert any(plain(finding.remedy).startswith("Provide 105 Mbit/s") for finding in analyse(design))
 
 
+@pytest.mark.every_case
 def test_a_link_that_is_set_to_more_misses_it_unless_the_client_owns_it():
     design = with_link_rate(limited(REPLICA, 1000), 10_000)
 
@@ -133,6 +139,7 @@ def test_a_link_that_is_set_to_more_misses_it_unless_the_client_owns_it():
     assert missed(changed_all(design, "network_links", owned=True)) == []
 
 
+@pytest.mark.every_case
 def test_the_card_blames_an_owned_link_only_if_a_sufficient_one_can_be_had():
     """60 MiB/s are 503 Mbit/s; with a margin of 20 % on 80 % of the link, 755."""
 
@@ -145,6 +152,7 @@ def test_the_card_blames_an_owned_link_only_if_a_sufficient_one_can_be_had():
     assert kept(3000)[0].endswith("the client owns 500 Mbit/s; a new one would have 2 × 3 Gbit/s.")
 
 
+@pytest.mark.every_case
 def test_a_single_site_does_not_have_the_target():
     assert Assessment(limited(Form(ACTIVECLUSTER.id, 3, 0), 50)).target(TARGET) is None
 
@@ -162,6 +170,7 @@ def test_inter_switch_links_take_a_speed_of_the_switches_or_else_gateways(produc
     assert any("FCIP gateways" in plain(text) for _, text in client_topics(design)) is is_fcip
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("most_mbit", "expected"), [(200, []), (150, ["rpo"])])
 def test_the_longer_rpo_of_a_slower_wan_is_judged(most_mbit, expected):
     """Sending 300 s of 83.9 Mbit/s takes 157 s on 80 % of 200 Mbit/s, and 210 s on 80 % of 150."""
@@ -172,6 +181,7 @@ def test_the_longer_rpo_of_a_slower_wan_is_judged(most_mbit, expected):
     assert missed(generate(design.evolve(cluster=cluster))) == expected
 
 
+@pytest.mark.every_case
 def test_variants_are_ranked_on_the_lowest_limit():
     strict, free = limited(REPLICA, 50), limited(REPLICA, None).evolve(id="free")
 
@@ -180,6 +190,7 @@ def test_variants_are_ranked_on_the_lowest_limit():
     assert [[check.id for check in variant.missed_targets] for variant in held] == [[TARGET], [TARGET]]
 
 
+@pytest.mark.every_case
 def test_a_mirror_that_cannot_be_carried_is_not_recommended_for_its_recovery():
     mirrored, replicas = limited(MIRRORED, 50).evolve(id="mirrored", label="Mirrored"), limited(REPLICA, 50)
 
@@ -196,6 +207,7 @@ def test_propose_says_why_an_architecture_cannot_meet_it():
     assert "Available bandwidth: needs 110 Mbit/s; 50 Mbit/s can be had." in plain(proposed.reason)
 
 
+@pytest.mark.every_case
 def test_no_recovery_is_claimed_as_unique_that_a_variant_without_the_bandwidth_has_too():
     mirrored = limited(MIRRORED, 50).evolve(id="mirrored", label="Mirrored")
     replicas = limited(REPLICA, 50)
@@ -216,6 +228,7 @@ def with_backup_copy(design, copy_mbit):
     return generate(design.evolve(cluster=design.cluster.evolve(requirements=requirements)))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("form", "needed_mbit"), [(REPLICA, 205), (FORMS[2], 226)], ids=["replica", "mirror"])
 def test_the_backup_copy_counts_on_the_line_that_it_shares(form, needed_mbit):
     """10 MiB/s need 104.9 Mbit/s, or 125.8 with a mirror's margin of 20 %. The copy adds 100."""
@@ -232,6 +245,7 @@ def test_the_backup_copy_does_not_add_to_a_dedicated_replication_link():
     assert missed(with_backup_copy(limited(MIRRORED, 1000), 1000)) == []
 
 
+@pytest.mark.every_case
 def test_a_wan_that_carries_only_the_replicas_is_too_slow_for_the_backup_copy_too():
     """105 + 100 Mbit/s."""
     design = with_backup_copy(limited(REPLICA, 1000), 100)

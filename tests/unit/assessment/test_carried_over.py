@@ -2,6 +2,8 @@
 
 import inspect
 
+import pytest
+
 from designer.assessment.assess import Assessment
 from designer.base.lazy import cached_property
 from designer.model.prices import NO_PRICES
@@ -14,6 +16,7 @@ def conclusions_of(variant):
     return {name: getattr(variant, name) for name, _ in properties}
 
 
+@pytest.mark.every_case
 def test_no_conclusion_goes_stale_when_the_prices_change():
     design = built(Blueprint(1, 1, vms=1))
     variant = Assessment(design)

@@ -38,6 +38,7 @@ def test_a_vm_on_two_luns_writes_no_more_than_on_one():
     assert demand_of(design).writes.peak_mib_s == 4
 
 
+@pytest.mark.every_case
 def test_a_link_sized_for_many_vms_gets_no_bandwidth_finding():
     design = writing(replicated(8, 8, vms=770, volumes=4, product="activecluster"))
     design = with_sized_links(with_automatic(design, [ValueKind.BANDWIDTH]))

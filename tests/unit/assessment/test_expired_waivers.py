@@ -28,6 +28,7 @@ PROJECT = Project(designs=(ACCEPTED, SOUND))
 DAYS = [("2026-06-30", "accepted"), ("2026-07-01", "sound")]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("today", "first"), DAYS)
 def test_the_ranking_counts_the_error_from_the_day_after(today, first):
     assert compare(PROJECT, today=today).recommendation.design == first
@@ -41,11 +42,13 @@ def test_a_document_is_judged_on_its_own_date(date, first):
     assert find_subject(project, with_comparison=False, known=known, today="2026-01-01").design.id == first
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("today", "reopened"), [("2026-06-30", set()), ("2026-07-01", {"ST20"})])
 def test_the_impact_of_a_change_lists_the_reopened_error(today, reopened):
     assert {finding.rule for finding in consequences(PROJECT, SOUND, ACCEPTED, today).new} == reopened
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("today", "is_new"), [("2026-06-30", False), ("2026-07-01", True)])
 def test_a_sound_variant_is_proposed_once_the_error_is_open_again(today, is_new):
     own = built(replace(todays_blueprint(), primary=2, secondary=1, vms=4, witness=WitnessPlace.DISK))

@@ -38,6 +38,7 @@ NODE_FAILURES = [
 """The primary node's VMs always fail over automatically. Only the targets differ."""
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("targets", "tone"), NODE_FAILURES)
 def test_the_comparison_the_guide_and_the_film_agree(targets, tone):
     design = one_plus_one(**targets)
@@ -69,6 +70,7 @@ def test_the_documents_agree(targets, tone):
     assert outage.tone is (Tone.PLAIN if tone is Judgement.GOOD else JUDGEMENT[tone])
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("witness", [WitnessPlace.THIRD, WitnessPlace.NONE])
 def test_every_single_failure_is_rated_as_its_row_of_the_matrix(witness):
     design = build(Blueprint(2, 2, witness, vms=2))

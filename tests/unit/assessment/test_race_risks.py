@@ -1,5 +1,7 @@
 """A risk does not tell one ending of a race for the witness as certain."""
 
+import pytest
+
 from designer.assessment.assess import assess
 from designer.assessment.failure_lines import lines_of_tiers
 from designer.assessment.risk_texts import consequence
@@ -7,6 +9,7 @@ from designer.cli.main import main
 from designer.persistence.files import load
 
 
+@pytest.mark.every_case
 def test_vms_that_stay_off_in_one_ending_are_told_with_that_condition(tmp_path):
     # If the primary site wins, the secondary's last writes are lost. If it loses, the VM without a copy stops too.
     path = str(tmp_path / "a.geocluster")

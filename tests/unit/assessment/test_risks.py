@@ -43,6 +43,7 @@ def per_year(design, event, kind, mttf_h, mttr_h):
     )
 
 
+@pytest.mark.every_case
 def test_an_automatic_restart_is_no_risk_but_a_lost_quorum_is():
     found = risks(SOUND)
     quorum = found["the third site, then a site"]
@@ -53,6 +54,7 @@ def test_an_automatic_restart_is_no_risk_but_a_lost_quorum_is():
     assert str(quorum.remedy) == "Rehearse starting the cluster by hand (forced quorum)."
 
 
+@pytest.mark.every_case
 def test_risks_are_ordered_by_their_expected_harm():
     """A site fails every five years, and two failures coincide far more rarely."""
     found = list(risks(build(Blueprint(2, 1))).values())
@@ -61,6 +63,7 @@ def test_risks_are_ordered_by_their_expected_harm():
     assert [risk.harm for risk in found] == sorted((risk.harm for risk in found), reverse=True)
 
 
+@pytest.mark.every_case
 def test_a_failover_that_fails_takes_the_decision_time_more_and_is_no_risk_if_all_succeed():
     slowest_s = max(effect.rto_s for effect in assessed(SOUND).singles.of())
     certain = TypedReliability(assumptions=(TypedAssumption(kind=AssumptionKind.COVERAGE, value=(1.0,) * 3),))
@@ -78,7 +81,7 @@ def test_the_main_risks_never_leave_out_the_loss_of_data(count):
     assert "data written since replication stopped is lost." in str(shown[-1].consequence)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("nodes", "witness", "remedy"),
     [
@@ -106,7 +109,7 @@ def test_a_combination_counts_only_if_it_adds_data_loss_to_a_risk():
     assert "replication, then a site" in found
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("design", sample_designs().values(), ids=sample_designs())
 def test_every_single_failure_is_in_one_class_and_no_name_has_an_element_or_a_chain(design):
     variant = assessed(design)
@@ -127,6 +130,7 @@ def test_a_class_that_leaves_out_one_site_names_the_other():
     assert {"a site", "a server, then the secondary site"} <= set(names)
 
 
+@pytest.mark.every_case
 def test_only_racks_risk_the_whole_campus_and_their_availability_says_so():
     assert "the whole campus" in [str(risk.name) for risk in main_risks(assessed(campus()).risks, 3)]
     assert "campus-loss" in {caveat.id for caveat in caveats(campus(), Result.AVAILABILITY)}

@@ -20,6 +20,7 @@ def risks(request):
     return {str(risk.name): risk for risk in Assessment(design).risks}
 
 
+@pytest.mark.every_case
 def test_a_rare_outage_of_the_first_tier_comes_before_a_frequent_one_of_a_lesser_tier(risks):
     rare, frequent = risks["the third site, then a site"], risks["the LAN link"]
     ordered = list(risks.values())
@@ -29,6 +30,7 @@ def test_a_rare_outage_of_the_first_tier_comes_before_a_frequent_one_of_a_lesser
     assert frequent not in main_risks(ordered, 3)
 
 
+@pytest.mark.every_case
 def test_the_remedy_is_for_the_tier_that_the_risk_tells_of(risks):
     """Both failures leave four VMs without room, but memory does not give ERP its quorum back."""
     assert "forced quorum" in str(risks["the third site, then a site"].remedy)

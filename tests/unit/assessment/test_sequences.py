@@ -2,6 +2,8 @@
 
 from collections import Counter
 
+import pytest
+
 from designer.assessment import sequences
 from designer.assessment.effects import evaluated
 from designer.assessment.failure_answers import site_then_node_answer
@@ -13,6 +15,7 @@ from designer.resilience.cluster.fault_syntax import format_target
 from designer.resilience.evaluation import matrix
 
 
+@pytest.mark.every_case
 def test_no_node_stands_for_its_equals_because_the_start_queues_differ():
     """The standby nodes are equal and empty, yet each leaves its neighbours another share of the VMs."""
     design = build(Blueprint(4, 4, vms=50, witness=WitnessPlace.THIRD))
@@ -25,6 +28,7 @@ def test_no_node_stands_for_its_equals_because_the_start_queues_differ():
     assert len(set(played)) > 1
 
 
+@pytest.mark.every_case
 def test_the_classes_of_failures_evaluate_no_event_twice_and_no_what_if(monkeypatch):
     design = build(Blueprint(2, 2, vms=11, witness=WitnessPlace.THIRD))
     rows, continued = Counter[str](), []

@@ -44,6 +44,7 @@ def missed(design):
     return [check.id for check in Assessment(design).missed_targets]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("form", FORMS, ids=lambda form: form.product)
 def test_a_link_below_the_average_writes_is_named_with_both_figures(form):
     """10 MiB/s are 84 Mbit/s before any margin."""
@@ -62,6 +63,7 @@ def test_a_link_below_the_average_writes_is_named_with_both_figures(form):
     assert f"The link is too slow for the writes. It has 50 Mbit/s and needs {needed}." in summary
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("rate_mbit", "is_short"), [(104, True), (105, False)])
 def test_the_target_and_the_rule_turn_at_the_same_bandwidth(rate_mbit, is_short):
     """10 MiB/s are 83.9 Mbit/s; on 80 % of the link, 104.9."""
@@ -71,6 +73,7 @@ def test_the_target_and_the_rule_turn_at_the_same_bandwidth(rate_mbit, is_short)
     assert any(finding.rule in {"HR02", "HR03"} for finding in analyse(design)) is is_short
 
 
+@pytest.mark.every_case
 def test_a_variant_whose_link_suffices_ranks_above_its_equal():
     enough = with_writes(FORMS[2], 10)
     slow = with_link_rate(enough, 100).evolve(id="slow")
@@ -78,10 +81,12 @@ def test_a_variant_whose_link_suffices_ranks_above_its_equal():
     assert ranked((Assessment(slow), Assessment(enough)))[0].design is enough
 
 
+@pytest.mark.every_case
 def test_a_full_volume_misses_a_target_without_any_growth():
     assert missed(with_vms(fresh(FORMS[0]), disk_gib=9000)) == ["volumes-size"]
 
 
+@pytest.mark.every_case
 def test_the_articles_choice_meets_its_targets_with_its_error_named():
     comparison = compared("article")
     first = next(variant for variant in comparison.assessments if variant.design.id == comparison.recommendation.design)

@@ -64,6 +64,7 @@ def test_a_cluster_without_priorities_has_no_order_of_tiers():
     assert in_start_order(design, design.vms) == list(design.vms)
 
 
+@pytest.mark.every_case
 def test_a_missed_target_names_its_tier(replica):
     assert missed(replica) == {("ERP", "rto"), ("ERP", "rpo")}
     assert all("ERP" in str(result_sentence(check)) for check in replica.missed_targets)
@@ -72,6 +73,7 @@ def test_a_missed_target_names_its_tier(replica):
     assert "targets are missed for ERP" in plain(drawbacks(replica)[-1])
 
 
+@pytest.mark.every_case
 def test_a_tier_that_may_stay_off_is_not_given_as_the_reason_for_another_missed_target():
     design = generate(tiered(estate("storage-replica", (2, 2), 12, distance_km=30), (TEST, slice(4))))
     requirements = design.cluster.requirements.evolve(max_link_mbit=10)
@@ -83,6 +85,7 @@ def test_a_tier_that_may_stay_off_is_not_given_as_the_reason_for_another_missed_
     assert "4 VMs stay off as planned" in second
 
 
+@pytest.mark.every_case
 def test_the_first_tier_is_back_first(replica):
     """30 min to decide, 10 s for each VM so far, 1 min to boot and 5 min for the addresses."""
     site = (check for check in replica.targets if (check.id, check.case) == ("rto", FailureCase.SITE))
@@ -90,6 +93,7 @@ def test_the_first_tier_is_back_first(replica):
     assert {check.tier: check.effect.rto_s for check in site} == {"ERP": 2160 + 20, "Standard": 2160 + 80}
 
 
+@pytest.mark.every_case
 def test_the_table_gives_required_and_achieved(replica):
     erp, standard, test = (result.cases[1] for result in tier_results(replica))
 
@@ -103,6 +107,7 @@ def test_one_site_misses_only_the_tiers_that_must_survive():
     assert {tier for tier, _ in missed(Assessment(three_tiers(single_site())))} == {"ERP", "Standard"}
 
 
+@pytest.mark.every_case
 def test_a_tier_loses_the_data_of_its_own_interval():
     design = replicated()
     design = design.evolve(vms=(design.vms[0].evolve(replica_interval_s=30), *design.vms[1:]))
@@ -111,6 +116,7 @@ def test_a_tier_loses_the_data_of_its_own_interval():
     assert missed(Assessment(tiered(design, (fast, slice(1)), (slow, slice(1, None))))) == {("Slow", "rpo")}
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("eased", [ERP.evolve(from_backup=True), STANDARD])
 def test_no_variant_is_ahead_because_its_tiers_ask_less(replica, eased):
     lenient = Assessment(tiered(replica.design, (eased, slice(10, 12))))

@@ -33,6 +33,7 @@ def tight_site(nodes):
     return changed_all(single_site(nodes, vms=2 * nodes, network=NetworkLayout.CONVERGED), "nodes", **ROOM_FOR_THREE)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("san", SanProtocol)
 def test_without_switches_and_quorum_all_vms_wait_for_a_switch(san):
     design = with_san(tight_site(4), san)

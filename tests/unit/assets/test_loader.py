@@ -38,6 +38,7 @@ def test_an_unknown_sample_is_refused_by_name() -> None:
     assert "../pyproject" in str(refused.value.message)
 
 
+@pytest.mark.every_case
 def test_an_installed_package_carries_its_resources_inside(tmp_path: Path) -> None:
     """The wheel maps `resources` to `designer/_resources` and `samples` to `designer/_samples`."""
     installed = tmp_path / "designer"

@@ -18,6 +18,7 @@ def test_every_link_leads_to_a_page_and_anchor() -> None:
     assert {(name, to) for name, to in links if to not in known} == set()
 
 
+@pytest.mark.every_case
 def test_every_rule_has_an_entry_with_a_remedy() -> None:
     entries = dict(re.findall(r'<h3><a name="(\w+)">(.*?)(?=<h[23]>|\Z)', manual.page_html("rules.md"), re.DOTALL))
     assert [rule.id for rule in RULES if "Remedy:" not in entries.get(rule.id.lower(), "")] == []

@@ -3,6 +3,7 @@
 import os
 from io import BytesIO
 
+import pytest
 from babel.messages.pofile import read_po
 
 from designer.assets.compiled_catalogue import compiled_catalogue, up_to_date_catalogue
@@ -25,6 +26,7 @@ def test_a_translator_is_made_once() -> None:
     assert translator("cs") is translator("cs")
 
 
+@pytest.mark.every_case
 def test_the_compiled_catalogue_is_current() -> None:
     source = resource_bytes("locale/cs/geocluster.po")
     ours = Catalogue(compiled_catalogue("cs"))

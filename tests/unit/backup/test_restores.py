@@ -167,6 +167,7 @@ def test_nothing_is_assured_without_a_protected_backup():
     assert if_this_fails(two_tiers(immutable_days=0))[4].tone is Judgement.BAD
 
 
+@pytest.mark.every_case
 def test_compare_gives_scripts_the_transfer_times(tmp_path):
     path = tmp_path / "plan.geocluster"
     save(Project(designs=(two_tiers(),)), path)

@@ -23,6 +23,7 @@ def with_standby(node_count, restored_gib):
     return design.evolve(nodes=tuple(node.evolve(memory_mib=512 * 1024) for node in design.nodes))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("drive_gib", "wait_s"), [(1400, inf), (1500, 0)])
 def test_a_single_host_has_the_rest_of_its_mirrored_drives(drive_gib, wait_s):
     design = with_standby(1, restored_gib=900)
@@ -32,6 +33,7 @@ def test_a_single_host_has_the_rest_of_its_mirrored_drives(drive_gib, wait_s):
     assert Assessment(design).site_restore.last.wait_s == wait_s
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("restored_gib", "wait_s"), [(650, inf), (550, 0)])
 def test_free_space_counts_inside_the_volumes_too(restored_gib, wait_s):
     design = with_standby(2, restored_gib)

@@ -3,7 +3,10 @@
 import subprocess
 import sys
 
+import pytest
 
+
+@pytest.mark.every_case
 def test_a_model_with_a_core_schema_typed_dict_still_validates():
     code = (
         "import designer.base.frozen, pydantic, typing_extensions\n"

@@ -60,6 +60,7 @@ VALUES = st.fixed_dictionaries(
 )
 
 
+@pytest.mark.every_case
 @given(one=VALUES, other=VALUES)
 def test_a_record_answers_as_a_frozen_dataclass_does(one, other):
     ours, theirs = (Ours(**one), Ours(**other)), (Standard(**one), Standard(**other))

@@ -23,6 +23,7 @@ def path(tmp_path):
     return path
 
 
+@pytest.mark.every_case
 def test_changes_and_outcomes_as_json(path, capsys):
     """One vote of P1 and one of S1 are left: the loss of either stops the cluster."""
     assert main(["compare", str(path), "--since", "Offer", "--json"]) == 0
@@ -34,6 +35,7 @@ def test_changes_and_outcomes_as_json(path, capsys):
     assert changes["failures"]["node:s1"] == {"before": "N", "after": "Q"}
 
 
+@pytest.mark.every_case
 def test_the_same_in_words(path, capsys):
     assert main(["compare", str(path), "--since", "base-1"]) == 0
 
@@ -42,6 +44,7 @@ def test_the_same_in_words(path, capsys):
     assert "node S1: N, now Q" in told
 
 
+@pytest.mark.every_case
 def test_what_a_script_changes_in_the_file_is_a_change(path, capsys):
     """The memory of S1 is halved outside of the program: the baseline still knows what it was."""
     document = json.loads(path.read_text("utf-8"))

@@ -93,6 +93,7 @@ def endless(number: int) -> int:
     return number
 
 
+@pytest.mark.every_case
 def test_processes_are_ended_in_the_middle_of_their_work():
     results = parallel_map(endless, [0, 1, 2], "processes")
 
@@ -122,6 +123,7 @@ def test_processes_end_with_the_first_one_even_if_it_is_killed():
         assert set(first.stdout.read().split()) <= {"begun"}
 
 
+@pytest.mark.every_case
 def test_a_mistake_in_the_work_is_not_swallowed():
     with pytest.raises(TypeError):
         list(parallel_map(squared, ["x", "y"], "processes"))

@@ -68,6 +68,7 @@ def document(answer: Answer) -> dict[str, Any]:
 # --- What comes out ---------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.every_case
 def test_the_migration_passes_the_phases_in_the_order_of_the_article(ask: Ask, article: Path) -> None:
     answer = ask("simulate", article, "--design", "two-plus-one", "--migrate", "vm-01", "--to", "s1", "--json")
 
@@ -105,6 +106,7 @@ def test_the_failures_of_the_article(ask: Ask, article: Path) -> None:
     assert event["rto_s"] == pytest.approx(3691)
 
 
+@pytest.mark.every_case
 def test_the_readable_matrix_tells_what_an_event_costs_in_data(ask: Ask, tmp_path: Path) -> None:
     rolling = _sample("rolling-disaster", tmp_path)
 
@@ -114,6 +116,7 @@ def test_the_readable_matrix_tells_what_an_event_costs_in_data(ask: Ask, tmp_pat
     assert "Data may be lost." in told
 
 
+@pytest.mark.every_case
 def test_a_race_holds_both_branches_and_the_default_side(ask: Ask, tmp_path: Path) -> None:
     quorum = _sample("quorum", tmp_path)
 
@@ -140,6 +143,7 @@ def test_the_rules_find_the_products_that_do_not_go_together(ask: Ask, article: 
     assert "array-p" in mismatch["subjects"]
 
 
+@pytest.mark.every_case
 def test_a_design_without_errors_is_a_favourable_answer(ask: Ask, tmp_path: Path) -> None:
     assert ask("new", tmp_path / "a.geocluster", "--nodes", "2+2", "--witness", "third")[0] == 0
 
@@ -164,6 +168,7 @@ def test_a_chapter_cannot_be_added_and_omitted(ask: Ask, article: Path, tmp_path
     assert (code, "both name quorum" in err) == (2, True)
 
 
+@pytest.mark.every_case
 def test_compare_puts_every_design_beside_the_others(ask: Ask, article: Path) -> None:
     found = document(ask("compare", article, "--json"))
 
@@ -197,12 +202,14 @@ def test_compare_puts_every_design_beside_the_others(ask: Ask, article: Path) ->
     assert {row["id"]: row["text"] for row in found["overview"]}["link"]["two-plus-one"] == "No impact"
 
 
+@pytest.mark.every_case
 def test_compare_takes_the_designs_asked_for_in_their_order(ask: Ask, article: Path) -> None:
     found = document(ask("compare", article, "--designs", "two-plus-one,one-plus-one", "--json"))
 
     assert [design["id"] for design in found["designs"]] == ["two-plus-one", "one-plus-one"]
 
 
+@pytest.mark.every_case
 def test_compare_explains_each_letter_it_shows_and_no_other(ask: Ask, article: Path) -> None:
     answer = ask("compare", article, "--full")[1].split("\n\n")
     events = next(part for part in answer if part.startswith("event "))
@@ -235,6 +242,7 @@ def test_new_makes_what_the_options_say(ask: Ask, tmp_path: Path) -> None:
     assert design.network_links[0].rate_mbit == 10000
 
 
+@pytest.mark.every_case
 def test_every_sample_is_listed_and_can_be_copied(ask: Ask, tmp_path: Path) -> None:
     listed = document(ask("samples", "--json"))["samples"]
 
@@ -250,6 +258,7 @@ def test_a_forced_copy_of_a_sample_keeps_the_edited_one_as_a_backup(ask: Ask, tm
     assert (tmp_path / "article.geocluster.bak").read_bytes() == b"my work"
 
 
+@pytest.mark.every_case
 def test_the_schema_describes_project_files(ask: Ask) -> None:
     code, out, _ = ask("schema")
 
@@ -333,6 +342,7 @@ def test_the_exit_code_says_whether_the_run_ended_well(
     assert ask("simulate", small, *words)[0] == code
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_picture_is_drawn_in_the_kind_its_name_says(ask: Ask, small: Path, tmp_path: Path, kind: str) -> None:
     output = tmp_path / f"picture.{kind}"
@@ -375,6 +385,7 @@ def test_a_moment_of_a_run_is_drawn_where_the_vm_then_is(ask: Ask, small: Path, 
     assert "RAM" not in before.read_text(encoding="utf-8")
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("command", "line"),
     [

@@ -29,6 +29,7 @@ def test_nothing_lacking_is_said() -> None:
     assert doctor_lines((Fact("one", "1.0"),), ENGLISH)[-1] == "No problems found."
 
 
+@pytest.mark.every_case
 def test_the_packages_in_use_are_found() -> None:
     facts = {str(fact.name): fact for fact in system_check.examine()}
 
@@ -36,6 +37,7 @@ def test_the_packages_in_use_are_found() -> None:
     assert facts["Fonts"].state is State.FINE
 
 
+@pytest.mark.every_case
 def test_a_missing_package_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(system_check, "_version", lambda name: None if name == "reportlab" else "1.0")
 

@@ -19,6 +19,7 @@ def run(tmp_path):
     return lambda command, *options: in_process(command, "p.geocluster", *options, cwd=tmp_path)
 
 
+@pytest.mark.every_case
 def test_a_command_keeps_the_first_variant_and_names_the_others(run, tmp_path):
     assert "“1+1”. The project also has two-plus-two" in run("draw", "-o", "x.svg").stderr.decode()
     assert "Variant: 1+1" in (tmp_path / "x.svg").read_text(encoding="utf-8")

@@ -9,6 +9,7 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
 
+@pytest.mark.every_case
 def test_the_year_adds_up_to_the_compared_minutes():
     project = Project(designs=(build(Blueprint(1, 1)), build(Blueprint(2, 1))))
     found = overview(project, [design.id for design in project.designs])
@@ -18,6 +19,7 @@ def test_the_year_adds_up_to_the_compared_minutes():
     assert [year.label for year in found.years] == ["1+1", "2+1"]
 
 
+@pytest.mark.every_case
 def test_single_points_are_as_many_as_the_criterion_counts():
     project = Project(designs=(build(Blueprint(1, 1)), build(Blueprint(2, 2))))
     found = overview(project, [design.id for design in project.designs])
@@ -26,6 +28,7 @@ def test_single_points_are_as_many_as_the_criterion_counts():
     assert [len(year.single_points) for year in found.years] == counted
 
 
+@pytest.mark.every_case
 def test_memory_is_told_before_and_after_every_loss():
     project = Project(designs=(build(Blueprint(2, 1)), build(Blueprint(1, 1))))
     found = overview(project, [design.id for design in project.designs])

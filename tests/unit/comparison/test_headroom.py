@@ -34,6 +34,7 @@ def test_headroom_is_the_free_share_of_the_surviving_site():
     assert (room.lost, room.pool.nodes, room.percent) == ("site-p", ("s1", "s2"), 25.0)  # 12 of 16 places are taken
 
 
+@pytest.mark.every_case
 def test_the_finding_follows_the_target():
     design = cluster(2, 8 * VM_MIB)
     counts = [len(findings(with_settings(design, "targets", headroom_percent=target))) for target in (25, 26, None)]

@@ -2,6 +2,8 @@
 
 from dataclasses import replace
 
+import pytest
+
 from designer.assessment.assess import assess
 from designer.assessment.downtime import downtime_of
 from designer.comparison.compare import rank, rank_early
@@ -22,6 +24,7 @@ def ranked_by(ranker, *designs):
     return ranking, downtime_of.cache_info().misses
 
 
+@pytest.mark.every_case
 def test_the_cost_decides_without_any_downtime():
     ranking, _ = ranked_by(rank_early, LARGE, SMALL)
     pending = [row.topic for row in ranked_rows(ranking) if not row.answers]
@@ -30,6 +33,7 @@ def test_the_cost_decides_without_any_downtime():
     assert downtime_of.cache_info().misses == 0
 
 
+@pytest.mark.every_case
 def test_a_target_needs_it_but_a_tie_does_not():
     twin = SMALL.evolve(id="twin", label="Twin")
 
@@ -37,6 +41,7 @@ def test_a_target_needs_it_but_a_tie_does_not():
     assert ranked_by(rank_early, with_settings(SMALL, "targets", availability_percent=99.0))[1] == 1
 
 
+@pytest.mark.every_case
 def test_the_risks_are_computed_when_they_are_read():
     ranking, downtime_count = ranked_by(rank, SMALL)
     (variant,) = ranking.assessments
@@ -45,6 +50,7 @@ def test_the_risks_are_computed_when_they_are_read():
     assert ranking.recommendation.risks == variant.risks != ()
 
 
+@pytest.mark.every_case
 def test_the_whole_ranking_only_adds_to_the_early_one():
     early, whole = (ranked_by(ranker, LARGE, SMALL)[0] for ranker in (rank_early, rank))
     rows = key_rows(whole, with_suggestion=True)

@@ -92,6 +92,7 @@ def test_every_new_cluster_leads_to_the_same_proposals(options):
     assert answer(from_wizard(**options)) == answer(from_wizard())
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("options", "san"), [((), SanProtocol.ISCSI), (("--san", "fc"), SanProtocol.FC)])
 @pytest.mark.parametrize("command", [("new", "p.geocluster"), ("import", "vms.csv", "-o", "p.geocluster")])
 def test_fibre_channel_counts_only_if_it_was_named(tmp_path, command, options, san):
@@ -101,6 +102,7 @@ def test_fibre_channel_counts_only_if_it_was_named(tmp_path, command, options, s
     assert best_on(STORAGE_REPLICA, load(tmp_path / "p.geocluster")).san is san
 
 
+@pytest.mark.every_case
 def test_the_latest_choice_of_a_san_counts():
     on_fibre_channel = edited(from_wizard(), SetSan(OWN, SanProtocol.FC))
     back_on_iscsi = edited(on_fibre_channel, SetSan(OWN, SanProtocol.ISCSI))
@@ -109,12 +111,14 @@ def test_the_latest_choice_of_a_san_counts():
     assert best_on(STORAGE_REPLICA, back_on_iscsi).san is SanProtocol.ISCSI
 
 
+@pytest.mark.every_case
 def test_the_clients_own_fabrics_are_used():
     fabrics = tuple(Equipment(kind=EquipmentKind.FABRICS, site=site) for site in (SiteRole.PRIMARY, SiteRole.SECONDARY))
 
     assert best_on(STORAGE_REPLICA, edited(from_wizard(), SetOwnedEquipment(OWN, fabrics))).san is SanProtocol.FC
 
 
+@pytest.mark.every_case
 def test_a_variant_without_a_network_does_not_replace_the_proposal_and_is_named():
     project = from_wizard(
         primary=2, secondary=2, storage=usual_choice(S2D_STRETCH, 2, 2), network=None, san=SanProtocol.FC
@@ -133,15 +137,18 @@ def with_typed_routes():
     return edited(from_wizard(), *(SetProperty(OWN, route.id, "rate_mbit", 40_000) for route in routes))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("product", [ACTIVE_ACTIVE, STORAGE_REPLICA, S2D_STRETCH])
 def test_a_typed_rate_reaches_the_proposals_of_its_architecture(product):
     assert [route.rate_mbit for route in best_on(product, with_typed_routes()).routes] == [40_000, 40_000]
 
 
+@pytest.mark.every_case
 def test_a_typed_rate_does_not_reach_another_architecture():
     assert best_on(HYPER_V_REPLICA, with_typed_routes()) == best_on(HYPER_V_REPLICA, from_wizard())
 
 
+@pytest.mark.every_case
 def test_a_proposal_on_which_a_rate_is_typed_gets_no_slower_twin():
     scope = ProposalScope(products=(STORAGE_REPLICA,))
     project = edited(from_wizard(), proposal_command(propose(from_wizard(), scope)))
@@ -151,6 +158,7 @@ def test_a_proposal_on_which_a_rate_is_typed_gets_no_slower_twin():
     assert not propose(project, scope)[0].is_new
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("product", "copies"), [(ONE_POOL, [4]), (TWO_POOLS, [4])])
 def test_a_pool_of_two_nodes_gets_the_nested_mirror_that_sd19_advises(product, copies):
     design = best_on(product, from_wizard())
@@ -159,11 +167,13 @@ def test_a_pool_of_two_nodes_gets_the_nested_mirror_that_sd19_advises(product, c
     assert "SD19" not in {finding.rule for finding in analyse(design)}
 
 
+@pytest.mark.every_case
 def test_two_copies_stay_on_windows_server_2016_and_where_they_are_named():
     assert best_on(ONE_POOL, from_wizard(era=Era.W2016)).pools[0].copies == 2
     assert best_on(ONE_POOL, from_wizard(), copies=2).pools[0].copies == 2
 
 
+@pytest.mark.every_case
 def test_an_earlier_proposal_with_two_copies_is_renewed():
     project = edited(
         from_wizard(), proposal_command(propose(from_wizard(), ProposalScope(products=(ONE_POOL,), copies=2)))

@@ -43,6 +43,7 @@ def proposed(design, product, **fields):
     return propose(Project(designs=(design,), **fields), ProposalScope(products=(product,)))[0]
 
 
+@pytest.mark.every_case
 def test_a_stretched_cluster_gets_a_witness_a_mediator_and_two_routes():
     """Two nodes restart the VMs on site. One at the other site holds their 24 GiB."""
     result = proposed(design_on(), ACTIVECLUSTER)
@@ -69,6 +70,7 @@ def test_a_proposal_keeps_the_projects_variant_product_and_facts_and_is_added_on
     assert revise(after, proposal_command(propose(after))).project is after
 
 
+@pytest.mark.every_case
 def test_a_cluster_is_not_stretched_over_1400_km():
     result = proposed(design_on(HYPER_V_REPLICA, distance_km=1400), ACTIVECLUSTER)
 
@@ -76,7 +78,7 @@ def test_a_cluster_is_not_stretched_over_1400_km():
     assert str(result.reason).startswith("1,400\u00a0km is too far for synchronous replication")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("rpo_s", "interval_s", "is_met"), [(900, 300, True), (120, 30, True), (0, 300, False)])
 def test_replica_gets_an_interval_that_meets_the_rpo(rpo_s, interval_s, is_met):
     """Between one and two intervals are lost."""
@@ -87,6 +89,7 @@ def test_replica_gets_an_interval_that_meets_the_rpo(rpo_s, interval_s, is_met):
     assert (result.design.replica.interval_s, result.reason is None) == (interval_s, is_met)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("dear", "nodes"), [(None, 2), (PartGroup.LICENCES, 4), (PartGroup.SERVERS, 2)])
 def test_prices_choose_between_fewer_licences_and_fewer_servers(dear, nodes):
     """192 vCPUs need 48 cores with a node down: 2 x 48, 3 x 32 or 4 x 16.
@@ -106,7 +109,7 @@ def test_a_project_without_vms_is_refused():
         propose(Project(designs=(design_on(vms=0),)))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("nodes", ["auto", "auto,auto,auto"])
 def test_an_import_proposes_one_variant_for_each_product(tmp_path, nodes):
     (tmp_path / "vms.csv").write_text("Name,vCPU,Memory GiB,Disk GiB\na,2,8,50\nb,4,16,90\n", encoding="utf-8")
@@ -119,6 +122,7 @@ def test_an_import_proposes_one_variant_for_each_product(tmp_path, nodes):
     assert set(map(witness_place, designs)) == {WitnessPlace.CLOUD}
 
 
+@pytest.mark.every_case
 def test_an_import_drafts_and_assesses_each_product_once(tmp_path, monkeypatch):
     (tmp_path / "vms.csv").write_text("Name,vCPU,Memory GiB,Disk GiB\na,2,8,50\nb,4,16,70\n", encoding="utf-8")
     drafted, assessed = Mock(wraps=generate), Mock(wraps=targets.single_effects)
@@ -146,6 +150,7 @@ def test_an_estate_of_about_80_vms_gets_at_most_eight_servers_in_a_stretched_clu
     assert primary == secondary <= 4
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("product", [HYPER_V_REPLICA, ACTIVECLUSTER], ids=lambda product: product.id)
 def test_both_sites_get_one_type_of_server_which_resize_keeps(product):
     """Two thirds of the VMs need no second site, so that site would do with smaller servers."""

@@ -66,6 +66,7 @@ def grown(project):
     return project
 
 
+@pytest.mark.every_case
 def test_only_the_proposal_is_marked_and_the_mark_is_not_printed():
     unmarked = proposed().with_design(proposed().design(PROPOSAL).evolve(is_proposal=False))
 
@@ -73,6 +74,7 @@ def test_only_the_proposal_is_marked_and_the_mark_is_not_printed():
     assert content_fingerprint(unmarked) == content_fingerprint(proposed())
 
 
+@pytest.mark.every_case
 def test_proposing_twice_changes_nothing_and_says_so():
     again, text = with_proposal(proposed())
 
@@ -105,6 +107,7 @@ def test_a_choice_makes_a_proposal_the_architects_and_a_fact_does_not(command, s
     assert edited(proposed(), command).design(PROPOSAL).is_proposal is stays
 
 
+@pytest.mark.every_case
 def test_moving_symbols_is_no_edit_and_survives_the_next_proposal():
     layout = proposed().design(PROPOSAL).layout
     moved = layout.evolve(places=tuple(place.evolve(x=place.x + 40) for place in layout.places))
@@ -149,6 +152,7 @@ def issued(project, design_id):
     return project.evolve(kept_baselines=(version,))
 
 
+@pytest.mark.every_case
 def test_an_issued_proposal_is_not_replaced():
     project = issued(grown(proposed()), PROPOSAL)
 
@@ -157,6 +161,7 @@ def test_an_issued_proposal_is_not_replaced():
     assert after.design(PROPOSAL) == project.design(PROPOSAL)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("project_of", "labels"),
     [
@@ -171,6 +176,7 @@ def test_a_recommended_or_issued_variant_keeps_its_name(project_of, labels):
     assert [design.label for design in after.designs] == labels
 
 
+@pytest.mark.every_case
 def test_the_number_in_a_label_goes_to_the_proposal():
     design = build(replace(todays_blueprint(), primary=2, secondary=1, vms=4, network=None, san=SanProtocol.FC))
 
@@ -186,6 +192,7 @@ def test_an_issued_variant_is_wanted_in_compare_before_the_new_ones():
     assert VariantChoice().including((PROPOSAL,)).wanted_ids(issued(proposed(), OWN)) == (OWN, PROPOSAL)
 
 
+@pytest.mark.every_case
 def test_an_own_variant_that_is_as_good_makes_the_proposal_needless():
     after, text = with_proposal(edited(proposed(), DuplicateDesign(PROPOSAL, "Mine")))
 
@@ -203,6 +210,7 @@ def test_the_proposal_of_a_product_that_no_longer_works_goes():
     assert "Removed: 2+1." in text
 
 
+@pytest.mark.every_case
 def test_update_names_a_cheaper_node_count_that_the_project_lacks():
     assert str(cheaper_counts(oversized())[OWN]).startswith("Another variant is now cheaper: 2+1 would")
     assert not cheaper_counts(proposed())

@@ -78,6 +78,7 @@ def test_no_listed_server_and_node_count_beats_the_proposal(product, seed):
     assert not any(is_clearly_cheaper(tried, best) for tried in as_sound)
 
 
+@pytest.mark.every_case
 def test_a_list_of_one_server_decides_the_node_count():
     """20 VMs of 32 GiB need 768 GiB after growth. Three servers of 256 GiB, less their reserve, fall short of that."""
     project = with_list(estate(20, 32), server(32, 256))
@@ -89,6 +90,7 @@ def test_a_list_of_one_server_decides_the_node_count():
     assert max(counts_of(proposed(estate(20, 32), ACTIVE_ACTIVE))) == 2
 
 
+@pytest.mark.every_case
 def test_usual_servers_are_proposed_where_no_node_count_can_do_with_the_listed_ones():
     """No VM of 96 GiB fits into a server of 64."""
     without_list = proposed(estate(6, 96), S2D_STRETCH)
@@ -99,6 +101,7 @@ def test_usual_servers_are_proposed_where_no_node_count_can_do_with_the_listed_o
     assert list(map(size_of, design.nodes)) == list(map(size_of, without_list.nodes))
 
 
+@pytest.mark.every_case
 def test_proposing_twice_from_a_list_changes_nothing():
     project = with_list(estate(12, 16), *random_list(random.Random(1)))
     once = revise(project, proposal_command(propose(project))).project

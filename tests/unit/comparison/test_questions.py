@@ -42,6 +42,7 @@ def totals(project):
     return [assess(design, project).total.amount for design in project.designs]
 
 
+@pytest.mark.every_case
 def test_the_smallest_concession_is_asked_for_and_names_the_variant_that_then_wins():
     project = stretch_or_replicate()
     question = asked(project)["targets"]
@@ -57,6 +58,7 @@ def test_the_smallest_concession_is_asked_for_and_names_the_variant_that_then_wi
     assert "targets" not in asked(eased)  # who accepts manual recovery wants one, so a single site is no option
 
 
+@pytest.mark.every_case
 def test_confirming_a_target_ends_its_question_in_all_variants():
     project = stretch_or_replicate()
     project = project.evolve(designs=tuple(design.evolve(is_proposal=True) for design in project.designs))
@@ -69,6 +71,7 @@ def test_confirming_a_target_ends_its_question_in_all_variants():
     assert all("automatic-site-recovery" in design.cluster.requirements.confirmed for design in confirmed.designs)
 
 
+@pytest.mark.every_case
 def test_automatic_recovery_is_not_asked_about_where_a_stated_target_rules_the_variant_out_too():
     project = edited(stretch_or_replicate(), SetFact("storage-replica", "site-rpo", 0))
 
@@ -101,12 +104,14 @@ def test_two_targets_that_each_rule_out_a_variant_are_both_asked_about_the_large
     assert len({question.name for question in questions}) == 2
 
 
+@pytest.mark.every_case
 def test_confirming_that_a_site_loss_counts_does_not_confirm_automatic_recovery():
     question = asked(one_or_two_sites())["targets"]
 
     assert (plain(question.title), question.assumptions) == ("Must the VMs survive the loss of a site?", ("site-loss",))
 
 
+@pytest.mark.every_case
 def test_restart_on_site_is_asked_about_where_one_server_at_each_site_would_hold_the_vms():
     project = project_of(variant_on("storage-replica"))
     question = asked(project)["targets"]
@@ -118,6 +123,7 @@ def test_restart_on_site_is_asked_about_where_one_server_at_each_site_would_hold
     assert "targets" not in asked(project_of(variant_on("s2d-stretch")))  # each of its pools needs two nodes
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("mirror", "is_asked"), [("s2d-campus", True), ("storage-replica", False)])
 def test_restart_on_site_is_asked_about_where_it_lets_replica_win_against_a_mirror(mirror, is_asked):
     def variant(product, nodes):
@@ -131,6 +137,7 @@ def test_restart_on_site_is_asked_about_where_it_lets_replica_win_against_a_mirr
     assert ("targets" in asked(project), single < totals(project)[1]) == (is_asked, is_asked)
 
 
+@pytest.mark.every_case
 def test_a_route_that_the_vms_own_traffic_would_fill_is_asked_about():
     project = project_of(variant_on("storage-replica"))
     assert "routes" not in asked(project)
@@ -142,6 +149,7 @@ def test_a_route_that_the_vms_own_traffic_would_fill_is_asked_about():
     assert "which one route alone cannot carry" in plain(question.client_text)
 
 
+@pytest.mark.every_case
 def test_the_price_of_an_array_at_which_the_winner_changes_is_given():
     project = pool_or_arrays()
     with_pool, without_arrays = totals(enter(project, "array", 0))
@@ -154,6 +162,7 @@ def test_the_price_of_an_array_at_which_the_winner_changes_is_given():
     assert "EUR" not in plain(question.client_paragraph)
 
 
+@pytest.mark.every_case
 def test_a_pool_that_costs_a_fifth_more_is_not_tied_with_arrays():
     """Its drives make the servers' estimate so large that a third of it alone would close the gap."""
     project = pool_or_arrays(drive_tib=2800)
@@ -164,6 +173,7 @@ def test_a_pool_that_costs_a_fifth_more_is_not_tied_with_arrays():
     assert plain(asked(project)["storage"].text).startswith("s2d-stretch wins at or above")
 
 
+@pytest.mark.every_case
 def test_the_pool_is_asked_for_after_the_arrays_and_then_nothing():
     project = pool_or_arrays()
     project = enter(project, asked(project)["storage"].part_kind, 20_000)
@@ -173,6 +183,7 @@ def test_the_pool_is_asked_for_after_the_arrays_and_then_nothing():
     assert "storage" not in asked(enter(project, question.part_kind, 25_000))
 
 
+@pytest.mark.every_case
 def test_no_price_is_asked_for_that_could_not_change_the_order():
     """With free drives, the pool is cheaper than arrays at any plausible price."""
     assert "storage" not in asked(pool_or_arrays(drive_tib=0))
@@ -195,6 +206,7 @@ def test_a_tie_asks_for_the_estimate_that_makes_it_until_its_parts_have_prices()
     assert "prices" not in asked(project)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("distance_km", "can_be_confirmed"), [(0, False), (20, True)])
 def test_the_distance_is_asked_for_until_it_is_stated(distance_km, can_be_confirmed):
     designs = (variant_on(name, distance_km=distance_km) for name in ("storage-replica", "hyper-v-replica"))
@@ -207,10 +219,12 @@ def test_the_distance_is_asked_for_until_it_is_stated(distance_km, can_be_confir
     assert advice(edited(project, SetFact("storage-replica", "distance", 900))).design == "hyper-v-replica"
 
 
+@pytest.mark.every_case
 def test_an_asynchronous_copy_needs_no_distance():
     assert asked(Project(designs=(variant_on("hyper-v-replica", distance_km=0),))) == {}
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("is_busy", "cause"), [(False, "rests on our assumptions"), (True, "migrate between")])
 def test_the_routes_are_asked_about_where_their_rate_decides(is_busy, cause):
     project = with_dear_routes(is_busy=is_busy)
@@ -227,6 +241,7 @@ def test_the_routes_are_asked_about_where_their_rate_decides(is_busy, cause):
     assert "routes" not in asked(edited(project, ConfirmAssumptions("hyper-v-replica", question.assumptions)))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("product", ["storage-replica", "hyper-v-replica"])
 def test_assumed_writes_are_asked_about_while_they_set_the_rate_of_the_routes(product):
     """12 VMs of 20 TiB, of which an assumed 5 % change a day, write over 1 Gbit/s even on average."""
@@ -239,6 +254,7 @@ def test_assumed_writes_are_asked_about_while_they_set_the_rate_of_the_routes(pr
     assert "routes" not in asked(project_of(variant_on(product)))
 
 
+@pytest.mark.every_case
 def test_typing_our_estimate_of_a_server_with_drives_changes_no_total():
     """The plain server is quoted with cheap support, which the other must go on following."""
     project = pool_or_arrays()
@@ -251,6 +267,7 @@ def test_typing_our_estimate_of_a_server_with_drives_changes_no_total():
     assert totals(typed) == pytest.approx(totals(quoted))
 
 
+@pytest.mark.every_case
 def test_three_questions_at_most_come_with_the_largest_amount_first(tmp_path):
     products = {"s2d-stretch": (2, 2), "storage-replica": (2, 2), "hyper-v-replica": (2, 1), "none": (2, 0)}
     project = project_of(

@@ -20,7 +20,7 @@ def of_memory(secondary_gib, label="2+1"):
     )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("gib", "judged", "is_enough"),
     [(64, Judgement.GOOD, True), (33, Judgement.DOUBTFUL, False), (16, Judgement.BAD, False)],
@@ -33,6 +33,7 @@ def test_the_paragraph_admits_a_shortage_of_memory(gib, judged, is_enough):
     assert ("the VMs run with less memory" in str(found.recommendation.paragraph)) is not is_enough
 
 
+@pytest.mark.every_case
 def test_who_has_enough_memory_comes_before_who_is_squeezed():
     short, enough = of_memory(16, "short"), of_memory(64, "enough")
 
@@ -51,6 +52,7 @@ def test_more_votes_that_do_not_suffice_are_no_better():
     assert votes.best == ()
 
 
+@pytest.mark.every_case
 def test_the_promised_recovery_holds_for_the_loss_of_a_server_too():
     """1+1 needs a person for some half an hour, the others 75 s."""
     targets = Targets(recovery_s=120)

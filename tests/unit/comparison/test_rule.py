@@ -68,6 +68,7 @@ def plain(*texts):
     return " ".join(map(str, texts)).replace("\u00a0", " ")
 
 
+@pytest.mark.every_case
 def test_a_missed_recovery_target_is_worse_than_restart_on_site_and_that_is_worse_than_headroom():
     """1+1 restarts at the other site, 2+1 loses quorum with its primary site, and no design keeps 90 % free."""
     component = built(Blueprint(1, 1, witness=THIRD))
@@ -82,6 +83,7 @@ def test_a_missed_recovery_target_is_worse_than_restart_on_site_and_that_is_wors
     ]
 
 
+@pytest.mark.every_case
 def test_fresh_variants_without_a_witness_all_miss_a_target():
     found = recommended(*(built(Blueprint(*nodes)) for nodes in ((1, 1), (2, 2), (2, 1))))
 
@@ -92,6 +94,7 @@ def test_fresh_variants_without_a_witness_all_miss_a_target():
     assert found.price_request is None
 
 
+@pytest.mark.every_case
 def test_an_error_that_the_rival_does_not_have_outweighs_the_price():
     small, large = (built(Blueprint(nodes, nodes, witness=THIRD)) for nodes in (2, 3))
     project = Project(designs=(with_settings(small, "enabler", product=EnablerProduct.SRDF_CE), large))
@@ -102,6 +105,7 @@ def test_an_error_that_the_rival_does_not_have_outweighs_the_price():
     assert OverviewTopic.WARNINGS in [row.topic for row in key_rows(found)]
 
 
+@pytest.mark.every_case
 def test_typed_prices_give_the_difference_as_an_amount_although_the_shared_parts_are_estimated():
     """4 × 30,000 against 6 × 18,000. Both have 192 cores to license, two arrays and the same links."""
     large, small = servers(2, 48, 768), servers(3, 32, 512)
@@ -116,6 +120,7 @@ def test_typed_prices_give_the_difference_as_an_amount_although_the_shared_parts
     assert (found.tied_with, found.price_request, found.step_down) == ((), None, None)
 
 
+@pytest.mark.every_case
 def test_totals_within_three_per_cent_of_the_differing_parts_are_tied_and_fewer_servers_win():
     """120,000 against 117,000. A restart that is some seconds sooner is no reason for two more servers."""
     large, small = servers(2, 48, 768), servers(3, 32, 512)
@@ -131,6 +136,7 @@ def test_totals_within_three_per_cent_of_the_differing_parts_are_tied_and_fewer_
     assert (found.tied_with, found.close_call, found.steps) == ((small.id,), (small.id,), ())
 
 
+@pytest.mark.every_case
 def test_without_prices_ten_more_servers_do_not_pay_for_fewer_licences():
     found = recommended(servers(7, 16, 768), servers(2, 64, 1024))
 
@@ -141,6 +147,7 @@ def test_without_prices_ten_more_servers_do_not_pay_for_fewer_licences():
     assert "by our estimate" in plain(found.runner_up.text)
 
 
+@pytest.mark.every_case
 def test_an_estimate_that_could_change_the_order_makes_a_tie_and_is_named():
     """Over five years the six servers cost 225,360 and the four 179,040, but those need 64 more packs, for 51,200."""
     found = recommended(servers(3, 32, 512), servers(2, 80, 392))
@@ -151,12 +158,14 @@ def test_an_estimate_that_could_change_the_order_makes_a_tie_and_is_named():
     )
 
 
+@pytest.mark.every_case
 def test_a_larger_server_does_not_get_the_price_of_a_smaller_one():
     small, large = servers(2, 32, 512, "small"), servers(2, 32, 1536, "large")
 
     assert recommended(large, small, prices=priced((small, 20_000))).design == "small"
 
 
+@pytest.mark.every_case
 def test_variants_with_the_same_parts_and_outcomes_are_called_tied():
     found = recommended(servers(2, 32, 512, "a"), servers(2, 32, 512, "b"))
 
@@ -167,6 +176,7 @@ def test_variants_with_the_same_parts_and_outcomes_are_called_tied():
     assert (found.tied_with, found.price_request) == (("b",), None)
 
 
+@pytest.mark.every_case
 def test_a_witness_without_a_price_is_not_free():
     plain_one = with_settings(built(Blueprint(2, 1)), "quorum", automatic_failover_wanted=False)
     witnessed = with_quorum(plain_one, Shape(2, 1, THIRD, silent_primary=1)).evolve(id="witnessed", label="W")
@@ -178,6 +188,7 @@ def test_a_witness_without_a_price_is_not_free():
     assert found.takeover is None  # a variant has it already
 
 
+@pytest.mark.every_case
 def test_a_total_with_estimates_is_shown_as_a_share_and_never_as_an_amount():
     known, unknown = servers(2, 48, 768), servers(3, 48, 512)
     project = Project(designs=(known, unknown), prices=priced((known, 30_000), licence=800))
@@ -189,6 +200,7 @@ def test_a_total_with_estimates_is_shown_as_a_share_and_never_as_an_amount():
     assert not any(re.search(r"\d,\d{3}", plain(cell.reason)) for cell in cost.answers)
 
 
+@pytest.mark.every_case
 def test_an_amount_never_stands_beside_a_share_of_another_variant():
     small, large, estimated = servers(2, 32, 256, "small"), servers(2, 32, 512, "large"), servers(2, 32, 768, "other")
     prices = PriceList()
@@ -201,6 +213,7 @@ def test_an_amount_never_stands_beside_a_share_of_another_variant():
     assert [plain(cell.text).endswith("% more") for cell in cost.answers] == [False, True, True]
 
 
+@pytest.mark.every_case
 def test_prices_in_another_currency_that_convert_no_estimate_come_with_a_warning():
     prices = PriceList(currency="KES").with_price("other", Price(once=500_000))
     designs = servers(2, 48, 768), servers(3, 32, 512)
@@ -221,12 +234,14 @@ def test_the_step_up_names_the_vms_that_no_longer_stay_off():
     )
 
 
+@pytest.mark.every_case
 def test_a_variant_that_cannot_start_a_vm_ranks_last_however_cheap_it_is():
     small, large = (changed(servers(2, 16, gib, f"g{gib}"), "vms", "vm-01", memory=HUGE) for gib in (256, 512))
 
     assert recommended(small, large).design == large.id
 
 
+@pytest.mark.every_case
 def test_a_vm_that_cannot_start_is_worse_than_an_error():
     idle, faulty = Assessment(servers(2, 16, 256)), Assessment(servers(2, 16, 512))
     idle.idle_count, idle.stated_targets, idle.errors = 1, (), ()
@@ -240,6 +255,7 @@ def three_with_a_witness():
     return built(Blueprint(1, 1, witness=THIRD)), built(Blueprint(2, 2, witness=THIRD)), compromise
 
 
+@pytest.mark.every_case
 def test_the_recommendation_gives_its_neighbours_by_cost_and_what_it_depends_on():
     found = recommended(*three_with_a_witness())
 
@@ -254,12 +270,14 @@ def test_the_recommendation_gives_its_neighbours_by_cost_and_what_it_depends_on(
     assert about_targets(found) == [("restart-on-site",)]
 
 
+@pytest.mark.every_case
 def test_a_target_that_the_client_has_confirmed_is_no_default():
     designs = (with_settings(it, "requirements", confirmed=("restart-on-site",)) for it in three_with_a_witness())
 
     assert about_targets(recommended(*designs)) == []
 
 
+@pytest.mark.every_case
 def test_a_target_that_only_an_array_misses_is_put_down_to_the_array():
     """A lost site fails over in 1.7 min, a lost array in 3.5."""
     design = built(Blueprint(2, 2, witness=THIRD))
@@ -270,6 +288,7 @@ def test_a_target_that_only_an_array_misses_is_put_down_to_the_array():
     assert plain(*found.recommendation.price).startswith("If an array fails, recovery takes longer than the RTO")
 
 
+@pytest.mark.every_case
 def test_a_target_that_a_lost_site_misses_too_is_not_put_down_to_the_slower_array():
     """A lost site fails over in 1.7 min, a lost array in 3.5."""
     design = built(Blueprint(2, 2, witness=THIRD))
@@ -279,12 +298,14 @@ def test_a_target_that_a_lost_site_misses_too_is_not_put_down_to_the_slower_arra
     assert plain(key_rows(found)[0].answers[0].note) == "RTO if a site is lost"
 
 
+@pytest.mark.every_case
 def test_equal_variants_keep_the_order_of_the_project_however_they_are_shown():
     project = Project(designs=(servers(2, 32, 512, "a"), servers(2, 32, 512, "b")))
 
     assert compare(project, ["b", "a"]).recommendation.design == "a"
 
 
+@pytest.mark.every_case
 def test_another_choice_is_set_beside_the_first():
     large, small = servers(2, 48, 768), servers(3, 32, 512)
     prices = priced((large, 30_000), (small, 18_000))
@@ -298,6 +319,7 @@ def test_another_choice_is_set_beside_the_first():
     assert architects_choice(project.evolve(recommended=small.id), comparison) is None
 
 
+@pytest.mark.every_case
 def test_stored_dismissals_are_reported_and_change_nothing():
     found = compare(Project(designs=(built(Blueprint(1, 1)), built(Blueprint(2, 1)))))
     dismissed = with_priorities(found, Priorities(dismissed=("targets", "node-loss"))).recommendation
@@ -305,6 +327,7 @@ def test_stored_dismissals_are_reported_and_change_nothing():
     assert (dismissed.design, dismissed.dismissed) == (found.recommendation.design, ("targets", "node-loss"))
 
 
+@pytest.mark.every_case
 def test_too_little_memory_to_restart_on_site_is_better_than_no_second_node():
     """Six VMs of 16 GiB do not fit into one node of 80 GiB."""
     single, tight = (
@@ -317,6 +340,7 @@ def test_too_little_memory_to_restart_on_site_is_better_than_no_second_node():
     assert "but 2+2 has a second local node" in plain(recommended(single, tight).deciding)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("product", ["activecluster", "srdf-ce"])
 def test_synchronous_replication_over_1500_km_loses_even_to_a_manual_failover(product):
     stretched, replica = (
@@ -349,6 +373,7 @@ def test_the_cheapest_of_undersized_variants_comes_with_a_warning():
     assert "2+2 is too small" in plain(recommended(*designs).price_warning)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("own", "is_default"), [(None, True), (TierTargets(is_automatic=True), False)])
 def test_a_tier_without_targets_of_its_own_rests_on_the_defaults(own, is_default):
     designs = built(Blueprint(2, 1)), built(Blueprint(2, 2, witness=THIRD))
@@ -358,6 +383,7 @@ def test_a_tier_without_targets_of_its_own_rests_on_the_defaults(own, is_default
     assert (("automatic-site-recovery",) in about_targets(found)) is is_default
 
 
+@pytest.mark.every_case
 def test_a_race_that_every_variant_has_is_not_given_up():
     """With equal votes, 1+1 and 2+2 race for the witness too. With a majority at one site, nobody does."""
     designs = three_with_a_witness()
@@ -367,6 +393,7 @@ def test_a_race_that_every_variant_has_is_not_given_up():
     assert "race for the witness" in plain(*recommended(*designs, majority).gives_up)
 
 
+@pytest.mark.every_case
 def test_a_manual_failover_that_every_variant_needs_is_accepted_but_not_given_up():
     found = recommended(built(Blueprint(1, 1)), built(Blueprint(2, 1)))
 
@@ -374,6 +401,7 @@ def test_a_manual_failover_that_every_variant_needs_is_accepted_but_not_given_up
     assert found.gives_up == ()
 
 
+@pytest.mark.every_case
 def test_a_winner_without_a_network_layout_is_said_to_lack_its_parts():
     bare = estate("storage-replica", (2, 2), 12, network=None).evolve(id="bare", label="Bare")
     cabled = estate("storage-replica", (3, 3), 12)
@@ -382,6 +410,7 @@ def test_a_winner_without_a_network_layout_is_said_to_lack_its_parts():
     assert recommended(cabled, cabled.evolve(id="twin")).price_warning is None
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("price", "winner"), [(16_600, "3+3"), (16_800, "2+2")])
 def test_a_quicker_restart_does_not_justify_more_servers_at_a_higher_total(price, winner):
     """Four servers cost 120,000, and six need 20,000 more for fabric ports. They restart 20 VMs instead of 30."""
@@ -399,6 +428,7 @@ def sized(cores, gib):
     return {"sockets": 2, "cores_per_socket": cores // 2, "memory_mib": gib * GIB, "edition": Edition.DATACENTER}
 
 
+@pytest.mark.every_case
 def test_a_long_label_stands_once_in_the_recommendation():
     large, small = servers(2, 48, 768, "four-large-servers"), servers(3, 32, 512)
     found = recommended(small, large, prices=priced((large, 30_000), (small, 19_500)))
@@ -406,6 +436,7 @@ def test_a_long_label_stands_once_in_the_recommendation():
     assert plain(found.deciding, found.price_request, found.depends_on).count(large.label) == 1
 
 
+@pytest.mark.every_case
 def test_the_step_up_passes_over_a_dearer_variant_that_buys_nothing():
     _, larger, first = three_with_a_witness()
     padded = changed(first, "nodes", "p1", memory_mib=first.nodes[0].memory_mib + 128 * GIB).evolve(id="padded")
@@ -414,12 +445,14 @@ def test_the_step_up_passes_over_a_dearer_variant_that_buys_nothing():
     assert (found.runner_up.design, found.step_up.design) == ("padded", larger.id)
 
 
+@pytest.mark.every_case
 def test_a_target_that_all_variants_miss_is_not_asked_about():
     found = recommended(*(with_settings(design, "targets", headroom_percent=90) for design in three_with_a_witness()))
 
     assert about_targets(found) == [("restart-on-site",)]
 
 
+@pytest.mark.every_case
 def test_a_server_fewer_is_no_advantage_if_it_takes_two_arrays():
     three_on_arrays = Assessment(estate("storage-replica", (2, 1), 4))
 
@@ -427,6 +460,7 @@ def test_a_server_fewer_is_no_advantage_if_it_takes_two_arrays():
     assert not SERVERS.is_ahead(three_on_arrays, Assessment(estate("s2d-stretch", (2, 2), 4)))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("distance_km", "is_condition"), [(20, False), (300, True)])
 def test_a_latency_near_its_limit_is_a_condition(distance_km, is_condition):
     variant = Assessment(estate("storage-replica", (2, 2), 4, distance_km=distance_km))

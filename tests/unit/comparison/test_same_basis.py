@@ -27,6 +27,7 @@ def asked(design, *, automatic=True, **targets):
     return Assessment(design.evolve(cluster=design.cluster.evolve(targets=Targets(**targets))))
 
 
+@pytest.mark.every_case
 def test_replica_is_not_said_to_recover_without_an_administrator():
     replica, one_site = asked(replicated(2, 2, vms=2), automatic=False), asked(single_site(vms=2))
 
@@ -47,7 +48,7 @@ def test_a_cheaper_variant_does_not_win_by_laxer_targets(laxer):
     assert ranked((cheap, sound))[0] is sound
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "target", [{"recovery_s": 1}, {"availability_percent": 100}, {"blackout_ms": 1}, {"write_ms": 0}]
 )
@@ -59,6 +60,7 @@ def test_a_target_that_neither_twin_reaches_does_not_part_them(target):
     assert advantages(lax, strict) == ()
 
 
+@pytest.mark.every_case
 def test_a_stretched_cluster_that_leaves_vms_off_is_not_said_to_restart_all():
     short = build(Blueprint(2, 2, WitnessPlace.THIRD, vms=4, secondary_memory_mib=8192))
 
@@ -74,12 +76,14 @@ def test_a_vm_that_cannot_run_is_worse_than_any_missed_target():
     assert ranked((idle, fragile))[0] is fragile
 
 
+@pytest.mark.every_case
 def test_an_empty_variant_does_not_beat_one_that_misses_a_target():
     flawed = build(Blueprint(2, 1, vms=2))
 
     assert compare(Project(designs=(EMPTY, flawed))).recommendation.design == flawed.id
 
 
+@pytest.mark.every_case
 def test_an_empty_design_gets_no_verdict(tmp_path):
     save(Project(designs=(EMPTY, EMPTY.evolve(id="twin"))), tmp_path / "a.geocluster")
     in_process("report", "a.geocluster", "-o", "a.pdf", cwd=tmp_path)

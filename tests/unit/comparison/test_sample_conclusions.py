@@ -9,7 +9,7 @@ from designer.report.sections.comparison import criterion_cell
 from tests.support.shipped import compared, sample_project
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", [FailureKind.NODE, FailureKind.SITE])
 @pytest.mark.parametrize(
     "name", [pytest.param("active-active", marks=pytest.mark.slow), "article", "s2d-campus", "storage-replica"]
@@ -29,6 +29,7 @@ def test_a_slow_recovery_is_not_reported_as_vms_that_stay_off():
     assert ENGLISH.render(criterion_cell(criterion, criterion.cells[2]).text).endswith("min, target missed")
 
 
+@pytest.mark.every_case
 def test_the_compromise_of_the_article_wins_for_its_authors_reasons():
     """1+1 fails over to the other site for every failed server, and 2+2 needs a fourth one."""
     found = compared("article").recommendation
@@ -53,12 +54,14 @@ def test_a_sample_recommends_what_the_rule_gives(name):
     assert compared(name).recommendation.design == sample_project(name).recommended
 
 
+@pytest.mark.every_case
 def test_a_site_and_then_a_node_leave_all_six_vms_off_where_no_node_is_left():
     (row,) = (row for row in key_rows(compared("article")) if row.topic is OverviewTopic.SITE_THEN_NODE)
 
     assert [str(answer.text) for answer in row.answers] == ["6 VMs stay off", "All VMs run again", "6 VMs stay off"]
 
 
+@pytest.mark.every_case
 def test_a_campus_has_racks():
     found = compared("s2d-campus")
     said = [found.recommendation.paragraph, *found.recommendation.price, found.recommendation.step_down.text]

@@ -21,6 +21,7 @@ def variant(product, accepted="any", era=Era.W2025):
     return Assessment(design.evolve(id=product, label=product))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("facts", "winner", "reason"),
     [
@@ -36,6 +37,7 @@ def test_unsuitable_storage_is_ruled_out_and_is_no_step(facts, winner, reason):
     assert str(advice.deciding).startswith(reason)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("product", ["storage-replica", "hyper-v-replica", "none"])
 @pytest.mark.parametrize("distance_km", [0, 30])
 def test_two_sites_in_one_location_can_be_lost_together(product, distance_km):

@@ -1,5 +1,6 @@
 """The front of a sweep is what nothing beats, held against the definition by comparing every pair."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -48,6 +49,7 @@ def test_what_has_no_downtime_is_never_in_front():
     assert sweep_of([_point(2, None), _point(3, 5.0)]).front == (1,)
 
 
+@pytest.mark.every_case
 def test_a_point_tells_what_the_shape_comes_to():
     point = evaluate_shape(build(Blueprint(2, 2, vms=2)), Shape(2, 1, WitnessPlace.THIRD, 1, 0))
 

@@ -1,5 +1,7 @@
 """A box with a price is bought, but does not price the cluster."""
 
+import pytest
+
 from designer.assessment.assess import Assessment, assess
 from designer.comparison.suggestion import suggestion_for
 from designer.costs.bill import billed_costs, costs
@@ -48,6 +50,7 @@ def test_the_price_table_edits_the_box_in_every_variant_and_keeps_its_row():
     assert enter(project, "box/box-3", 9000) == PROJECT
 
 
+@pytest.mark.every_case
 def test_a_kept_suggestion_follows_the_boxes():
     design = build(Blueprint(2, 2, vms=2, witness=WitnessPlace.NONE))
     variant = Assessment(design)

@@ -67,6 +67,7 @@ def test_a_small_estate_orders_the_least_circuits(product, changes, circuits):
     assert generate(design) is design
 
 
+@pytest.mark.every_case
 def test_a_shorter_time_to_empty_a_site_raises_the_routes_of_every_variant():
     designs = [between_sites("activecluster", nodes, vm_memory_mib=500 * 1024) for nodes in (2, 3)]
 
@@ -102,6 +103,7 @@ def test_rent_grows_with_rate_and_distance(kind, yearly):
     assert plain_estimate(kind, rates_of(NO_PRICES)).yearly == pytest.approx(yearly)
 
 
+@pytest.mark.every_case
 def test_one_location_is_shared_bought_once_and_can_be_withdrawn():
     together = stated("distance", 0, between_sites("activecluster"), between_sites("hyper-v-replica", 3))
 
@@ -118,6 +120,7 @@ def test_the_links_of_an_older_campus_keep_their_price():
     assert [cost.amount for cost in link_costs(project.designs[0], project.prices)] == [950, 950]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("km", "rules"), [(60, {"SD23"}), (20, {"SD23"}), (None, {"SD24"}), (0, set()), (2, set())])
 def test_a_campus_wins_only_where_one_location_is_stated(km, rules):
     campus, stretch = stated("distance", km, between_sites("s2d-campus"), between_sites("s2d-stretch", 4))

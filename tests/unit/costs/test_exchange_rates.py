@@ -35,6 +35,7 @@ def test_a_usual_currency_has_an_assumed_rate_until_one_is_typed(currency, typed
     assert total.estimated_amount == pytest.approx(per_euro * total_of(design).amount)
 
 
+@pytest.mark.every_case
 def test_update_warns_until_an_unusual_currency_has_its_rate(tmp_path):
     path = saved(tmp_path, "KES")
 
@@ -78,6 +79,7 @@ def test_a_comma_is_read_by_what_the_currency_is_worth(tmp_path, currency, typed
     assert load(path).prices.exchange_rate == rate
 
 
+@pytest.mark.every_case
 def test_update_names_a_cost_when_it_stops_counting(tmp_path):
     path = saved(tmp_path, "CZK")
 

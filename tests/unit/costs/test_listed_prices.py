@@ -49,6 +49,7 @@ def typed(project, **price):
     return edited(project, SetPrices((PriceChange(cost_of(project).part.kind, Price(**price)),)))
 
 
+@pytest.mark.every_case
 def test_a_listed_server_has_its_rows_price_name_and_number():
     cost = cost_of(with_list(project_on(), server(32, 512, 18_000, 1800, name="Model 32L", number="00123")))
 
@@ -88,6 +89,7 @@ def test_an_unlisted_server_follows_the_listed_prices_and_says_so():
     assert str(cost.unlisted_text) == "not in the price list"
 
 
+@pytest.mark.every_case
 def test_a_pools_server_is_its_row_plus_its_drives_whose_support_it_covers():
     cost = cost_of(with_list(project_on("s2d-stretch"), server(32, 512, 18_000, 1800), drive(20_480, 4000)))
 
@@ -103,12 +105,14 @@ def test_a_listed_server_with_unlisted_drives_is_its_row_plus_their_estimate():
     assert cells(cost_of(project)) == (None, None, (round(18_000 + drives_amount), round(1800 + drives_amount / 10)))
 
 
+@pytest.mark.every_case
 def test_a_single_hosts_disks_are_its_listed_drives():
     project = with_list(project_on("hyper-v-replica", (1, 1)), server(64, 1024, 30_000, 0), drive(50_000, 4000))
 
     assert cells(cost_of(project, PartGroup.ARRAYS)) == (8000, 0, None)
 
 
+@pytest.mark.every_case
 def test_a_preset_picks_the_dearer_of_two_rows_of_one_size():
     dear = server(32, 512, 25_000, 0, name="Dear", number="D")
     project = with_list(project_on(), server(32, 512, 18_000, 0), dear)
@@ -201,6 +205,7 @@ class TestTemplate:
         assert cells(cost_of(loaded)) == (18_000, 500, None)
         assert cells(cost_of(typed(loaded, once=9000.0, yearly=500.0))) == (9000, 500, None)
 
+    @pytest.mark.every_case
     def test_it_carries_the_list_with_its_mark_up_and_currency(self, tmp_path):
         source = with_list(edited(project_on(), SetCurrency("CZK")), server(40, 640, 500_000, 0), markup_percent=10.0)
         save_template(template_of(source, {PRICE_LIST_KEY}), tmp_path / "firm.json")
@@ -212,6 +217,7 @@ class TestTemplate:
         assert cells(cost_of(in_euros)) == (None, None, (22_000, 0))
         assert template_of(source, ()).product_list is None
 
+    @pytest.mark.every_case
     def test_the_projects_own_list_stays_unless_it_is_ticked(self):
         project = with_list(project_on(), server(32, 512, 18_000, 0))
         template = template_of(with_list(project_on(), server(32, 512, 17_000, 0)), {PRICE_LIST_KEY})

@@ -1,5 +1,7 @@
 """One price for each kind of part applies to all variants; prices stored in designs keep their totals."""
 
+import pytest
+
 from designer.base.texts import ENGLISH
 from designer.comparison.sweep import evaluate_shape, sweep_of
 from designer.costs.bill import cost_reason, costs, missing_prices, money_text
@@ -58,6 +60,7 @@ def test_totals_are_quantities_times_unit_prices():
     assert totals(enter(complete(), "network-link", 1000.0, 200.0)) == [4 * 19_600 + 2000, 6 * 19_600 + 2000]
 
 
+@pytest.mark.every_case
 def test_a_total_is_incomplete_without_the_licences():
     project = enter(complete(), "licence/Windows", None)
 
@@ -88,6 +91,7 @@ def test_a_bill_names_a_whole_group_or_the_first_few_parts_that_it_leaves_out():
     assert omitted[-6:] == ["arrays", "links", "licences", "storage fabrics", "witness", "links to the witness"]
 
 
+@pytest.mark.every_case
 def test_a_sweep_prices_servers_and_licences_for_each_size():
     project = complete()
     point = evaluate_shape(project.designs[0], Shape(1, 1), prices=project.prices)
@@ -95,6 +99,7 @@ def test_a_sweep_prices_servers_and_licences_for_each_size():
     assert point.value("cost") == 2 * 19_600
 
 
+@pytest.mark.every_case
 def test_a_sweep_ranks_by_the_total_with_estimates():
     project = enter(variants(), "server", 10_000.0)
 

@@ -49,6 +49,7 @@ def test_zooming_reroutes_nothing(design):
         assert [key for key, route in zoomed.items() if not follows(route, on_paper[key])] == []
 
 
+@pytest.mark.every_case
 def test_arrows_stay_when_nodes_are_grouped_or_a_link_is_selected():
     design = with_winding_arrows(build(Blueprint(8, 8, vms=4, witness=WitnessPlace.THIRD)))
     selected = frozenset(link.id for link in design.network_links)

@@ -41,6 +41,7 @@ def test_any_layout_can_be_drawn_and_every_site_holds_its_own(targets):
     assert scene == drawn(design)
 
 
+@pytest.mark.every_case
 @given(st.lists(spots, min_size=1, max_size=4), st.sampled_from([link.id for link in DESIGN.links()]))
 def test_any_way_through_waypoints_can_be_drawn(points, link_id):
     route = Route(link=link_id, waypoints=tuple(Waypoint(x=x, y=y) for x, y in points))

@@ -2,6 +2,7 @@
 
 from itertools import pairwise
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -57,6 +58,7 @@ def test_replication_between_arrays_that_are_nearly_level_has_no_kink():
 near = st.tuples(st.integers(0, 900), st.integers(80, 700))
 
 
+@pytest.mark.every_case
 @given(near, near)
 def test_wherever_the_arrays_stand_an_arrow_head_has_its_room(first, second):
     """A head is 13 points long (look.md gives lines with a direction a filled head)."""

@@ -113,6 +113,7 @@ def test_at_the_end_the_vm_runs_at_its_target(migration):
     assert card.contains(scene.by_key["vm-01"].outline.bounds())
 
 
+@pytest.mark.every_case
 def test_every_frame_of_a_run_has_the_same_size(migration):
     sizes = {scene_at(migration.at_step(index)).bounds for index in range(len(migration.steps))}
 
@@ -143,7 +144,7 @@ def test_a_run_without_steps_shows_the_design():
     assert moment_scene(DESIGN, quiet, 0, ruler=RULER, translator=ENGLISH) == drawn(DESIGN, condition=AS_DESIGNED)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("target", ["node:p1", "array:array-p", "link:link-lan", "link:link-replication", "witness"])
 def test_every_moment_of_a_failure_can_be_drawn(target):
     timeline = failing(target)
@@ -154,7 +155,7 @@ def test_every_moment_of_a_failure_can_be_drawn(target):
     assert any(scene != drawn(DESIGN) for scene in scenes)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [name for name in sample_designs() if "article" in name])
 def test_the_articles_migration_can_be_drawn_step_by_step(name):
     design = sample_designs()[name]

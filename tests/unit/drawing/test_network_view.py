@@ -59,6 +59,7 @@ def test_nothing_overlaps_or_is_clipped_and_the_compact_view_is_legible_on_paper
         assert smallest * PORTRAIT.room_width / compact.bounds.width >= PAPER_TEXT
 
 
+@pytest.mark.every_case
 def test_every_node_switch_route_and_network_of_the_samples_can_be_selected():
     for design in (USUAL, *sample_designs().values()):
         scene = network_view(design)
@@ -145,6 +146,7 @@ def test_the_overview_marks_a_failed_switch_at_its_site():
     assert scene.by_key["switch-s-a"].bounds.overlaps(scene.by_key[USUAL.switch("switch-s-a").site].bounds)
 
 
+@pytest.mark.every_case
 def test_only_replication_with_circuits_of_its_own_is_a_line():
     own = changed_all(on_own_circuits(on_iscsi()), "replication_links", rate_mbit=20_000)
     for language in ("en", "cs"):

@@ -95,7 +95,7 @@ def test_a_site_that_is_drawn_again_gets_switches_and_two_routes() -> None:
     assert routes(design) == routes(networked())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("product", [ACTIVECLUSTER, STORAGE_REPLICA, S2D_CAMPUS], ids=lambda product: product.id)
 def test_a_drawn_node_has_the_wizards_ports_on_any_platform(product: StorageProduct) -> None:
     empty = AddEmptyDesign(platform=Platform(era=Era.W2019, storage=STORAGE_REPLICA.id)).apply(Project()).designs[0]

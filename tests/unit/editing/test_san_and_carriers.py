@@ -104,7 +104,7 @@ def test_a_whole_design_pasted_into_an_empty_variant_stays_on_iscsi():
     assert_on_iscsi(edited(empty, Paste(empty.id, copy(design, [site.id for site in design.sites]))))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("product", ["activecluster", "storage-replica"])
 def test_iscsi_chosen_on_an_empty_canvas_applies_to_what_the_guide_adds(product):
     design = edited(on_iscsi(), AddEmptyDesign("Empty"))
@@ -121,6 +121,7 @@ def circuits(design: Design) -> list[int]:
     return [cable.rate_mbit for cable in cables_of(design) if cable.use is CableUse.REPLICATION]
 
 
+@pytest.mark.every_case
 def test_storage_replica_leaves_slow_routes_for_its_own_circuits_and_returns():
     slow = edited(
         switched("storage-replica"), *(SetProperty(ID, key, "rate_mbit", 1000) for key in ("link-lan", "link-lan-b"))

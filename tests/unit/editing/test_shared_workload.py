@@ -43,6 +43,7 @@ def test_product_for_a_later_version_is_refused():
         ChangeStorage(old.id, usual_choice(STORAGE_REPLICA, 2, 2)).apply(Project(designs=(old,)))
 
 
+@pytest.mark.every_case
 def test_variant_keeps_storage_and_vms_and_rebalances_them():
     design = build(replace(todays_blueprint(), primary=3, secondary=3, vms=120))
 

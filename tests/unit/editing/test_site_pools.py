@@ -45,6 +45,7 @@ def copies(project: Project) -> dict[str, int]:
     return {pool.site: pool.copies for pool in project.design(DESIGN).pools}
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("storage", POOLED[:3])
 def test_the_steps_alone_lead_to_a_pool_and_to_no_array(storage):
     project = finished(empty(Era.W2025, product_named(storage)))
@@ -71,6 +72,7 @@ def test_any_order_gives_each_cluster_its_own_storage(storage, seed):
         ) * 3
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("adding", [ADD_NODE, CopyBeside(DESIGN, "p1", 200, 0)], ids=["added", "copied"])
 @pytest.mark.parametrize("storage", POOLED[:2])
 def test_the_pool_goes_with_the_cluster_and_returns_with_it(storage, adding):
@@ -85,6 +87,7 @@ def test_the_pool_goes_with_the_cluster_and_returns_with_it(storage, adding):
     assert all(vm.luns for vm in again.design(DESIGN).vms)
 
 
+@pytest.mark.every_case
 def test_a_third_node_ends_a_nested_mirror_and_a_czech_label_follows():
     design = SetProperty(DESIGN, "pool-p", "copies", 4).apply(stages("none-s2d")[-1]).design(DESIGN)
 
@@ -93,6 +96,7 @@ def test_a_third_node_ends_a_nested_mirror_and_a_czech_label_follows():
     assert (copies(project), project.design(DESIGN).label) == ({"site-p": 3}, "3+0 lokální S2D")
 
 
+@pytest.mark.every_case
 def test_a_deleted_pool_is_a_step_again():
     generated = Project(designs=(stages("hyper-v-replica-s2d", 2, 1)[-1].design(DESIGN).evolve(platform=None),))
 
@@ -101,6 +105,7 @@ def test_a_deleted_pool_is_a_step_again():
     assert (copies(project), errors(project)) == ({"site-p": 2}, [])
 
 
+@pytest.mark.every_case
 def test_the_pool_stays_at_its_site_when_the_roles_swap_and_takes_no_array():
     project = SwapSiteRoles(DESIGN).apply(stages("hyper-v-replica-s2d-primary")[-1])
     design = project.design(DESIGN)

@@ -14,7 +14,7 @@ from designer.model.storage.catalogue import OFFERED
 from designer.planning.blueprint import Blueprint, build
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 def test_the_usual_number_of_vms_leaves_no_error_in_the_finished_design(product):
     project = AddEmptyDesign(platform=Platform(era=product.usual_era, storage=product.id)).apply(Project())

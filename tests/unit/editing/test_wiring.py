@@ -41,6 +41,7 @@ def drawn(drops: str, project: Project | None = None, *, wired: bool = True) -> 
     return project
 
 
+@pytest.mark.every_case
 def test_an_empty_design_starts_on_the_wizards_defaults() -> None:
     design = drawn("site node array vm").design(DESIGN)
     assert design.nodes[0].os is Era.W2025
@@ -56,6 +57,7 @@ def test_scripts_get_only_the_element_that_they_add() -> None:
     assert design.nodes[0].os is Era.W2008R2SP1
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("storage", ["activecluster", "srdf-ce"])
 def test_vms_are_numbered_without_gaps(storage: str) -> None:
     project = AddEmptyDesign(platform=Platform(storage=storage)).apply(Project())
@@ -70,12 +72,14 @@ def test_a_witness_dropped_first_gets_a_third_site_and_later_its_paths() -> None
     assert [path.site for path in design.witness_paths] == ["site-p", "site-s"]
 
 
+@pytest.mark.every_case
 def test_the_new_id_is_that_of_the_element_not_of_what_it_brings() -> None:
     project = drawn("site site array@site-p")
     assert AddElement(DESIGN, ElementKind.ARRAY, inside="site-s", wired=True).new_id(project) == "array-s"
     assert AddElement(DESIGN, ElementKind.WITNESS, wired=True).new_id(project) == "witness"
 
 
+@pytest.mark.every_case
 def test_a_removed_link_stays_removed_until_two_nodes_are_connected() -> None:
     project = drawn("node@site-s vm", RemoveElements(DESIGN, ("link-lan", "link-lan-b")).apply(drawn(TWO_PLUS_ONE)))
     assert project.design(DESIGN).network_links == ()
@@ -90,6 +94,7 @@ def test_a_removed_link_stays_removed_until_two_nodes_are_connected() -> None:
             Connect(DESIGN, "p1", other).apply(project)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("rule", "subject"), [("ST35", "vm-01"), ("ST45", "p1")])
 def test_removed_host_paths_have_a_fix(rule: str, subject: str) -> None:
     project = drawn(f"{TWO_PLUS_ONE} array@site-p array@site-s vm")
@@ -100,6 +105,7 @@ def test_removed_host_paths_have_a_fix(rule: str, subject: str) -> None:
     assert fix.apply(project).design(DESIGN).san_links_of("p1")[0].array == "array-p"
 
 
+@pytest.mark.every_case
 def test_another_platform_refits_the_arrays_and_keeps_servers_and_entered_settings() -> None:
     project = SetClusterSetting(DESIGN, "targets.recovery_s", 600).apply(drawn("site node array vm"))
     wanted = Platform(era=Era.W2012R2, storage="mirrorview-ce")
@@ -116,12 +122,14 @@ def test_a_product_that_needs_a_later_version_is_refused() -> None:
     assert refused.value.code == "storage-misfit"
 
 
+@pytest.mark.every_case
 def test_a_campus_cluster_takes_no_array() -> None:
     project = AddEmptyDesign(platform=Platform(storage="s2d-campus")).apply(Project())
     with pytest.raises(EditRefused, match="own drives"):
         drawn(f"{TWO_PLUS_ONE} array@site-p", project)
 
 
+@pytest.mark.every_case
 def test_an_outline_is_where_the_part_will_be() -> None:
     project = drawn(f"{TWO_PLUS_ONE} vm array@site-p")
     steps = {step.id: step for step in next_steps(project.design(DESIGN))}
@@ -137,6 +145,7 @@ def test_an_outline_is_where_the_part_will_be() -> None:
         assert boxes(step.command.apply(project).design(DESIGN))[element] == step.outline
 
 
+@pytest.mark.every_case
 def test_another_product_on_an_empty_design_is_a_change_of_its_settings() -> None:
     project = AddEmptyDesign(platform=Platform()).apply(Project())
     changes = diff(project, SetPlatform(DESIGN, Platform(storage="srdf-metro")).apply(project)).of(DESIGN)
@@ -144,7 +153,7 @@ def test_another_product_on_an_empty_design_is_a_change_of_its_settings() -> Non
     assert changes.settings
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("storage", ["activecluster", "storage-replica", "srdf-ce"])
 def test_a_whole_two_plus_one_is_offered_automatic_site_failover(storage: str) -> None:
     project = AddEmptyDesign(platform=Platform(storage=storage)).apply(Project())
@@ -161,6 +170,7 @@ def test_a_whole_two_plus_one_is_offered_automatic_site_failover(storage: str) -
     assert [step.id for step in next_steps(design) if not step.is_done] == ["migration"]
 
 
+@pytest.mark.every_case
 def test_an_array_failure_that_stops_no_vm_names_its_io_pause() -> None:
     design = drawn(f"{TWO_PLUS_ONE} array@site-p array@site-s vm witness").design(DESIGN)
     array = if_this_fails(design)[3]
@@ -168,6 +178,7 @@ def test_an_array_failure_that_stops_no_vm_names_its_io_pause() -> None:
     assert (str(array.text), str(array.note)) == ("No restart", "I/O pauses for 30\u00a0s")
 
 
+@pytest.mark.every_case
 def test_the_next_step_centres_the_arrays() -> None:
     project = drawn(TWO_PLUS_ONE)
     command = next(step.command for step in next_steps(project.design(DESIGN)) if step.id == "storage")
@@ -178,6 +189,7 @@ def test_the_next_step_centres_the_arrays() -> None:
         assert array.x - site.x == pytest.approx(site.right - array.right, abs=16)
 
 
+@pytest.mark.every_case
 def test_an_outage_for_lack_of_a_witness_path_has_a_fix() -> None:
     project = drawn("site site node@site-p node@site-s array@site-p array@site-s vm witness")
     project = RemoveElements(DESIGN, ("path-s",)).apply(project)
@@ -187,6 +199,7 @@ def test_an_outage_for_lack_of_a_witness_path_has_a_fix() -> None:
     assert "SF01" not in {finding.rule for finding in analyse(fix.apply(project).design(DESIGN))}
 
 
+@pytest.mark.every_case
 def test_a_fix_names_what_it_adds_in_the_given_words() -> None:
     project = drawn("site node vm")
     fix = fix_for(project, DESIGN, "SF01", words=replace(ENGLISH_NAMES, secondary_site="Záložní lokalita"))
@@ -199,13 +212,14 @@ def _two_clusters() -> Project:
     return drawn(f"{TWO_PLUS_ONE} node@site-s array@site-p array@site-s vm", empty)
 
 
+@pytest.mark.every_case
 def test_a_witness_disk_is_offered_below_its_array_clear_of_the_san_lines() -> None:
     design = _two_clusters().design(DESIGN)
     (outline,) = (step.outline for step in next_steps(design) if step.id == "witness")
     assert outline.y > boxes(design)["array-p"].bottom
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("least", [0, 15, 20])
 def test_the_frame_of_a_drawn_cluster_passes_between_the_names(least: int) -> None:
     design = _two_clusters().design(DESIGN)

@@ -65,7 +65,7 @@ def test_a_groups_policy_overrides_the_clusters(design):
     assert ran(design, moves()).outcome is RunOutcome.COMPLETED
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("design", [ONE_RESTRICTED, ONE_AUTOMATIC, ONE_BARE_NODE])
 def test_availability_agrees_with_the_evaluator(design):
     derived = structure_of(design)

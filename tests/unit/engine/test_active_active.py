@@ -93,6 +93,7 @@ def test_only_vplex_brings_the_lost_side_up_to_date_by_itself(technology, state)
     assert {(pair.writable, pair.state) for pair in timeline.end.pairs} == {("array-s", state)}
 
 
+@pytest.mark.every_case
 def test_what_a_person_let_go_on_comes_back_into_step_and_the_machines_go_home():
     design = metro(witness=False)
     ends = ends_of(design)

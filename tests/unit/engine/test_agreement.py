@@ -29,7 +29,7 @@ def same_end(design: Design, *events: str) -> None:
         assert differences(design, event) == [], event
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("witness", WITNESSES)
 @pytest.mark.parametrize("shape", [(1, 1), (2, 2), (2, 1)])
 @pytest.mark.parametrize("policy", FailoverPolicy)
@@ -76,6 +76,7 @@ def test_stopped_services_and_crashed_guests(shape, witness, policy):
     same_end(of, "vm:vm-01", "vm:vm-01+vm:vm-02", "vm:vm-01+node:p1", "vm:vm-01>node:p1", "node:s1>vm:vm-01")
 
 
+@pytest.mark.every_case
 def test_guests_that_crash_with_something_else_or_once_more():
     """With its disk a guest is as lost as any; the second crash within a quarter of an hour is passed on."""
     of = build(Blueprint(2, 1, witness=WitnessPlace.THIRD, vms=2))
@@ -198,6 +199,7 @@ def test_a_second_loss_finds_what_the_first_has_left():
             same_end(started(of, domino=domino, mode=mode), *events)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("policy", FailoverPolicy)
 def test_arrays_that_do_not_exchange_their_roles(policy):
     """Row D4: nobody waits and nothing is lost, but the pair is not mirrored afterwards."""
@@ -210,7 +212,7 @@ def test_arrays_that_do_not_exchange_their_roles(policy):
     assert verdict.unprotected is (policy is FailoverPolicy.AUTO)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("policy", FailoverPolicy)
 @pytest.mark.parametrize("shape", [(1, 1), (2, 2), (2, 1)])
 def test_resources_that_cannot_work(shape, policy):
@@ -269,7 +271,7 @@ def test_a_vm_on_an_asynchronous_and_a_synchronous_lun():
     same_end(of)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("action", RestartAction)
 @pytest.mark.parametrize("threshold", [0, 1, 3])
 @pytest.mark.parametrize("shape", [(2, 2), (2, 1)])

@@ -69,7 +69,7 @@ def by_bdd(design: Design, event: str) -> set[str]:
     return holding(access.mediation.winners(lun, favoured)) - {None}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("product", ACTIVE_ACTIVE)
 @pytest.mark.parametrize("place", [MediatorPlace.THIRD, MediatorPlace.PRIMARY, MediatorPlace.SECONDARY])
 @pytest.mark.parametrize(

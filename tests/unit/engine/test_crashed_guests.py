@@ -56,6 +56,7 @@ def test_a_guest_that_has_just_arrived_is_restarted_where_it_is():
     assert timeline.blackout_us == 60_500_000
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("kind", [MovementKind.LIVE, MovementKind.QUICK, MovementKind.MOVE])
 def test_a_guest_may_crash_at_every_step_of_every_movement(kind):
     """Whatever is going on, the guest runs again once, with its pair in order."""

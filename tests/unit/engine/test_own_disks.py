@@ -38,7 +38,7 @@ def test_it_is_not_moved_away_from_its_disks(to):
     assert "it has no LUN" in str(timeline.steps[-1].text)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("era", [Era.W2008R2SP1, Era.W2016])
 def test_it_is_judged_as_it_is_played(era):
     of = own_disks(with_share(era=era))

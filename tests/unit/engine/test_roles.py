@@ -180,7 +180,7 @@ def test_the_engine_and_the_evaluator_agree(era, kind):
     assert {event: found for event in events if (found := differences(design, event))} == {}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("movement", [None, moves(MovementKind.MOVE)], ids=["failure", "move"])
 def test_steps_and_captions_do_not_speak_of_a_vm(movement):
     design = with_role(with_share(vms=1))

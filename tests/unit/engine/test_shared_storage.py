@@ -22,6 +22,7 @@ def in_one_consistency_group(design: Design) -> Design:
     return changed_all(design, "luns", consistency_group="all")
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("event", "node"), [("node:p1", "s1"), ("fabric:site-p", "p1")])
 def test_a_volume_changes_sides_once_however_long_the_queue_of_its_vms(event, node):
     """Groups follow each other by a second and the failover takes twenty: the twenty-second finds it done."""

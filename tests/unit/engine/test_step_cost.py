@@ -49,6 +49,7 @@ def test_a_step_runs_no_more_lines_in_an_estate_five_times_as_large(product):
     assert lines_a_step(estate(product, 100)) <= 1.02 * lines_a_step(estate(product, 20))
 
 
+@pytest.mark.every_case
 def test_the_states_of_a_run_hold_no_more_chunks_of_groups_than_it_has_steps():
     steps = ran(estate(SRDF_CE, 40), None, SITE_FAILURE).steps
     ropes = [step.state.groups for step in steps if step.time_us]

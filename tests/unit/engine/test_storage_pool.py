@@ -112,6 +112,7 @@ def test_forced_quorum_starts_the_vms_on_the_last_node():
     assert running_on(timeline) == {"vm-01": "p1", "vm-02": "p1"}
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("site", ["site-p", "site-s"])
 def test_a_preferred_site_changes_nothing_between_racks(site):
     plain, stored = campus(2, 4), preferring(campus(2, 4), site)

@@ -118,6 +118,7 @@ def test_like_steps_of_many_vms_are_one_beat() -> None:
     assert told[1:-1] == ["Failure: node P1", "The cluster has quorum", "3 VMs start on P2"]
 
 
+@pytest.mark.every_case
 def test_the_runbook_of_a_site_loss_is_told_in_one_beat_for_each_action() -> None:
     scenario = next(scenario for scenario in PROJECT.scenarios if scenario.id == "site-loss-and-failback")
     film = Film(DESIGN, run(DESIGN, scenario), BundledRuler(), ENGLISH)

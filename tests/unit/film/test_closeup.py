@@ -97,11 +97,13 @@ def crowded() -> Design:
     return design
 
 
+@pytest.mark.every_case
 def test_every_step_changes_the_picture():
     shown = frames(film_of(article_design()))
     assert all(before.marks != after.marks for before, after in pairwise(shown))
 
 
+@pytest.mark.every_case
 def test_the_opening_is_the_healthy_start():
     opening = frames(film_of(article_design()))[0]
     assert [words(opening, f"resource:{name}")[-1] for name in RESOURCES] == ["Online"] * 4
@@ -111,6 +113,7 @@ def test_the_opening_is_the_healthy_start():
     assert words(opening, "p2")[0] == "P2"
 
 
+@pytest.mark.every_case
 def test_resources_go_offline_top_down_and_come_online_bottom_up():
     shown = frames(film_of(article_design()))
     tops = [shown[0].by_key[f"resource:{name}"].bounds.y for name in RESOURCES]
@@ -123,6 +126,7 @@ def test_resources_go_offline_top_down_and_come_online_bottom_up():
     ]
 
 
+@pytest.mark.every_case
 def test_the_vm_is_not_shown_as_online_during_the_blackout():
     film = film_of(article_design())
     steps = enumerate(film.timeline.steps)
@@ -134,6 +138,7 @@ def test_the_vm_is_not_shown_as_online_during_the_blackout():
     assert "Online" not in states
 
 
+@pytest.mark.every_case
 def test_the_roles_swap_and_the_arrow_turns_while_cluster_enabler_comes_online():
     shown = frames(film_of(article_design()))
     sides = [(words(scene, "lun-01:site-p")[1], words(scene, "lun-01:site-s")[1]) for scene in shown]
@@ -148,6 +153,7 @@ def test_the_roles_swap_and_the_arrow_turns_while_cluster_enabler_comes_online()
     assert {words(scene, "resource:Cluster Enabler")[-1] for scene in swapping} == {"Online pending"}
 
 
+@pytest.mark.every_case
 def test_the_elapsed_time_runs_through_the_copy_and_the_blackout_ends_at_that_of_the_run():
     """The first round sends 28,800 MiB over 1 Gbit/s, which takes more than four minutes."""
     film = film_of(article_design())
@@ -170,6 +176,7 @@ def test_a_drain_is_no_closeup_and_has_both_clocks_too():
     assert words(last, "overview:clock")[3].split() == str(duration_text(film.timeline.blackout_us)).split()
 
 
+@pytest.mark.every_case
 def test_the_filled_drum_changes_sides_with_the_writable_copy():
     def filled(scene: Scene) -> list[str]:
         cards = {key: scene.by_key[key].marks for key in ("array-p", "array-s")}
@@ -201,6 +208,7 @@ def test_the_stack_glides_and_pages_flow_unless_motion_is_reduced():
     assert "network:flow" not in film.frame(sending, reduced_motion=True).by_key
 
 
+@pytest.mark.every_case
 def test_within_a_site_the_roles_stay():
     shown = frames(film_of(article_design(), "p2"))
     assert {words(scene, "lun-01:site-p")[1] for scene in shown} == {"R1 · read/write"}
@@ -208,6 +216,7 @@ def test_within_a_site_the_roles_stay():
     assert changes([lit_paths(scene) for scene in shown]) == [["san-p1"], [], ["san-p2"]]
 
 
+@pytest.mark.every_case
 def test_a_migration_from_the_secondary_site_keeps_the_sites_in_place():
     shown = frames(film_of(from_secondary(), "p1"))
     assert shown[0].by_key["site-p"].bounds.x < shown[0].by_key["site-s"].bounds.x
@@ -220,6 +229,7 @@ def from_secondary() -> Design:
     return changed(design, "luns", lun.id, r1=lun.r2, r2=lun.r1)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("technology", "directions"),
     [(ReplicationTechnology.VPLEX_METRO, ["both"]), (ReplicationTechnology.STORAGE_REPLICA, ["right", "none", "left"])],
@@ -240,6 +250,7 @@ def test_a_fault_is_shown_where_it_strikes(target, key):
     assert words(shown[-1], "activity") == ["migration cancelled"]
 
 
+@pytest.mark.every_case
 def test_a_rollback_brings_the_stack_online_on_the_source():
     shown = frames(
         film_of(article_design(), "s1", failure(f"link:{article_design().replication_links[0].id}", 307_300))
@@ -250,6 +261,7 @@ def test_a_rollback_brings_the_stack_online_on_the_source():
     assert arrow_direction(shown[-1]) != "left"
 
 
+@pytest.mark.every_case
 def test_a_restart_on_the_source_is_numbered_bottom_up():
     last = frames(film_of(article_design(), "s1", failure("node:s1", 313_000)))[-1]
     assert [words(last, f"resource:{name}")[0] for name in RESOURCES] == ["4", "3", "2", "1"]

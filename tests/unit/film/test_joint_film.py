@@ -69,6 +69,7 @@ def assert_readable(scene, bounds):
     assert all(box.x >= -1 and box.right <= bounds.right + 1 and box.bottom <= bounds.bottom + 1 for _, box in boxes)
 
 
+@pytest.mark.every_case
 def test_a_failed_node_stops_1_plus_1_for_the_decision_time_while_2_plus_1_restarts_on_site():
     small, _, larger = sample_film("article", "node").courses.courses
     minutes = (-1, 0, 5, 29, 35)
@@ -143,6 +144,7 @@ def test_a_copy_is_checked_first_if_it_is_stale_or_cut_off_without_quorum(bluepr
     assert course.settled_us == pytest.approx(course.recovery_us, rel=0.01)
 
 
+@pytest.mark.every_case
 def test_a_short_and_a_long_recovery_both_get_their_seconds():
     film = sample_film("article", "node")
     times = [film.cue_at(second).time_us for second in range(round(film.length_s))]

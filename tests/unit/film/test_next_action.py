@@ -40,6 +40,7 @@ def site_loss():
     return followed(DESIGN, SCENARIOS["site-loss"])
 
 
+@pytest.mark.every_case
 def test_site_loss_follows_the_runbook(site_loss):
     labels, runs = site_loss
 
@@ -54,6 +55,7 @@ def test_site_loss_follows_the_runbook(site_loss):
     assert {(pair.state, pair.source) for pair in runs[-1].end.pairs} == {(PairState.SYNCHRONIZED, "array-p")}
 
 
+@pytest.mark.every_case
 def test_an_action_leaves_the_run_so_far_unchanged(site_loss):
     _, runs = site_loss
 
@@ -62,6 +64,7 @@ def test_an_action_leaves_the_run_so_far_unchanged(site_loss):
         assert len(after.steps) > len(before.steps)
 
 
+@pytest.mark.every_case
 def test_first_vm_runs_after_the_decision_times_the_takeover_and_its_boot(site_loss):
     timings = DESIGN.cluster.timings
     manual_ms = timings.manual_decision_ms + timings.manual_storage_ms
@@ -72,6 +75,7 @@ def test_first_vm_runs_after_the_decision_times_the_takeover_and_its_boot(site_l
     assert first_us == pytest.approx((manual_ms + start_ms) * 1000, abs=5_000_000)
 
 
+@pytest.mark.every_case
 def test_quorum_is_forced_where_the_writable_copies_are():
     design = lan_cut().designs[0]
 
@@ -81,6 +85,7 @@ def test_quorum_is_forced_where_the_writable_copies_are():
     assert not runs[1].still_down
 
 
+@pytest.mark.every_case
 def test_vm_without_automatic_start_is_started():
     design = DESIGN.evolve(vms=(DESIGN.vms[0].evolve(priority=StartPriority.NONE), *DESIGN.vms[1:]))
 
@@ -90,6 +95,7 @@ def test_vm_without_automatic_start_is_started():
     assert not runs[-1].still_down
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("target", ["node:p1", "array:array-p", "site:site-s", "site:site-p+site:site-s", "vm:vm-01"])
 def test_following_the_actions_restores_the_design(target):
     end = followed(DESIGN, failure(target))[1][-1].end
@@ -98,11 +104,13 @@ def test_following_the_actions_restores_the_design(target):
     assert {pair.state for pair in end.pairs} == {PairState.SYNCHRONIZED}
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("scenario_id", ["live-migration", "site-loss-and-failback"])
 def test_nothing_is_offered_after_a_migration_or_a_complete_recovery(scenario_id):
     assert followed(DESIGN, SCENARIOS[scenario_id])[0] == []
 
 
+@pytest.mark.every_case
 def test_shipped_recovery_runs_all_vms_on_s1_with_less_memory_and_returns_them():
     timeline = run(DESIGN, SCENARIOS["site-loss-and-failback"])
     middle = timeline.at(120 * MINUTE_US).state
@@ -117,6 +125,7 @@ def test_shipped_recovery_runs_all_vms_on_s1_with_less_memory_and_returns_them()
     assert not timeline.violations
 
 
+@pytest.mark.every_case
 def test_a_recovery_by_forced_quorum_takes_the_time_of_the_manual():
     """Decision 1,800 s, swap 10 s and start 66 s, and 1 s for each of the five further VMs."""
     _, runs = followed(PROJECT.design("one-plus-one"), failure("node:p1"))

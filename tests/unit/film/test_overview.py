@@ -61,6 +61,7 @@ def is_dead(item):
     return next(mark for mark, _ in flattened(item.marks) if isinstance(mark, Path)).stroke.role is Role.FAILED
 
 
+@pytest.mark.every_case
 def test_run_begins_healthy(recovery):
     scene = recovery[1].frame(Cue(0, -1, 0, 0.5))
 
@@ -112,6 +113,7 @@ def test_vm_glides_to_its_new_node_unless_motion_is_reduced(recovery):
     assert x(index, 0.5, reduced_motion=True) == after
 
 
+@pytest.mark.every_case
 def test_glide_outlasts_a_short_step_and_is_over_when_its_beat_ends():
     design = build(Blueprint(2, 2, vms=6))
     loss = Scenario(id="loss", name="Loss", actions=(Action(kind=ActionKind.FAIL, target="node:p1"),))
@@ -127,6 +129,7 @@ def test_glide_outlasts_a_short_step_and_is_over_when_its_beat_ends():
     assert not any(in_flight(film.step_cue(beat.steps[-1])) for beat in film.beats if beat.steps)
 
 
+@pytest.mark.every_case
 def test_every_frame_is_inside_the_bounds_and_has_unique_keys(recovery):
     timeline, overview = recovery
 
@@ -136,6 +139,7 @@ def test_every_frame_is_inside_the_bounds_and_has_unique_keys(recovery):
         assert len(scene.by_key) == len(scene.items)
 
 
+@pytest.mark.every_case
 def test_a_crowded_node_counts_its_vms_by_state():
     design = build(Blueprint(2, 2, vms=40))
     loss = Scenario(id="loss", name="Loss", actions=(Action(kind=ActionKind.FAIL, target="node:p1"),))

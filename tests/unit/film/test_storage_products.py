@@ -141,6 +141,7 @@ def test_nothing_speaks_of_fibre_channel_on_iscsi(product, event):
     assert re.findall(r"Fibre|\bFC\b|HBA|WWPN|[Ff]abric", told + shown) == []
 
 
+@pytest.mark.every_case
 def test_a_virtual_switch_without_links_is_told_before_the_migration():
     design = team_on_one_switch(switched(layout=NetworkLayout.SEPARATE_STORAGE), "p1")
     film = _film(design, "switch:switch-p-a")

@@ -18,6 +18,7 @@ def titles(design, *events):
     return [ENGLISH.render(beat.title) for beat in beats_of(design, run(design, script(*events)))]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("vms", [2, 60])
 def test_a_planned_failover_has_one_beat_for_each_stage(vms):
     assert titles(replicated(vms=vms), PLANNED)[1:] == [
@@ -31,6 +32,7 @@ def test_a_planned_failover_has_one_beat_for_each_stage(vms):
     ]
 
 
+@pytest.mark.every_case
 def test_the_loss_of_the_primary_is_told_in_four_phases_and_ends_with_the_data_lost():
     design = replicated(vms=60)
     timeline = run(design, script("site:site-p", "+failover@1800"))

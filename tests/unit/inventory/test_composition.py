@@ -123,6 +123,7 @@ def test_dynamic_memory_and_the_windows_of_the_hosts_are_kept():
     assert not any(text.startswith("Nodes run Windows") for text in said(found))
 
 
+@pytest.mark.every_case
 def test_surplus_hosts_are_left_out_and_surplus_vms_refused(monkeypatch):
     monkeypatch.setattr("designer.inventory.workload.MAX_VMS", 10)
     hosts = tuple(Host(f"{site}{n:03d}", datacenter=site) for site in "xy" for n in range(70))

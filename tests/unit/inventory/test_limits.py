@@ -85,6 +85,7 @@ def test_a_long_further_sheet_of_rvtools_is_refused_only_when_read(monkeypatch):
         book.rows("vHealth")
 
 
+@pytest.mark.every_case
 def test_empty_cells_count_towards_the_limit_of_a_text_file():
     text = "Name,vCPU,RAM (GB)\n" + ("v,2,4" + "," * 5000 + "\n") * 2001
 

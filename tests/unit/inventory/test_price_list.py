@@ -51,6 +51,7 @@ def workbook(rows, formats=None, *, struck=(), **other_sheets):
     return read_price_file(target.getvalue(), "list.xlsx")
 
 
+@pytest.mark.every_case
 def test_a_czech_list_with_a_title_sections_and_extra_columns():
     price_file = read(
         "Ceník 2027;;;",
@@ -260,6 +261,7 @@ def test_a_workbooks_numbers_formats_and_sheets():
     ]
 
 
+@pytest.mark.every_case
 def test_5000_rows_load_and_more_are_refused():
     assert len(read("Kind;Ports", *["switch;24"] * 5000).product_list.products) == 5000
     with pytest.raises(DesignerError, match="5,000 rows"):

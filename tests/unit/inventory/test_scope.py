@@ -92,6 +92,7 @@ def test_a_condition_that_matches_nothing_is_refused(run, where, error):
     assert (error in printed, vms) == (True, {})
 
 
+@pytest.mark.every_case
 def test_a_question_is_printed_with_its_flag_and_stays_out_of_the_document(run, tmp_path):
     for data in (MIXED, f"{MIXED}\ne,8,Virtual,X"):
         assert "Leave out: --where Type=Virtual\n" in run(data)[0]
@@ -111,6 +112,7 @@ def test_an_update_remembers_the_scope_even_if_a_value_is_gone(run):
     assert list(run(listing("Zone,X,Z,"), "--where=Zone=*")[1]) == ["a", "b", "c"]
 
 
+@pytest.mark.every_case
 def test_an_export_has_a_scope_and_tiers_that_are_remembered(run):
     def export(*vms: tuple[str, str, str]) -> bytes:
         lines = (vm(name, "esx1.example.com", Unit=unit, Plan=plan) for name, unit, plan in vms)
@@ -168,6 +170,7 @@ def start_order(folder) -> list[str]:
     return list(load(folder / "out.geocluster").designs[0].cluster.requirements.tier_ranks)
 
 
+@pytest.mark.every_case
 def test_the_command_prints_a_guessed_order_and_an_update_corrects_it(run, tmp_path):
     text = listing("Criticality,Vital,Major,Minor")
     printed, _ = run(text)
@@ -201,6 +204,7 @@ def test_numbered_tiers_follow_the_given_order(run):
     assert list(tiers.values()) == ["Tier 1", "Tier 2"]
 
 
+@pytest.mark.every_case
 def test_a_column_that_may_hold_storage_tiers_is_a_question(run):
     printed, tiers = run(listing("Tier,Gold,Cold standby"))
 
@@ -210,6 +214,7 @@ def test_a_column_that_may_hold_storage_tiers_is_a_question(run):
     assert run(listing("Tier,Gold,Cold standby"), "--column", "Tier=tier")[1] == {"a": "Gold", "b": "Cold standby"}
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("schema", [10, 11])
 def test_the_column_of_tiers_is_remembered_whatever_it_now_holds(run, tmp_path, schema):
     run(listing("Tier,Gold,Silver,Bronze"))
@@ -222,6 +227,7 @@ def test_the_column_of_tiers_is_remembered_whatever_it_now_holds(run, tmp_path, 
     assert run(listing("Tier,Gold,Gold,Cold standby"))[1] == {"a": "Gold", "b": "Gold", "c": "Cold standby"}
 
 
+@pytest.mark.every_case
 def test_the_last_assignment_of_a_tier_wins(run, tmp_path):
     run(listing("Tier,1,3,3"))
     project = load(out := tmp_path / "out.geocluster")

@@ -97,6 +97,7 @@ def test_the_copy_stays_if_the_files_cannot_be_put_back(folder, monkeypatch):
     assert ARCHIVED.items() <= held(folder).items()
 
 
+@pytest.mark.every_case
 def test_a_kill_after_any_step_loses_nothing_and_the_next_export_tidies_up(folder, tmp_path, monkeypatch):
     """A copy of the folder taken after a step is what a kill at that moment leaves."""
     killed = []

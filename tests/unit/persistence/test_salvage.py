@@ -159,7 +159,7 @@ def test_what_is_left_out_is_called_by_its_name() -> None:
     assert [str(one) for one in saved.dropped] == [f"{whole.vm('vm-01').name} in 2+1: its LUN, “lun-01”, is missing"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("share", [0.3, 0.5, 0.7, 0.9, 0.99])
 def test_a_file_that_breaks_off_keeps_what_stands_before(share: float) -> None:
     data = encode(full_project())

@@ -50,6 +50,7 @@ def test_nothing_overlaps_whatever_the_numbers(primary, secondary, witness, arra
     assert _overlaps(design) == []
 
 
+@pytest.mark.every_case
 @given(primary=st.integers(1, 12), secondary=st.integers(1, 12), witness=st.sampled_from(WitnessPlace))
 def test_everything_stands_inside_its_site_and_on_the_grid(primary, secondary, witness):
     design = _arranged(build(Blueprint(primary, secondary, witness=witness, vms=0)))

@@ -127,6 +127,7 @@ CASES = {
 }
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("case", CASES)
 def test_no_other_votes_meet_more_targets(case):
     make, expected = CASES[case]
@@ -139,6 +140,7 @@ def test_no_other_votes_meet_more_targets(case):
         assert not fails_over(with_every_vote(design))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("case", ["2+1", "3+1", "static votes", "static witness"])
 def test_no_finding_takes_a_removed_vote_for_a_mistake(case):
     design = CASES[case][0]()
@@ -155,6 +157,7 @@ def test_a_blueprint_keeps_every_vote_and_sets_the_one_that_would_go():
     assert set_votes(cluster(witness=NONE, automatic_votes=False)) == []
 
 
+@pytest.mark.every_case
 def test_the_order_of_edits_does_not_matter():
     start = without_site_targets(cluster(1, 1, NONE)).evolve(id=ID)
     edits = (
@@ -224,6 +227,7 @@ def test_a_new_variant_gets_the_witness_that_odd_static_votes_did_without():
     assert witness_place(after(classic, AddVariant(ID, 3, 2))) is NONE
 
 
+@pytest.mark.every_case
 def test_an_explicit_shape_is_taken_as_given():
     assert evaluate_shape(cluster(), Shape(2, 1, THIRD)).silent == ()
     uneven = after(cluster(), AddShape(ID, Shape(2, 2, THIRD, silent_primary=1)))

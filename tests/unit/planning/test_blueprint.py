@@ -147,6 +147,7 @@ def test_wrong_numbers_are_refused(blueprint, code):
     assert refused.value.code == code
 
 
+@pytest.mark.every_case
 def test_any_numbers_hold_together():
     for primary in (1, 5, 64):
         for place in WitnessPlace:

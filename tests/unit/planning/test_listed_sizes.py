@@ -104,6 +104,7 @@ def test_an_owned_server_keeps_its_size():
     assert {size_of(node).cores for node in others} == {40}
 
 
+@pytest.mark.every_case
 def test_one_type_of_server_is_one_row_and_no_mix_of_two():
     """A lone standby holds all 320 GiB. The primary nodes alone would take the cheaper row with its more cores."""
     design = estate("hyper-v-replica", (3, 1), 40)
@@ -145,6 +146,7 @@ def test_an_array_is_the_least_costly_of_its_kind_up_to_twice_the_need():
     assert arrays_gib(with_list(project_on(), rows[0], rows[1], rows[4])) == {usual_gib}
 
 
+@pytest.mark.every_case
 def test_both_ends_of_an_active_active_mirror_come_from_one_row():
     """Nine in ten VMs are restored from backup, so the second array needs far less than the first."""
     design = generate(tiered(estate("active-active", (3, 3), 40), (TEST, slice(4, 40))))

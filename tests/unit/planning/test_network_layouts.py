@@ -100,6 +100,7 @@ def test_a_slower_migration_network_keeps_its_speed() -> None:
     assert [nic.rate_mbit for nic in node.nics] == [25_000, 25_000, 10_000]
 
 
+@pytest.mark.every_case
 def test_switches_grow_and_shrink_with_the_nodes() -> None:
     large = reshape(networked(layout=SEPARATE_ALL), Shape(32, 2))
     assert [switch.ports for switch in large.switches] == [128, 128, 24, 24]  # 32 × 3 + 2 peer cables + 1 route

@@ -64,6 +64,7 @@ def test_much_data_is_divided_into_volumes_of_at_most_64_tb(tmp_path: Path) -> N
     assert max(lun.r1.size_gib for lun in design.luns) == 30_000
 
 
+@pytest.mark.every_case
 def test_the_proposal_has_enough_nodes_for_the_disks(tmp_path: Path) -> None:
     # 6 × 25,000 GiB × 1.2 ÷ 0.8 × 3 copies are 725 TB, and the reserve 31 TB. On 2016 a node takes twelve drives of
     # 7.68 TB, or 92 TB, so eight nodes (737 TB) are too few.
@@ -75,6 +76,7 @@ def test_the_proposal_has_enough_nodes_for_the_disks(tmp_path: Path) -> None:
     assert "has errors" not in text
 
 
+@pytest.mark.every_case
 def test_the_listed_sizes_stay_below_the_limit_of_the_pool(tmp_path: Path) -> None:
     designs, _ = imported(tmp_path, 25_000, f"--nodes auto --era 2016 {ON_POOLS}")
 
@@ -82,12 +84,14 @@ def test_the_listed_sizes_stay_below_the_limit_of_the_pool(tmp_path: Path) -> No
     assert not any(found(design, "SD20") for design in designs)
 
 
+@pytest.mark.every_case
 def test_a_single_host_is_not_proposed_for_a_petabyte(tmp_path: Path) -> None:
     designs, _ = imported(tmp_path, 50_000, "--nodes auto --storage hyper-v-replica")
 
     assert designs[0].id == "two-plus-two"
 
 
+@pytest.mark.every_case
 def test_an_error_is_named_beside_a_missed_target(tmp_path: Path) -> None:
     # 6 × 50,000 GiB in three copies exceed the petabyte of a pool on 2016, with any number of nodes.
     _, text = imported(tmp_path, 50_000, f"--nodes auto --era 2016 --storage none,hyper-v-replica {ON_POOLS}")

@@ -63,6 +63,7 @@ def hundred(tmp_path_factory):
     return made(tmp_path_factory.mktemp("new"), "--nodes", "2+2", "--vms", "100", "--spread")
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("resizes_first", [True, False])
 def test_a_new_variant_has_the_same_nodes_before_and_after_resize(hundred, resizes_first):
     steps = [Regenerate((D,)), AddVariant(D, 4, 4)]
@@ -73,6 +74,7 @@ def test_a_new_variant_has_the_same_nodes_before_and_after_resize(hundred, resiz
     assert {(node.memory_mib // GIB, size_of(node).cores) for node in project.designs[1].nodes} == {(512, 32)}
 
 
+@pytest.mark.every_case
 def test_a_sweep_sizes_a_design_that_is_out_of_date(tmp_path):
     project = made(tmp_path, "--nodes", "1+1", "--vms", "50")
     (design,) = revised(project, SetFact("one-plus-one", "growth", 40)).designs
@@ -82,6 +84,7 @@ def test_a_sweep_sizes_a_design_that_is_out_of_date(tmp_path):
     assert licences == [4 * 32 // 2]  # 160 vCPUs × 1.4 ÷ 2 ÷ 4 = 28 cores, in packs of two
 
 
+@pytest.mark.every_case
 def test_a_typed_size_stays_until_it_is_made_automatic(hundred):
     typed = revised(hundred, SetProperty(D, "p1", "memory_mib", 768 * GIB), SetFact(D, "growth", 100), Regenerate((D,)))
     assert (memory_gib(typed.designs[0])[0], memory_gib(typed.designs[0])[2:]) == (768, [1536, 1536])
@@ -90,6 +93,7 @@ def test_a_typed_size_stays_until_it_is_made_automatic(hundred):
     assert memory_gib(automatic.designs[0]) == [1536] * 4
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("typed", "is_set"), [(("p2",), False), (("p1", "p2"), True)])
 @pytest.mark.parametrize(
     "command", [AddVariant(D, 3, 3), AddElement(D, ElementKind.NODE, inside="site-p", wired=True)], ids=type
@@ -100,6 +104,7 @@ def test_a_further_node_takes_a_size_that_is_set_for_its_whole_site(hundred, com
     assert (generate(project.designs[-1]).node("p3").memory_mib == 2048 * GIB) is is_set
 
 
+@pytest.mark.every_case
 def test_update_resize_makes_every_size_automatic_but_no_vote_or_latency(tmp_path):
     options = "--node-memory-mib", "65536", "--link-mbit", "300", "--rtt-ms", "3", "--no-vote", "p2"
     made(tmp_path, "--nodes", "2+2", "--vms", "10", *options)
@@ -112,6 +117,7 @@ def test_update_resize_makes_every_size_automatic_but_no_vote_or_latency(tmp_pat
     assert (memory_gib(design), design.node("p2").votes, design.network_links[0].rtt_us) == ([256] * 4, 0, 3000)
 
 
+@pytest.mark.every_case
 def test_in_an_old_file_a_value_counts_as_set_unless_it_is_the_generated_one(hundred):
     old = changed(hundred.designs[0], "nodes", "s2", memory_mib=1024 * GIB).evolve(records_set_values=False)
 
@@ -148,6 +154,7 @@ def test_setting_a_size_to_its_automatic_value_changes_no_other(name):
     assert numbers(project) == numbers(Project(designs=(design,)))
 
 
+@pytest.mark.every_case
 def test_a_node_that_is_set_small_among_automatic_ones_gets_only_the_vms_that_fit(tmp_path):
     """An equal share would be ten VMs of 16 GiB; 128 GiB hold seven beside the host's own memory."""
     options = "--nodes", "2+2", "--storage", "activecluster", "--spread", "--vms", "40", "--vm-memory-mib", "16384"

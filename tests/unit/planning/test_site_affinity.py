@@ -147,6 +147,7 @@ def test_a_csv_follows_when_all_its_vms_move(product):
     assert_each_csv_serves_one_site(design)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("spread", [True, False])
 @pytest.mark.parametrize(("node", "site"), [("s1", "site-s"), ("p1", "site-p")])
 def test_an_added_vm_keeps_its_site_in_every_variant_and_through_resize(spread, node, site):

@@ -230,6 +230,7 @@ def test_a_new_variant_keeps_chosen_sizes_that_are_enough():
     assert (variant.nodes[0].memory_mib, variant.replication_links[0].rate_mbit) == (40 * GIB, 2000)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("nodes", "gone"), [(1, ("p1", "s1")), (2, ("site-s",))])
 def test_a_half_drawn_design_takes_another_product(nodes, gone):
     design = without(generated(HYPER_V_REPLICA, nodes, nodes), gone)

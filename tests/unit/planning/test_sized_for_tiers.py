@@ -62,6 +62,7 @@ def card(design):
     return fit, " ".join(map(str, fit.lines)).replace("\u00a0", " ")
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("product", [ACTIVECLUSTER, HYPER_V_REPLICA], ids=lambda product: product.id)
 def test_half_the_vms_need_half_the_second_site(product):
     # 12 × 48 GiB ÷ 3 nodes ÷ 0.9 = 213 GiB; 12 × 1,000 GiB ÷ 0.8 = 15,000 GiB.
@@ -72,12 +73,14 @@ def test_half_the_vms_need_half_the_second_site(product):
     assert [design.group_of(vm.id).hosts for vm in kept(design)] == [{"p1", "p2", "p3"}] * 12
 
 
+@pytest.mark.every_case
 def test_a_campus_pool_keeps_its_copies_and_runs_every_vm_in_either_rack():
     design = eased(plain(S2D_CAMPUS))
     assert generate(design).luns == design.luns
     assert not kept(generate(design))
 
 
+@pytest.mark.every_case
 def test_arrays_copy_no_volume_of_a_vm_without_a_replica():
     design = plain(product_named("other-replication"))
     design = generate(
@@ -87,6 +90,7 @@ def test_arrays_copy_no_volume_of_a_vm_without_a_replica():
     assert with_product(design, storage_choice_of(design)).luns == design.luns
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("shape", [(1, 1), (3, 3, None)], ids=["one node", "one route"])
 def test_no_vm_is_confined_to_a_site_that_one_failure_stops(shape):
     design = eased(plain(ACTIVECLUSTER, *shape))
@@ -94,27 +98,32 @@ def test_no_vm_is_confined_to_a_site_that_one_failure_stops(shape):
     assert "12 VMs that are restored from backup keep both sites: the primary site depends" in card(design)[1]
 
 
+@pytest.mark.every_case
 def test_the_primary_takes_what_it_runs_with_a_node_down():
     # One node of 768 GiB, less its reserve and 10 %, holds 13 VMs of 48.4 GiB.
     assert len(kept(generate(eased(plain(ACTIVECLUSTER, 2, 2), 20)))) == 13
 
 
+@pytest.mark.every_case
 def test_rebalancing_lets_confined_vms_use_a_new_node():
     design = generate(eased(plain(ACTIVECLUSTER)))
     design = design.evolve(nodes=(*design.nodes, design.nodes[0].evolve(id="p4", name="P4")))
     assert generate(design).groups[0].hosts == {"p1", "p2", "p3", "p4"}
 
 
+@pytest.mark.every_case
 def test_keeping_the_sizes_drops_no_copy():
     assert not kept(with_kept_values(eased(plain(HYPER_V_REPLICA)), SIZES))
 
 
+@pytest.mark.every_case
 def test_with_tiers_every_vm_that_must_survive_gets_a_replica():
     design = plain(HYPER_V_REPLICA)
     design = design.evolve(vms=tuple(vm.evolve(replicated=False) for vm in design.vms))
     assert [sum(vm.replicated for vm in generate(it).vms) for it in (design, eased(design, 4))] == [0, 20]
 
 
+@pytest.mark.every_case
 def test_the_link_meets_a_tiers_rpo():
     # The peak is 358 Mbit/s. To send 300 s of it in 60 s takes 1,790, which is 80 % of 2,237.
     design = tiered(plain(HYPER_V_REPLICA), (Tier(name="A", site=TierTargets(rpo_s=360)), slice(4)))
@@ -123,6 +132,7 @@ def test_the_link_meets_a_tiers_rpo():
     assert generate(design).network_links[0].rate_mbit == 500
 
 
+@pytest.mark.every_case
 def test_a_vm_comes_to_another_variant_with_both_sites():
     empty = plain(HYPER_V_REPLICA).evolve(vms=(), groups=())
     vms = with_workload_of(empty, generate(eased(plain(HYPER_V_REPLICA)))).vms
@@ -153,6 +163,7 @@ def test_generating_drops_copies_and_brings_them_back(product):
     assert "12 VMs get a second copy" in changes(untiered(design))
 
 
+@pytest.mark.every_case
 def test_the_card_names_the_tier_that_loses_data():
     # 300 s × (1 + 358 ÷ 400 Mbit/s) = 569 s.
     _, text = card(tiered(plain(HYPER_V_REPLICA), (ERP, slice(4))))

@@ -96,6 +96,7 @@ def test_a_stated_rate_is_that_of_the_routes_that_carry_replication(tmp_path):
     assert rates(load(tmp_path / "a.geocluster").designs[0].network_links) == [10_000, 10_000]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("nodes", "routes"), [("auto", 2), ("2+2", 1)])
 def test_a_proposal_has_two_routes(nodes, routes, tmp_path):
     (tmp_path / "vms.csv").write_text("Name,vCPU,Memory GB,Disk GB\nweb,2,8,100\nsql,4,32,500\n", encoding="utf-8")

@@ -119,6 +119,7 @@ def test_users_design_keeps_what_still_applies():
     assert (after.mediator.site, len(after.witness_paths)) == (None, 2)
 
 
+@pytest.mark.every_case
 def test_other_ids_are_used_as_they_are():
     text = made(SRDF_CE).model_dump_json()
     for old, new in (
@@ -154,6 +155,7 @@ def test_reshaping_keeps_mediator_and_uniform_paths():
     assert {link.id for link in design.san_links} == {link.id for link in made(ACTIVECLUSTER, 3).san_links}
 
 
+@pytest.mark.every_case
 def test_pool_follows_the_node_count():
     small = variant_of(made(S2D_CAMPUS, vms=60, mix=GENERAL), Shape(1, 1, WitnessPlace.THIRD))
 

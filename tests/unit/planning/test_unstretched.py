@@ -67,19 +67,21 @@ def outline(design):
     }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("san", SanProtocol)
 @pytest.mark.parametrize("kind", [(3, 2, REPLICA), (3, 1, REPLICA), (2, 2, REPLICA), (3, 0, "none"), (2, 0, "none")])
 def test_a_new_design_has_no_error(kind, san):
     assert errors(made(*kind, san=san, vms=20)) == []
 
 
+@pytest.mark.every_case
 def test_the_primary_survives_a_node_and_the_standby_runs_the_replicas():
     design = made(3, 3, REPLICA, vms=100, vm_memory_mib=10_240)  # 1,000 GiB, on two nodes and on three
 
     assert [node.memory_mib // 1024 for node in design.nodes] == [768] * 3 + [512] * 3
 
 
+@pytest.mark.every_case
 def test_the_wan_carries_management_alone_whatever_follows():
     design = made(3, 2, REPLICA, vms=120, mix=GENERAL, san=SanProtocol.ISCSI)
     relaid = with_network(design, NetworkLayout.SEPARATE_ALL)
@@ -125,7 +127,7 @@ def test_a_variant_of_another_kind_is_like_a_new_one(start, end, network):
     assert [node.memory_mib for node in variant.nodes] == [node.memory_mib for node in fresh.nodes]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("start", [(2, 2, "s2d-campus"), (2, 2, "s2d-stretch"), (2, 2, "srdf-ce")])
 def test_the_storage_changes_in_every_direction_and_keeps_what_was_entered(start):
     design = made(*start, spread=True, network=NetworkLayout.SEPARATE_STORAGE)

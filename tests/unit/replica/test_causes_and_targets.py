@@ -49,6 +49,7 @@ def test_the_usual_targets_of_a_drawn_design_follow_its_platform():
     assert on(one_site, "activecluster").designs[0].cluster.has_default_targets
 
 
+@pytest.mark.every_case
 def test_entered_targets_stay_when_the_platform_changes():
     design = Design(id="drawn", label="Drawn")
     design = design.evolve(cluster=design.cluster.evolve(targets=Targets(recovery_s=600)))

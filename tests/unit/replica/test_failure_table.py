@@ -182,7 +182,7 @@ SHAPES = list(
 )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("nodes", "witness", "san"), SHAPES)
 def test_the_invariants(nodes, witness, san):
     design = replicated(*nodes, witness=witness, san=san)

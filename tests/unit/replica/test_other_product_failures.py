@@ -97,6 +97,7 @@ def test_a_planned_failover_sends_what_was_written_during_one_more_run():
     assert [round(move.last_changes_us / 60e6, 1) for move in moves] == [53.6] * 3
 
 
+@pytest.mark.every_case
 def test_it_has_none_of_replicas_logs_ports_and_terms():
     variant = Assessment(design := changed_all(daily(), "vms", disk_gib=200))
     texts = *(line.verdict.reason for line in variant.matrix()), *(risk.sentence for risk in variant.risks)
@@ -105,6 +106,7 @@ def test_it_has_none_of_replicas_logs_ports_and_terms():
     assert not [text for text in map(str, texts) if any(word in text for word in ("Hyper-V", " log", "resync"))]
 
 
+@pytest.mark.every_case
 def test_compare_tells_the_products_apart():
     designs = replicated(vms=4), daily()
     rows = {line.topic: line.answers for line in rows_before_downtime(list(map(Assessment, designs)))}

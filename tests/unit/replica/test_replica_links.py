@@ -74,6 +74,7 @@ def test_a_backup_link_that_keeps_up_has_its_own_rpo():
     assert rpos == [lost_s(design, WAN, at_s=7200), lost_s(design, f"{WAN}@7200", at_s=7200)] == [561, 474]
 
 
+@pytest.mark.every_case
 def test_the_loss_on_a_slow_backup_link_is_that_of_a_queue_with_one_peak():
     queue = log_queue(lambda now: MEAN * (3 if now < 3600 else 1), lambda _: 32, 300)
     oldest = max(age for _, age, _ in islice(queue, 86_400))
@@ -81,6 +82,7 @@ def test_the_loss_on_a_slow_backup_link_is_that_of_a_queue_with_one_peak():
     assert oldest <= lost_s(backed_up(40), WAN, at_s=86_400) <= oldest + 300
 
 
+@pytest.mark.every_case
 def test_a_faster_backup_link_never_loses_more():
     losses = [lost_s(backed_up(rate_mbit), WAN, at_s=20_000) for rate_mbit in (1, 57, 58, 300)]
 

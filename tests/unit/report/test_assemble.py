@@ -107,6 +107,7 @@ def test_every_event_that_any_variant_can_have_is_compared(evidence: Evidence, w
     assert [shown(column.title) for column in table.columns] == ["Failure", "1+1", "2+2", "2+1"]
 
 
+@pytest.mark.every_case
 def test_the_failure_table_tells_the_trap_of_two_plus_one(evidence: Evidence) -> None:
     """One vote of three is no majority: nobody takes over when the primary site is lost (docs/model/failures.md)."""
     high_level = assemble(evidence, Profile.HLD, "", also=(Chapter.FAILURES,))
@@ -142,6 +143,7 @@ def test_configured_votes_and_those_in_force_stand_side_by_side() -> None:
     assert [row[2:] for row in rows(votes)] == [["1", "1"], ["1", "1"], ["1", "1"], ["1", "0"]]
 
 
+@pytest.mark.every_case
 def test_the_comparison_shows_the_minutes_of_every_variant_as_bars(with_criteria: Document) -> None:
     figure = next(
         block for block in blocks(with_criteria) if isinstance(block, Figure) and "per year" in shown(block.alt)
@@ -155,6 +157,7 @@ def test_the_comparison_shows_the_minutes_of_every_variant_as_bars(with_criteria
     assert shown(figure.alt).count("per year") == 3
 
 
+@pytest.mark.every_case
 def test_the_options_sketch_every_variant_and_the_architecture_draws_the_chosen_one(high_level: Document) -> None:
     chapters = {block.chapter: block.blocks for block in high_level.blocks if isinstance(block, Section)}
     (sketches,) = (block for block in chapters["variants"] if isinstance(block, Storyboard))
@@ -164,6 +167,7 @@ def test_the_options_sketch_every_variant_and_the_architecture_draws_the_chosen_
     assert shown(figure.alt).startswith("Variant 2+1")
 
 
+@pytest.mark.every_case
 def test_the_storyboard_has_one_picture_a_phase_in_the_order_of_the_article(evidence: Evidence) -> None:
     story = next(block for block in walk((migration_section(evidence),)) if isinstance(block, Storyboard))
 
@@ -204,6 +208,7 @@ def test_assumed_durations_are_marked_and_the_computed_one_is_not(evidence: Evid
     assert set(origins.values()) == {FigureOrigin.ASSUMED}
 
 
+@pytest.mark.every_case
 def test_the_lun_map_names_both_copies_and_the_owner_in_front(evidence: Evidence) -> None:
     design = evidence.chosen.design
     table = tables(assemble(evidence, Profile.LLD, ""))["LUN map"]
@@ -215,6 +220,7 @@ def test_the_lun_map_names_both_copies_and_the_owner_in_front(evidence: Evidence
     assert first["Preferred owners"].startswith(design.name_of(design.vms[0].node))
 
 
+@pytest.mark.every_case
 def test_every_open_finding_stands_in_the_document_with_remedy_and_source(evidence: Evidence) -> None:
     found = rows(tables(assemble(evidence, Profile.HLD, "", also=(Chapter.FINDINGS,)))["Open findings"])
 
@@ -250,7 +256,7 @@ def test_an_acceptance_that_has_run_out_is_told_with_the_finding() -> None:
     assert "Accepted findings" not in tables(document)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("date", "is_accepted"), [("", False), ("2012-06-01", True)])
 def test_acceptances_stand_as_on_the_day_that_the_cover_names(date: str, *, is_accepted: bool) -> None:
     design = build(Blueprint(2, 1))
@@ -277,6 +283,7 @@ def test_registers_show_only_the_columns_somebody_filled() -> None:
     assert [head for head in heads if "Owner" in head] == [["Risk", "Owner"]]
 
 
+@pytest.mark.every_case
 def test_the_profiles_say_different_things(evidence: Evidence, high_level: Document) -> None:
     low, built = (titles(assemble(evidence, profile, "")) for profile in (Profile.LLD, Profile.AS_BUILT))
 
@@ -287,6 +294,7 @@ def test_the_profiles_say_different_things(evidence: Evidence, high_level: Docum
     assert "Acceptance" not in low
 
 
+@pytest.mark.every_case
 def test_the_validation_record_carries_the_fingerprint_of_the_run(evidence: Evidence) -> None:
     run = evidence.chosen.migration
     assert run is not None
@@ -296,7 +304,7 @@ def test_the_validation_record_carries_the_fingerprint_of_the_run(evidence: Evid
     assert run.fingerprint in texts
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("status", "word"),
     [(DocumentStatus.DRAFT, "DRAFT"), (DocumentStatus.FOR_REVIEW, "FOR REVIEW"), (DocumentStatus.FINAL, "")],
@@ -384,6 +392,7 @@ def test_a_design_that_cannot_run_has_a_document_that_says_why() -> None:
     assert any("No migration to show" in shown(text) for text in texts_of(document))
 
 
+@pytest.mark.every_case
 def test_a_migration_that_its_checks_stop_has_a_reason_and_no_times() -> None:
     design = build(Blueprint(1, 1, vms=2))
     design = design.evolve(vms=tuple(vm.evolve(luns=("lun-01",)) for vm in design.vms))
@@ -448,6 +457,7 @@ def test_a_document_on_storage_replica_speaks_of_no_cluster_enabler() -> None:
     assert any(shown(text).startswith("Storage Replica replicates the volumes") for text in texts_of(document))
 
 
+@pytest.mark.every_case
 def test_the_document_moves_a_vm_that_has_room_at_the_other_site():
     design = build(Blueprint(1, 1, vms=2))
     large = design.vms[0].memory.evolve(startup_mib=design.node("s1").memory_mib)

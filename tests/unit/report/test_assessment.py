@@ -46,6 +46,7 @@ def replica() -> Evidence:
     return gathered(project.evolve(designs=designs, registers=(entered, *project.registers)))
 
 
+@pytest.mark.every_case
 def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidence):
     (_, targets, *_) = registers_section(replica).blocks
     (rpo,) = (list(map(plain, row)) for row in targets.rows if plain(row[0]) == "Data loss (RPO): a failed component")
@@ -61,15 +62,18 @@ def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidenc
     assert plain(test.limit).endswith("No write is lost. The design is expected to miss this limit.")
 
 
+@pytest.mark.every_case
 def test_the_architects_risks_are_printed_and_displace_none_of_the_summary(replica: Evidence):
     assert "The servers arrive late." in text_of(registers_section(replica))
     assert "The LAN link fails" in text_of(summary_section(replica, ()))
 
 
+@pytest.mark.every_case
 def test_the_resiliency_wait_is_stated_once_among_the_failures(replica: Evidence):
     assert text_of(failures_section(replica.chosen)).count("10 s of waiting") == 1
 
 
+@pytest.mark.every_case
 def test_the_summary_names_a_missed_memory_headroom():
     """Six VMs take 24.3 of 92.8 GiB, which leaves less than 80 % free."""
     design = build(Blueprint(1, 1))
@@ -83,6 +87,7 @@ def test_a_campus_cluster_states_that_it_does_not_survive_the_campus():
     assert "strikes the whole campus" in text_of(summary_section(gathered(sample_project("s2d-campus")), ()))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("target_s", "limit"), [(600, "within 10 min"), (None, "within 1.8 min")])
 def test_a_test_passes_within_the_target_or_else_one_and_a_half_estimates(target_s: int | None, limit: str):
     """A neighbour takes a server over in about 75 s."""
@@ -103,7 +108,7 @@ def test_the_loss_of_several_nodes_is_not_held_to_less_than_that_of_one():
     assert limits["nodes:site-p"] == limits["node:p1"] == "All VMs run within 15 min. No write is lost."
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("product", "pools"), [("s2d-stretch", 2), ("s2d-campus", 1)])
 def test_one_drive_of_each_pool_is_pulled(product, pools):
     tests = gathered(Project(designs=(switched(product, nodes=(3, 3)),))).chosen.planned_tests

@@ -70,6 +70,7 @@ def test_a_stored_order_ignores_unknown_chapters_and_gains_missing_ones():
     assert ordered_chapters(details, Profile.LLD) == chapters_of(Profile.LLD)
 
 
+@pytest.mark.every_case
 def test_the_document_follows_the_outline():
     details, key = with_own_chapter(DocumentDetails(), Profile.HLD, "Support", "summary")
     details = details.with_text(details.text_of(key).evolve(markdown="Call us."))

@@ -49,6 +49,7 @@ def test_minutes_of_every_variant_stand_by_class_and_together(evidence, section)
         assert rows["manual recovery"][at] == str(minutes_text(minutes.manual))
 
 
+@pytest.mark.every_case
 def test_every_figure_of_a_part_says_where_it_is_from(section):
     rows = [texts(row) for row in tables(section)["Component reliability data"].rows]
 
@@ -57,6 +58,7 @@ def test_every_figure_of_a_part_says_where_it_is_from(section):
     assert "cloud witness" not in {row[0] for row in rows}  # no variant has one
 
 
+@pytest.mark.every_case
 def test_what_is_worth_finding_out_is_drawn(evidence, section):
     """The recommended variant hangs most on switch-overs that succeed: 95 per cent are taken, 80 are possible."""
     (figure,) = (block for block in section.blocks if isinstance(block, Figure))
@@ -80,6 +82,7 @@ def test_typed_figures_are_marked_on_paper():
     assert [row[3] for row in figures if row[0].startswith("storage array")] == ["vendor's claim", "entered, estimate"]
 
 
+@pytest.mark.every_case
 def test_the_parts_that_cost_most_come_first(section):
     rows = [texts(row) for row in tables(section)["Components that contribute most downtime"].rows]
 
@@ -87,11 +90,13 @@ def test_the_parts_that_cost_most_come_first(section):
     assert rows[0][0].startswith(("operating system of", "outage of"))
 
 
+@pytest.mark.every_case
 def test_double_failures_are_left_to_the_table_of_risks(section):
     """With a witness, no single failure needs an administrator."""
     assert "Failures that require a repair or manual intervention" not in tables(section)
 
 
+@pytest.mark.every_case
 def test_the_short_form_leaves_the_figures_out(evidence):
     found = availability_section(evidence, with_figures=False)
 
@@ -99,6 +104,7 @@ def test_the_short_form_leaves_the_figures_out(evidence):
     assert "Component reliability data" not in tables(found)
 
 
+@pytest.mark.every_case
 def test_without_vms_there_is_no_section():
     empty = gather(Project(designs=(build(Blueprint(1, 1, vms=0)),)), ENGLISH, BundledRuler())
 

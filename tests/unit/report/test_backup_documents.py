@@ -68,6 +68,7 @@ def words(block):
     return plain(*texts_in((block,)))
 
 
+@pytest.mark.every_case
 def test_the_chapter_gives_the_design_in_place_of_general_advice():
     """A full backup of 2,000 GiB, 20 increments of 100, and 2,100 of working space."""
     text = words(backup_chapter(one_site()))
@@ -98,6 +99,7 @@ def test_without_a_policy_backup_was_not_designed():
     assert not any(test.event.startswith("restore") for test in evidence.chosen.planned_tests)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("make", "in_cell", "in_sentence"),
     [
@@ -122,6 +124,7 @@ def test_every_output_gives_the_same_restore_after_the_loss_of_the_site(make, in
     assert "for a restore, are not assessed" not in runbook
 
 
+@pytest.mark.every_case
 def test_the_summary_of_a_single_site_names_the_wait_on_which_it_rests():
     assert "includes 48 h for replacement hardware" in words(summary_section(one_site()))
 
@@ -148,6 +151,7 @@ def test_the_slide_of_the_risks_has_a_line_on_ransomware_in_place_of_the_general
     assert "Replication is not a backup" not in plain(line, *slide.notes)
 
 
+@pytest.mark.every_case
 def test_every_architecture_times_a_restore_from_each_repository():
     """The limits are 1.5 times 36 and 89 min."""
     stretched = backed_up(build(Blueprint(1, 1, WitnessPlace.THIRD, vms=4)))

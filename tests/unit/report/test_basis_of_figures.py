@@ -55,6 +55,7 @@ def test_the_fullest_node_has_all_vms_of_its_site_when_its_neighbour_fails():
     assert max(room.pool.vcpus for room in node_loads(design)) == sum(vm.vcpus for vm in landing)
 
 
+@pytest.mark.every_case
 def test_memory_that_only_a_restart_on_site_needs_is_not_put_down_to_a_lost_site():
     """After growth, ten VMs at one site need 576 GiB and 96 vCPUs: on one node there, or on two at the other."""
     design = build(replace(todays_blueprint(), primary=2, secondary=2, vms=10, mix=None, spread=False))
@@ -97,6 +98,7 @@ def test_an_outage_of_all_tiers_is_not_told_of_the_first():
     assert told.endswith("It also hits Test.")
 
 
+@pytest.mark.every_case
 def test_a_shared_error_is_shown_for_a_variant_that_also_misses_a_target():
     targets = key_rows(compared("article"))[0]
 
@@ -142,10 +144,12 @@ def test_the_workbook_calls_an_rto_missed_only_if_the_restore_alone_takes_longer
     assert against_rto == [expected, expected]  # the site and its array
 
 
+@pytest.mark.every_case
 def test_the_restores_of_a_campus_include_its_loss():
     assert "The whole campus is lost" in rows(backup_chapter(evidence_of(backed_up(on("s2d-campus")))), "Event")
 
 
+@pytest.mark.every_case
 def test_beside_two_sites_a_campus_says_that_it_loses_a_rack():
     variants = [Assessment(on("s2d-campus")), Assessment(on("activecluster"))]
     (row,) = (row for row in rows_before_downtime(variants) if row.topic is OverviewTopic.SITE)
@@ -171,6 +175,7 @@ def test_without_a_third_site_no_cloud_witness_is_discussed():
     assert cloud_witness_conclusion(replicated(2, 1, vms=4)) is None
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("product", "is_exposed"), [("storage-replica", True), ("activecluster", False)])
 def test_a_lone_node_that_carries_the_replication_is_told_with_what_it_risks(product, is_exposed):
     """Storage Replica needs a running node at each site, and arrays mirror without any."""

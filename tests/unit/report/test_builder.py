@@ -49,6 +49,7 @@ def test_equal_vms_share_a_row_whatever_their_number(count):
     assert [len(table.rows) for table in vm_tables(design)] == [1]
 
 
+@pytest.mark.every_case
 def test_merged_tests_keep_every_id(evidence):
     section, tests = merged_plan_section(evidence.chosen), evidence.chosen.planned_tests
 

@@ -30,6 +30,7 @@ def unnamed_tables(blocks: tuple[Block, ...]) -> Iterator[list[str]]:
             yield [str(column.title) for column in block.columns]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("profile", [Profile.HLD, Profile.LLD])
 @pytest.mark.parametrize("name", UNSTRETCHED)
 def test_every_table_of_one_site_or_two_clusters_is_named(name, profile):
@@ -44,6 +45,7 @@ def test_every_table_of_a_stretched_cluster_is_named(sample, profile):
     assert list(unnamed_tables(document.blocks)) == []
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("name", ["3+0", "3+2", "three-variants"])
 def test_every_chapter_of_the_high_level_design_opens_with_prose(name):
     evidence = evidence_of(name) if name in UNSTRETCHED else gathered(name)

@@ -1,5 +1,7 @@
 """The document of a later issue says what has changed since the baseline."""
 
+import pytest
+
 from designer.assets.translations import translator
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
@@ -20,6 +22,7 @@ def section(*commands, write=changes_section):
     return write(gather(project, translator("en"), BundledRuler()))
 
 
+@pytest.mark.every_case
 def test_the_full_list_names_elements_and_values():
     edits = SetVote("two-plus-one", "p2", 0), RemoveElements("two-plus-one", ("vm-02",))
     found = section(*edits, write=all_changes_section)
@@ -30,6 +33,7 @@ def test_the_full_list_names_elements_and_values():
     assert "P2: Votes 1 → 0" in texts
 
 
+@pytest.mark.every_case
 def test_an_unchanged_design_says_so():
     (only,) = section().blocks
 
@@ -37,6 +41,7 @@ def test_an_unchanged_design_says_so():
     assert not isinstance(only, Cell)
 
 
+@pytest.mark.every_case
 def test_without_a_baseline_there_is_no_section():
     project = Project(designs=(build(Blueprint(1, 1, vms=1)),))
 

@@ -149,6 +149,7 @@ def saved(tmp_path_factory):
     return path
 
 
+@pytest.mark.every_case
 def test_a_template_holds_the_companys_material_and_no_word_of_the_client(saved):
     template = load_company_template(saved)
 
@@ -184,6 +185,7 @@ def test_no_output_of_the_next_project_has_a_word_of_the_client(saved, tmp_path)
     assert all("House style" in texts[name] for name in ("hld.docx", "lld.docx", "as-built.docx"))
 
 
+@pytest.mark.every_case
 def test_an_import_starts_from_a_template(saved, tmp_path):
     (tmp_path / "vms.csv").write_text("Name,vCPU,Memory GB,Disk GB\nerp,2,8,100\n", "utf-8")
 
@@ -192,6 +194,7 @@ def test_an_import_starts_from_a_template(saved, tmp_path):
     assert load(tmp_path / "p.geocluster").prices.price_of("mediator") == _PRICE
 
 
+@pytest.mark.every_case
 def test_a_header_without_the_client_is_kept_and_the_rest_of_the_word_file_is_not():
     project = Project(document=DocumentDetails(template=Template(word_styles=_word_file("Acme"))))
 

@@ -39,6 +39,7 @@ def link(design):
     return shown(paragraph.text)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("shape", "failure"), [(SHAPES[0], "the loss of a site"), (SHAPES[2], "the failure of one server")]
 )
@@ -79,6 +80,7 @@ def test_a_wan_is_the_next_usual_size_only_if_nobody_set_it():
     assert "only 1 Mbit/s, which is too little" in link(with_set_rate(derived, wan, 1))
 
 
+@pytest.mark.every_case
 def test_the_storage_says_what_a_disaster_costs_in_each_architecture():
     designs = loaded(20), replicated(2, 1, vms=4), single_site(2, vms=4)
     mirrored, lagging, alone = (shown(storage_conclusion(Assessment(design))) for design in designs)
@@ -89,6 +91,7 @@ def test_the_storage_says_what_a_disaster_costs_in_each_architecture():
     assert "too small" in shown(storage_conclusion(Assessment(loaded(150))))
 
 
+@pytest.mark.every_case
 def test_a_single_link_that_stops_vms_is_admitted():
     one_lan = sample_project("lan-cut").designs[0]
 
@@ -96,6 +99,7 @@ def test_a_single_link_that_stops_vms_is_admitted():
     assert shown(network_conclusion(gathered("three-variants").chosen.assessment)).startswith("All VMs keep running")
 
 
+@pytest.mark.every_case
 def test_the_requirements_count_the_rows_of_their_table_and_name_the_defaults():
     evidence = gathered("three-variants")
     text = shown(requirements_conclusion(evidence.chosen.assessment))
@@ -116,6 +120,7 @@ def test_the_assumptions_give_no_margin_to_a_missed_target():
     assert "misses a target" in shown(assumptions_conclusion(Assessment(missed)))
 
 
+@pytest.mark.every_case
 def test_tests_are_cited_only_beside_the_test_plan_and_ids_only_if_a_text_refers_to_them():
     evidence = gathered("article")
 
@@ -124,6 +129,7 @@ def test_tests_are_cited_only_beside_the_test_plan_and_ids_only_if_a_text_refers
     assert "req-01" not in text_of(registers_section(evidence))
 
 
+@pytest.mark.every_case
 def test_an_amber_failover_has_its_reason():
     node_fails = rows(options_chapter(gathered("three-variants")), "Criterion")["A node fails"]
 

@@ -71,6 +71,7 @@ def test_the_procedures_give_the_worse_ending_of_a_race():
     assert "at worst" not in times["Primary"]
 
 
+@pytest.mark.every_case
 def test_the_storage_chapter_does_not_say_that_an_unsupported_product_works():
     intro = str(of_type(Paragraph, storage_section(evidence_of(article().designs[-1]).chosen).blocks)[0].text)
 
@@ -78,6 +79,7 @@ def test_the_storage_chapter_does_not_say_that_an_unsupported_product_works():
     assert "coordinates" not in intro
 
 
+@pytest.mark.every_case
 def test_a_blackout_that_is_not_the_tested_one_is_explained():
     busy = changed(active_active(), "vms", "vm-04", dirty_mib_s=900)
 
@@ -86,12 +88,14 @@ def test_a_blackout_that_is_not_the_tested_one_is_explained():
     assert "Cross-site live migration blackout: the VM that pauses longest" in [str(row[0]) for row in rows]
 
 
+@pytest.mark.every_case
 def test_the_memory_chart_does_not_name_the_survivor_as_the_failed_node():
     section = capacity_section(evidence_of(active_active()).chosen, Lettering(BundledRuler(), ENGLISH))
 
     assert "After a site failure: S1" in str(of_type(Figure, section.blocks)[0].alt)
 
 
+@pytest.mark.every_case
 def test_fewer_votes_after_successive_failures_are_explained():
     dynamic, static = (
         str(of_type(Table, quorum_section(evidence_of(design).chosen).blocks)[-1].note)
@@ -111,6 +115,7 @@ def test_a_write_budget_that_nobody_entered_is_marked_as_assumed(target, words):
     assert words in str(write_budget(design, design.replication_links[0]).reason)
 
 
+@pytest.mark.every_case
 def test_a_long_quorum_table_merges_equal_rows_and_counts_every_pair_of_nodes():
     studied = evidence_of(built(Blueprint(8, 8, era=Era.W2025, witness=WitnessPlace.THIRD, vms=1))).chosen
 

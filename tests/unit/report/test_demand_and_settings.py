@@ -3,6 +3,8 @@
 import re
 from functools import cache
 
+import pytest
+
 from designer.assets.translations import translator
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.design import Design
@@ -28,12 +30,14 @@ def text_of(block: Block | None) -> str:
     return " | ".join(map(str, texts_in((block,)))).replace("\u00a0", " ")
 
 
+@pytest.mark.every_case
 def test_the_high_level_design_gives_the_default_beside_a_changed_setting():
     design = with_settings(replicated(), "resiliency", period_s=10)
 
     assert "ResiliencyDefaultPeriod | 10 s | 240 s" in text_of(settings_section(studied(design), briefly=True))
 
 
+@pytest.mark.every_case
 def test_the_settings_are_those_of_the_product_and_the_version():
     today, classic = (text_of(settings_section(studied(design))) for design in (replicated(), sound()))
 
@@ -44,12 +48,14 @@ def test_the_settings_are_those_of_the_product_and_the_version():
     assert "Delay failback" not in today
 
 
+@pytest.mark.every_case
 def test_paths_on_one_route_are_not_called_independent():
     design = changed_all(sound(), "replication_links", paths=2, route="North duct")
 
     assert "2 paths on one route" in text_of(storage_section(studied(design)))
 
 
+@pytest.mark.every_case
 def test_log_volumes_are_neither_unreplicated_data_nor_backed_up():
     design = replicated()
     (data,) = (lun for lun in design.luns if lun.csv)
@@ -58,6 +64,7 @@ def test_log_volumes_are_neither_unreplicated_data_nor_backed_up():
     assert f"capacity of {data.r1.size_gib:,} GiB" in text_of(backup_section(design))
 
 
+@pytest.mark.every_case
 def test_the_table_has_every_cluster_property_that_build_changes():
     """Microsoft's defaults; the heartbeat and migration values are those of a new design."""
     defaults = {"ResiliencyLevel": 2, "QuarantineThreshold": 3, "QuarantineDuration": 7200, "AutoBalancerMode": 2}

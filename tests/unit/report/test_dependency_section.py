@@ -22,7 +22,7 @@ def evidence() -> Evidence:
     return gather(Project(title="Mixed", designs=(design,)), ENGLISH, BundledRuler())
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("profile", "tables"), [(Profile.HLD, 0), (Profile.LLD, 1), (Profile.AS_BUILT, 1)])
 def test_equal_groups_share_a_figure(evidence, profile, tables):
     document = assemble(evidence, profile, "", also=(Chapter.QUORUM,))

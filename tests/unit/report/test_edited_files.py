@@ -35,6 +35,7 @@ def held(folder: Path) -> dict[str, bytes]:
     return {path.name: path.read_bytes() for path in folder.iterdir() if path.is_file()}
 
 
+@pytest.mark.every_case
 def test_each_edit_is_kept_under_a_name_of_its_own(folder):
     generated = held(folder)
     for edit in (b"first", b"second"):
@@ -45,6 +46,7 @@ def test_each_edit_is_kept_under_a_name_of_its_own(folder):
     assert str(handover.moved) == "What was changed after the last export is kept as runbook.kept-2.md."
 
 
+@pytest.mark.every_case
 def test_an_edit_that_keeps_the_size_and_the_date_is_found(folder):
     file = folder / "runbook.md"
     before, edit = file.stat(), file.read_bytes().swapcase()
@@ -54,6 +56,7 @@ def test_an_edit_that_keeps_the_size_and_the_date_is_found(folder):
     assert held(folder)["runbook.kept-1.md"] == edit
 
 
+@pytest.mark.every_case
 def test_unchanged_files_leave_no_copies_even_in_a_renamed_folder(folder):
     assert export(folder, "cs").moved is None
     renamed = folder.rename(folder.with_name("renamed"))
@@ -61,6 +64,7 @@ def test_unchanged_files_leave_no_copies_even_in_a_renamed_folder(folder):
     assert held(renamed).keys() == NAMES
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("edit", [b"", b"mine"])
 def test_an_export_of_other_files_in_between_changes_nothing(folder, edit):
     (folder / "runbook.md").write_bytes(held(folder)["runbook.md"] + edit)
@@ -69,6 +73,7 @@ def test_an_export_of_other_files_in_between_changes_nothing(folder, edit):
     assert held(folder).keys() - NAMES == ({"runbook.kept-1.md"} if edit else set())
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("damage", [None, b"{", b"[]"])
 def test_without_a_record_whatever_differs_is_kept(folder, tmp_path, damage):
     generated = held(folder)
@@ -84,11 +89,13 @@ def test_without_a_record_whatever_differs_is_kept(folder, tmp_path, damage):
     assert str(handover.moved) == "The earlier files may have been edited, so they are kept: runbook.kept-1.md."
 
 
+@pytest.mark.every_case
 def test_a_record_that_cannot_be_written_does_not_fail_the_export(folder, monkeypatch):
     monkeypatch.setattr(export_record, "export_records_folder", lambda: folder / "runbook.md/records")
     assert export(folder).moved is None
 
 
+@pytest.mark.every_case
 def test_a_cancel_takes_back_the_copy_and_records_nothing(folder):
     def progress(share):
         if share == 1:
@@ -103,6 +110,7 @@ def test_a_cancel_takes_back_the_copy_and_records_nothing(folder):
     assert held(folder).keys() - NAMES == {"runbook.kept-1.md"}
 
 
+@pytest.mark.every_case
 def test_an_edited_file_of_an_issued_version_moves_with_it_and_is_named(folder):
     export(folder, version="1.0")
     (folder / "runbook.md").write_bytes(b"mine")

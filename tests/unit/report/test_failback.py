@@ -40,6 +40,7 @@ def test_each_product_fails_back_as_in_the_runbook(product):
     assert ("return by live migration" in text) == ("Take the VMs offline" not in done)
 
 
+@pytest.mark.every_case
 def test_storage_that_is_reversed_manually_needs_downtime():
     design = changed_all(stretched(STORAGE_REPLICA, Era.W2016), "luns", mode=ReplicationMode.ASYNC)
 

@@ -107,6 +107,7 @@ def test_mp4_needs_ffmpeg(monkeypatch):
     assert list(offered_formats(Deliverable.ANIMATIONS)) == ["html"]
 
 
+@pytest.mark.every_case
 def test_a_pdf_is_said_to_lack_the_pages_of_the_word_template(tmp_path):
     template = TemplateBuilder().saved(p("Our cover"), p("{{content}}"), section())
     order = HandoverOrder(tmp_path, {Deliverable.HLD: ("pdf",)}, word_template=template, without=frozenset(Chapter))
@@ -120,6 +121,7 @@ def test_a_film_without_vms_is_left_out_with_a_warning(tmp_path):
     assert (handover.files, len(handover.warnings)) == ((), 1)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("at", [0.5, 1.0])
 def test_a_cancel_leaves_nothing(tmp_path, at):
     def progress(share):
@@ -143,6 +145,7 @@ def test_a_worker_process_saves_a_version_with_its_files_and_only_once(tmp_path)
     assert held(tmp_path) == before
 
 
+@pytest.mark.every_case
 def test_a_project_that_cannot_be_saved_takes_the_files_back(tmp_path, monkeypatch):
     file, real = tmp_path / "p.geocluster", os.replace
     save(project_of(sound()), file)
@@ -165,11 +168,13 @@ def test_the_project_is_never_overwritten_by_a_document(tmp_path):
         export_handover(project_of(sound()), HandoverOrder(tmp_path, RUNBOOK), project_file=tmp_path / "runbook.md")
 
 
+@pytest.mark.every_case
 def test_errors_and_an_unexplained_choice_are_open():
     assert places(project_of(sound())) == set()
     assert places(PROJECT.evolve(recommended="one-plus-one")) == {CheckPlace.PROBLEMS, CheckPlace.COMPARE}
 
 
+@pytest.mark.every_case
 def test_a_difference_is_open_only_where_both_variants_are_printed():
     project = project_of(sound(), sound(vms=3).evolve(id="other", label="Other"))
     assert (places(project), places(project, "other")) == ({CheckPlace.REQUIREMENTS}, set())
@@ -180,6 +185,7 @@ def test_a_price_for_another_part_is_open():
     assert places(project_of(sound()).evolve(prices=PriceList(items=(price,)))) == {CheckPlace.PRICES}
 
 
+@pytest.mark.every_case
 def test_a_part_whose_price_was_typed_for_another_size_is_open():
     quoted = enter(project_of(changed_all(sound(), "nodes", sockets=2, cores_per_socket=12)), "server", 9000.0)
     resized = quoted.with_design(changed_all(quoted.designs[0], "nodes", sockets=4))
@@ -203,6 +209,7 @@ def test_the_history_of_another_customer_is_open(tmp_path):
     assert places(issued.evolve(document=issued.document.evolve(customer="Fabrikam"))) == {CheckPlace.VERSIONS}
 
 
+@pytest.mark.every_case
 def test_outdated_sizes_are_open_items():
     def texts(project):
         return [
@@ -217,6 +224,7 @@ def test_outdated_sizes_are_open_items():
     assert outdated not in texts(edited(limited, RESIZE))
 
 
+@pytest.mark.every_case
 def test_two_equal_routes_whose_price_is_lost_are_one_open_item():
     design = switched()
     route = next(part for part in parts_of(design) if "link-lan" in part.subjects)
@@ -228,6 +236,7 @@ def test_two_equal_routes_whose_price_is_lost_are_one_open_item():
     assert sum("Inter-site network link" in str(item.text) for item in items) == 1
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("has_word_template", "author", "count"), [(True, "", 1), (True, "Architect", 0), (False, "", 0)]
 )

@@ -53,6 +53,7 @@ def overruled() -> Evidence:
     return gathered(weaker, SMALL, recommended=weaker.id, recommendation_reason="Only two rack slots are free.")
 
 
+@pytest.mark.every_case
 def test_a_recommendation_against_the_figures_gives_the_reason(overruled: Evidence):
     text = text_of(*assemble(overruled, Profile.HLD, "").blocks)
     summary = text_of(summary_section(overruled, ()))
@@ -62,6 +63,7 @@ def test_a_recommendation_against_the_figures_gives_the_reason(overruled: Eviden
     assert "What this choice gives up.\nCompared with “1+1”, “2+1” " in text
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("profile", Profile)
 def test_no_document_prints_an_outcome_code(overruled: Evidence, profile: Profile):
     text = text_of(*assemble(overruled, profile, "").blocks)
@@ -69,6 +71,7 @@ def test_no_document_prints_an_outcome_code(overruled: Evidence, profile: Profil
     assert not re.findall(r"\b(?:QX|QT|M-T|M-X)\b|^[NLXTQOR](?: u$|$|:)", text, re.MULTILINE)
 
 
+@pytest.mark.every_case
 def test_the_test_plan_begins_with_a_live_migration_and_requirements_name_their_tests():
     evidence = gathered(with_cluster(SMALL, targets=Targets(recovery_s=600, blackout_ms=30_000)))
     tests = {test.id: test for test in evidence.chosen.planned_tests}
@@ -80,6 +83,7 @@ def test_the_test_plan_begins_with_a_live_migration_and_requirements_name_their_
     assert [test.event for test in tests.values() if test.repeats] == [list(tests.values())[-2].event]
 
 
+@pytest.mark.every_case
 def test_capacity_and_migration_have_charts(overruled: Evidence):
     blocks = walk(assemble(overruled, Profile.LLD, "", also=(Chapter.CAPACITY, Chapter.MIGRATION)).blocks)
     charts = {ENGLISH.render(block.caption): ENGLISH.render(block.alt) for block in blocks if isinstance(block, Figure)}

@@ -52,6 +52,7 @@ def test_a_refusal_names_the_limit(make, reason):
     assert reason in ENGLISH.render(refusal.value.message)
 
 
+@pytest.mark.every_case
 def test_a_photo_is_turned_upright_reduced_and_loses_its_exif_data():
     exif = Image.Exif()
     exif[0x0112] = 6  # Orientation: turned by a quarter
@@ -72,6 +73,7 @@ def test_an_image_is_stored_once_and_only_while_a_text_names_it():
     assert ArrangeChapters((), ()).apply(project).document.images == ()
 
 
+@pytest.mark.every_case
 def test_a_project_holds_ten_mebibytes_of_images():
     images = [StoredImage.of(name, _file() + bytes(6 * 1024**2)) for name in ("a.png", "b.png")]
 
@@ -110,6 +112,7 @@ def test_an_image_is_printed_wherever_it_stands(markdown):
     assert [block.caption for block in blocks if isinstance(block, Illustration)] == ["b"]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("kind", "mode", "size"), [("PNG", "I;16", (2000, 500)), ("JPEG", "CMYK", (500, 2000))])
 def test_pdf_and_word_print_a_numbered_figure_within_the_page(kind, mode, size):
     blocks = blocks_of('![Rack](x "Two racks")', [StoredImage.of("x", _file(kind, size, mode))])
@@ -130,6 +133,7 @@ def test_pdf_and_word_print_a_numbered_figure_within_the_page(kind, mode, size):
     assert [one.text.split()[-1] for one in file.paragraphs if one.style.name.lower() == "caption"] == ["Rack"]
 
 
+@pytest.mark.every_case
 def test_an_image_that_is_printed_many_times_is_not_decoded_each_time(monkeypatch):
     opened, open_image = [], Image.open
     image = StoredImage.of("x", _file(size=(61, 21)))

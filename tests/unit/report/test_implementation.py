@@ -142,6 +142,7 @@ def test_a_design_without_vms_has_no_move_and_one_without_nodes_no_chapter() -> 
     assert implementation_section(studied(Design(id="empty", label="Empty")), has_inventory=False) is None
 
 
+@pytest.mark.every_case
 def test_the_phases_are_true_of_each_architecture_and_product() -> None:
     one_site, two_clusters = text_of(single_site()), text_of(replicated())
     storage_replica = text_of(sample_project("storage-replica").designs[0])

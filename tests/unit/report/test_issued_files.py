@@ -52,6 +52,7 @@ def held(folder: Path) -> dict[str, bytes]:
     return {path.name: path.read_bytes() for path in folder.iterdir() if path.is_file()}
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("version", "kind", "language"),
     [("1.0", "pdf", "en"), ("Rev. B/2 <ČR> & co", "pdf", "cs"), ("Rev. B/2 <ČR> & co", "docx", "cs")],
@@ -61,6 +62,7 @@ def test_the_cover_names_the_version_whatever_the_project(tmp_path, version, kin
     assert issued_files(tmp_path, DRAFT).name == version
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("project", "printed_status", "version"), [("1.0", "Approved", "1.0"), (None, "Final", None)])
 def test_a_status_on_the_firms_cover_does_not_count(tmp_path, project, printed_status, version):
     cover = (p("Version"), p("{{version}}"), p("Status"), p(printed_status))
@@ -72,6 +74,7 @@ def test_a_status_on_the_firms_cover_does_not_count(tmp_path, project, printed_s
     assert (found and found.name) == version
 
 
+@pytest.mark.every_case
 def test_a_draft_of_the_next_version_and_damaged_files_are_not_issued(tmp_path):
     (tmp_path / "hld.pdf").write_bytes(document(None))
     (tmp_path / "lld.pdf").write_bytes(b"%PDF-1.4 cut short")
@@ -85,6 +88,7 @@ def test_the_status_final_alone_does_not_issue(tmp_path):
     assert issued_files(tmp_path, final) is None
 
 
+@pytest.mark.every_case
 def test_a_draft_moves_the_issued_files_and_no_others(tmp_path):
     sent = fill(tmp_path)
     (tmp_path / "offer.pdf").write_bytes(b"mine")
@@ -98,6 +102,7 @@ def test_a_draft_moves_the_issued_files_and_no_others(tmp_path):
     assert second.moved is None
 
 
+@pytest.mark.every_case
 def test_a_version_without_documents_is_kept_too(tmp_path):
     export_handover(DRAFT, HandoverOrder(tmp_path, RUNBOOK, version="1.0"))
     sent = held(tmp_path)
@@ -159,6 +164,7 @@ def test_a_cancelled_issue_puts_the_files_of_the_draft_back(tmp_path):
     assert [path.name for path in tmp_path.iterdir()] == ["runbook.ps1"]
 
 
+@pytest.mark.every_case
 def test_a_single_output_replaces_its_file_after_the_version_is_copied_once(tmp_path):
     sent, file = fill(tmp_path), tmp_path / "p.geocluster"
     save(DRAFT, file)

@@ -1,5 +1,6 @@
 """An issued version keeps what was sent, and never attaches to another design or customer."""
 
+from collections import defaultdict
 from functools import cache
 
 import pypdfium2
@@ -23,7 +24,7 @@ from designer.planning.blueprint import Blueprint, build
 from designer.report.document import report
 from designer.report.handover.open_items import open_items
 from designer.report.subject import find_subject
-from designer.report.versions import history as versions
+from designer.report.versions import results
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.history import current_version, history, next_version
 from designer.report.versions.issuing import issue_command
@@ -70,6 +71,7 @@ def printed(project):
         return " ".join(" ".join(page.get_textpage().get_text_range() for page in pages).split())
 
 
+@pytest.mark.every_case
 def test_a_version_is_still_issued_after_saving_and_opening(tmp_path):
     save(first(), tmp_path / "a.geocluster")
 
@@ -91,12 +93,15 @@ def test_the_document_goes_from_issued_to_draft_to_issued():
 
 def test_a_later_calculation_makes_a_draft_and_leaves_the_record(monkeypatch):
     project = first()
-    monkeypatch.setattr(versions, "printed_results", lambda _assessment: {"node": "Another result."})
+    *others, last = project.kept_baselines[0].issued.result_values
+    monkeypatch.setattr(results, "result_values", lambda _assessment: (*others, last.evolve(outcome="restore")))
+    monkeypatch.setattr(results, "printed_results", lambda _assessment: defaultdict(lambda: "Another result."))
 
     assert current_version(subject_of(project)) is None
     assert "21,000 EUR" in " ".join(str(issued_text(project.kept_baselines[0], DESIGN.id, "en")).split())
 
 
+@pytest.mark.every_case
 def test_no_cost_is_claimed_for_an_earlier_design():
     impact = consequences(draft(), DESIGN, build(Blueprint(2, 2)))
 

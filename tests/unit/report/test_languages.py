@@ -58,7 +58,7 @@ def skeleton(value):
     return bool(value) if isinstance(value, str) else value
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("design", "site"),
     [

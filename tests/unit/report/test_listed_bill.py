@@ -49,6 +49,7 @@ def test_a_bill_has_name_and_part_number_and_no_assumed_cpu(tmp_path, name, prof
     assert "Secret" not in text
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("number", ["00123", "1E5", "=1+1", "3-4"])
 def test_a_part_number_stays_text_in_the_workbook(tmp_path, number):
     project = with_list(Project(designs=(estate("none", (2, 0), 4),)), server(24, 384, 9000, name="1,5", number=number))
@@ -59,6 +60,7 @@ def test_a_part_number_stays_text_in_the_workbook(tmp_path, number):
     assert [(cell.value, cell.data_type) for cell in servers[-2:]] == [("1,5", "s"), (number, "s")]
 
 
+@pytest.mark.every_case
 def test_the_workbook_names_each_circuit_and_says_what_is_not_listed(tmp_path):
     design = estate("active-active", (2, 2), 8)
     circuit = product(ProductKind.CIRCUIT, 0, 7000, number="WAN", rate_mbit=design.network_links[0].rate_mbit)
@@ -71,6 +73,7 @@ def test_the_workbook_names_each_circuit_and_says_what_is_not_listed(tmp_path):
     assert {row[-1] for row in rows if row[0] == "Links"} - {None} == {"WAN"}
 
 
+@pytest.mark.every_case
 def test_a_diagram_holds_nothing_of_the_list(tmp_path):
     text = text_of(written(tmp_path, pool_project(drive(7153, 4321, 0)), "a.drawio", command="draw"))
 

@@ -36,6 +36,7 @@ def one_site():
     return evidence_of(on_s2d(3, 0))
 
 
+@pytest.mark.every_case
 def test_the_capacity_targets_name_their_failure(stretched, one_site):
     averaged = "averaged over the nodes that are left after the loss of"
 
@@ -43,6 +44,7 @@ def test_the_capacity_targets_name_their_failure(stretched, one_site):
     assert f"{averaged} P1." in said(requirements_table(one_site).note)
 
 
+@pytest.mark.every_case
 def test_an_outage_at_one_site_names_the_procedure_that_ends_it(one_site):
     table = recovery_section(one_site.chosen).blocks[-1]
     procedures = {row[-1] for row in rows(str(table.caption), table) if row[1] == "Outage"}
@@ -50,6 +52,7 @@ def test_an_outage_at_one_site_names_the_procedure_that_ends_it(one_site):
     assert procedures == {"Recover storage and VMs manually"}
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("generation", [1, 2])
 def test_the_finding_says_whether_the_runbook_encrypts_migrations(stretched, generation):
     variant = evidence_of(changed_all(stretched.chosen.design, "vms", generation=generation)).chosen
@@ -59,6 +62,7 @@ def test_the_finding_says_whether_the_runbook_encrypts_migrations(stretched, gen
     assert ("The runbook enables it" in text) is (generation == 2)
 
 
+@pytest.mark.every_case
 def test_the_overview_counts_the_steps_as_they_are_numbered(stretched):
     chapter = runbook_section(stretched)
     sections = {said(block.title): block.blocks for block in chapter.blocks if isinstance(block, Section)}
@@ -67,6 +71,7 @@ def test_the_overview_counts_the_steps_as_they_are_numbered(stretched):
         assert f".{count}: " in said(sections[title][-1].title)
 
 
+@pytest.mark.every_case
 def test_a_step_has_the_same_number_as_in_the_checklist(stretched):
     checklist = dict(re.findall(r"^### (\S+) (.+)", markdown(stretched.chosen.runbook(""), ENGLISH), re.MULTILINE))
     blocks = walk(numbered((runbook_section(stretched),)))
@@ -80,6 +85,7 @@ def test_a_step_has_the_same_number_as_in_the_checklist(stretched):
     assert not any(step.number for step in steps)
 
 
+@pytest.mark.every_case
 def test_the_bandwidth_is_rounded_as_in_the_sizing_table():
     design = sample_project("active-active").designs[0]
     needed = next(size.value for size in line_sizes(design) if str(size.title).startswith("Bandwidth needed"))

@@ -86,7 +86,7 @@ def test_a_pool_is_not_described_as_other_storage(shape, profile):
     assert [line for line in lines if re.search(r"\b([Aa]rrays?|LUNs?|SAN|[Rr]ack|Storage Replica)\b", line)] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("primary", "sites"), [(2, ""), (1, ""), (2, "-primary"), (2, "-secondary")])
 def test_the_workbook_keeps_its_released_heading_for_pools(primary, sites):
     evidence = evidence_of(pooled(primary, 2, f"hyper-v-replica-s2d{sites}"))

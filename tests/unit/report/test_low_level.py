@@ -57,6 +57,7 @@ def test_port_numbers_are_written_as_ranges(numbers, text):
     assert number_ranges(numbers) == text
 
 
+@pytest.mark.every_case
 def test_a_large_cable_schedule_is_a_few_series_in_print_and_complete_in_excel():
     design = cluster("activecluster", 16)
     printed = rows("Cable schedule", cabling_section(design))
@@ -77,6 +78,7 @@ def test_a_long_run_of_numbered_names_is_a_range_that_ends_at_a_gap():
     assert said(with_numbered_ranges(msg("{names}", names=names))) == "LUN-01 … LUN-120, LUN-122, LUN-123"
 
 
+@pytest.mark.every_case
 def test_a_node_that_is_cabled_differently_leaves_the_series():
     design = cluster("activecluster", 16)
     odd = design.nodes[7].evolve(ports=tuple(port.evolve(rate_mbit=10_000) for port in design.nodes[7].ports))
@@ -85,6 +87,7 @@ def test_a_node_that_is_cabled_differently_leaves_the_series():
     assert rows("Cable schedule", cabling_section(design))[0][1:5:3] == ["P1 … P7, P9 … P16", "1–7, 9–16"]
 
 
+@pytest.mark.every_case
 def test_consecutive_proposed_addresses_are_a_range_for_each_site():
     section = addresses_section(SimpleNamespace(design=cluster("activecluster", 16)))
 
@@ -144,6 +147,7 @@ def test_the_ntfs_allocation_unit_grows_with_the_volume(gib, unit):
     ]
 
 
+@pytest.mark.every_case
 def test_the_networks_chapter_says_what_is_designed():
     assert "are not part of this design" in prose(networks_section(design_on(OFFERED[0])))
     assert "Every node has a team of ports that spans two switches" in prose(networks_section(cluster("activecluster")))
@@ -221,6 +225,7 @@ def test_one_table_says_what_the_client_provides():
     assert "9000 bytes" in needs["Circuits of “LAN A”"]
 
 
+@pytest.mark.every_case
 def test_only_the_stretched_pools_cite_the_guide_for_azure_stack_hci():
     assert "written for Azure Stack HCI" in prose(networks_section(cluster("s2d-stretch")))
     assert "Azure Stack HCI" not in prose(networks_section(cluster("storage-replica")))

@@ -16,6 +16,7 @@ from designer.report.subject import find_subject
 from tests.support.blueprints import built
 
 
+@pytest.mark.every_case
 def test_only_the_described_variant_gets_a_diagram_a_migration_and_risks(monkeypatch):
     project = Project(designs=(built(Blueprint(1, 1, vms=2)), built(Blueprint(2, 1, vms=2))))
     calls = {"compose": [], "simulate_migration": []}

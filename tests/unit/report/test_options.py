@@ -35,6 +35,7 @@ def text_of(chapter):
     return "\n".join(map(ENGLISH.render, texts_in(chapter.blocks)))
 
 
+@pytest.mark.every_case
 def test_a_single_variant_has_no_options():
     assert chapter_of((1, 1))[1] is None
 
@@ -61,6 +62,7 @@ def test_the_overview_says_what_compare_says():
     assert "gives up" not in text_of(chapter)
 
 
+@pytest.mark.every_case
 def test_a_choice_against_the_figures_says_what_it_gives_up():
     _, chapter = chapter_of((1, 1), (2, 1), recommended="one-plus-one")
 
@@ -107,6 +109,7 @@ def test_the_chart_shows_the_deciding_failure_with_the_times_of_the_table(sample
     assert [str(duration_text(course.settled_us)) for course in courses if course.counts[-1].running] == times
 
 
+@pytest.mark.every_case
 def test_the_chart_runs_no_simulation(monkeypatch):
     monkeypatch.delattr("designer.film.joint.courses.run")
 
@@ -125,6 +128,7 @@ def test_the_chart_begins_and_ends_as_the_film_does(witness, target):
     assert (drawn.ending, drawn.tone, drawn.settled_us) == (played.ending, played.tone, played.recovery_us)
 
 
+@pytest.mark.every_case
 def test_one_variant_with_vms_gets_no_chart_of_a_failure():
     project = Project(designs=(build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 1, vms=0))))
 

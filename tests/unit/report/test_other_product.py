@@ -32,7 +32,7 @@ def rendered(texts):
     return "\n".join(map(ENGLISH.render, texts)).replace("\u00a0", " ")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("profile", Profile)
 def test_a_document_names_the_product_and_nothing_of_hyper_v_replica(profile):
     evidence = evidence_of(history_h=6, authentication=ReplicaAuthentication.CERTIFICATE)
@@ -43,6 +43,7 @@ def test_a_document_names_the_product_and_nothing_of_hyper_v_replica(profile):
     assert [line for line in text.splitlines() if OF_REPLICA.search(line)] == []
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("entered_ms", "time"), [(None, WAVES), (600_000, "10 min (entered by the architect)")])
 def test_the_failover_time_has_its_origin(entered_ms, time):
     text = rendered(texts_in((storage_section(evidence_of(product_failover_ms=entered_ms).chosen.assessment),)))
@@ -51,6 +52,7 @@ def test_the_failover_time_has_its_origin(entered_ms, time):
     assert "Interval\n2 h" in text
 
 
+@pytest.mark.every_case
 def test_the_workbook_states_the_product_and_orders_it_once():
     evidence = evidence_of()
     vms, bill = worksheets(evidence.project, evidence.chosen, set(Chapter) - {Chapter.SITES, Chapter.MATERIALS})

@@ -17,6 +17,7 @@ from tests.support.pictures import drawn
 SCENE = drawn(build(Blueprint(2, 1)))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("kind", KINDS)
 def test_the_same_scene_gives_the_same_bytes(kind):
     assert picture(SCENE, LIGHT, kind, title="2+1") == picture(SCENE, LIGHT, kind, title="2+1")

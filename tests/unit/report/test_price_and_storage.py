@@ -59,6 +59,7 @@ def last_slide_text(evidence):
     return " ".join(paragraph.text for paragraph in area.paragraphs)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("amount", "estimated", "expected"),
     [
@@ -71,6 +72,7 @@ def test_the_budget_varies_only_the_estimates_by_a_third_and_rounds_outwards(amo
     assert budget_range(amount, estimated) == expected
 
 
+@pytest.mark.every_case
 def test_summary_and_slide_give_the_same_range_and_only_on_request(single):
     ticked = with_details(single, indicative_budget=True)
 
@@ -85,6 +87,7 @@ def test_a_complete_bill_needs_no_range():
     assert indicative_budget(with_details(gathered("active-active"), indicative_budget=True)) is None
 
 
+@pytest.mark.every_case
 def test_the_bars_are_in_per_cent(single):
     (figure,) = cost_chart(single)
     labels = " ".join(label.text for label, _ in texts_of(figure.scene.marks))
@@ -93,6 +96,7 @@ def test_the_bars_are_in_per_cent(single):
     assert "EUR" not in labels
 
 
+@pytest.mark.every_case
 def test_a_slide_gives_the_decision_whole_or_refers_to_the_document(single):
     decision = "Release the budget, but do not order yet. "
 
@@ -100,19 +104,23 @@ def test_a_slide_gives_the_decision_whole_or_refers_to_the_document(single):
     assert "Release" not in last_slide_text(with_details(single, decision_asked=decision * 90))
 
 
+@pytest.mark.every_case
 def test_storage_without_an_alternative_is_called_a_choice(single, dearer_first):
     assert "No other storage product was assessed." in text_of(storage_chapter(single))
     assert "No other storage product was assessed." in text_of(options_chapter(dearer_first))
 
 
+@pytest.mark.every_case
 def test_a_document_on_one_of_several_variants_does_not_deny_the_others(dearer_first):
     assert storage_reason(replace(dearer_first, designs=(dearer_first.chosen,))) is None
 
 
+@pytest.mark.every_case
 def test_a_long_description_is_printed_whole(dearer_first):
     assert LONG_DESCRIPTION in text_of(options_chapter(dearer_first))
 
 
+@pytest.mark.every_case
 def test_the_slide_has_the_options_in_the_order_of_the_project(dearer_first):
     advice = ClientAdvice(dearer_first)
     table = options_slide(advice, SlideWording(advice), TYPESETTER).parts[0]

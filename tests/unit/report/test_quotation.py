@@ -86,6 +86,7 @@ def bill_totals(project):
     return [bill.total for bill in bills]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("language", ["en", "cs"])
 def test_a_filled_workbook_gives_complete_bills(language):
     data, totals = filled_workbook(unpriced(), language)
@@ -95,6 +96,7 @@ def test_a_filled_workbook_gives_complete_bills(language):
     assert "Nothing is estimated any more." in summary
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("language", ["en", "cs"])
 def test_a_filled_csv_file_gives_complete_bills(language):
     header, *rows = csv_rows(unpriced(), language)
@@ -119,6 +121,7 @@ def test_the_bills_equal_the_sums_that_libreoffice_calculates(tmp_path):
         assert bill_totals(after) == totals
 
 
+@pytest.mark.every_case
 def test_switches_that_share_a_price_are_quoted_at_the_highest_speed():
     fast = build(replace(todays_blueprint(), network=NetworkLayout.CONVERGED))
     slow = fast.evolve(nodes=tuple(with_rate(node, 25_000, 10_000) for node in fast.nodes))
@@ -148,6 +151,7 @@ def test_the_totals_are_formulas():
     ]
 
 
+@pytest.mark.every_case
 def test_no_price_and_no_name_of_the_client_leaves_the_firm():
     project = with_list(unpriced(), server(64, 2048, 987_654, name="Zeppelin edition", number="=1+1"))
     first = project.designs[0]
@@ -173,6 +177,7 @@ def test_no_price_and_no_name_of_the_client_leaves_the_firm():
     assert after.prices.product_list == project.prices.product_list
 
 
+@pytest.mark.every_case
 def test_an_empty_cell_stays_as_it_is_and_0_is_free():
     project, summary = loaded(unpriced(), answer(unpriced(), "1000", "50", "EUR"), markup=10)
     assert price_rows(project)[0].price == Price(once=1100.0, yearly=55.0)
@@ -182,6 +187,7 @@ def test_an_empty_cell_stays_as_it_is_and_0_is_free():
     assert price_rows(project)[0].price == Price(once=1100.0, yearly=0.0)
 
 
+@pytest.mark.every_case
 def test_a_price_that_is_stored_on_the_nodes_is_replaced():
     first = unpriced().designs[0]
     project = unpriced().with_design(first.evolve(nodes=tuple(node.evolve(cost=7.0) for node in first.nodes)))
@@ -195,6 +201,7 @@ def test_a_key_that_no_variant_has_is_named():
     assert "No variant has these quoted parts: switch/999/." in summary
 
 
+@pytest.mark.every_case
 def test_a_project_without_a_currency_takes_the_answers():
     designs = tuple(
         design.evolve(cluster=design.cluster.evolve(costs=design.cluster.costs.evolve(currency="")))
@@ -205,6 +212,7 @@ def test_a_project_without_a_currency_takes_the_answers():
     assert (after.prices.currency, price_rows(after)[0].price.once) == ("CZK", 25_000)
 
 
+@pytest.mark.every_case
 def test_another_currency_is_converted_only_at_an_entered_rate(tmp_path):
     project = unpriced().evolve(prices=PriceList(currency="EUR"))
     data = answer(project, "25000", "", "CZK")
@@ -222,6 +230,7 @@ def test_another_currency_is_converted_only_at_an_entered_rate(tmp_path):
     assert price_rows(after)[0].price.once == 25_000 / 20
 
 
+@pytest.mark.every_case
 def test_the_command_writes_the_request(tmp_path):
     (tmp_path / "p.geocluster").write_bytes(encode(unpriced()))
     result = in_process("prices", "p.geocluster", "-o", "request.CSV", cwd=tmp_path)

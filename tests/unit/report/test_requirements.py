@@ -46,6 +46,7 @@ def test_what_is_promised_is_met_or_not_and_the_rest_is_not_judged():
     assert "Cross-site live migration blackout" not in judged
 
 
+@pytest.mark.every_case
 def test_every_outage_that_is_longer_than_promised_says_so():
     """The target covers every single failure; of the rows, only the primary site and its array take so long.
 
@@ -65,6 +66,7 @@ def test_every_outage_that_is_longer_than_promised_says_so():
     ]
 
 
+@pytest.mark.every_case
 def test_a_requirement_without_an_answer_is_an_open_point_and_no_note_to_the_client():
     _, typed = tables(Targets())
     points = placeholders_in(gathered(Targets()).project, Profile.HLD)

@@ -34,6 +34,7 @@ def titles(document: Document) -> list[str]:
     return [ENGLISH.render(block.title) for block in walk(document.blocks) if isinstance(block, Section)]
 
 
+@pytest.mark.every_case
 def test_it_holds_every_command_of_the_runbook(evidence: Evidence) -> None:
     section = runbook_section(evidence)
     assert section is not None
@@ -45,6 +46,7 @@ def test_it_holds_every_command_of_the_runbook(evidence: Evidence) -> None:
                 assert set(command.text.split("\n")) <= set(printed)
 
 
+@pytest.mark.every_case
 def test_every_step_that_does_something_says_when_to_go_on(evidence: Evidence) -> None:
     section = runbook_section(evidence)
     assert section is not None
@@ -78,6 +80,7 @@ def test_it_stands_in_the_low_level_design_and_can_be_left_out(evidence: Evidenc
     assert "Runbook" not in titles(assemble(evidence, Profile.LLD, "", {Chapter.RUNBOOK}))
 
 
+@pytest.mark.every_case
 def test_who_decides_reads_which_procedures_there_are_and_no_steps(evidence: Evidence) -> None:
     found = runbook_section(evidence, briefly=True)
 

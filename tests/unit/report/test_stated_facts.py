@@ -86,6 +86,7 @@ def test_the_assumptions_say_that_no_growth_is_planned_unless_a_sentence_states_
     assert [shown(value) for title, value, _ in facts if shown(title) == "Growth"] == growths
 
 
+@pytest.mark.every_case
 def test_the_builders_documents_note_the_growth_under_the_targets():
     targets, *_ = registers_section(gathered("rolling-disaster"), is_brief=True).blocks
 

@@ -65,7 +65,7 @@ def test_check_before_final_lists_the_errors_of_the_same_variant():
     assert open_points(PROJECT, Profile.HLD).errors != open_points(PROJECT, Profile.HLD, "one-plus-one").errors
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "options",
     [
@@ -83,6 +83,7 @@ def test_a_document_that_prints_no_comparison_makes_none(monkeypatch, options):
     assert any("P2" in str(value) for sheet in book for row in sheet.values for value in row)
 
 
+@pytest.mark.every_case
 def test_report_command_warns_of_a_choice_without_a_reason(tmp_path, capsys):
     save(OVERRULED, tmp_path / "in.geocluster")
 
@@ -91,7 +92,7 @@ def test_report_command_warns_of_a_choice_without_a_reason(tmp_path, capsys):
     assert WARNING in capsys.readouterr().err
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("project", "options", "tells"),
     [(PROJECT, [], True), (PROJECT, ["--design", "1+1"], False), (OVERRULED, [], False)],

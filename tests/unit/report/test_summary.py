@@ -82,6 +82,7 @@ def test_every_loss_of_data_in_the_failure_table_is_in_the_summary_in_normal_pri
     assert [name for name in lossy if causes[name] not in summary] == []
 
 
+@pytest.mark.every_case
 def test_where_no_variant_meets_the_targets_the_small_change_is_named():
     curable, incurable = (text_of(summary_section(of(design))) for design in (SMALL, build(Blueprint(1, 1))))
 
@@ -90,7 +91,7 @@ def test_where_no_variant_meets_the_targets_the_small_change_is_named():
     assert "Accept that it misses 3 targets." in incurable
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("era", "year"), [(Era.W2008R2SP1, 2020), (Era.W2012R2, 2023), (Era.W2022, None)])
 def test_a_windows_version_without_support_is_named(era, year):
     summary = text_of(summary_section(of(build(Blueprint(2, 1, vms=2, era=era)))))
@@ -156,6 +157,7 @@ def test_an_open_error_is_in_the_summary_and_qualifies_the_downtime():
     assert "1 design error to correct first" in text_of(outages_chapter(equal_votes))
 
 
+@pytest.mark.every_case
 def test_a_total_that_lacks_prices_gives_no_partial_sum():
     """Three servers at 10,000, and 5,000 for the licences."""
     priced = changed_all(SMALL, "nodes", cost=10_000)
@@ -164,7 +166,7 @@ def test_a_total_that_lacks_prices_gives_no_partial_sum():
     assert "35,000" not in text_of(summary_section(of(priced)))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("percent", "status"), [(99.0, "met"), (100.0, "not met")])
 def test_availability_is_judged_against_its_target(percent, status):
     evidence = of(with_settings(SMALL, "targets", availability_percent=percent))
@@ -221,6 +223,7 @@ def test_the_hld_of_a_sample_has_its_summary_on_page_3(name):
     assert "Decision requested" in pages[2]
 
 
+@pytest.mark.every_case
 def test_a_part_of_the_total_never_stands_above_percentages():
     first, second = (build(Blueprint(nodes, nodes, vms=2, witness=WitnessPlace.THIRD)) for nodes in (2, 3))
 
@@ -238,6 +241,7 @@ def test_tiers_without_targets_of_their_own_need_what_the_design_does():
     )
 
 
+@pytest.mark.every_case
 def test_the_architects_opening_gets_no_addition_about_the_backup_tier():
     design = with_policy(tiered(replicated(2, 1, vms=2), (STANDARD, slice(1)), (TEST, slice(1, 2))))
     opening = "The warehouse must keep shipping."
@@ -248,6 +252,7 @@ def test_the_architects_opening_gets_no_addition_about_the_backup_tier():
     assert text_of(summary).count("Test VM") == 1
 
 
+@pytest.mark.every_case
 def test_s2d_is_explained_where_a_label_has_it():
     summary = text_of(summary_section(of(on("s2d-stretch").evolve(label="2+2 S2D"))))
 

@@ -2,6 +2,8 @@
 
 from functools import cache
 
+import pytest
+
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.project import Project
@@ -30,6 +32,7 @@ def words(*blocks):
     return " ".join(word for text in texts_in(blocks) for word in str(text).split())
 
 
+@pytest.mark.every_case
 def test_one_table_judges_the_tiers():
     """The decision alone takes 30 min, and replication is asynchronous."""
     _, tiers, *others = registers_section(evidence(), with_tests=False).blocks
@@ -40,6 +43,7 @@ def test_one_table_judges_the_tiers():
     assert "RTO" not in words(*others)
 
 
+@pytest.mark.every_case
 def test_the_summary_asks_only_for_what_must_survive():
     text = words(summary_section(evidence()))
 

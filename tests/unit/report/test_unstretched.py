@@ -77,13 +77,14 @@ def lines_with(pattern: re.Pattern[str], name: str, profile: Profile) -> list[st
     return [line for line in rendered(texts_of(document_of(name, profile))).splitlines() if pattern.search(line)]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("profile", Profile)
 @pytest.mark.parametrize("name", ["3+0", "1+0"])
 def test_one_site_is_documented_without_a_word_about_a_second(name, profile):
     assert lines_with(SECOND_SITE, name, profile) == []
 
 
+@pytest.mark.every_case
 def test_the_summary_of_one_site_says_what_its_loss_means():
     assert (
         "If the site is lost, 4 VMs stay off until the repair, and the data may have to be restored from a backup. "
@@ -91,13 +92,14 @@ def test_the_summary_of_one_site_says_what_its_loss_means():
     ) in chapter("3+0", Profile.HLD, Chapter.SUMMARY)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("profile", Profile)
 @pytest.mark.parametrize("name", ["3+2", "3+1", "1+1"])
 def test_two_clusters_are_never_described_as_stretched(name, profile):
     assert lines_with(STRETCHED, name, profile) == []
 
 
+@pytest.mark.every_case
 def test_the_summary_opens_with_what_is_built_and_the_manual_failover():
     opening = chapter("3+2", Profile.HLD, Chapter.SUMMARY).partition("Variant")[0]
 
@@ -108,6 +110,7 @@ def test_the_summary_opens_with_what_is_built_and_the_manual_failover():
     assert re.search(r"up to 5(\.\d)? min of data", opening)
 
 
+@pytest.mark.every_case
 def test_the_link_follows_from_the_disks_and_the_change_rate():
     # 4 × 80 GiB = 343.6 GB; 5 % a day = 1.59 Mbit/s; × 3 ÷ 0.8 = 5.97 Mbit/s
     text = chapter("3+2", Profile.HLD, Chapter.STORAGE)
@@ -120,11 +123,13 @@ def test_the_link_follows_from_the_disks_and_the_change_rate():
     )
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("profile", [Profile.HLD, Profile.LLD])
 def test_a_licensing_partner_must_confirm(profile):
     assert "licensing partner must confirm" in chapter("3+2", profile, Chapter.MATERIALS)
 
 
+@pytest.mark.every_case
 def test_the_lld_has_both_clusters_and_their_brokers():
     storage = chapter("3+2", Profile.LLD, Chapter.STORAGE)
 
@@ -134,12 +139,14 @@ def test_the_lld_has_both_clusters_and_their_brokers():
     assert "Unplanned failover" in chapter("3+2", Profile.LLD, Chapter.FAILURES)
 
 
+@pytest.mark.every_case
 def test_two_single_hosts_have_certificates_and_no_cluster():
     assert all(part in chapter("1+1", Profile.LLD, Chapter.STORAGE) for part in ("TCP 443", "HTTPS Listener"))
     assert not any(chapter("1+1", Profile.LLD, key) for key in (Chapter.QUORUM, Chapter.GROUPS, Chapter.SETTINGS))
     assert "HVCLUSTER" not in rendered(texts_of(document_of("1+1", Profile.HLD)))
 
 
+@pytest.mark.every_case
 def test_a_vm_without_a_replica_is_named():
     name = DESIGNS["3+1"]().vms[0].name
 
@@ -147,6 +154,7 @@ def test_a_vm_without_a_replica_is_named():
     assert f"Without a replica\nName\nReason\n{name}" in chapter("3+1", Profile.LLD, Chapter.STORAGE)
 
 
+@pytest.mark.every_case
 def test_the_workbook_has_the_standby():
     evidence = evidence_of("3+2")
     sheets: dict[str, Table] = {ENGLISH.render(it.caption): it for it in worksheets(evidence.project, evidence.chosen)}
@@ -173,7 +181,7 @@ def _half_drawn():
 _NO_QUORUM = {"quorum": Design(id="a", label="a").cluster.quorum}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("at", range(5))
 def test_a_half_drawn_design_has_a_document(at):
     evidence = gather(Project(designs=(_half_drawn()[at],)), ENGLISH, BundledRuler())
@@ -219,6 +227,7 @@ def test_two_clusters_are_written_in_every_format(kind):
     assert report(Project(designs=(DESIGNS["3+1"](),)), profile=Profile.AS_BUILT, translator=ENGLISH, kind=kind)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("name", "title"),
     [

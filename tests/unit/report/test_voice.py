@@ -52,7 +52,7 @@ def text(sample: str, profile: Profile = Profile.HLD) -> str:
     return "\n".join(map(ENGLISH.render, texts_of(document(sample, profile))))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("profile", [Profile.HLD, pytest.param(Profile.LLD, marks=pytest.mark.slow)])
 @pytest.mark.parametrize("sample", SAMPLES)
 def test_the_program_does_not_talk_to_the_client(sample: str, profile: Profile):
@@ -73,6 +73,7 @@ def test_every_caveat_stands_once(sample: str):
     assert counts == dict.fromkeys(counts, 1)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("sample", "foreign"),
     [
@@ -85,6 +86,7 @@ def test_text_for_other_designs_is_left_out(sample: str, foreign: str):
     assert re.findall(foreign, text(sample)) == []
 
 
+@pytest.mark.every_case
 def test_a_section_of_repeated_caveats_disappears():
     caveat = msg("Caveat.")
     first = Paragraph(sentences(msg("Result."), caveat))
@@ -92,6 +94,7 @@ def test_a_section_of_repeated_caveats_disappears():
     assert without_repetition((first, Section("Limits", (Bullets((caveat,)),))), {caveat}) == (first,)
 
 
+@pytest.mark.every_case
 def test_only_the_rows_that_had_a_shared_sentence_refer_to_its_note():
     rows = [sentences(msg("Row {n}.", n=n), msg("Shared.") if n else None) for n in range(8)]
     rows[1] = msg("Quoted: {row}", row=rows[1])

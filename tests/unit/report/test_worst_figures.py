@@ -25,6 +25,7 @@ def first(section, kind):
     return next(block for block in section.blocks if isinstance(block, kind))
 
 
+@pytest.mark.every_case
 def test_the_targets_give_the_slowest_component_of_either_site():
     """The VMs run at the site that is called the secondary one, so that only its losses interrupt them."""
     design = build(Blueprint(1, 1, vms=2, witness=WitnessPlace.THIRD))
@@ -46,6 +47,7 @@ def test_static_memory_shows_no_pressure():
     assert "Pressure" not in [ENGLISH.render(column.title) for column in table.columns]
 
 
+@pytest.mark.every_case
 def test_a_missed_headroom_target_is_called_out():
     """Six VMs take 24.3 of 92.8 GiB, which leaves less than 80 % free."""
     design = with_settings(build(Blueprint(1, 1)), "targets", headroom_percent=80)

@@ -52,11 +52,13 @@ def assert_all_follow_the_policy(project):
     assert [design.id for design in project.designs if generate(design) is not design] == []
 
 
+@pytest.mark.every_case
 def test_a_policy_reaches_every_variant_and_leaves_nothing_behind():
     assert_all_follow_the_policy(with_policy())
     assert edited(with_policy(), SetFact(FIRST, BACKUP.id, None)).designs == without_policy().designs
 
 
+@pytest.mark.every_case
 def test_a_new_and_an_imported_variant_inherit_it():
     imported = ImportDesign(generate(build(blueprint(4))), "vms.csv")
 
@@ -123,6 +125,7 @@ def update(file, *settings):
     return in_process("update", file, "-o", file, *(f"--backup={setting}" for setting in settings))
 
 
+@pytest.mark.every_case
 def test_the_option_starts_from_the_defaults_and_then_keeps_the_other_settings(file):
     update(file, "days=30", "change=2.5")
     assert policies(load(file)) == {BackupPolicy(retention_days=30, change_percent=2.5, immutable_days=0)}
@@ -131,6 +134,7 @@ def test_the_option_starts_from_the_defaults_and_then_keeps_the_other_settings(f
     assert policies(load(file)) == {BackupPolicy(retention_days=30, copy_place=CopyPlace.OUTSIDE, owned=True)}
 
 
+@pytest.mark.every_case
 def test_each_stated_setting_is_confirmed_with_its_unit(file):
     result = update(file, "change=0.05", "used=60", "restore-mb-s=0.8GB/s", "reduction=3", "copy-window-s=7200")
 
@@ -139,6 +143,7 @@ def test_each_stated_setting_is_confirmed_with_its_unit(file):
         assert line in said
 
 
+@pytest.mark.every_case
 def test_none_removes_the_policy_and_later_settings_start_from_the_defaults(file):
     update(file, "days=30")
     update(file, "years=1", "none", "months=3")

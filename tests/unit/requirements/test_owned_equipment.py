@@ -48,6 +48,7 @@ def test_only_the_rest_is_priced() -> None:
     assert [row[3] for row in bill_list(design, prices).rows if "Existing" in str(row[1])] == ["2", "1", "2", "1"]
 
 
+@pytest.mark.every_case
 def test_resize_leaves_it_and_names_what_is_too_small() -> None:
     design = _owned()
     after = generate(design)
@@ -88,6 +89,7 @@ def test_of_two_sites_one_keeps_a_spare_only_if_its_vms_must_stay(*, restart_on_
     assert node_needs(design)["p2"].shared_cores == cores
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("family", "is_needed"), [("Xeon Gold 6226", True), ("", True), ("Xeon Gold 6548", False)])
 def test_vms_can_migrate_between_owned_and_new_servers(family: str, *, is_needed: bool) -> None:
     project = edited(unnamed(), SetOwnedEquipment("stretched", (server(cpu_family=family),)), RESIZE)
@@ -97,6 +99,7 @@ def test_vms_can_migrate_between_owned_and_new_servers(family: str, *, is_needed
     assert not found(design, "MG02")
 
 
+@pytest.mark.every_case
 def test_compatibility_mode_ends_with_the_owned_server_that_needed_it() -> None:
     mixed = edited(unnamed(), SetOwnedEquipment("stretched", (server(cpu_family="Xeon Gold 6226"),)))
 

@@ -17,6 +17,7 @@ from tests.support.networked import Form, fresh
 from tests.support.prices import enter, row, totals
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("form", "priced"),
     [
@@ -40,6 +41,7 @@ def test_a_large_new_vm_needs_drives_at_every_site_and_their_price_scales_the_es
     assert [unused.price.once for unused in unused_price_rows(resized)] == [100]
 
 
+@pytest.mark.every_case
 def test_another_name_is_listed_and_has_its_own_price():
     form = Form("other-replication", 2, 2)
     old, new = (with_product(fresh(form), replace(form.choice, product_name=name)) for name in ("Alpha", "Beta"))

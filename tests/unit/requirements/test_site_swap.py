@@ -68,6 +68,7 @@ def test_default_names_follow_the_role_in_any_language():
     assert design.nodes + design.switches == project.designs[0].nodes + project.designs[0].switches
 
 
+@pytest.mark.every_case
 def test_addresses_and_typed_names_stay_in_their_building():
     project = edited(furnished(), SWAP)
     replica = project.design("replica")
@@ -90,6 +91,7 @@ def test_box_stays_in_its_building():
     assert {design.boxes[0].site for design in edited(project, SWAP).designs} == {"site-s"}
 
 
+@pytest.mark.every_case
 def test_owned_servers_stay_in_their_building_and_none_is_lost():
     designs = edited(furnished(), SWAP).designs
 
@@ -102,10 +104,12 @@ def test_owned_servers_stay_in_their_building_and_none_is_lost():
     assert designs[0].node("p1").memory_mib == in_brno().designs[0].node("p1").memory_mib
 
 
+@pytest.mark.every_case
 def test_swapping_twice_restores_the_project():
     assert edited(furnished(), SWAP, SWAP) == furnished()
 
 
+@pytest.mark.every_case
 def test_swap_in_one_variant_is_one_difference_which_another_swap_ends():
     apart = revise(furnished(), SwapSites("replica")).unshared()
 

@@ -36,6 +36,7 @@ def test_a_tier_is_added_renamed_and_deleted_in_every_variant():
     assert after(OrderTiers("c", ("",)), project=project).designs == after().designs
 
 
+@pytest.mark.every_case
 def test_a_variant_that_differs_in_one_tier_follows_in_the_others():
     project = after(SetTier("a", TEST), project=SetTier("b", EASED).apply(after(SetTier("a", ERP))))
     (found,) = differences(project.designs)
@@ -55,6 +56,7 @@ def test_a_typed_tier_is_declared():
     assert stated(after(SetProperty("a", VM.id, "tier", " Gold "))) == [((Tier(name="Gold"),), "Gold")] * 3
 
 
+@pytest.mark.every_case
 def test_a_new_variant_inherits_the_tiers_in_their_order():
     project = after(SetTier("a", ERP), SetTier("a", TEST), OrderTiers("a", ("Test", "", "ERP")))
     new = as_new_variant(PLAIN, project.designs[1:])

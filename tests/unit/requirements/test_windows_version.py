@@ -52,6 +52,7 @@ def test_platform_of_one_variant_gives_its_version_to_all_but_not_its_product(pr
     ]
 
 
+@pytest.mark.every_case
 def test_the_usual_servers_replace_neither_owned_ones_nor_presets():
     project = edited(unnamed(), SetOwnedEquipment("single", (server(),)), SetProperty("single", "p2", "preset", "r760"))
 
@@ -64,6 +65,7 @@ def test_the_usual_servers_replace_neither_owned_ones_nor_presets():
     ]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("era", [Era.W2012, Era.W2008R2, Era.W2022])
 def test_there_and_back_keeps_product_witness_and_interval(era):
     project = edited(unnamed(witness=WitnessPlace.CLOUD), SetClusterSetting("replica", "replica.interval_s", 30))
@@ -71,6 +73,7 @@ def test_there_and_back_keeps_product_witness_and_interval(era):
     assert edited(project, on(era), on(Era.W2025)) == project
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("product", ["s2d-campus", "s2d-stretch"])
 def test_product_that_lacks_the_version_says_so_and_comes_last(product):
     pooled = estate(product, (2, 2), 6).evolve(id="pooled")
@@ -84,6 +87,7 @@ def test_product_that_lacks_the_version_says_so_and_comes_last(product):
     assert order[-1].design.id == "pooled"
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("command", [AddDesign(todays_blueprint()), AddEmptyDesign(platform=Platform())], ids=type)
 def test_new_variant_gets_the_version(command):
     project = edited(unnamed(), on(Era.W2019), command)
@@ -101,6 +105,7 @@ def servers(design):
     return [server_kind(design, node) for node in design.nodes]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("old", "new", "is_doubtful"),
     [(Era.W2025, Era.W2022, False), (Era.W2025, Era.W2012R2, True), (Era.W2016, Era.W2025, True)],
@@ -119,6 +124,7 @@ def test_the_version_of_a_single_node_keeps_its_server():
     assert servers(project.design("single")) == servers(unnamed().design("single"))
 
 
+@pytest.mark.every_case
 def test_stored_servers_of_2019_stay_up_to_date_and_a_new_variant_gets_their_like():
     stored = {"made_for": None, "cpu_family": "Xeon Gold 6200", "memory_mib": 192 * 1024}
     design = changed_all(estate("activecluster", (2, 2), 1, era=Era.W2019), "nodes", **stored)

@@ -144,6 +144,7 @@ def test_deleting_one_of_two_routes_keeps_the_link_that_they_carry():
     assert without_routes(design).replication_links == ()
 
 
+@pytest.mark.every_case
 def test_the_downtime_is_that_of_volumes_with_one_copy():
     unlinked = assess_downtime(built("array mirror"), reliability())
     one_copy = assess_downtime(changed_all(built("array mirror"), "luns", r2=None), reliability())
@@ -154,6 +155,7 @@ def test_the_downtime_is_that_of_volumes_with_one_copy():
     assert played.ci_low <= minutes.repair / (365 * 24 * 60) <= played.ci_high
 
 
+@pytest.mark.every_case
 def test_a_variant_without_a_copy_is_not_best_for_link_failures():
     whole = switched().evolve(id="whole")
     on_one_route = without(whole, ("link-lan-b",))

@@ -40,6 +40,7 @@ def drawn():
     return edited(generate(finished(empty)), second_node, *missing_parts.vms(empty, 5))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("site_id", "home"), [("site-p", None), ("site-s", SiteRole.SECONDARY)])
 def test_several_vms_get_a_home_site_only_where_they_would_leave(drawn, site_id, home):
     design = edited(drawn, *missing_parts.vms(drawn, 2, site_id))
@@ -59,6 +60,7 @@ def test_a_vm_that_is_put_on_a_node_is_set_there(drawn, command):
     assert [vm.set_values for vm in edited(drawn, command).vms_on("s1")] == [(ValueKind.NODE,)]
 
 
+@pytest.mark.every_case
 def test_a_csv_stays_added_or_deleted(drawn):
     growth = SetFact(ID, "growth", 30)
     added = edited(drawn, AddElement(ID, ElementKind.LUN, wired=True), growth)

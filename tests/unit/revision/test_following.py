@@ -76,6 +76,7 @@ def values(project):
     return [value_of(element, kind) for element in elements for kind in kinds_of(element)]
 
 
+@pytest.mark.every_case
 def test_sizes_follow_in_every_variant_and_back():
     revision = revise(start(), DOUBLING)
 
@@ -85,6 +86,7 @@ def test_sizes_follow_in_every_variant_and_back():
     assert bills(edited(revision.project, SetFact(EVEN, "growth", 20))) == bills(start())
 
 
+@pytest.mark.every_case
 def test_keeping_the_sizes_keeps_the_edit_and_the_bill():
     project = revise(start(), DOUBLING).with_sizes_kept()
 
@@ -93,6 +95,7 @@ def test_keeping_the_sizes_keeps_the_edit_and_the_bill():
     assert not has_stale_values(project, EVEN)
 
 
+@pytest.mark.every_case
 def test_a_lone_standby_runs_only_a_vm_that_must_run_there():
     at_home = edited(start(), SetProperty(STANDBY, "vm-01", "home_site", "secondary"))
 
@@ -129,6 +132,7 @@ def test_a_new_name_generates_nothing_and_moves_no_vm_later(monkeypatch):
     assert not has_stale_values(project, STANDBY)
 
 
+@pytest.mark.every_case
 def test_a_variant_with_all_values_set_stays_until_it_is_released():
     built = edited(start(), KeepValues((EVEN, STANDBY), sets_all=True), DOUBLING)
 
@@ -136,6 +140,7 @@ def test_a_variant_with_all_values_set_stays_until_it_is_released():
     assert bills(edited(built, Regenerate((EVEN, STANDBY), releases_sizes=True))) == bills(edited(start(), DOUBLING))
 
 
+@pytest.mark.every_case
 def test_stale_sizes_are_kept_by_an_edit_and_a_copy_and_changed_by_an_update():
     revision = revise(stale(), SetFact(EVEN, "headroom", 11))
 
@@ -179,6 +184,7 @@ def test_more_memory_in_one_server_moves_no_vm_and_changes_no_volume():
     assert (after.vms, after.luns) == (before.vms, before.luns)
 
 
+@pytest.mark.every_case
 def test_naming_a_csv_changes_no_value():
     stored = sample_project("active-active")
 

@@ -67,6 +67,7 @@ def misses_rpo(project):
     return any(check.id == "rpo" for check in assess(project.design(ID), project).missed_targets)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("rpo_s", "interval_s", "link_mbit", "is_missed"),
     [
@@ -112,6 +113,7 @@ def test_a_vm_that_does_not_use_the_interval_asks_for_nothing(path, value):
     assert interval_of(project) == 300
 
 
+@pytest.mark.every_case
 def test_the_link_meets_a_tiers_rpo_beside_a_vm_with_a_longer_interval():
     slow = SetProperty(ID, "vm-02", "replica_interval_s", 900)
 
@@ -121,6 +123,7 @@ def test_the_link_meets_a_tiers_rpo_beside_a_vm_with_a_longer_interval():
     assert not misses_rpo(project)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("nodes", "interval_s"), [((1, 1), 30), ((2, 2), 300)])
 def test_the_rpo_for_a_component_counts_for_a_single_host(nodes, interval_s):
     project = edited(start(nodes=nodes), SetFact(ID, "rpo", 120), rpo(3600))
@@ -135,6 +138,7 @@ def test_windows_server_2012_has_only_the_default():
     assert interval_of(edited(older, SetFact(ID, "era", Era.W2012R2))) == 30
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("interval_s", [300, 900])
 def test_a_typed_interval_stays_until_it_is_made_automatic(interval_s):
     project = edited(start(), typed(interval_s), rpo(120))
@@ -143,6 +147,7 @@ def test_a_typed_interval_stays_until_it_is_made_automatic(interval_s):
     assert edited(project, MakeAutomatic(ID, (REPLICA_INTERVAL,))) == edited(start(), rpo(120))
 
 
+@pytest.mark.every_case
 def test_a_new_variant_follows_too():
     project = edited(start(), rpo(120), AddVariant(ID, 3, 2))
 
@@ -191,6 +196,7 @@ def test_an_older_file_opens_with_its_interval(stored_s, is_stale, updated_s):
     assert interval_of(edited(project, Regenerate((ID,)))) == updated_s
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("given", "flag", "interval_s"),
     [

@@ -52,6 +52,7 @@ def quoted():
     return revise(project, SetPrices((PriceChange(repository(project).kind, Price(once=QUOTED)),))).project
 
 
+@pytest.mark.every_case
 def test_it_stays_when_the_need_grows_within_the_model(quoted):
     project = grown(quoted, 50)
 

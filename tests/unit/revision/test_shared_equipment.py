@@ -48,6 +48,7 @@ def test_tick_reaches_the_same_element_of_every_variant_and_can_be_cleared_anywh
     assert edited(revision.project, tick("single", element_id, owned=False)) == in_brno()
 
 
+@pytest.mark.every_case
 def test_specification_reaches_the_others_and_leaves_with_the_tick():
     typed = edited(in_brno(), SetMemory("replica", "p1", 2048 * GIB))
 
@@ -102,6 +103,7 @@ def test_new_variant_inherits_it(command, nodes):
     assert (added.network_links[0].owned, added.network_links[0].rate_mbit) == (True, 1000)
 
 
+@pytest.mark.every_case
 def test_difference_is_told_and_ended():
     apart = revise(in_brno(), SetOwnedEquipment("replica", (server(),))).unshared()
 
@@ -118,6 +120,7 @@ def test_single_site_of_an_earlier_release_does_not_differ_by_a_line_that_it_cou
     assert told(old) == told(edited(old, SetMemory("single", "p1", 768 * GIB))) == []
 
 
+@pytest.mark.every_case
 def test_available_bandwidth_caps_every_variant_after_resize():
     project = edited(in_brno(), SetFact("single", "max-link", 500), RESIZE, AddDesign(todays_blueprint()))
 

@@ -40,6 +40,7 @@ def shown(design):
     return design.shown_boxes + design.shown_arrows
 
 
+@pytest.mark.every_case
 def test_every_variant_shows_what_stands_at_its_sites():
     assert {it.id: shown(it) for it in edited().designs} == {"stretched": ALL, "replica": ALL, "single": AT_ONE_SITE}
     assert [*map(str, drawn().facts)] == ["Boxes and arrows"]
@@ -94,6 +95,7 @@ def test_the_copy_of_a_variant_without_them_has_none():
     assert [it.id for it in project.designs if it.boxes] == ["stretched"]
 
 
+@pytest.mark.every_case
 def test_they_stay_through_resize():
     design = edited(SetFact("replica", "growth", 200), Regenerate(("replica",))).design("replica")
 

@@ -65,6 +65,7 @@ def stated():
     )
 
 
+@pytest.mark.every_case
 def test_distance_reaches_every_link_with_its_latency():
     stretched = edited(start(), SetFact("replica", "distance", 1500)).design("stretched")
 
@@ -138,6 +139,7 @@ def test_difference_is_kept_told_copied_and_ended():
     assert told(edited(later, UseEverywhere("stretched", "distance"))) == []
 
 
+@pytest.mark.every_case
 def test_vms_of_one_id_in_two_variants_are_not_confused():
     apart = revise(start(), AddVms("replica", (("only here", "p1"),))).unshared()
 
@@ -205,7 +207,7 @@ def test_swapping_the_sites_renames_no_other_variant():
     assert revise(stated(), SwapSiteRoles("stretched")).reached == ()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("product", ["activecluster", "storage-replica", "hyper-v-replica", "s2d-stretch"])
 def test_variant_drawn_from_nothing_has_the_facts_at_every_step(product):
     project = edited(stated(), AddEmptyDesign(platform=Platform(storage=product)))
@@ -223,6 +225,7 @@ def test_variant_drawn_from_nothing_has_the_facts_at_every_step(product):
     assert [str(finding.message) for finding in analyse(drawn) if finding.severity == "error"] == []
 
 
+@pytest.mark.every_case
 def test_wizard_takes_over_what_was_stated_for_the_empty_variant_that_it_replaces():
     empty = edited(Project(), AddEmptyDesign(), SetFact("design-1", "growth", 400))
 
@@ -256,6 +259,7 @@ def test_default_that_is_typed_counts_as_stated_everywhere():
     assert {HEADROOM.origin(design) for design in project.designs} == {FactOrigin.STATED}
 
 
+@pytest.mark.every_case
 def test_stated_writes_are_every_variants_total_and_can_be_withdrawn():
     project = edited(start(), SetWrites("single", 26.0), SetWrites("single", 134.0, is_peak=True))
 

@@ -53,6 +53,7 @@ def test_every_array_step_names_its_array_and_cites_its_commands(product: str, m
 ARRAY_WORK = ("Connect", "Set up", "Mirror", "Make", "Check that the arrays", "Check which", "Re", "Wait", "Keep")
 
 
+@pytest.mark.every_case
 def test_hpe_restarts_after_a_link_failure_and_shares_the_wwn() -> None:
     building = array_steps(HPE)["Build"]
 
@@ -61,6 +62,7 @@ def test_hpe_restarts_after_a_link_failure_and_shares_the_wwn() -> None:
     assert "same WWN" in points(building)
 
 
+@pytest.mark.every_case
 def test_hpe_recovers_and_restores_on_the_survivor_and_switches_over_on_the_primary() -> None:
     assert typed(array_steps(HPE)["Move"]) == [("Array P", "setrcopygroup switchover 'CSV-01'")]
     assert typed(array_steps(HPE)["Return"]) == [
@@ -68,6 +70,7 @@ def test_hpe_recovers_and_restores_on_the_survivor_and_switches_over_on_the_prim
     ]
 
 
+@pytest.mark.every_case
 def test_netapp_is_built_in_the_vendors_order_on_the_right_arrays() -> None:
     building = array_steps(NETAPP)["Build"]
 
@@ -80,6 +83,7 @@ def test_netapp_is_built_in_the_vendors_order_on_the_right_arrays() -> None:
     assert all(words in points(building) for words in ("9.15.1", "peer their SVMs", "type DP"))
 
 
+@pytest.mark.every_case
 def test_netapp_fails_over_on_the_destination_and_only_with_a_mediator() -> None:
     without = array_steps(NETAPP, MediatorPlace.NONE)
 
@@ -91,6 +95,7 @@ def test_netapp_fails_over_on_the_destination_and_only_with_a_mediator() -> None
     assert "Keep the array of the primary site running" in [str(step.title) for step in without["Move"]]
 
 
+@pytest.mark.every_case
 def test_netapps_cloud_mediator_has_its_own_command_and_release() -> None:
     building = array_steps(NETAPP, MediatorPlace.CLOUD)["Build"]
 
@@ -98,6 +103,7 @@ def test_netapps_cloud_mediator_has_its_own_command_and_release() -> None:
     assert "9.17.1" in points(building)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("mediator", "state"), [(MediatorPlace.THIRD, "ActiveActive"), (MediatorPlace.NONE, "ActiveBias")]
 )
@@ -107,6 +113,7 @@ def test_srdf_metro_waits_for_the_state_that_its_witness_allows(mediator: Mediat
     assert {text.split(". ")[-1] for text in seen if "Active" in text} == {f"Every volume is in the state “{state}”."}
 
 
+@pytest.mark.every_case
 def test_the_mediator_and_the_transport_are_set_for_pure() -> None:
     building = points(array_steps("activecluster")["Build"])
 
@@ -114,6 +121,7 @@ def test_the_mediator_and_the_transport_are_set_for_pure() -> None:
     assert "The connection uses Fibre Channel." in building
 
 
+@pytest.mark.every_case
 def test_a_pods_preference_follows_a_planned_move_only_if_it_has_one() -> None:
     racing = assemble(changed_all(on("activecluster"), "luns", no_preference=True)).procedures
     steps = array_steps("activecluster")
@@ -123,11 +131,12 @@ def test_a_pods_preference_follows_a_planned_move_only_if_it_has_one() -> None:
     assert not any(str(step.title).endswith("preferred side of the volumes") for one in racing for step in one.steps)
 
 
+@pytest.mark.every_case
 def test_powerstore_names_the_release_that_replicates_over_fibre_channel() -> None:
     assert "PowerStoreOS 4.4" in points(array_steps("powerstore-metro")["Build"])
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("product", "preferred", "follows"),
     [("activecluster", "site-p", True), ("activecluster", None, False), (NETAPP, "site-p", False)],
@@ -141,6 +150,7 @@ def test_the_clusters_preferred_site_changes_only_with_that_of_the_arrays(produc
     assert sites == ({"Move": "Secondary site", "Return": "Primary site"} if follows else {})
 
 
+@pytest.mark.every_case
 def test_a_copy_that_mirroring_creates_is_not_prepared() -> None:
     assert "GiB on Array P only" in points(array_steps("activecluster")["Build"])
     assert "GiB on Array S" not in points(array_steps("activecluster")["Build"])

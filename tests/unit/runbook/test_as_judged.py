@@ -66,6 +66,7 @@ def test_the_standbys_gateway_is_down_until_a_procedure_moves_the_subnet():
         assert times[f"Move the VMs' subnet to the {site.lower()} site"] == 600 * 10**6
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("settings", "each_s", "total_s"), [(None, 400, 480), (KEPT, 780, 780)])
 def test_a_planned_failover_takes_as_long_everywhere(settings, each_s, total_s):
     """Three times 30 s to shut down and 10 s to fail over, one boot of 60 s, then DNS or the subnet."""
@@ -95,6 +96,7 @@ def test_a_manual_recovery_names_every_procedure_in_order(design, event, expecte
     assert list(map(ENGLISH.render, recovery_procedures(built, row(built, event).verdict))) == expected
 
 
+@pytest.mark.every_case
 def test_only_one_acceptance_test_needs_a_full_copy():
     steps = [ENGLISH.render(test.title) for test in assemble(replicated(vms=2)).trials]
 
@@ -132,6 +134,7 @@ def test_mpio_is_installed_once_before_an_arrays_luns_are_formatted(design, coun
     assert text.count("Multipath-IO") == text.partition("Format-Volume")[0].count("Multipath-IO") == count
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("product", "loses_writes"), [("storage-replica", True), ("s2d-campus", False)])
 def test_the_link_procedure_warns_of_writes_that_the_other_winner_of_the_race_loses(product, loses_writes):
     """All VMs run at the primary site, so its win affects none. One pool over both sites loses no write either way."""

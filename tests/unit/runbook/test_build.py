@@ -83,6 +83,7 @@ def test_a_drain_is_awaited() -> None:
     assert cmdlets.pause(one_vm().nodes[:1], Dialect.W2012R2).text == "Suspend-ClusterNode -Name 'P1' -Drain -Wait"
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("era", "is_needed"), [(Era.W2008R2SP1, True), (Era.W2012, False)])
 def test_powershell_2_imports_the_module(era: Era, *, is_needed: bool) -> None:
     text = markdown(assemble(design(1, 1, vms=1, era=era)), ENGLISH)
@@ -98,6 +99,7 @@ def test_microsoft_s_documented_cmdlets_are_not_marked_as_unverified(era: Era) -
     assert all(one.is_confirmed for step in steps for one in step.commands)
 
 
+@pytest.mark.every_case
 def test_the_topology_test_has_its_folder_and_separate_placeholders() -> None:
     text = product_text("storage-replica", "Build")
 
@@ -107,6 +109,7 @@ def test_the_topology_test_has_its_folder_and_separate_placeholders() -> None:
     )
 
 
+@pytest.mark.every_case
 def test_failback_is_called_automatic_only_where_it_is() -> None:
     delayed = changed(design(2, 1, vms=2), "groups", design(2, 1, vms=2).groups[0].id, auto_failback=True)
     automatic = with_settings(delayed, "enabler", delay_failback=False)
@@ -116,6 +119,7 @@ def test_failback_is_called_automatic_only_where_it_is() -> None:
     assert "not automatic" not in markdown(assemble(automatic), ENGLISH)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("era", [Era.W2008R2SP1, Era.W2025])
 def test_more_vms_and_luns_add_data_but_no_commands(era: Era) -> None:
     few, many = (commands(build(Blueprint(2, 2, era=era, vms=vms))) for vms in (60, 120))

@@ -24,6 +24,7 @@ def written(design: Design, title: str = "") -> str:
     return "\n".join(str(it) for step in steps for it in (*step.points, *(command.text for command in step.commands)))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("product", ["storage-replica", "s2d-stretch"])
 def test_replication_on_the_routes_is_not_ordered(product: str) -> None:
     text = written(with_two_vms(product, "converged"))
@@ -32,6 +33,7 @@ def test_replication_on_the_routes_is_not_ordered(product: str) -> None:
     assert "Replication runs over LAN A and LAN B" in text
 
 
+@pytest.mark.every_case
 def test_the_switches_get_one_mtu_uplinks_and_loop_prevention() -> None:
     text = written(with_two_vms("activecluster", "converged"), "Configure the switch ports")
 
@@ -65,6 +67,7 @@ def test_stretched_pools_use_rdma_only_within_a_site() -> None:
     assert "-f -l 8972 10.1.40.11" in written(design, "Test every network")  # 9000 less 28 bytes of IP and ICMP
 
 
+@pytest.mark.every_case
 def test_the_fabrics_are_joined_and_the_arrays_zoned_to_each_other() -> None:
     design = with_two_vms("activecluster", "converged")
 

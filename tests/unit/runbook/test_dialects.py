@@ -65,7 +65,7 @@ def said(subject: Design, dialect: Dialect | None = None) -> str:
     return script(runbook, ENGLISH) + markdown(runbook, ENGLISH)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("dialect", list(YOUNGER_THAN))
 @pytest.mark.parametrize("witness", [WitnessPlace.THIRD, WitnessPlace.DISK])
 def test_no_command_is_younger_than_its_windows(dialect: Dialect, witness: WitnessPlace) -> None:
@@ -74,7 +74,7 @@ def test_no_command_is_younger_than_its_windows(dialect: Dialect, witness: Witne
     assert [word for word in YOUNGER_THAN[dialect] if word in text] == []
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("dialect", "word"),
     [(Dialect.W2008R2, "-FixQuorum"), (Dialect.W2012R2, "-FixQuorum"), (Dialect.W2016, "-ForceQuorum")],
@@ -99,6 +99,7 @@ def test_the_oldest_node_decides_what_is_spoken(era: Era, dialect: Dialect) -> N
     assert dialect_of(newer) is dialect
 
 
+@pytest.mark.every_case
 def test_commands_that_a_node_does_not_know_are_told_first() -> None:
     old = design(1, 1, vms=1, era=Era.W2008R2SP1)
 
@@ -106,6 +107,7 @@ def test_commands_that_a_node_does_not_know_are_told_first() -> None:
     assert not any("older version" in str(error) for error in assemble(old, Dialect.W2008R2).errors)
 
 
+@pytest.mark.every_case
 def test_a_cloud_witness_is_left_to_people_where_no_command_sets_it() -> None:
     text = said(design(1, 1, vms=1, era=Era.W2016, witness=WitnessPlace.CLOUD), Dialect.W2012R2)
 

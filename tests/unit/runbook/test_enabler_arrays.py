@@ -15,6 +15,7 @@ def steps_of(product: str) -> list[RunbookStep]:
     return [step for procedure in assemble(design).procedures for step in procedure.steps]
 
 
+@pytest.mark.every_case
 def test_an_srdf_failover_is_one_item_in_words_for_the_surviving_array() -> None:
     steps = steps_of("srdf-ce")
     promotion = next(step for step in steps if str(step.title) == "Make the copies at the secondary site writable")

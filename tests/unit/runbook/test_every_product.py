@@ -67,6 +67,7 @@ def titles(steps: list[RunbookStep], is_wrong: Callable[[RunbookStep], object]) 
     return [str(step.title) for step in steps if is_wrong(step)]
 
 
+@pytest.mark.every_case
 def test_every_step_of_an_administrator_says_where_it_runs(steps: list[RunbookStep]) -> None:
     """Decisions and announcements involve no machine."""
     assert (
@@ -158,6 +159,7 @@ def test_only_a_step_with_items_ends_when_they_are_complete(steps: list[RunbookS
     assert titles(steps, lambda it: "All items" in str(it.exit_criteria) and not it.points) == []
 
 
+@pytest.mark.every_case
 def test_checklist_and_script_show_places_and_time_limits() -> None:
     runbook = assemble(DESIGNS["2012r2"]())
 

@@ -43,6 +43,7 @@ def test_names_are_numbered_within_their_length(stems, taken, expected):
     assert unique_names(stems, taken, longest=5) == expected
 
 
+@pytest.mark.every_case
 def test_each_cluster_has_its_own_broker_and_accepts_the_other():
     text = runbook(named("HV-CLUSTER-PRG", "hv-cluster-BRN"), "md", ENGLISH).decode()
 

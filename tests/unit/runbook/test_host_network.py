@@ -69,6 +69,7 @@ def test_a_node_that_differs_picks_its_own_commands() -> None:
     assert "if (@('S2') -contains $env:COMPUTERNAME) {\n    if (-not (Get-VMSwitch -Name 'Other'" in text
 
 
+@pytest.mark.every_case
 def test_only_roce_gets_qos() -> None:
     assert "-Priority 3 -BandwidthPercentage 50" in commands_of(
         steps_of(with_two_vms("s2d-campus", "converged"))["Configure RDMA"]

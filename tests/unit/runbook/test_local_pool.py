@@ -23,11 +23,12 @@ def test_volumes_are_created_as_mirrored_csvs(nodes, copies, layout):
     assert not re.findall("Add-ClusterSharedVolume|FaultDomain|Format-Volume", build)
 
 
+@pytest.mark.every_case
 def test_a_pool_without_volumes_is_built():
     assert "Enable-ClusterStorageSpacesDirect" in commands_of(on_s2d(2, 2, vms=0))["BuildStandby"]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("shape", [(2, 0), (2, 1), (1, 2)])
 def test_nothing_speaks_of_other_storage(shape):
     text = text_of(on_s2d(*shape)).replace("[array]", "")
@@ -36,6 +37,7 @@ def test_nothing_speaks_of_other_storage(shape):
     assert ("Data drives" in text) is (1 in shape)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("role", "word"), [(SiteRole.PRIMARY, "Build"), (SiteRole.SECONDARY, "BuildStandby")])
 def test_only_the_site_with_a_pool_builds_one(role, word):
     commands = commands_of(on_s2d(2, 2, roles=(role,)))
@@ -46,5 +48,6 @@ def test_only_the_site_with_a_pool_builds_one(role, word):
     ]
 
 
+@pytest.mark.every_case
 def test_a_drive_of_each_pool_is_pulled():
     assert sum("Pull one" in ENGLISH.render(test.title) for test in assemble(on_s2d(2, 2)).trials) == 2

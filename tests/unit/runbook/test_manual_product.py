@@ -27,6 +27,7 @@ def test_the_product_acts_in_manual_steps():
         assert "Copier" in {ENGLISH.render(place) for step in procedures[word] for place in step.places}
 
 
+@pytest.mark.every_case
 def test_each_schedule_names_its_vms():
     text = text_of(changed(with_product(interval_s=7200), "vms", "vm-02", replica_interval_s=10, replica_history_h=6))
 

@@ -33,6 +33,7 @@ def test_typed_text_formats_nothing(typed: str, shown: str) -> None:
     assert plain(typed) == shown
 
 
+@pytest.mark.every_case
 def test_backticks_in_a_name_never_end_a_block_of_commands() -> None:
     text = markdown(assemble(changed(design(1, 1, vms=1), "nodes", "s1", name="``` S")), ENGLISH)
 
@@ -41,11 +42,13 @@ def test_backticks_in_a_name_never_end_a_block_of_commands() -> None:
     assert len(fences) % 2 == 0
 
 
+@pytest.mark.every_case
 def test_every_table_has_as_many_cells_in_each_row() -> None:
     for table in re.findall(r"(?:^\|.*\n)+", written(), re.MULTILINE):
         assert len({len(re.findall(r"(?<!\\)\|", line)) for line in table.splitlines()}) == 1, table
 
 
+@pytest.mark.every_case
 def test_every_publication_named_is_listed_and_none_else() -> None:
     text, _, listed = written().partition("## Sources")
 

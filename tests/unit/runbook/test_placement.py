@@ -25,7 +25,7 @@ def commands(design: Design, word: str) -> str:
     return "\n".join(command.text for step in procedure.steps for command in step.commands)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("word", "node"), [("Move", "S1"), ("Return", "P1")])
 def test_an_active_active_volume_moves_before_its_vms(word: str, node: str) -> None:
     before_the_vms = commands(on(), word).split("Move-ClusterVirtualMachineRole")[0]
@@ -41,7 +41,7 @@ def test_a_volume_belongs_at_the_site_of_most_of_its_vms() -> None:
     assert "Windows will also migrate VM-01 to" in markdown(assemble(design), ENGLISH)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("product", "is_skipped"), [("activecluster", False), ("storage-replica", True)])
 def test_storage_tests_are_skipped_only_without_shared_disks(product: str, *, is_skipped: bool) -> None:
     assert ("-Ignore" in commands(on(product), "Build")) is is_skipped

@@ -41,6 +41,7 @@ def test_from_2022_the_drain_is_enough() -> None:
     assert verbs(commands_of(on_s2d(3, 0, era=Era.W2022))["Maintain"]) == ["Suspend", "Resume"]
 
 
+@pytest.mark.every_case
 def test_of_two_clusters_only_the_nodes_with_a_pool_enter_it() -> None:
     design = on_s2d(2, 2, roles=(SiteRole.SECONDARY,), era=Era.W2019)
 
@@ -53,6 +54,7 @@ def test_during_an_upgrade_only_the_old_node_enters_it() -> None:
     assert "if (@('P2') -contains $NodeName)" in commands_of(design)["Maintain"]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("two_sites", [campus, stretch])
 def test_a_planned_move_maintains_each_old_node_in_turn(two_sites) -> None:
     move = commands_of(with_nodes(two_sites(), os=Era.W2019))["Move"]

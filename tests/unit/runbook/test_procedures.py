@@ -52,6 +52,7 @@ def test_the_cluster_is_created_with_its_planned_address_and_else_asks_for_one(p
     assert ("ClusterAddress" in {blank.name for blank in runbook.blanks}) is (planned == "")
 
 
+@pytest.mark.every_case
 def test_without_a_majority_a_person_declares_the_loss_and_forces_quorum() -> None:
     assert titles(two_plus_one(), "Loss") == [
         "Declare a disaster at the primary site",
@@ -63,6 +64,7 @@ def test_without_a_majority_a_person_declares_the_loss_and_forces_quorum() -> No
     ]
 
 
+@pytest.mark.every_case
 def test_the_steps_of_a_loss_take_together_what_the_failure_table_says() -> None:
     loss = procedure(two_plus_one(), "Loss")
     times = [step.time_us for step in loss.steps if step.time_us]
@@ -85,6 +87,7 @@ def test_where_the_cluster_takes_over_by_itself_nobody_forces_anything() -> None
     assert "skip the next 3 steps" in str(procedure(assemble(with_share(1, 1)), "Loss").steps[0].notes[0])
 
 
+@pytest.mark.every_case
 def test_a_restricted_policy_leaves_the_copies_to_a_person() -> None:
     found = titles(with_share(1, 1, policy=FailoverPolicy.RESTRICT), "Loss")
 
@@ -94,6 +97,7 @@ def test_a_restricted_policy_leaves_the_copies_to_a_person() -> None:
     ]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("era", [Era.W2008R2SP1, Era.W2019])
 def test_a_move_takes_what_the_engine_takes_for_it_alone(era: Era) -> None:
     subject = design(1, 1, era=era)
@@ -110,6 +114,7 @@ def test_the_loss_takes_what_the_failure_table_says() -> None:
     assert procedure(two_plus_one(), "Loss").time_us == row(design(2, 1), "site:site-p").verdict.outage_us
 
 
+@pytest.mark.every_case
 def test_a_cut_that_stops_both_sites_is_settled_where_the_storage_is_writable() -> None:
     found = titles(design(1, 1, vms=1), "Cut")
 
@@ -120,6 +125,7 @@ def test_vms_go_home_in_the_end() -> None:
     assert {"Move VM-01 to P1", "Move VM-02 to P2"} <= set(titles(two_plus_one(), "Return"))
 
 
+@pytest.mark.every_case
 def test_the_promised_time_to_recover_says_how_long_one_may_hesitate() -> None:
     # 62 min in all, 60 of them for the decision: of two hours promised, two minutes are not left for it.
     subject = with_settings(design(2, 1), "targets", recovery_s=7200)
@@ -132,12 +138,14 @@ def test_the_promised_time_to_recover_says_how_long_one_may_hesitate() -> None:
     assert f"To meet the RTO target, declare the disaster within {left} of the VMs stopping." in notes
 
 
+@pytest.mark.every_case
 def test_a_promise_that_cannot_be_kept_is_told() -> None:
     notes = procedure(assemble(with_settings(design(2, 1), "targets", recovery_s=10)), "Loss").steps[0].notes
 
     assert "cannot be met" in str(notes[-1])
 
 
+@pytest.mark.every_case
 def test_errors_of_the_rules_are_to_be_settled_first() -> None:
     doubled = changed(design(2, 1), "vms", "vm-01", luns=("lun-02",))
 
@@ -156,6 +164,7 @@ def test_a_design_without_nodes_is_refused_by_its_name() -> None:
         assemble(Design(id="bare", label="Bare"))
 
 
+@pytest.mark.every_case
 def test_where_no_copy_is_left_nobody_forces_anything_in_vain() -> None:
     alone = changed_all(design(2, 1), "luns", r2=None)
 
@@ -186,6 +195,7 @@ def test_after_a_cut_the_copies_go_the_other_way() -> None:
     assert "naviseccli -h '<SP of Array P>'" in commands(two_plus_one(), "Cut", "Resume replication")
 
 
+@pytest.mark.every_case
 def test_returning_nodes_of_2008_r2_may_not_form_a_cluster() -> None:
     """P1 and P2 have two of three votes: started plainly they would run beside S1 (KB2494036)."""
     newer = assemble(design(2, 1, era=Era.W2019))
@@ -194,6 +204,7 @@ def test_returning_nodes_of_2008_r2_may_not_form_a_cluster() -> None:
     assert "Start-ClusterNode -Name 'P1' -PreventQuorum" in commands(newer, "Return", "Restore the arrays")
 
 
+@pytest.mark.every_case
 def test_disks_that_one_site_sees_are_added_as_their_windows_can() -> None:
     """Get-ClusterAvailableDisk lists them with -All only, which 2008 R2 does not know."""
     older = commands(two_plus_one(), "Build", "Add the LUNs")

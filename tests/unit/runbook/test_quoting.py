@@ -11,11 +11,13 @@ DANGEROUS = [*QUOTES, '"', "`", "$", "(", ")", ";", "#", "\n", "\r", "\x00", "\x
 NASTY = st.lists(st.sampled_from(DANGEROUS) | st.characters(), max_size=8).map("".join)
 
 
+@pytest.mark.every_case
 @given(NASTY)
 def test_powershell_reads_back_what_was_quoted(name: str) -> None:
     assert value_of(quoted(name)) == name
 
 
+@pytest.mark.every_case
 @given(NASTY)
 def test_a_quoted_name_stays_on_its_line(name: str) -> None:
     assert len(quoted(name).splitlines()) <= 1

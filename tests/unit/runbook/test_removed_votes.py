@@ -47,6 +47,7 @@ def test_a_static_2_plus_1_keeps_its_votes_since_it_would_need_all_three_of_four
     assert not any(give_votes_back(design, design.site("site-s")))
 
 
+@pytest.mark.every_case
 def test_a_small_primary_site_gets_the_steps_in_its_own_procedures() -> None:
     design = stretched(1, 2)
     steps = {procedure.word: procedure.steps for procedure in assemble(design).procedures}
@@ -69,6 +70,7 @@ def test_maintenance_warns_where_two_of_two_votes_are_needed() -> None:
     assert "P1 and S1" in str(warning)
 
 
+@pytest.mark.every_case
 def test_each_cause_of_a_class_is_told_with_its_own_sequence() -> None:
     design = stretched(3, 1)
     told = {failure.parts: str(what_happens(design, failure)) for failure in failure_classes(design)}

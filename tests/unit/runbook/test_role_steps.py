@@ -16,6 +16,7 @@ def lines() -> dict[str, list[str]]:
     }
 
 
+@pytest.mark.every_case
 def test_roles_are_created_by_their_cmdlets(lines):
     build = lines["Build"]
     assert "Add-ClusterFileServerRole -Name 'FS-01' -Storage 'LUN-03' -StaticAddress '10.0.0.50'" in build
@@ -23,6 +24,7 @@ def test_roles_are_created_by_their_cmdlets(lines):
     assert sum(line.startswith("Add-ClusterVirtualMachineRole") for line in build) == 2
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("procedure", "node"), [("Move", "S1"), ("Return", "P1")])
 def test_roles_are_moved_and_only_vms_migrated(lines, procedure, node):
     assert f"Move-ClusterGroup -Name 'FS-01' -Node '{node}'" in lines[procedure]

@@ -20,7 +20,7 @@ TWO_CLUSTERS = (
 )
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("design", DESIGNS)
 def test_a_sample_has_a_runbook(design: Design) -> None:
     runbook = assemble(design)

@@ -42,6 +42,7 @@ def named(subject: Design, name: str) -> Design:
     return subject.evolve(label=name, cluster=subject.cluster.evolve(name=name))
 
 
+@pytest.mark.every_case
 def test_no_name_becomes_a_command() -> None:
     harmless, hostile = (script(assemble(named(small(), name)), ENGLISH) for name in ('x"', HOSTILE))
 
@@ -49,6 +50,7 @@ def test_no_name_becomes_a_command() -> None:
     assert any(said == HOSTILE for kind, said in pieces(hostile) if kind == "text")
 
 
+@pytest.mark.every_case
 def test_names_that_mean_several_elements_are_left_to_people() -> None:
     runbook = assemble(changed_all(small(), "nodes", name="P*"))
 
@@ -56,6 +58,7 @@ def test_names_that_mean_several_elements_are_left_to_people() -> None:
     assert not re.search(r"(Suspend|Start)-ClusterNode -Name", code_of(script(runbook, ENGLISH)))
 
 
+@pytest.mark.every_case
 def test_nothing_runs_outside_of_a_step() -> None:
     for procedure in ("Build", "Move", "Loss", "Cut", "Return"):
         code = code_of(function(f"Invoke-{procedure}", written()))
@@ -63,6 +66,7 @@ def test_nothing_runs_outside_of_a_step() -> None:
         assert "Cluster" not in outside, procedure
 
 
+@pytest.mark.every_case
 def test_a_step_shows_its_commands_and_asks_before_it_runs_them() -> None:
     body = function("Invoke-Step", written())
 
@@ -117,6 +121,7 @@ def test_lines_end_as_windows_ends_them() -> None:
     assert not re.search(r"(?<!\r)\n|\r(?!\n)", written())
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("language", "yes"), [("en", "'y', 'yes'"), ("cs", "'a', 'ano'")])
 def test_only_whole_words_of_the_language_confirm(language: Language, yes: str) -> None:
     text = script(assemble(small()), translator(language))

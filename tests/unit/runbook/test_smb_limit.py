@@ -31,6 +31,7 @@ def test_compression_and_separate_ports_need_no_limit() -> None:
     assert not smb_limits_mbit(with_network(design, NetworkLayout.SEPARATE_STORAGE))
 
 
+@pytest.mark.every_case
 def test_build_installs_the_feature_and_sets_the_limit_in_bytes() -> None:
     build = commands_of(migrating_over_smb(25_000))["Build"]
 

@@ -59,6 +59,7 @@ def test_a_stretched_cluster_acts_tier_by_tier_and_not_on_vms_that_stay(word):
     assert vms_in(*stretched_steps()[word]) == [6, 3, 4, 5]
 
 
+@pytest.mark.every_case
 def test_a_takeover_does_not_start_the_volume_that_was_lost_with_its_site():
     design = changed(design_on(ACTIVECLUSTER, volumes=2), "luns", "lun-02", r2=None, writable=None)
     steps = steps_of(tiered(design, (TEST, slice(1, 6, 2))))
@@ -82,7 +83,7 @@ def test_a_lost_site_ends_with_a_restore_that_has_no_command_and_no_time():
         assert (str(last.title), last.commands, last.time_us) == ("Restore 2 VMs from backup if needed", (), None)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("rto_s", "said"), [(60, "cannot be met"), (7200, "declare the disaster within 88")])
 def test_the_tightest_tier_sets_the_deadline_of_the_decision(rto_s, said):
     """Of 120 min, checking the copies takes 30, and the failover and boot about 2."""

@@ -107,6 +107,7 @@ def test_the_times_follow_from_the_link_and_the_settings() -> None:
     assert times["Loss"] == row(design, "site:site-p").verdict.rto_us
 
 
+@pytest.mark.every_case
 def test_the_acceptance_tests_include_each_kind_of_failover() -> None:
     tests = {ENGLISH.render(it.title): ENGLISH.render(it.expected) for it in assemble(replicated(3, 2)).trials}
     migration, test, planned, *failures = tests

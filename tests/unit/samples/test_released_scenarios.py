@@ -30,6 +30,7 @@ def test_a_released_scenario_is_there_for_its_design(row):
     assert fits(by_id, design)
 
 
+@pytest.mark.every_case
 def test_the_architect_can_take_the_name_of_an_unlisted_scenario(tmp_path):
     later = (Action(kind=ActionKind.FAIL, target="node:p1", at_ms=7000),)
     file = tmp_path / "article.geocluster"

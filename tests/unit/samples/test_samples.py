@@ -80,6 +80,7 @@ def opened(name: str) -> Project:
     return decode(sample(name).content, name)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("name", NAMES)
 def test_file_is_what_its_builder_makes(name):
     assert sample(name).content == file_of(built()[name])
@@ -176,6 +177,7 @@ def test_every_symbol_has_a_place_and_nodes_do_not_overlap(name):
         assert all(apart)
 
 
+@pytest.mark.every_case
 def test_three_variants_opens_on_two_plus_one_with_nothing_to_mend_and_nothing_typed():
     project = opened("three-variants")
 

@@ -48,6 +48,7 @@ def test_a_bridge_network_works_in_16_of_its_32_states():
     assert sum(diagram.value(works, state.__getitem__) for state in product((False, True), repeat=5)) == 16
 
 
+@pytest.mark.every_case
 def test_partitions_are_the_connected_components_of_nodes_and_segments():
     design, random = design_on(product_named("storage-replica"), nodes=3), Random(1)
     adapters = [(node.id, nic.network) for node in design.nodes for nic in node.nics]

@@ -68,6 +68,7 @@ def test_five_nines_are_5_256_minutes_a_year():
     assert minutes.unavailability == pytest.approx(1e-5)
 
 
+@pytest.mark.every_case
 def test_a_crash_costs_its_frequency_times_the_restart():
     """p1 carries three of six VMs; they restart on p2 in the time of the failure matrix."""
     design = build(Blueprint(2, 2, witness=WitnessPlace.THIRD))
@@ -80,6 +81,7 @@ def test_a_crash_costs_its_frequency_times_the_restart():
     assert minutes.total == minutes.restart
 
 
+@pytest.mark.every_case
 def test_a_lost_site_costs_the_take_over_or_less_when_it_is_back_sooner():
     design = build(Blueprint(2, 2, witness=WitnessPlace.THIRD))
     found = study(design, UNPATCHED)
@@ -92,6 +94,7 @@ def test_a_lost_site_costs_the_take_over_or_less_when_it_is_back_sooner():
     assert minutes.total == minutes.failover
 
 
+@pytest.mark.every_case
 def test_a_site_without_majority_behind_it_waits_for_a_person():
     design = build(Blueprint(2, 1))
     found = study(design, UNPATCHED)
@@ -112,6 +115,7 @@ def test_the_exact_figure_of_the_article_is_the_primary_site():
     assert site < exact < site + 1e-6
 
 
+@pytest.mark.every_case
 def test_patching_costs_the_blackouts_when_nothing_fails():
     """Every VM leaves its node for the neighbour and comes back, twelve times a year."""
     design = build(Blueprint(2, 2, witness=WitnessPlace.THIRD))
@@ -140,6 +144,7 @@ def test_two_nodes_without_a_witness_cannot_be_patched_without_a_stop():
     assert planned == pytest.approx(stops + blackouts, rel=0.03)
 
 
+@pytest.mark.every_case
 def test_memory_that_keeps_vms_off_costs_until_the_repair():
     """p2 holds three VMs and has room for no other, s1 for none: those of p1 stay off while it is down."""
     design = build(Blueprint(2, 1, vm_memory_mib=4096, node_memory_mib=14_336, secondary_memory_mib=1024))
@@ -270,6 +275,7 @@ def test_a_part_that_needs_two_faults_is_no_single_point():
     assert "site-p-fabric-1" in {cause.ids[0] for cause in assess(thin, reliability()).single_points}
 
 
+@pytest.mark.every_case
 def test_uncovered_switches_wait_for_a_person():
     design = build(Blueprint(1, 1, witness=WitnessPlace.THIRD))
     usual = study(design, UNPATCHED)
@@ -305,6 +311,7 @@ def test_lines_on_one_route_share_their_cable():
     assert {str(loss) for loss in wire(apart, reliability()).losses(frozenset({"link-lan"}))} == {"link:link-lan"}
 
 
+@pytest.mark.every_case
 def test_typed_figures_count_and_are_marked():
     """Every server by a contract of 2 hours, but p1, which is old; the operating systems stay as shipped."""
     typed = TypedReliability(
@@ -336,6 +343,7 @@ def test_sixty_six_parts_of_three_and_three():
     assert len(wire(build(Blueprint(3, 3, witness=WitnessPlace.THIRD)), reliability()).parts) == 66
 
 
+@pytest.mark.every_case
 def test_the_range_holds_the_base_and_is_wide():
     found = study(build(Blueprint(2, 2, witness=WitnessPlace.THIRD)))
     spread = uncertainty(found, samples=400)
@@ -345,6 +353,7 @@ def test_the_range_holds_the_base_and_is_wide():
     assert uncertainty(found, samples=400) == spread
 
 
+@pytest.mark.every_case
 def test_draws_for_which_there_is_no_room_follow_each_other(monkeypatch):
     """The diagrams of large clusters hold a figure for each node and draw: gigabytes, were all drawn at once."""
     found = study(build(Blueprint(2, 2, witness=WitnessPlace.THIRD)))
@@ -359,6 +368,7 @@ def test_draws_for_which_there_is_no_room_follow_each_other(monkeypatch):
     assert (in_turn.low_minutes, in_turn.high_minutes) == pytest.approx((at_once.low_minutes, at_once.high_minutes))
 
 
+@pytest.mark.every_case
 def test_the_tornado_begins_with_what_moves_most():
     """The part's own range, one part at a time: in a 2+1 the primary site comes first, by far."""
     found = study(build(Blueprint(2, 1)))
@@ -370,6 +380,7 @@ def test_the_tornado_begins_with_what_moves_most():
     assert all(swing.good_minutes < found.minutes().total < swing.bad_minutes for swing in swings)
 
 
+@pytest.mark.every_case
 def test_figures_that_are_tried_give_what_the_same_ones_give_when_typed():
     """A cable of 40 km fails 40 times as often as its kind; an assumption is a lever like any other."""
     design = build(Blueprint(2, 1, witness=WitnessPlace.THIRD))
@@ -419,6 +430,7 @@ def test_figures_tried_live_are_counted_as_otherwise():
     )
 
 
+@pytest.mark.every_case
 def test_a_figure_can_be_tried_for_every_part_of_its_kind():
     found = assess(build(Blueprint(2, 1)), reliability())
     site = next(parameter for parameter in parameters(found.study, found.solution) if parameter.key == "site@site-p")
@@ -484,6 +496,7 @@ def test_a_cluster_that_never_starts_stands_the_whole_year():
     assert not any(part.minutes_per_year for part in solution.parts)
 
 
+@pytest.mark.every_case
 def test_a_short_outage_of_a_site_is_no_long_disaster():
     """2+1 waits for a person after the loss of the primary site: 61.5 minutes, or less where the site is back before.
 

@@ -16,7 +16,7 @@ def study(design, coverage=0.95):
     return Study(design, reliability(), Assumptions(windows_per_year=0, coverage=coverage))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("nodes", [(1, 1), (2, 1), (2, 2)])
 def test_votes_as_configured_give_what_the_diagram_gives(nodes):
     """Probability within the bound; minutes, coverage and restarts among them, within one per cent."""
@@ -60,7 +60,7 @@ def test_with_dynamic_votes_the_order_of_failures_decides():
         assert both.low == pytest.approx(10 / 1010 * witness_down, rel=1e-6)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("witness", [WitnessPlace.NONE, WitnessPlace.THIRD])
 @pytest.mark.parametrize("nodes", [(1, 1), (2, 1), (2, 2)])
 def test_the_minutes_take_votes_as_the_era_sets_them(nodes, witness):

@@ -44,6 +44,7 @@ def test_the_skeleton_keeps_one_vm_per_node_and_stops_when_the_design_does():
     assert {whole.is_stopped(one) for one in states} == {False, True}
 
 
+@pytest.mark.every_case
 def test_the_order_of_owners_within_a_site_makes_no_class_of_its_own():
     subject = study(6, 72)
     whole = subject.structure.judge
@@ -80,6 +81,7 @@ def test_borrowed_times_of_rare_transitions_hardly_change_the_downtime(monkeypat
     assert str(stated["recovery-times"].text) in str(minutes_reason(found))
 
 
+@pytest.mark.every_case
 def test_a_small_roomy_design_states_only_the_unlisted_states():
     (stated,) = approximations(assess_downtime(build(Blueprint(2, 2)), reliability()))
 

@@ -49,6 +49,7 @@ def test_vms_that_a_lost_site_strands_are_down_as_long_as_the_site(product, vms)
     assert minutes.error < 0.1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("nodes", [2, pytest.param(8, marks=pytest.mark.slow)])
 def test_every_single_failure_counts_without_any_budget(monkeypatch, nodes):
     """All nodes are full, so each VM is down whenever its node is."""
@@ -63,7 +64,7 @@ def test_every_single_failure_counts_without_any_budget(monkeypatch, nodes):
     assert shares == pytest.approx([solution.minutes.total / len(only)] * len(only), rel=1e-3)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("budget", [0, 400, limits.MOST_JUDGED])
 def test_the_error_covers_the_sum_over_all_single_and_double_failures(monkeypatch, budget):
     monkeypatch.setattr(limits, "MOST_JUDGED", budget)

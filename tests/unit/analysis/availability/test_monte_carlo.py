@@ -34,6 +34,7 @@ def test_the_bounds_hold_the_exact_figure(name):
     assert drawn.events == pytest.approx(400_000, rel=0.02)
 
 
+@pytest.mark.every_case
 def test_the_same_seed_gives_the_same_and_another_does_not():
     found = study(Blueprint(2, 1))
 
@@ -88,6 +89,7 @@ def test_nothing_to_play():
     assert (drawn.mean, drawn.ci_high, drawn.years) == (0.0, 0.0, 0.0)
 
 
+@pytest.mark.every_case
 def test_whoever_watches_hears_how_far_it_is():
     heard: list[float] = []
 

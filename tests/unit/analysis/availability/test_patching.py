@@ -17,6 +17,7 @@ def planned(nodes, witness=WitnessPlace.NONE, era=Era.W2008R2SP1, typed=None, **
     return Study(design, reliability(typed)).minutes().planned
 
 
+@pytest.mark.every_case
 def test_static_votes_stop_a_pair_of_nodes_for_every_patch_and_dynamic_ones_do_not():
     """One of two votes is no majority: 24 times a year whoever patches forces quorum, and the VMs start.
 
@@ -29,6 +30,7 @@ def test_static_votes_stop_a_pair_of_nodes_for_every_patch_and_dynamic_ones_do_n
     assert planned((1, 1), era=Era.W2012R2) == pytest.approx(planned((1, 1), WitnessPlace.THIRD, Era.W2012R2), rel=0.01)
 
 
+@pytest.mark.every_case
 def test_a_failure_that_the_absent_node_would_have_outvoted_counts():
     """2+1, static: while P1 is away, S1 lost leaves one vote of three. S1 is down 1 hour in 100 then.
 

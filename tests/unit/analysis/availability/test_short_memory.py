@@ -14,7 +14,7 @@ from tests.support.designs import changed
 NEVER = (1e30, 1e-30)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("witness", "policy"),
     [(WitnessPlace.NONE, FailoverPolicy.AUTO), (WitnessPlace.THIRD, FailoverPolicy.RESTRICT)],

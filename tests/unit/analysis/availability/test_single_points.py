@@ -21,6 +21,7 @@ def on_one_route():
     return design.evolve(network_links=design.network_links[:1])
 
 
+@pytest.mark.every_case
 def test_a_race_counts_by_its_worse_ending():
     """If the secondary site wins the witness, its array has stopped. A switch leaves it the paths to the other."""
     causes = single_points_of(on_one_route())
@@ -29,6 +30,7 @@ def test_a_race_counts_by_its_worse_ending():
     assert all("worse ending" in str(cause.sentence) for cause in causes)
 
 
+@pytest.mark.every_case
 def test_a_site_is_one_if_the_other_lacks_the_memory():
     """Six VMs of 4 GiB do not fit into 16 GiB."""
     roomy, small = (build(Blueprint(1, 1, WitnessPlace.THIRD, secondary_memory_mib=mib)) for mib in (None, 16_384))

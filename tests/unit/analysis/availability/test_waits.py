@@ -25,6 +25,7 @@ def on_csvs(**numbers):
     return changed_all(design, "luns", csv=True, technology=ReplicationTechnology.STORAGE_REPLICA)
 
 
+@pytest.mark.every_case
 def test_restarts_cost_in_proportion_to_their_rto():
     """One VM: 10 missed heartbeats, regroup 2 s, 66 s to start; with the wait 240 s more."""
     design = with_settings(with_share(2, 2, era=Era.W2022, vms=1), "heartbeat", same_subnet_threshold=10)
@@ -32,6 +33,7 @@ def test_restarts_cost_in_proportion_to_their_rto():
     assert minutes(design).restart / minutes(design, period_s=0).restart == pytest.approx(318 / 78, rel=0.05)
 
 
+@pytest.mark.every_case
 def test_a_pause_saves_the_boot_of_a_failover_but_no_repair_time():
     paused, failed = minutes(on_csvs()), minutes(on_csvs(), storage_timeout_s=0)
 
@@ -39,7 +41,7 @@ def test_a_pause_saves_the_boot_of_a_failover_but_no_repair_time():
     assert paused.repair == pytest.approx(failed.repair)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "design",
     [on_csvs(), on_csvs(secondary_memory_mib=4096), changed_all(on_csvs(), "groups", failover_threshold=0)],

@@ -118,6 +118,7 @@ def test_a_vm_that_never_ran_takes_no_room_from_one_that_a_person_starts():
     assert evaluate(design, parse_target("node:p1", design)).not_started == ()
 
 
+@pytest.mark.every_case
 def test_a_node_with_memory_for_all_takes_no_more_vms_than_its_windows_runs():
     """384 in Windows Server 2008 R2 (S55)."""
     design = built(Blueprint(2, 1, vms=390, node_memory_mib=4096 * GIB))

@@ -202,7 +202,7 @@ def test_a_latency_that_the_routes_overrule_is_reported():
     assert finding.subjects == ("link-replication",)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("san", SanProtocol)
 @pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 def test_a_layout_brings_no_warning_of_its_own(product, san):

@@ -90,6 +90,7 @@ def test_the_fixes_restore_the_design():
     assert project.designs == (design,)
 
 
+@pytest.mark.every_case
 def test_arrays_of_another_maker_can_race_so_that_all_vms_stop():
     """Hitachi GAD and IBM SVC: the array at S can win while the cluster stays at P."""
     design, event = on("active-active"), "link:link-replication+link:link-lan"

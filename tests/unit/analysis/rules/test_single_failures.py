@@ -75,6 +75,7 @@ def test_unreachable_witness_gives_no_vote_but_raises_the_static_majority():
     assert (reachable_witness_vote(design), initial_quorum(design).gathered, initial_quorum(design).need) == (0, 3, 3)
 
 
+@pytest.mark.every_case
 def test_unreachable_witness_has_no_vote_in_json_or_in_a_simulation(tmp_path, capsys):
     path = tmp_path / "design.geocluster"
     path.write_bytes(encode(Project(designs=(without_paths(),))))
@@ -121,6 +122,7 @@ def test_error_names_the_cause(design, cause):
     assert cause in str(errors(design())["SF01"].message)
 
 
+@pytest.mark.every_case
 def test_memory_edit_that_forces_a_manual_failover_is_noticed():
     """Each primary node has three VMs of 4 GiB. With 20 GiB, P2 cannot take all six."""
     design = manual()

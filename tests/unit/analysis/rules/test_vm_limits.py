@@ -121,6 +121,7 @@ def test_the_standby_cluster_gets_the_certificates(product):
     assert all(node.name in str(step.points[0]) for node in design.nodes)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("changes", [{"vcpus": 96, "generation": 1}, {"vcpus": 96, "era": Era.W2012R2}])
 def test_the_list_for_the_move_names_a_vm_that_is_too_large(changes):
     chapter = current_state_chapter(

@@ -58,6 +58,7 @@ def test_a_refusal_names_its_cause_and_writes_nothing(
     assert named in err
 
 
+@pytest.mark.every_case
 def test_steps_are_numbered_as_by_simulate_and_share_one_view(capsys: pytest.CaptureFixture[str]) -> None:
     main(["simulate", *MIGRATION, "--json"])
     last = json.loads(capsys.readouterr().out)["steps"][-1]["n"]
@@ -70,6 +71,7 @@ def test_steps_are_numbered_as_by_simulate_and_share_one_view(capsys: pytest.Cap
     assert len({re.search(r'viewBox="[^"]+"', frame)[0] for frame in frames}) == 1
 
 
+@pytest.mark.every_case
 def test_draw_shows_the_view_that_is_asked_for() -> None:
     views = ("overview", "network", "storage")
 

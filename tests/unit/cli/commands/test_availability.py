@@ -67,6 +67,7 @@ def test_comparison_and_sweep_count_with_them_too(capsys, files):
     assert total > 2 * _answer(capsys, "availability", files[0])["minutes_per_year"]["total"]
 
 
+@pytest.mark.every_case
 def test_people_read_where_a_figure_is_from(capsys, files):
     assert main(["availability", str(files[1])]) == 0
 

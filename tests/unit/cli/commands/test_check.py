@@ -80,6 +80,7 @@ def test_pack_of_the_design_is_named_with_its_rules(check):
     assert "QU12" in pack["rules"]
 
 
+@pytest.mark.every_case
 def test_other_era_in_words(check):
     """A share on top of three votes is a trap as long as votes never change (QU03)."""
     _, out = check("--if-era", "2016", witness=WitnessPlace.THIRD)
@@ -121,6 +122,7 @@ def test_figures_hold_the_line_and_what_is_licensed(check):
     assert found["cost"]["total"] is None
 
 
+@pytest.mark.every_case
 def test_figures_of_hyper_v_replica(tmp_path, capsys):
     path = tmp_path / "replica.geocluster"
     save(Project(designs=(ten_terabytes(300), ten_terabytes(50).evolve(id="slow"))), path)

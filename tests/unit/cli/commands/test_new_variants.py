@@ -8,6 +8,7 @@ from designer.cli.main import main
 from designer.persistence.files import load
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("options", [[], ["--storage", "activecluster"], ["--unconfigured"]])
 def test_each_variant_is_what_its_shape_gives_alone(tmp_path, options):
     def made(nodes: str):
@@ -44,6 +45,7 @@ def test_a_mistake_in_any_variant_writes_nothing(tmp_path, capsys, options, name
     assert not (tmp_path / "new").exists()
 
 
+@pytest.mark.every_case
 def test_each_variant_can_have_its_own_product(tmp_path):
     options = "--nodes 2+2,2+2,3+0 --storage activecluster,hyper-v-replica,none --replica-interval 30 --link-mbit 300"
     assert main(["new", str(tmp_path / "new"), *options.split(), "--spread"]) == 0

@@ -47,6 +47,7 @@ def server_price(folder):
     return price_rows(project(folder))[0].listed_price.once
 
 
+@pytest.mark.every_case
 def test_new_is_sized_and_priced_from_the_list(run, tmp_path):
     output, _ = run(*NEW, "--price-list", str(tmp_path / "list.csv"), "--markup", "10%")
     assert memories_gib(tmp_path) == {896}
@@ -56,6 +57,7 @@ def test_new_is_sized_and_priced_from_the_list(run, tmp_path):
     assert "instead of" not in output
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("nodes", ["2+2", "auto"])
 def test_import_is_sized_from_the_list_and_reports_those_sizes(run, tmp_path, nodes):
     (tmp_path / "vms.csv").write_text("Name,vCPU,Memory GB\na,4,64\nb,4,64\n", encoding="utf-8")
@@ -66,6 +68,7 @@ def test_import_is_sized_from_the_list_and_reports_those_sizes(run, tmp_path, no
     assert (document["price_list"]["kind"], document["price_list"]["rows"]) == ("list", 1)
 
 
+@pytest.mark.every_case
 def test_update_changes_sizes_only_with_follow(run, tmp_path):
     run(*NEW)
     usual = memories_gib(tmp_path)
@@ -77,6 +80,7 @@ def test_update_changes_sizes_only_with_follow(run, tmp_path):
     assert memories_gib(tmp_path) == {896}
 
 
+@pytest.mark.every_case
 def test_a_newer_list_keeps_the_markup_and_says_what_changed(run, tmp_path):
     write(tmp_path, "server,Big,B-1,40,896,20000,1000,EUR", "server,Old,O-1,64,2048,90000,0,EUR")
     run(*NEW, "--price-list", "list.csv", "--markup", "10")
@@ -90,6 +94,7 @@ def test_a_newer_list_keeps_the_markup_and_says_what_changed(run, tmp_path):
     assert server_price(tmp_path) == 30_000
 
 
+@pytest.mark.every_case
 def test_a_switch_and_a_repository_that_the_list_lacks_are_named(run, tmp_path):
     (tmp_path / "list.csv").write_text("Kind,Ports,Capacity,Price\nswitch,2,,90\nrepository,,1 GiB,50\n", "utf-8")
     run(*NEW)
@@ -104,6 +109,7 @@ def test_a_size_that_the_list_lacks_is_named(run, tmp_path):
     assert "Not in the list, and so estimated: a server with" in output
 
 
+@pytest.mark.every_case
 def test_a_templates_list_sizes_a_new_project_unless_another_is_given(run, tmp_path):
     template = CompanyTemplate(product_list=list_of(server(40, 640, 15_000, currency="EUR")), currency="EUR")
     save_template(template, tmp_path / "firm.json")
@@ -113,12 +119,14 @@ def test_a_templates_list_sizes_a_new_project_unless_another_is_given(run, tmp_p
     assert memories_gib(tmp_path) == {896}
 
 
+@pytest.mark.every_case
 def test_the_rate_names_a_new_projects_currency_before_the_list_does(run, tmp_path):
     run(*NEW, "--price-list", "list.csv", "--exchange-rate", "CZK=24")
     assert project(tmp_path).prices.currency == "CZK"
     assert server_price(tmp_path) == 20_000 * 24
 
 
+@pytest.mark.every_case
 def test_the_rate_of_a_lists_currency_stays_for_a_newer_list(run, tmp_path):
     run(*NEW, "--exchange-rate", "CZK=24")
     write(tmp_path, "server,Big,B-1,40,896,20000,1000,USD", "server,Other,O-1,64,2048,5,0,XYZ")

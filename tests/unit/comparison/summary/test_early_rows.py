@@ -19,7 +19,7 @@ def shown(rows):
     return {row.topic: [(cell.text, cell.note, cell.tone, cell.event) for cell in row.answers] for row in rows}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("target", "last"), [(None, [OverviewTopic.DOWNTIME]), (99.9999, [OverviewTopic.TARGETS, OverviewTopic.DOWNTIME])]
 )
@@ -35,6 +35,7 @@ def test_an_early_row_is_pending_or_final(target, last):
     assert list(second.items()) == [(topic, [] if topic in pending else cells) for topic, cells in final.items()]
 
 
+@pytest.mark.every_case
 def test_the_assessments_come_before_the_long_parts_of_the_work():
     order = []
 

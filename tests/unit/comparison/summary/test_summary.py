@@ -43,6 +43,7 @@ def test_a_restart_in_the_other_rack_of_a_pool_is_a_failover():
     assert str(impact.text) == "Automatic failover (redundancy reduced)"
 
 
+@pytest.mark.every_case
 def test_equal_failures_are_one_row_and_the_likely_ones_come_first():
     columns = [(column.design, column.rows) for column in compared("article").columns]
     groups = failure_groups(columns)
@@ -77,6 +78,7 @@ def test_a_race_shows_its_worse_ending():
     assert str(link.reason).endswith("this is the worse ending.")
 
 
+@pytest.mark.every_case
 def test_the_key_rows_of_the_article():
     assert answers("article", OverviewTopic.NODE) == [
         "Manual failover",

@@ -56,6 +56,7 @@ def test_vms_that_do_not_fit_are_counted():
     assert _words(_scene(design, 20).by_key[f"{design.nodes[0].id}:more"]) == ["7 VMs"]
 
 
+@pytest.mark.every_case
 def test_a_large_site_is_a_grid_of_fronts_until_the_view_comes_closer():
     design = _design("activecluster", 16, 16)
     last, far = design.nodes[15], _scene(design, 26)
@@ -65,6 +66,7 @@ def test_a_large_site_is_a_grid_of_fronts_until_the_view_comes_closer():
     assert _words(_scene(design, 14).by_key[last.id]) == ["P16", size]
 
 
+@pytest.mark.every_case
 def test_a_large_site_does_not_call_unequal_nodes_equal():
     design = _design("activecluster", 16, 16)
     odd = design.nodes[5]

@@ -45,6 +45,7 @@ def test_a_line_end_in_a_name_becomes_a_space():
     assert printable(RULER, "two\nlines") == "two lines"
 
 
+@pytest.mark.every_case
 @given(words, st.floats(min_value=0, max_value=400))
 def test_an_elided_text_is_never_wider_than_its_room(text, room):
     shown = elided(RULER, text, room, size=11)
@@ -53,6 +54,7 @@ def test_an_elided_text_is_never_wider_than_its_room(text, room):
     assert shown in {text, ""} or shown.endswith("…")
 
 
+@pytest.mark.every_case
 @given(words, st.floats(min_value=20, max_value=400), st.integers(min_value=1, max_value=4))
 def test_wrapped_lines_fit_and_are_no_more_than_asked_for(text, room, most):
     lines = wrapped(RULER, text, room, size=11, lines=most)

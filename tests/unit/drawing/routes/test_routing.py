@@ -1,5 +1,6 @@
 from itertools import pairwise
 
+import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
@@ -58,6 +59,7 @@ def test_a_second_path_does_not_lie_on_the_first():
     assert not uprights[0] & uprights[1]
 
 
+@pytest.mark.every_case
 @given(st.lists(st.tuples(st.integers(0, 9), st.integers(0, 9)), min_size=2, max_size=20, unique=True))
 def test_between_symbols_on_a_grid_a_path_never_enters_one(cells):
     cards = [Rect(column * 140.0, row * 100.0, 100.0, 60.0) for column, row in cells]
@@ -96,6 +98,7 @@ def test_a_way_drawn_by_hand_is_kept():
 spots = st.builds(Point, st.integers(-300, 800), st.integers(-300, 400))
 
 
+@pytest.mark.every_case
 @given(st.lists(spots, min_size=1, max_size=4), spots)
 @example([Point(14, -28)], Point(0, -1))  # 14 / 100 * 100 is not 14
 def test_a_way_through_any_waypoints_stays_at_right_angles(waypoints, corner):

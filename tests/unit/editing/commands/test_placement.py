@@ -397,6 +397,7 @@ _CARDS = st.sampled_from(["p1", "p2", "s1", "array-p", "array-s", "site-p", "sit
 _STEPS = st.integers(-50, 50).map(lambda steps: 8 * steps)
 
 
+@pytest.mark.every_case
 @given(st.dictionaries(_CARDS, st.tuples(_STEPS, _STEPS), min_size=1, max_size=3))
 def test_no_layout_moves_what_is_locked_or_lays_sites_over_each_other(ways):
     design = two_plus_one()

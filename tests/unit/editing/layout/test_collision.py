@@ -1,5 +1,6 @@
 """What is dragged covers nothing where it comes to rest, and comes to rest as near as it can."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -54,6 +55,7 @@ def test_outside_the_sites_no_clear_place_is_nearer(standing, dx, dy):
         )
 
 
+@pytest.mark.every_case
 @given(blueprints, st.data(), steps, steps)
 def test_nothing_that_is_moved_or_copied_by_hand_covers_another_card(blueprint, data, dx, dy):
     design = build(blueprint)

@@ -210,6 +210,7 @@ def test_sites_that_are_added_without_a_place_stand_by_the_one_that_was_put_some
     assert primary.x < third.x < third.right < secondary.right
 
 
+@pytest.mark.every_case
 @example(MoveIntoSite(D, ("p1",), "site-s"))
 @given(edits)
 def test_sites_that_are_both_locked_never_grow_over_each_other(edit):

@@ -47,6 +47,7 @@ def drawn():
     return edited(design, *nodes, added(ElementKind.ARRAY, primary), added(ElementKind.ARRAY, secondary))
 
 
+@pytest.mark.every_case
 def test_a_box_stays_in_the_free_space_beside_a_node(drawn):
     s1 = bounds.boxes(drawn)[drawn.nodes[-1].id]
     after = edited(drawn, added(ElementKind.BOX, drawn.sites[1].id, s1.right + 24, s1.y + 32))

@@ -57,7 +57,7 @@ def test_it_is_unreachable_until_it_has_been_live_migrated(era):
     assert badly > well
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("era", "node_ids"),
     [(Era.W2008R2, ["p1"]), (Era.W2008R2SP1, ["p1"]), (Era.W2012, ["p1"]), (Era.W2025, ["p1", "p2"])],
@@ -81,6 +81,7 @@ def test_it_changes_site_where_both_arrays_serve_its_volume():
     assert differences(cluster, SWITCH) == []
 
 
+@pytest.mark.every_case
 def test_the_matrix_allows_for_replication_on_the_route_to_the_other_site():
     cluster = team_on_one_switch(switched("storage-replica", NetworkLayout.SEPARATE_ALL), "p1", "p2")
     cluster = changed_all(changed_all(cluster, "network_links", rate_mbit=1000), "luns", write_mib_s=60.0)

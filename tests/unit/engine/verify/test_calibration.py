@@ -254,6 +254,7 @@ def some(least, most):
     return st.none() | st.floats(least, most)
 
 
+@pytest.mark.every_case
 @given(
     st.builds(
         Measurement,

@@ -69,6 +69,7 @@ def paths_of(monkeypatch, task):
     return found
 
 
+@pytest.mark.every_case
 def test_two_faults_strike_in_both_orders_before_and_after_a_repair(monkeypatch):
     task = Task(design(1, 1, vms=1), None, ("node:p1",), ("link:link-lan",))
 
@@ -181,6 +182,7 @@ def test_blocks_hold_every_pair_once_and_the_longest_task_comes_first():
     assert [task.weight for task in listed] == sorted((task.weight for task in listed), reverse=True)
 
 
+@pytest.mark.every_case
 def test_a_broken_promise_is_told_with_the_way_to_see_it_again(monkeypatch):
     of = design(1, 1, vms=1)
     broken = lambda plan, before, after, step: (Violation(step, "some-promise", "vm-01"),)  # noqa: E731

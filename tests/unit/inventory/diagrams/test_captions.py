@@ -98,6 +98,7 @@ def test_a_distant_text_names_nothing() -> None:
     assert ([host.name for host in found.hosts], [left.name for left in found.skipped]) == (["Host 1"], ["Draft"])
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("count", [4001, 40_001])
 def test_the_refusal_states_the_limits(count: int) -> None:
     contents = drawing(*[("", BOX, 0, 0, 9, 9)] * count)

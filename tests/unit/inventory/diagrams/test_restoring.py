@@ -118,6 +118,7 @@ def test_a_shape_that_was_added_is_what_its_words_say(drawing):
     assert [note.text for note in design.notes] == ["Ask for a price"]
 
 
+@pytest.mark.every_case
 def test_a_doubtful_addition_stays_a_note_unless_it_is_taken(drawing):
     drawing.root.append(fromstring(vertex("n1", "Utility Server", parent="site-site-s")))
 
@@ -175,6 +176,7 @@ def test_a_person_sends_hosts_elsewhere_or_leaves_them_out(drawing):
     assert drawing.draft(primary=("S1",)).design.node("s1").site == "site-p"
 
 
+@pytest.mark.every_case
 def test_without_names_nothing_of_ours_is_told_but_hosts_vms_and_their_sizes(drawing):
     drawing["node-p1"].set("label", "hv-secret")
     drawing["vm-vm-01"].set("label", "payroll-secret")
@@ -251,6 +253,7 @@ def test_the_size_and_colour_of_a_box_come_back_and_it_can_be_resized_there():
     assert drawing.draft().design.boxes == (box.evolve(width=240, height=48),)
 
 
+@pytest.mark.every_case
 def test_an_arrow_is_led_around_other_cards_and_its_route_is_stored_only_once_moved():
     design = surrounded(DESIGN)
     drawing = Drawing(design.evolve(arrows=(*design.arrows, ACCESS.evolve(id="arrow-3", b="s1"))))
@@ -276,12 +279,14 @@ def test_another_view_than_the_overview_is_refused(view):
         read(Contents("plan.drawio", diagram(DESIGN, "drawio", view)))
 
 
+@pytest.mark.every_case
 def test_the_overview_is_found_behind_a_page_with_another_view(drawing):
     drawing.file.insert(0, fromstring(diagram(DESIGN, "drawio", View.NETWORK))[0])
 
     assert drawing.draft().design.nodes == DESIGN.nodes
 
 
+@pytest.mark.every_case
 def test_vms_that_are_only_counted_stay_with_their_node_and_go_with_it():
     design = build(Blueprint(2, 1, vms=60))
     drawing = Drawing(design)
@@ -292,6 +297,7 @@ def test_vms_that_are_only_counted_stay_with_their_node_and_go_with_it():
     assert [vm.id for vm in drawing.draft().design.vms] == [vm.id for vm in design.vms if vm.node != "p1"]
 
 
+@pytest.mark.every_case
 def test_a_node_that_the_user_hides_is_left_out_with_its_counted_vms():
     drawing = Drawing(build(Blueprint(2, 1, vms=60)))
 
@@ -300,6 +306,7 @@ def test_a_node_that_the_user_hides_is_left_out_with_its_counted_vms():
     assert {vm.node for vm in drawing.draft().design.vms} == {"p2"}
 
 
+@pytest.mark.every_case
 def test_deleting_the_line_that_stands_for_two_routes_deletes_both():
     design = sample_project("three-variants").design("two-plus-one")
     drawing = Drawing(design)
@@ -320,6 +327,7 @@ def test_a_site_is_renamed_without_the_place_that_its_title_also_shows():
     assert (site.name, site.place) == ("DC 1", "Prague")
 
 
+@pytest.mark.every_case
 def test_a_link_is_renamed_in_its_data_and_an_arrow_in_its_label():
     drawing = Drawing(surrounded(DESIGN))
 
@@ -359,6 +367,7 @@ def test_a_bent_host_path_is_stored_from_its_node_to_its_array(drawing):
     assert route.waypoints[1].y - route.waypoints[0].y == 10
 
 
+@pytest.mark.every_case
 def test_an_arrow_that_is_drawn_to_the_node_of_its_vm_keeps_the_vm_and_its_route():
     design = surrounded(DESIGN)
     arrow = ACCESS.evolve(id="arrow-3", a=FIREWALL.id, b="vm-01")

@@ -26,6 +26,7 @@ def drafted(data: bytes, **wishes: object):
     return reading.drafted(ImportOptions(**wishes))
 
 
+@pytest.mark.every_case
 def test_hosts_and_machines_of_vmware():
     """Cores are counted over all sockets, memory in KiB: 2 × 16 cores, and 268,435,456 KiB are 256 GiB."""
     draft = drafted(liveoptics())

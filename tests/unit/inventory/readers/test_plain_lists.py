@@ -229,6 +229,7 @@ def test_an_export_accounts_for_its_columns_and_sheets():
     assert "--kind hyperv" in refusal(data, ColumnChoices(sheets=("vInfo",)))
 
 
+@pytest.mark.every_case
 def test_too_many_rows_are_refused_with_the_limit(monkeypatch):
     assert "100,000 rows" in refusal("Name,RAM\n" + "a,4\n" * 500_000)
     monkeypatch.setattr("designer.inventory.parsing.errors.MOST_ROWS", 2)

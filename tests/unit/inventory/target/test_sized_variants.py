@@ -89,6 +89,7 @@ def test_the_largest_vm_fits_a_node():
     assert sized.size == NodeSize(2, 48, 768 * GIB)
 
 
+@pytest.mark.every_case
 def test_proposals_start_at_the_fewest_nodes_of_the_given_size():
     """256 GiB offers 254,080 MiB, so 881,920 MiB take four nodes."""
     assert [sized.label for sized in sizes(equal(40), node_size=NodeSize(2, 16, 256 * GIB))] == ["4+4", "5+5", "6+6"]
@@ -143,6 +144,7 @@ def test_every_product_survives_the_loss_of_either_site(product):
         assert_sound(design, 30)
 
 
+@pytest.mark.every_case
 def test_proposals_start_at_the_products_smallest_cluster():
     assert len(drafted(equal(2), storage=product_named("s2d-stretch")).design.nodes) == 4
 
@@ -193,6 +195,7 @@ def test_the_assumptions_name_what_the_inventory_lacks():
         assert part in said
 
 
+@pytest.mark.every_case
 def test_a_second_import_adds_variants_with_the_same_vm_ids():
     first = drafted(equal(3), nodes=((1, 1), (2, 2)))
     project = ImportDesign(first.design, "List", others=first.others, estate=first.estate).apply(Project())
@@ -279,6 +282,7 @@ def test_the_listed_and_the_built_nodes_both_allow_for_a_pool(product, shape, gi
     assert [node.memory_mib // GIB for node in (nodes[0], nodes[-1])] == gib
 
 
+@pytest.mark.every_case
 def test_proposals_have_the_nodes_that_the_copies_need():
     pool = product_named("none-s2d")
 
@@ -286,6 +290,7 @@ def test_proposals_have_the_nodes_that_the_copies_need():
     assert sizes(equal(5), storage=pool, copies=3)[0].primary == 3
 
 
+@pytest.mark.every_case
 def test_the_command_sizes_two_clusters_with_another_product(tmp_path):
     (tmp_path / "vms.csv").write_text("Name,vCPU,Memory GiB,Disk GiB\napp,4,16,200\n", "utf-8")
     words = "import vms.csv -o out.geocluster --nodes auto --site-storage s2d --product-name Nightly --storage"

@@ -10,6 +10,7 @@ from designer.persistence.codec import decode
 from designer.planning.generate import generate
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("options", "ports"), [((), 0), (("--network", "separate-storage"), 4)])
 def test_import_cables_the_nodes_only_with_a_layout(tmp_path: Path, options: tuple[str, ...], ports: int) -> None:
     inventory, out = tmp_path / "inventory.csv", tmp_path / "out.geocluster"
@@ -22,6 +23,7 @@ def test_import_cables_the_nodes_only_with_a_layout(tmp_path: Path, options: tup
     assert ("net-replication-b" in design.by_id) is bool(ports)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("product", ["activecluster", "storage-replica", "srdf-ce"])
 def test_import_on_iscsi_has_switches_and_no_host_adapters(tmp_path: Path, product: str) -> None:
     inventory, out = tmp_path / "inventory.csv", tmp_path / "out.geocluster"

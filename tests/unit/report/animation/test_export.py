@@ -56,6 +56,7 @@ def test_samples_cover_the_film_and_end_every_beat_at_rest() -> None:
     assert last == pytest.approx(dict.fromkeys(range(len(film.beats)), 1.0), abs=1e-3)
 
 
+@pytest.mark.every_case
 def test_a_repeated_frame_is_stored_once(film: Film) -> None:
     parts = Parts(LIGHT)
     first = parts.frame(film.frame(film.step_cue(0)))
@@ -66,6 +67,7 @@ def test_a_repeated_frame_is_stored_once(film: Film) -> None:
     assert len(parts.table) == count
 
 
+@pytest.mark.every_case
 def test_the_page_has_the_language_and_theme_and_escapes_its_title() -> None:
     page = animation(migration_film(language="cs", beats=1), "html", DARK, title="<b>$x").decode()
 
@@ -75,6 +77,7 @@ def test_the_page_has_the_language_and_theme_and_escapes_its_title() -> None:
     assert "<title>&lt;b&gt;$x</title>" in page
 
 
+@pytest.mark.every_case
 def test_progress_rises_to_one(film: Film) -> None:
     shares: list[float] = []
 
@@ -84,6 +87,7 @@ def test_progress_rises_to_one(film: Film) -> None:
     assert (shares[0], shares[-1]) == (0, 1)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("kind", ["html", "gif"])
 def test_progress_can_cancel(film: Film, kind: str) -> None:
     with pytest.raises(Cancelled):
@@ -103,6 +107,7 @@ def test_redrawing_only_what_changed_gives_the_whole_frame() -> None:
         assert ImageChops.difference(patched, whole).convert("L").getextrema()[1] < 80, cue
 
 
+@pytest.mark.every_case
 def test_the_gif_loops_lasts_as_long_as_the_film_and_repeats_no_frame(film: Film) -> None:
     with Image.open(io.BytesIO(small_gif(film))) as image:
         loop = image.info["loop"]
@@ -118,6 +123,7 @@ def test_the_gif_loops_lasts_as_long_as_the_film_and_repeats_no_frame(film: Film
     assert {LIGHT[Role.CANVAS], LIGHT[Role.PANEL]} <= colours
 
 
+@pytest.mark.every_case
 def test_the_same_film_gives_the_same_bytes(film: Film) -> None:
     again = migration_film(beats=3)
 
@@ -135,6 +141,7 @@ def test_without_ffmpeg_mp4_is_refused_before_any_work(film: Film, monkeypatch: 
     assert shares == []
 
 
+@pytest.mark.every_case
 @pytest.mark.skipif(sys.platform == "win32", reason="the stand-in for ffmpeg is a shell script")
 @pytest.mark.parametrize(
     ("script", "error", "text"),

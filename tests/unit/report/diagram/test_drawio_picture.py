@@ -115,6 +115,7 @@ def test_a_sample_has_all_its_texts_and_every_line_is_glued_at_its_ends(name: st
         _check_glue(page)
 
 
+@pytest.mark.every_case
 def test_boxes_and_arrows_have_their_texts_and_are_glued():
     page = Page(surrounded(SMALL))
 
@@ -123,6 +124,7 @@ def test_boxes_and_arrows_have_their_texts_and_are_glued():
     _check_glue(page)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("key", "cell_id"), [("p1", "node-p1"), ("array-s", "array-array-s")])
 def test_a_card_is_a_native_rectangle_and_its_stencil_decodes_to_its_other_paths(key: str, cell_id: str):
     page = Page(SMALL)
@@ -145,6 +147,7 @@ def test_a_card_is_a_native_rectangle_and_its_stencil_decodes_to_its_other_paths
     assert {element.get("color") for element in stencil.iter("fillcolor")} == fills
 
 
+@pytest.mark.every_case
 @VIEWS
 def test_a_label_of_a_line_is_a_child_of_its_edge_and_lies_where_the_scene_has_it(view: View):
     page = Page(SMALL, view)
@@ -157,6 +160,7 @@ def test_a_label_of_a_line_is_a_child_of_its_edge_and_lies_where_the_scene_has_i
         assert distance(page.rect(key).centre, label.outline.bounds().centre) < 0.1
 
 
+@pytest.mark.every_case
 def test_only_sites_the_legend_and_lines_between_sites_are_loose():
     page = Page(SMALL)
 
@@ -168,6 +172,7 @@ def test_only_sites_the_legend_and_lines_between_sites_are_loose():
     assert page.cells["line-link-replication"].get("parent") == "1"
 
 
+@pytest.mark.every_case
 def test_a_click_selects_a_server_and_not_its_site_or_its_parts():
     page = Page(SMALL)
 
@@ -177,6 +182,7 @@ def test_a_click_selects_a_server_and_not_its_site_or_its_parts():
     assert page.style("node-p1/pictogram")["part"] == "1"
 
 
+@pytest.mark.every_case
 def test_replication_has_its_arrowhead_at_the_replica():
     page = Page(SMALL)
 
@@ -186,6 +192,7 @@ def test_replication_has_its_arrowhead_at_the_replica():
     assert (style["startArrow"], style["endArrow"]) == ("none", "block")
 
 
+@pytest.mark.every_case
 def test_two_routes_are_one_labelled_line_in_the_overview_and_apart_in_the_network_view():
     design = sample_project("three-variants").design("two-plus-one")
     overview, network = Page(design), Page(design, View.NETWORK)
@@ -198,6 +205,7 @@ def test_two_routes_are_one_labelled_line_in_the_overview_and_apart_in_the_netwo
     assert all(abs(a - b) > 10 for a, b in combinations(levels, 2))
 
 
+@pytest.mark.every_case
 @VIEWS
 @pytest.mark.parametrize("name", ["<b>R&D</b>", "東京 שלום"])
 def test_a_name_stays_text_and_keeps_every_character(name: str, view: View):
@@ -206,6 +214,7 @@ def test_a_name_stays_text_and_keeps_every_character(name: str, view: View):
     assert name in Page(design, view).labels.values()
 
 
+@pytest.mark.every_case
 def test_a_note_is_one_label_with_its_empty_lines():
     design = SMALL.evolve(notes=(Note(id="note-1", text="One\n\nTwo\nThree"),))
 

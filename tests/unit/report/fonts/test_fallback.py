@@ -39,6 +39,7 @@ def design_named(name: str):
     return design.evolve(nodes=(design.nodes[0].evolve(name=name), *design.nodes[1:]))
 
 
+@pytest.mark.every_case
 def test_an_installed_font_measures_and_prints_what_the_bundled_one_lacks():
     ruler = FallbackRuler()
     blocks = (Paragraph("a東京b"), Commands("c東京d"), Prose((Span("e東京f", bold=True),)), Code("g東京h"))
@@ -61,6 +62,7 @@ def test_the_rest_is_named_with_the_reason():
     assert "ש (U+05E9) and ก (U+0E01)" in shaped
 
 
+@pytest.mark.every_case
 def test_an_exported_diagram_falls_back_and_warns(tmp_path: Path, capsys: pytest.CaptureFixture[str]):
     save(Project(designs=(design_named("東京한"),)), tmp_path / "p.geocluster")
 

@@ -20,6 +20,7 @@ from tests.support.word_files import structure_faults
 EXAMPLE = sample("word-template")
 
 
+@pytest.mark.every_case
 def test_the_shipped_file_is_the_one_that_its_script_writes():
     script = Path(__file__).resolve().parents[4] / "packaging" / "word_template.py"
 

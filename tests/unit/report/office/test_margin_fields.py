@@ -37,7 +37,7 @@ def template(content):
     return base64.b64decode(stored_styles(target.getvalue()))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("form", [simple, split])
 @pytest.mark.parametrize(
     ("code", "last", "shown"),

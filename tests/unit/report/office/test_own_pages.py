@@ -94,6 +94,7 @@ def section_texts(file):
     return texts
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("is_stored", [False, True])
 def test_the_firm_s_pages_surround_the_text_and_their_fields_are_filled(is_stored):
     file, warnings = written(base64.b64decode(stored_styles(firm())) if is_stored else firm())
@@ -106,6 +107,7 @@ def test_the_firm_s_pages_surround_the_text_and_their_fields_are_filled(is_store
     assert file.paragraphs[-1].hyperlinks[0].url == "https://fabrikam.example/terms"
 
 
+@pytest.mark.every_case
 def test_the_legal_page_starts_upright_with_the_firm_s_header_after_a_landscape_page():
     _, portrait, landscape, legal = written(firm())[0].sections
 
@@ -124,6 +126,7 @@ def test_without_document_control_the_cover_s_details_stand_before_the_contents(
     assert text.index("StatusDraft") < text.index("Contents")
 
 
+@pytest.mark.every_case
 def test_what_only_our_cover_said_is_still_in_the_document():
     file, _ = written(firm())
 
@@ -131,6 +134,7 @@ def test_what_only_our_cover_said_is_still_in_the_document():
     assert file.sections[0].first_page_header.part.element.xpath(".//@string") == ["DRAFT"]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     "blocks",
     [
@@ -150,12 +154,14 @@ def test_however_the_pages_are_separated_none_is_blank(blocks):
     assert (cover, wide, legal) == ("Cover", "wide", "Legal")
 
 
+@pytest.mark.every_case
 def test_empty_paragraphs_that_position_the_last_page_stay():
     file, _ = written(simple(CONTENT, p(), p(PAGE_BREAK), p(), p(), p("Address")))
 
     assert [paragraph.text for paragraph in file.paragraphs[-4:]] == ["wide", "", "", "Address"]
 
 
+@pytest.mark.every_case
 def test_without_pages_before_the_content_our_cover_stays():
     cover, _, wide = section_texts(written(simple(p(), CONTENT, p(PAGE_BREAK)))[0])
 
@@ -163,6 +169,7 @@ def test_without_pages_before_the_content_our_cover_stays():
     assert wide == "wide"
 
 
+@pytest.mark.every_case
 def test_the_contents_count_the_firm_s_pages_and_its_headings_take_no_chapter_number():
     file, _ = written(simple(p("Cover", PAGE_BREAK), p("About us", properties=HEADING), CONTENT))
 
@@ -170,6 +177,7 @@ def test_the_contents_count_the_firm_s_pages_and_its_headings_take_no_chapter_nu
     assert file.paragraphs[1]._p.pPr.numPr.numId.val == 0
 
 
+@pytest.mark.every_case
 def test_the_content_s_section_sets_the_page_and_paper_overrides_every_section():
     a5 = section(size='<w:pgSz w:w="8391" w:h="11906"/>')
     template = simple(p("Cover", properties=section()), p("{{content}}", properties=a5), p("Legal"))
@@ -180,6 +188,7 @@ def test_the_content_s_section_sets_the_page_and_paper_overrides_every_section()
     assert [page.page_width.inches for page in letter] == [8.5, 8.5, 11, 8.5]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("customer", ["", "<w:p> & \\1 {{title}} {{content}}"])
 def test_a_value_is_only_text(customer):
     document = replace(DOCUMENT, cover=replace(DOCUMENT.cover, customer=customer))
@@ -189,6 +198,7 @@ def test_a_value_is_only_text(customer):
     assert (section_texts(file)[0], warnings) == (f"[{customer}|{customer}]", [])
 
 
+@pytest.mark.every_case
 def test_an_unknown_field_stays_and_is_reported_once():
     file, (warning,) = written(simple(p(text_box(p("{{foo}}"))), CONTENT))
 
@@ -196,6 +206,7 @@ def test_an_unknown_field_stays_and_is_reported_once():
     assert "{{foo}}" in section_texts(file)[0]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("body", [table(CONTENT), p(text_box(CONTENT)), p("See {{content}}"), CONTENT * 2])
 def test_a_content_that_cannot_serve_is_refused(body):
     for use in (written, stored_styles):
@@ -204,6 +215,7 @@ def test_a_content_that_cannot_serve_is_refused(body):
         assert refusal.value.code == "template-content"
 
 
+@pytest.mark.every_case
 def test_a_content_in_the_header_is_reported():
     builder = TemplateBuilder()
 
@@ -217,6 +229,7 @@ def bound(name, text):
     return control(run(text), f'<w:placeholder><w:docPart w:val="A"/></w:placeholder>{address}')
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("stale", "shown", "is_reported"),
     [
@@ -239,6 +252,7 @@ def test_word_s_own_properties_are_filled_or_reported(stale, shown, is_reported)
     assert file.element.xpath(".//w:dataBinding | .//w:placeholder") == []
 
 
+@pytest.mark.every_case
 def test_a_template_without_a_content_loses_its_pages_and_is_told_how_to_keep_them():
     template = simple(p("Cover of {{title}}"))
 
@@ -250,11 +264,13 @@ def test_a_template_without_a_content_loses_its_pages_and_is_told_how_to_keep_th
     assert kept_pages_text(template) == ""
 
 
+@pytest.mark.every_case
 def test_an_unknown_field_is_named_before_any_document_is_written():
     assert "{{client}}" in str(unknown_fields_notice(simple(p("For {{client}}"), p("{{content}}"))))
     assert unknown_fields_notice(simple(p("For {{customer}}"), p("{{content}}"))) is None
 
 
+@pytest.mark.every_case
 def test_nothing_is_said_of_a_template_that_loses_no_pages():
     stored = base64.b64decode(stored_styles(simple(p("Cover"))))
 
@@ -268,6 +284,7 @@ def notes_part(builder, kind, content):
     builder.file.part.relate_to(part, getattr(RELATIONSHIP_TYPE, kind.upper()))
 
 
+@pytest.mark.every_case
 def test_the_stored_file_has_nothing_of_an_earlier_client_that_is_not_on_its_pages():
     builder = TemplateBuilder()
     builder.file.core_properties.title = "Tailspin"
@@ -294,6 +311,7 @@ def test_the_stored_file_has_nothing_of_an_earlier_client_that_is_not_on_its_pag
     assert section_texts(written(stored)[0])[0] == "Cover"
 
 
+@pytest.mark.every_case
 def test_the_guard_reads_all_text_of_the_pages():
     builder = TemplateBuilder()
     cover = p("Tail", "spin", text_box(p("Boxed")), builder.picture("red", "Described"))
@@ -305,6 +323,7 @@ def test_the_guard_reads_all_text_of_the_pages():
     assert kept_pages_text(simple(CONTENT)) == ""
 
 
+@pytest.mark.every_case
 def test_pages_and_headers_are_stored_independently():
     no_pages = base64.b64decode(stored_styles(firm(), with_pages=False))
     no_headers = base64.b64decode(stored_styles(firm(), with_headers=False))
@@ -316,12 +335,14 @@ def test_pages_and_headers_are_stored_independently():
     assert legal.header.paragraphs[0].text.startswith("Two sites")
 
 
+@pytest.mark.every_case
 def test_a_reproducible_file_with_own_pages_is_the_same_each_time():
     first, second = (word(DOCUMENT, ENGLISH, BundledRuler(), template=firm(), reproducible=True) for _ in range(2))
 
     assert first == second
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("own_footer", [run("Fabrikam"), field("PAGE \\* MERGEFORMAT", "1")])
 def test_a_footer_has_one_page_number(own_footer):
     builder = TemplateBuilder()
@@ -331,6 +352,7 @@ def test_a_footer_has_one_page_number(own_footer):
     assert " ".join(footer.xpath(".//w:instrText/text() | .//@w:instr")).split().count("PAGE") == 1
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("own_footer", ["Fabrikam Ltd", "Fabrikam Ltd, Valid for 30 days"])
 def test_the_typed_footer_is_printed_once_beside_the_firm_s(own_footer):
     builder = TemplateBuilder()

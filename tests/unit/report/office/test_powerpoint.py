@@ -90,6 +90,7 @@ def presentation():
     return reopened(deck_saying(template=branded()), reproducible=True)
 
 
+@pytest.mark.every_case
 def test_the_slides_are_wide_and_have_only_our_layouts(presentation):
     assert presentation.slide_width * 9 == presentation.slide_height * 16
     names = [layout.name for layout in presentation.slide_layouts]
@@ -124,6 +125,7 @@ def test_tables_panels_bullets_and_numbers_are_native(presentation):
     assert bullet.get("marL") == continued.get("marL")
 
 
+@pytest.mark.every_case
 def test_the_file_is_sound():
     assert structure_faults(written(deck_saying(template=branded()))) == []
 
@@ -140,6 +142,7 @@ def test_all_text_has_the_language_and_the_file_its_properties(presentation):
     assert (properties.title, properties.author, str(properties.created.date())) == ("Text", "Text", "2026-03-04")
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("kind", ["PNG", "JPEG"])
 def test_the_master_has_the_logo_and_the_theme_the_colours(kind):
     data = written(deck_saying(template=branded(kind)))
@@ -157,6 +160,7 @@ def test_text_in_a_pale_accent_is_darkened(presentation):
     assert 160 > red > green > blue
 
 
+@pytest.mark.every_case
 def test_users_text_stays_text():
     presentation = reopened(deck_saying('<a:br/> & "x"\x00\x1b\ud800\uffff\r\nŽ\t漢😀'))
     shown = '<a:br/> & "x" Ž 漢😀'
@@ -170,6 +174,7 @@ def test_users_text_stays_text():
     assert presentation.slides[0].shapes.title.text == presentation.core_properties.title == shown
 
 
+@pytest.mark.every_case
 def test_the_title_slide_keeps_a_hyphenated_word_on_one_line():
     title = reopened(deck_saying("A stretched failover cluster Hyper-V")).slides[0].shapes.title
     assert title.text == "A stretched failover cluster\vHyper-V"
@@ -181,6 +186,7 @@ def test_a_deck_of_one_bare_title_slide_is_written():
     assert [shape.placeholder_format.type for shape in slide.shapes] == [PP_PLACEHOLDER.CENTER_TITLE]
 
 
+@pytest.mark.every_case
 def test_a_reproducible_file_has_the_same_bytes_and_no_time():
     data = written(deck_saying(), reproducible=True)
     assert data == written(deck_saying(), reproducible=True)
@@ -204,6 +210,7 @@ def test_a_film_begins_with_two_seconds_of_its_poster():
     assert (shares, shares[-1]) == (sorted(shares), 1)
 
 
+@pytest.mark.every_case
 def test_progress_can_cancel_in_the_middle_of_a_film():
     def cancel(share: float) -> None:
         if 0.1 < share < 0.9:

@@ -43,6 +43,7 @@ def first_point(shape):
     return (int(left) + int(x)) / POINT, (int(top) + int(y)) / POINT
 
 
+@pytest.mark.every_case
 def test_servers_and_arrays_are_groups_in_the_group_of_their_site():
     _scene, diagram = drawn(ARTICLE)
     site = member(diagram, ARTICLE.site("site-p").name)
@@ -55,6 +56,7 @@ def test_servers_and_arrays_are_groups_in_the_group_of_their_site():
     assert not diagram.element.xpath(".//p:pic")
 
 
+@pytest.mark.every_case
 def test_a_group_encloses_its_members_and_does_not_scale_them():
     for group in drawn(ARTICLE)[1].element.xpath("descendant-or-self::p:grpSp"):
         x, y, width, height, *for_children = map(int, group.xpath("./p:grpSpPr/a:xfrm/*/@*"))

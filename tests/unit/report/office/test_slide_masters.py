@@ -57,6 +57,7 @@ def colour_of(slide, text):
     return colour
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("name", MASTERS)
 def test_the_file_is_sound_and_keeps_the_master(name):
     before, after = parts_of(MASTERS[name]()), parts_of(written(MASTERS[name]()))
@@ -66,6 +67,7 @@ def test_the_file_is_sound_and_keeps_the_master(name):
     assert b"presentationml.presentation.main" in after["[Content_Types].xml"]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("name", MASTERS)
 def test_titles_are_placeholders_that_keep_the_masters_place_font_and_colour(name):
     for slide in slides_on(MASTERS[name]()):
@@ -75,6 +77,7 @@ def test_titles_are_placeholders_that_keep_the_masters_place_font_and_colour(nam
         assert {shape.placeholder_format.idx for shape in slide.placeholders} <= offered
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("name", MASTERS)
 def test_the_content_stays_in_the_masters_content_area(name):
     for slide in slides_on(MASTERS[name]())[1:]:
@@ -83,12 +86,14 @@ def test_the_content_stays_in_the_masters_content_area(name):
         assert all(BODIES[name].contains(box_of(shape), tolerance=1) for shape in own_shapes)
 
 
+@pytest.mark.every_case
 def test_layouts_are_chosen_by_their_placeholders():
     names = [slide.slide_layout.name for slide in slides_on(classic())]
     assert names[:4] == ["Title Slide", "Title and Content", "Two Content", "Title Only"]
     assert [slide.slide_layout.name for slide in slides_on(custom())[:2]] == ["Titulka", "Obsah"]
 
 
+@pytest.mark.every_case
 def test_a_master_with_only_titles_gets_the_content_below_them():
     presentation = pptx.Presentation()
     for layout in list(presentation.slide_layouts):
@@ -99,6 +104,7 @@ def test_a_master_with_only_titles_gets_the_content_below_them():
     assert all(box_of(slide.shapes[1]).y > box_of(slide.shapes.title).bottom for slide in slides)
 
 
+@pytest.mark.every_case
 def test_nothing_is_left_of_the_files_own_slides():
     for data in (written(classic()), base64.b64decode(stored_master(classic()))):
         assert not [name for name, content in parts_of(data).items() if SAMPLE_TEXT.encode() in content]
@@ -106,6 +112,7 @@ def test_nothing_is_left_of_the_files_own_slides():
         assert structure_faults(data) == []
 
 
+@pytest.mark.every_case
 def test_a_failure_is_red_and_text_has_the_masters_colour():
     on_light, on_dark = slides_on(classic())[2], slides_on(dark())[2]
     assert (colour_of(on_light, "Missed"), colour_of(on_dark, "Missed")) == (LIGHT[Role.FAILED], DARK[Role.FAILED])
@@ -113,12 +120,14 @@ def test_a_failure_is_red_and_text_has_the_masters_colour():
     assert DARK[Role.PRIMARY_TINT] in on_dark.element.xpath(".//p:grpSp//a:srgbClr/@val")
 
 
+@pytest.mark.every_case
 def test_a_dark_cover_of_a_light_master_stays_dark():
     cover, page = slides_on(custom())[:2]
     assert cover.element.xpath("./p:clrMapOvr/*/@tx1") == ["lt1"]
     assert not page.element.xpath("./p:clrMapOvr/*/@tx1")
 
 
+@pytest.mark.every_case
 def test_a_wider_font_is_set_smaller_and_diagrams_do_without_it():
     def size_of_risks(file):
         return int(slides_on(file)[-1].element.xpath(".//a:p[a:pPr/a:buChar]/a:r/a:rPr/@sz")[0])
@@ -128,18 +137,21 @@ def test_a_wider_font_is_set_smaller_and_diagrams_do_without_it():
     assert set(slides_on(dark())[3].element.xpath(".//p:grpSp//a:latin/@typeface")) == {"Arial"}
 
 
+@pytest.mark.every_case
 def test_all_titles_have_one_size():
     sizes = {slide.shapes.title.element.xpath(".//a:rPr/@sz")[0] for slide in slides_on(classic())[1:]}
     assert len(sizes) == 1
     assert 2000 <= int(sizes.pop()) < 4400
 
 
+@pytest.mark.every_case
 def test_the_footer_keeps_the_firms_words_and_is_there_without_a_placeholder():
     ours = "Example customer · version 1.0 · For review"
     assert slides_on(dark())[1].shapes[-2].text == f"{ours} · © Example Systems"
     assert slides_on(custom())[1].shapes[-1].text == ours
 
 
+@pytest.mark.every_case
 def test_a_master_without_text_styles_is_read_from_its_sample_text():
     file = edited(classic(), MASTER_PART, r"(?s)<p:txStyles>.*</p:txStyles>", "")
     white = '<a:r><a:rPr sz="2000"><a:solidFill><a:srgbClr val="FFFFFF"/></a:solidFill></a:rPr>'
@@ -170,6 +182,7 @@ def with_macros():
     return edited(classic(), "[Content_Types].xml", kind, "ms-powerpoint.presentation.macroEnabled.main")
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("make", "words"),
     [
@@ -193,6 +206,7 @@ def project_with(file, customer="Northwind"):
     return Project(document=DocumentDetails(customer=customer, template=Template(slide_master=stored_master(file))))
 
 
+@pytest.mark.every_case
 def test_the_company_template_carries_the_master():
     project = project_with(dark())
     (entry,) = template_entries(project)
@@ -202,6 +216,7 @@ def test_the_company_template_carries_the_master():
     assert template_of(project, ()).slide_master == ""
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("words", ["Artwork", "Click to edit Master title style"])
 def test_a_master_that_names_the_client_starts_unticked(words):
     (entry,) = template_entries(project_with(edited(classic(), MASTER_PART, words, "For Northwind")))

@@ -119,6 +119,7 @@ def test_the_example_has_every_kind_of_block():
     assert {type(block) for block in c.walk(EVERY_BLOCK.blocks)} == set(get_args(c.Block))
 
 
+@pytest.mark.every_case
 def test_every_text_is_in_the_file(file):
     body = file.element.body
     shown = "".join(body.xpath(".//w:t/text() | .//@descr"))
@@ -151,6 +152,7 @@ def test_the_contents_are_a_field_with_entries_that_link_to_the_headings(file):
     assert len(body.xpath(".//*[@w:fldCharType='begin']")) == len(body.xpath(".//*[@w:fldCharType='end']"))
 
 
+@pytest.mark.every_case
 def test_captions_count_in_the_language_of_the_document():
     file = read(language=translator("cs"))
 
@@ -204,6 +206,7 @@ def test_a_diagram_is_an_svg_with_a_bitmap_as_fallback_and_a_photo_is_only_a_bit
     assert b'viewBox="-0.5 -0.5 201 101"' in svg.blob
 
 
+@pytest.mark.every_case
 def test_the_structure_is_sound_with_and_without_a_template():
     assert structure_faults(written()) + structure_faults(written(template=company())) == []
 
@@ -215,6 +218,7 @@ def test_any_text_stays_text_and_only_control_characters_go():
     assert [run.font.rtl for run in file.paragraphs[-1].runs] == [None, True]
 
 
+@pytest.mark.every_case
 def test_the_project_s_template_brands_the_file():
     logo = base64.b64encode(png()).decode()
     template = Template(company="Fabrikam", footer="Secret", logo=logo, heading_colour="#800000", paper=Paper.LETTER)
@@ -228,6 +232,7 @@ def test_the_project_s_template_brands_the_file():
     assert str(file.styles["Heading 1"].font.color.rgb) == "800000"
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("kind", [b"document.main", b"template.main"])
 def test_a_company_file_gives_styles_page_and_header_but_no_body(kind):
     types = part(company(), "[Content_Types].xml").replace(b"document.main", kind)
@@ -248,6 +253,7 @@ def test_a_company_file_gives_styles_page_and_header_but_no_body(kind):
     assert b"template.main" not in part(data, "[Content_Types].xml")
 
 
+@pytest.mark.every_case
 def test_a_company_footer_gains_the_identity_and_its_tab_stops_follow_a_landscape_page():
     template = docx.Document(io.BytesIO(company()))
     template.sections[0].footer.paragraphs[0].text = "Fabrikam\tcentre\tright"
@@ -267,6 +273,7 @@ def test_a_company_footer_gains_the_identity_and_its_tab_stops_follow_a_landscap
     assert not portrait.footer.paragraphs[0].paragraph_format.tab_stops
 
 
+@pytest.mark.every_case
 def test_paper_overrides_a_company_file_that_has_no_lists():
     bare = docx.Document(io.BytesIO(company()))
     (key,) = (key for key, link in bare.part.rels.items() if link.reltype == RELATIONSHIP_TYPE.NUMBERING)
@@ -295,6 +302,7 @@ def test_a_bad_company_file_is_refused(name, content, code):
     assert refusal.value.code == code
 
 
+@pytest.mark.every_case
 def test_a_reproducible_file_has_only_the_document_s_date():
     shares = []
 
@@ -316,6 +324,7 @@ def test_a_table_without_a_caption_has_no_number_and_a_marked_row_is_tinted():
     assert len(bill._element.xpath("./w:tr[3]/w:tc/w:tcPr/w:shd")) == len(bill._element.xpath(".//w:shd")) == 2
 
 
+@pytest.mark.every_case
 def test_a_price_fits_its_column_in_a_wide_company_font():
     company = io.BytesIO()
     docx.Document().save(company)

@@ -38,10 +38,12 @@ def book(project):
     return book_of(project)
 
 
+@pytest.mark.every_case
 def test_the_sheets_are_named_for_their_tables(book):
     assert book.sheetnames == ["VMs", "Volumes", "Addresses", "Cables", "Bill", "Tests", "Failures", "Registers"]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("profile", Profile)
 def test_every_profile_has_the_sheets_that_apply_and_are_not_omitted(profile):
     book = book_of(SMALL, "cs", profile=profile, without=(Chapter.CABLING,))
@@ -49,6 +51,7 @@ def test_every_profile_has_the_sheets_that_apply_and_are_not_omitted(profile):
     assert book.sheetnames == ["VM", "Svazky", "Adresy", "Materiál", "Testy", "Poruchy", "Registry"]
 
 
+@pytest.mark.every_case
 def test_every_vm_has_a_row(project, book):
     design = project.main_design()
 
@@ -58,6 +61,7 @@ def test_every_vm_has_a_row(project, book):
     assert [row["VMs"] for row in records(book["Volumes"])] == [120 // 4] * 4
 
 
+@pytest.mark.every_case
 def test_cables_and_switch_ports_are_numbers(book):
     cables = records(book["Cables"])
 
@@ -65,6 +69,7 @@ def test_cables_and_switch_ports_are_numbers(book):
     assert all(isinstance(row["Switch port"], int) for row in cables if not row["Purpose"].startswith("Uplink"))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("currency", ["EUR", "Kč (bez DPH)"])
 def test_the_bill_adds_up_to_the_cost_of_the_design(project, currency):
     priced = project.evolve(prices=project.prices.evolve(currency=currency))
@@ -78,6 +83,7 @@ def test_the_bill_adds_up_to_the_cost_of_the_design(project, currency):
     assert list(total.values())[5] == pytest.approx(costs(priced.main_design(), priced.prices).total)
 
 
+@pytest.mark.every_case
 def test_every_manual_recovery_names_its_procedure(book):
     procedures = {row["Failure"]: row["Procedure"] for row in records(book["Failures"])}
     manual = [row["Failure"] for row in records(book["Failures"]) if "Manual failover" in row["Outcome"]]
@@ -88,6 +94,7 @@ def test_every_manual_recovery_names_its_procedure(book):
     assert "–" not in {procedures[failure] for failure in manual}
 
 
+@pytest.mark.every_case
 def test_only_a_box_with_a_price_is_in_the_bill_and_its_name_stays_text():
     design = SMALL.designs[0].evolve(boxes=(USERS, BACKUP.evolve(name="=1+1")))
 

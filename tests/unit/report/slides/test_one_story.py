@@ -137,6 +137,7 @@ def test_the_summary_tells_every_risk_of_the_slide(name):
         assert plain(paragraph.text).lower() in summary.lower()
 
 
+@pytest.mark.every_case
 def test_the_sample_has_the_eight_slides_with_its_stated_targets():
     slides = slides_of("three-variants")
 
@@ -153,6 +154,7 @@ def test_an_estimate_is_never_an_amount_on_a_slide():
     assert "The price awaits the suppliers' quotations." in body(slides_of("three-variants")[SlideTopic.DECISION])
 
 
+@pytest.mark.every_case
 def test_a_partly_priced_design_gives_no_partial_sum():
     """Three servers at 10,000."""
     priced = changed_all(build(Blueprint(2, 1, vms=2)), "nodes", cost=10_000)
@@ -163,6 +165,7 @@ def test_a_partly_priced_design_gives_no_partial_sum():
     assert "the total awaits the remaining quotations." in decision
 
 
+@pytest.mark.every_case
 def test_one_variant_at_one_site_has_neither_options_nor_a_migration():
     slides = slides_for(build(Blueprint(3, 0, vms=2)))
 
@@ -174,6 +177,7 @@ def test_a_design_without_vms_has_only_its_diagram_and_asks_for_nothing():
     assert list(slides_for(build(Blueprint(1, 1, vms=0)))) == [SlideTopic.TITLE, SlideTopic.DESIGN]
 
 
+@pytest.mark.every_case
 def test_a_design_that_misses_a_target_or_has_an_error_says_so_where_it_asks_for_approval():
     decision = body(slides_for(build(Blueprint(2, 2, vms=2)))[SlideTopic.DECISION])
 

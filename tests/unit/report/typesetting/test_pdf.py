@@ -117,11 +117,13 @@ def test_the_same_project_gives_the_same_bytes(article: bytes) -> None:
     assert again == article
 
 
+@pytest.mark.every_case
 def test_a_reproducible_file_carries_the_document_s_own_date(reader: PdfReader) -> None:
     assert reader.metadata is not None
     assert str(reader.metadata["/CreationDate"]).startswith("D:20101215")
 
 
+@pytest.mark.every_case
 def test_the_file_s_properties(reader: PdfReader) -> None:
     assert reader.metadata is not None
     assert reader.metadata.title == "Hyper-V cluster over two sites"
@@ -234,6 +236,7 @@ def test_texts_of_any_length_and_sign_are_set() -> None:
         assert len(PdfReader(io.BytesIO(data)).pages) > 10
 
 
+@pytest.mark.every_case
 def test_a_design_with_nothing_in_it_is_written() -> None:
     data = report(Project(designs=(Design(id="a", label="A"),)), translator=ENGLISH, reproducible=True)
 
@@ -251,6 +254,7 @@ def test_the_head_of_a_long_table_stands_on_every_page() -> None:
     assert all("Head of it" in text for text in with_rows)
 
 
+@pytest.mark.every_case
 def test_no_row_goes_to_the_next_page_alone() -> None:
     for count in range(36, 42):
         rows = tuple((f"row {number}.",) for number in range(count))
@@ -285,6 +289,7 @@ def test_the_last_page_before_a_turned_one_never_holds_just_a_few_lines() -> Non
         assert min(rows for rows in held if rows) >= 8
 
 
+@pytest.mark.every_case
 def test_no_fact_stands_on_a_page_alone() -> None:
     facts = Facts(tuple((f"name {number}.", "value") for number in range(3)))
     for count in range(14, 20):
@@ -416,6 +421,7 @@ def test_no_point_of_a_list_stands_on_a_page_alone() -> None:
         assert all(len(re.findall(r"point \d+\.", text)) != 1 for text in texts)
 
 
+@pytest.mark.every_case
 def test_a_heading_stands_on_a_page_with_the_first_one_below_it() -> None:
     inner = Section("Inner", (Table("Table", (Column("Head"),), tuple((f"cell {n}",) for n in range(10))),))
     for count in range(8, 17):
@@ -454,6 +460,7 @@ def test_a_table_that_fills_its_page_leaves_no_empty_one_behind() -> None:
         assert all("row " in text or "after" in text for text in texts[2:])
 
 
+@pytest.mark.every_case
 def test_a_heading_never_stands_alone_at_the_foot_of_a_page() -> None:
     filler = [Paragraph("word " * 30) for _ in range(17)]
     table = Table("Table", (Column("Head"),), tuple((f"cell {number}",) for number in range(10)))
@@ -506,6 +513,7 @@ def test_each_cell_is_broken_into_lines_once_and_drawn_once(monkeypatch: pytest.
     assert {calls[name, text] for name in ("breakLines", "draw") for (text,) in rows} == {1}
 
 
+@pytest.mark.every_case
 def test_a_second_page_of_contents_never_holds_just_a_few_lines() -> None:
     """46 lines are tightened, 56 fit in two columns, and 110 need a second page."""
     assert "Part" not in _second_page_of_contents(46)

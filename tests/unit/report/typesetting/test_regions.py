@@ -83,6 +83,7 @@ def test_a_block_has_one_region_around_its_text(block, text: str):
     assert words_in(pages, "block") == text.split()
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("block", "words"),
     [
@@ -142,6 +143,7 @@ def test_a_table_in_an_appendix_is_also_found_by_its_reference():
     assert "After" not in words
 
 
+@pytest.mark.every_case
 def test_names_change_nothing_in_the_file():
     blocks = (BEFORE, table_of(120), Bullets(tuple(MANY[:90]), name="list"), Callout("Title", "Text", name="callout"))
 

@@ -117,6 +117,7 @@ def lines(project):
     return [str(line).replace("\u00a0", " ") for line in change_lines(subject(project))]
 
 
+@pytest.mark.every_case
 def test_switches_that_an_earlier_release_did_not_miss_are_no_change():
     project = enter(offer(), "switch", None)
     project = issue_command(subject(project), "1.0", "2026-01-31", ()).apply(project)
@@ -133,6 +134,7 @@ def test_a_decision_is_told_alone_and_a_plain_baseline_has_no_cost(line):
     assert " ".join(lines(edited(offer(), KeepBaseline("Offer"), *DECISIONS[line]))) == line
 
 
+@pytest.mark.every_case
 def test_of_many_decisions_none_is_dropped():
     decided = edited(issued(), *(edit for edits in DECISIONS.values() for edit in edits))
     decided = edited(decided, SetVote(ID, "p2", 1))  # or the added node would lose its vote along with S1
@@ -152,6 +154,7 @@ FACTS = {
 }
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("line", FACTS)
 @pytest.mark.parametrize("documented", ["single", "stretched"])
 def test_a_fact_is_one_line_with_both_values(line, documented):
@@ -161,6 +164,7 @@ def test_a_fact_is_one_line_with_both_values(line, documented):
     assert [found for found in lines(project) if not found.startswith(hardware)] == [line]
 
 
+@pytest.mark.every_case
 def test_facts_are_told_although_another_variant_is_recommended():
     first = edited(in_brno(), RecommendDesign("replica"))
     project = issue_command(subject(first), "1.0", "2026-01-31", ()).apply(first)
@@ -172,6 +176,7 @@ def test_facts_are_told_although_another_variant_is_recommended():
     assert "Site name" not in found
 
 
+@pytest.mark.every_case
 def test_setting_a_value_that_stays_the_same_is_no_change():
     memory_mib = in_brno().design("single").node("p1").memory_mib
     typed = SetProperty("single", "p1", "memory_mib", memory_mib)
@@ -234,6 +239,7 @@ def printed(section, language="en"):
     return [translator(language).render(text) for text in texts_in((section,))]
 
 
+@pytest.mark.every_case
 def test_the_recommendation_precedes_the_table_and_the_removed_vms_in_a_draft_and_when_issued():
     draft = edited(issued(), RemoveElements(ID, ("vm-03", "vm-04")), DuplicateDesign(ID, "Other"))
     draft = edited(draft, RecommendDesign(draft.designs[1].id), SetDocumentDetail("version", "1.1"))
@@ -252,6 +258,7 @@ def test_the_recommendation_precedes_the_table_and_the_removed_vms_in_a_draft_an
     assert in_czech[0] == in_czech[1]
 
 
+@pytest.mark.every_case
 def test_a_removed_vm_stays_excluded_in_later_versions():
     project = issued_as("1.1", edited(issued(), RemoveElements(ID, ("vm-04",))))
     evidence = evidence_of(project.evolve(estate=EstateSummary(clusters=(ClusterSummary(running=4),))))

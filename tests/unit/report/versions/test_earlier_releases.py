@@ -54,6 +54,7 @@ def with_arrays_of(usable_gib):
     return opened().evolve(designs=(design.evolve(arrays=arrays),))
 
 
+@pytest.mark.every_case
 def test_a_complete_bill_keeps_its_total_also_after_saving():
     project = decode(encode(opened()), "saved")
 
@@ -93,6 +94,7 @@ def test_a_bill_that_was_incomplete_estimates_its_switches():
     assert "switch/48/" in {cost.part.kind for cost in total_of(project.designs[0], project.prices).parts}
 
 
+@pytest.mark.every_case
 def test_a_part_outside_the_bill_is_named_and_counts_once_it_has_a_price():
     project = opened().evolve(prices=opened().prices.with_price("switch/48/", Price(once=5000)))
 
@@ -102,11 +104,13 @@ def test_a_part_outside_the_bill_is_named_and_counts_once_it_has_a_price():
     ]
 
 
+@pytest.mark.every_case
 def test_only_an_edit_revises_a_text():
     assert changes(opened()) == []
     assert "Texts or other details were revised" in changes(opened().evolve(title="Another"))[0]
 
 
+@pytest.mark.every_case
 def test_a_corrected_result_is_told_apart_from_an_edited_one():
     document = json.loads(FILE)
     issued = document["kept_baselines"][0]["issued"]
@@ -124,6 +128,7 @@ def test_a_corrected_result_is_told_apart_from_an_edited_one():
     assert found[-1].startswith(BY_RELEASE)
 
 
+@pytest.mark.every_case
 def test_changes_list_the_arrays_and_give_no_part_of_a_cost_as_a_saving():
     text = " ".join(changes(with_arrays_of(20_480)))
 
@@ -160,6 +165,7 @@ def test_resizing_enlarges_a_full_array_and_names_the_lost_prices(tmp_path):
     assert [line.split()[3] for line in variant["lost_prices"]][:2] == ["25,000", "77,000"]
 
 
+@pytest.mark.every_case
 def test_an_incomplete_cost_that_loses_prices_is_compared_as_a_whole():
     document = json.loads(FILE)
     for prices in (document["prices"], document["kept_baselines"][0]["issued"]["prices"]):

@@ -8,6 +8,8 @@ import gzip
 from functools import cache
 from pathlib import Path
 
+import pytest
+
 from designer.persistence.codec import decode, encode
 from designer.report.subject import find_subject
 from designer.report.versions.change_lines import change_lines
@@ -44,6 +46,7 @@ def test_todays_budget_is_printed_as_a_draft_of_the_next_version_which_says_why(
     assert changes(opened()).endswith("estimated the costs again, so they can differ from those of version 1.0.")
 
 
+@pytest.mark.every_case
 def test_changes_do_not_claim_that_the_version_gave_no_amount():
     text = changes(edited(opened(), SetFact("two-plus-two", "growth", 400)))
 

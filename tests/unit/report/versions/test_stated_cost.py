@@ -89,6 +89,7 @@ def test_the_bill_leads_from_the_priced_items_to_the_budget():
     assert "budget | 120,000 to 140,000 EUR | 4,000 to 8,000 EUR | 140,000 to 180,000 EUR" in text
 
 
+@pytest.mark.every_case
 def test_changes_give_both_budgets_and_the_change():
     assert current_version(subject(issued()))
     assert changes(priced(issued(), 15_000_000)) == (

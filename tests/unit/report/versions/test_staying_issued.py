@@ -63,6 +63,7 @@ def test_an_untouched_version_of_0_8_0_stays_issued_also_after_saving():
     assert [current_version(subject_of(project)).name for project in (opened(), saved)] == ["1.0", "1.0"]
 
 
+@pytest.mark.every_case
 def test_it_stays_issued_when_every_result_is_reworded(monkeypatch):
     reword_every_cell(monkeypatch)
 
@@ -70,6 +71,7 @@ def test_it_stays_issued_when_every_result_is_reworded(monkeypatch):
     assert change_lines(subject_of(opened())) == ()
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("key", "text"),
     [
@@ -87,6 +89,7 @@ def test_a_version_that_printed_other_values_is_a_draft(key, text):
     assert current_version(subject_of(decode(json.dumps(document).encode(), "old"))) is None
 
 
+@pytest.mark.every_case
 def test_a_version_of_today_is_compared_by_its_values_too(monkeypatch):
     project = issued(Project(designs=(estate("active-active", (2, 2), 4),)))
     (version,) = project.kept_baselines
@@ -119,6 +122,7 @@ def sizing_caveat(subject):
     return ClientAdvice(DocumentWriter(subject, translator("en")).evidence).sizing_caveat
 
 
+@pytest.mark.every_case
 def test_an_issued_document_gains_no_caveat_when_a_later_release_sizes_differently():
     subject = subject_of(issued(Project(designs=(estate("active-active", (2, 2), 4),))))
     outdated = replace(subject, out_of_date=(subject.design,))
@@ -127,6 +131,7 @@ def test_an_issued_document_gains_no_caveat_when_a_later_release_sizes_different
     assert sizing_caveat(replace(outdated, project=subject.project.evolve(title="Edited"))) is not None
 
 
+@pytest.mark.every_case
 def test_a_caveat_that_was_issued_stays():
     design = GROWTH.write(estate("active-active", (2, 2), 4), {"": 900})
 

@@ -150,6 +150,7 @@ def test_a_text_is_outdated_in_the_document_about_another_variant():
     assert flagged(noted(with_scope("We recommend Gold.")), "silver") == ["We recommend Gold."]
 
 
+@pytest.mark.every_case
 def test_a_text_is_written_for_the_variant_that_ranks_first():
     """The 1+1 stands last, but costs less."""
     designs = [

@@ -46,6 +46,7 @@ def test_a_host_needs_a_logical_processor_for_each_vcpu(vcpus, reason):
     assert misfit(design, design.node("s1"), design.vm("vm-01")) is reason
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("make", [stretched, replicated])
 def test_a_vm_too_wide_for_the_other_site_stays_off_and_memory_is_not_blamed(make):
     design = narrow(make(2, 2, vms=6), "s1", "s2", vm="vm-05")

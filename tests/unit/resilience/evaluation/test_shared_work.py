@@ -20,7 +20,7 @@ from tests.support.shipped import sample_project
 pytestmark = pytest.mark.usefixtures("no_results_of_equals")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["article", "active-active", "storage-replica", "s2d-campus"])
 def test_shared_work_gives_the_verdicts_of_each_vm_and_event_on_its_own(name, monkeypatch):
     design = never_seen(sample_project(name).designs[0])

@@ -35,6 +35,7 @@ def _calls_to_lose_p1(design: Design) -> int:
     return sum(entry.callcount for entry in profile.getstats())
 
 
+@pytest.mark.every_case
 def test_a_node_failure_calls_nothing_for_the_vms_that_keep_running():
     few = _calls_to_lose_p1(_with_four_vms_on_p1(10))
     many = _calls_to_lose_p1(_with_four_vms_on_p1(110))

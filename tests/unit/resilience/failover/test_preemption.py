@@ -152,6 +152,7 @@ def annual_minutes(design):
     return assess_downtime(design, reliability()).solution.minutes
 
 
+@pytest.mark.every_case
 def test_the_annual_downtime_counts_the_vms_that_stay_saved():
     # Without priorities, a failure of P1 leaves one VM off and one of P2 two. With them, either leaves two off.
     ranked = annual_minutes(cluster(("p1", 8, HIGH), ("p2", 4, LOW), ("p2", 4, LOW)))
@@ -161,6 +162,7 @@ def test_the_annual_downtime_counts_the_vms_that_stay_saved():
     assert ranked.repair - roomy.repair == pytest.approx((equal.repair - roomy.repair) * 4 / 3, rel=0.01)
 
 
+@pytest.mark.every_case
 def test_the_annual_downtime_counts_the_vms_that_are_restored():
     # With 8 GiB free on P2, vm-02 keeps running when P1 fails. With 4 GiB it is saved, and restored on P3.
     design = cluster(("p1", 8, HIGH), ("p2", 4, LOW), free=(4, 4, 4))

@@ -192,7 +192,7 @@ def test_a_machine_outside_the_cluster_runs_where_the_cluster_does_not():
     assert_agrees(derived, small_states(len(derived.wiring.variables), 2))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("change", sorted(CHANGES))
 def test_every_change_is_followed(change):
     derived = structure_of(CHANGES[change](build(Blueprint(2, 1, witness=WitnessPlace.THIRD, vms=3))))
@@ -283,6 +283,7 @@ def test_products_of_states_cover_all():
         assert sorted(values) == [0, 1]
 
 
+@pytest.mark.every_case
 def test_a_vm_is_out_where_another_keeps_their_lun_from_its_only_other_owner():
     of = changed_all(with_share(2, 2), "vms", luns=("lun-01",))
     found = structure_of(changed(of, "groups", "group-01", possible_owners=("p1", "s1")))

@@ -85,6 +85,7 @@ def test_the_same_is_asked_about_alike_nodes_once(design, monkeypatch):
     assert alias.of({"p3"}) != alias.of({"s3"})
 
 
+@pytest.mark.every_case
 def test_play_by_chance_is_the_same_where_alike_nodes_are_asked_about_once(design, monkeypatch):
     expected = estimate(study(design), events=50_000)
 

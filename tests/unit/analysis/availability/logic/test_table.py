@@ -80,6 +80,7 @@ def test_the_table_differs_from_the_bdds_by_less_than_its_unlisted_states(name):
     assert [part.minutes_per_year for part in listed.parts] == pytest.approx(shares, abs=bound)
 
 
+@pytest.mark.every_case
 def test_the_downtime_builds_no_bdd_and_the_exact_figures_keep_it(monkeypatch):
     with monkeypatch.context() as patch:
         patch.setattr(assessing, "WeightedBdd", None)
@@ -99,6 +100,7 @@ def test_unreliable_components_are_counted_in_every_state():
     assert minutes.repair > YEAR / 16  # both servers are down
 
 
+@pytest.mark.every_case
 def test_the_bdds_take_over_if_the_error_of_the_table_would_show(monkeypatch):
     monkeypatch.setattr(assessing, "_MOST_UNLISTED_SHARE", 1e-9)
     study = Study(DESIGNS["storage-replica"](), reliability())
@@ -106,6 +108,7 @@ def test_the_bdds_take_over_if_the_error_of_the_table_would_show(monkeypatch):
     assert study.minutes() == study.solve(study.figures(), with_exact=False).minutes
 
 
+@pytest.mark.every_case
 def test_six_nodes_need_few_states_and_fewer_evaluations_than_variables():
     """Nearly every row is a single or double failure, and those that leave the same survivors share a verdict."""
     study = assess_downtime(estate("activecluster", (3, 3), 12, node_memory_mib=65_536), reliability()).study

@@ -154,6 +154,7 @@ def test_a_row_that_the_list_lacks_is_refused():
         estate_of(SEVERAL, ColumnChoices(rows=(("9", RowChoice.SKIP),)))
 
 
+@pytest.mark.every_case
 def test_the_command_names_the_options_that_settle_each_warning(tmp_path):
     (tmp_path / "list.csv").write_text(
         "Name,vCPU,RAM,Disk,State,Extra\nweb1..3,2,8,60,On,5\nlib,2,8,60,In store,7", "utf-8"

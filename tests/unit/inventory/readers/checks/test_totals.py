@@ -100,7 +100,7 @@ def test_a_skipped_total_can_be_taken():
     assert len(estate_of(f"{HEADS}{FIRST}{SECOND}Razem,16,96,740", choices).machines) == 5
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("factors", [(1,), (1, 1, 2), (1, 1, 2, 4, 8), (4, 2, 1, 1), (2, 1, 1, 1, 4, 2, 2)])
 def test_a_long_list_of_standard_sizes_loses_no_vm_and_asks_at_most_once(factors):
     rows = (f"vm{at},{2 * k},{8 * k},{50 * k}\n" for at, k in enumerate(islice(cycle(factors), 300)))
