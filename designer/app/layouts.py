@@ -105,9 +105,16 @@ def container(layout: QLayout, name: str = "") -> QWidget:
     return widget
 
 
-def scroll_area(content: QWidget, *, sideways: bool = False, framed: bool = True) -> QScrollArea:
-    """Create an area that resizes its content and scrolls it up and down."""
+def scroll_area(content: QWidget, *, sideways: bool = False, framed: bool = True, name: str = "") -> QScrollArea:
+    """Create an area that resizes its content and scrolls it up and down.
+
+    Tab stops at the area only if it has an accessible ``name``. Give it one if its content is mostly text, which the
+    keyboard could not scroll otherwise.
+    """
     area = QScrollArea()
+    area.setAccessibleName(name)
+    if not name:
+        area.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
     area.setWidgetResizable(True)
     if not sideways:
         area.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)

@@ -94,6 +94,10 @@ def with_semicolons(*parts: Message | str | None) -> Message:
     return _separated("; ", parts)
 
 
+def one_per_line(*parts: Message | str | None) -> Message:
+    return _separated("\n", parts)
+
+
 def _separated(separator: str, parts: tuple[Message | str | None, ...]) -> Message:
     kept = [part for part in parts if part is not None]
     if len(kept) == 1 and isinstance(kept[0], Message):

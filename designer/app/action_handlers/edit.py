@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from functools import partial
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtGui import QGuiApplication
@@ -30,6 +31,9 @@ from designer.editing.layout import bounds
 from designer.editing.layout.shifting import ends_of
 from designer.model.design import Design
 from designer.model.node import Node
+
+if TYPE_CHECKING:
+    from designer.app.panels.tables.table_cells import Rows
 
 
 class EditHandlers(QObject):
@@ -174,12 +178,15 @@ class EditHandlers(QObject):
             Notice(
                 msg("The clipboard contains a table."),
                 action_text=names[first],
-                action=partial(self.table_wanted.emit, first),
+                action=partial(self._ask_for_table, first),
                 other_text=names[second],
-                other=partial(self.table_wanted.emit, second),
+                other=partial(self._ask_for_table, second),
             )
         )
         return True
+
+    def _ask_for_table(self, rows: "Rows") -> None:
+        self.table_wanted.emit(rows)
 
     def duplicate(self) -> None:
         """Paste a copy of the selection without touching the clipboard."""

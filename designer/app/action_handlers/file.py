@@ -52,7 +52,7 @@ class FileHandlers(WindowPart):
 
         dialog = NewClusterDialog(self._context, self._window)
         dialog.accepted.connect(lambda: self._files.new_from(dialog.project()))
-        dialog.open()
+        dialog.open_once()
 
     def show_runbook(self) -> None:
         """Show the runbook of the documented variant: deployment, failover and failback."""
@@ -82,7 +82,7 @@ class FileHandlers(WindowPart):
         subject = ImageSubject.VARIANT if self._controller.mode is Mode.DESIGN else None
         ready = self._document().ready()
         window = self._window
-        PrintDialog(self._controller, self._context, self._pictures, ready, subject=subject, parent=window).open()
+        PrintDialog(self._controller, self._context, self._pictures, ready, subject=subject, parent=window).open_once()
 
     def quit(self) -> None:
         """Close the window, which prompts about unsaved changes."""

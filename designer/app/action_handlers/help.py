@@ -13,7 +13,6 @@ from designer.app.formatting.pane_help import OF_MODES, OF_PANELS
 from designer.app.panels.side_panels import SidePanels
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
-from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg
 from designer.model.array import LunPair
 from designer.model.link import Network, ReplicationLink, SanLink
@@ -23,7 +22,7 @@ from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.persistence.log_file import log_path
 
 if TYPE_CHECKING:
-    from designer.app.dialogs.manual.viewer import ManualViewer
+    pass
 
 _PAGES = {
     Mode.REQUIREMENTS: "requirements.md",
@@ -94,26 +93,23 @@ class HelpHandlers(QObject):
 
         FieldCard(self._context, FieldHelp(title, self._context.text(meaning), ()), pane).show_over(pane)
 
-    @cached_property
-    def _manual(self) -> "ManualViewer":
-        from designer.app.dialogs.manual.viewer import ManualViewer  # noqa: PLC0415 - loads the Markdown parser
-
-        return ManualViewer(self._context, self._window)
-
     def show_manual(self) -> None:
         """Open the manual at the page of the current mode, or at its contents while no project is open."""
-        self._manual.visit(_PAGES[self._controller.mode] if self._controller.is_open else "README.md")
+        from designer.app.dialogs.manual.viewer import ManualViewer  # noqa: PLC0415 - loads the Markdown parser
+
+        manual = self._window.findChild(ManualViewer) or ManualViewer(self._context, self._window)
+        manual.visit(_PAGES[self._controller.mode] if self._controller.is_open else "README.md")
 
     def show_glossary(self, sought: str) -> None:
         """Open the glossary, at the term ``sought`` if it is not empty."""
         from designer.app.dialogs.glossary import GlossaryDialog  # noqa: PLC0415 - loads the glossary
 
-        GlossaryDialog(self._context, self._window, sought=sought).open()
+        GlossaryDialog(self._context, self._window, sought=sought).open_once()
 
     def show_shortcuts(self) -> None:
         from designer.app.dialogs.shortcuts import ShortcutsDialog  # noqa: PLC0415 - loads printing
 
-        ShortcutsDialog(self._context, self._window).open()
+        ShortcutsDialog(self._context, self._window).open_once()
 
     def copy_diagnostics(self) -> None:
         from designer.app.services.diagnostics import diagnostics  # noqa: PLC0415 - loads the package metadata
@@ -127,7 +123,7 @@ class HelpHandlers(QObject):
     def show_about(self) -> None:
         from designer.app.dialogs.about import AboutDialog  # noqa: PLC0415 - loads the table widgets
 
-        AboutDialog(self._context, self._window).open()
+        AboutDialog(self._context, self._window).open_once()
 
 
 def _open_logs() -> None:

@@ -71,13 +71,13 @@ class ProblemHandlers(WindowPart):
 
         dialog = FixDialog(self._context, project, design_id, finding=finding, command=command, parent=self._window)
         dialog.accepted.connect(partial(self._fix, dialog))
-        dialog.open()
+        dialog.open_once()
 
     def ask_waiver(self, finding: Finding) -> None:
         """Ask for the justification of a waiver."""
         dialog = WaiverDialog(self._context, finding, self._window)
         dialog.accepted.connect(partial(self._waive, dialog))
-        dialog.open()
+        dialog.open_once()
 
     def unwaive(self, finding: Finding) -> None:
         """Remove the waiver that covers the finding."""

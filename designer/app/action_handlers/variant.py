@@ -4,16 +4,14 @@ from functools import partial
 from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QWidget
 
 from designer.app.commands.actions import ActionSet
-from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.document.document_controller import Mode
 from designer.app.document.window_part import WindowPart
-from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice
 from designer.app.widgets.ask_text import TextPrompt
 from designer.base.errors import DesignerError
-from designer.base.texts import msg, sentences
+from designer.base.texts import msg, one_per_line, sentences
 from designer.editing.commands.variants import (
     AddDesign,
     AddEmptyDesign,
@@ -38,10 +36,6 @@ class VariantHandlers(WindowPart):
 
     proposed = Signal(object)
     """The ids of the variants that Compare is to show."""
-
-    def __init__(self, controller: DocumentController, context: AppContext, window: QWidget) -> None:
-        super().__init__(controller, context, window)
-        self._dialog: NewClusterDialog | None = None
 
     def bind(self, actions: ActionSet) -> None:
         actions.bind("variant.new", self.ask_new)
@@ -102,15 +96,15 @@ class VariantHandlers(WindowPart):
         """Open the new cluster wizard for another variant."""
         from designer.app.dialogs.new_cluster import NewClusterDialog  # noqa: PLC0415 - loads the engine and the report
 
-        self._dialog = NewClusterDialog(self._context, self._window, self._controller)
-        self._dialog.accepted.connect(self._add)
-        self._dialog.open()
+        dialog = NewClusterDialog(self._context, self._window, self._controller)
+        dialog.accepted.connect(partial(self._add, dialog))
+        dialog.open_once()
 
     def configure_enabler(self) -> None:
         """Open the Cluster Enabler wizard for the shown variant."""
         from designer.app.dialogs.enabler_wizard.wizard import EnablerWizard  # noqa: PLC0415 - loads the analysis
 
-        EnablerWizard(self._controller, self._context, self._window).open()
+        EnablerWizard(self._controller, self._context, self._window).open_once()
 
     def propose(self) -> None:
         """Search in the background; the status bar shows the progress, and cancels."""
@@ -166,7 +160,7 @@ class VariantHandlers(WindowPart):
                 lost += lost_prices(before, controller.project, old_id, successor.id)
         lines = sentences(*proposal_summary(before, proposal), lost_prices_text(lost)), *reasons
         # With the same template, it replaces the notice of an earlier proposal.
-        text = msg("{items}", items="\n".join(map(self._context.text, lines)))
+        text = msg("{items}", items=one_per_line(*lines))
 
         def holds() -> bool:
             return controller.project.designs is designs and controller.project.prices is prices
@@ -208,7 +202,7 @@ class VariantHandlers(WindowPart):
             return
         dialog = TextPrompt(self._context, msg("Rename variant"), msg("Label"), design.label, parent=self._window)
         dialog.given.connect(self._rename)
-        dialog.open()
+        dialog.open_once()
 
     def recommend(self) -> None:
         """Recommend the variant, and ask for the reason if the figures favour another."""
@@ -235,10 +229,7 @@ class VariantHandlers(WindowPart):
     def remove(self) -> None:
         self._controller.run(RemoveDesign(self._controller.design_id))
 
-    def _add(self) -> None:
-        dialog, self._dialog = self._dialog, None
-        if dialog is None:
-            return
+    def _add(self, dialog: "NewClusterDialog") -> None:
         new_id = AddDesign(dialog.blueprints()[0]).new_id(self._controller.project)
         if self._controller.run(dialog.addition()):
             self._controller.show_design(new_id)

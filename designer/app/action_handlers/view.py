@@ -95,7 +95,10 @@ class ViewHandlers(WindowPart):
         size = self._context.preferences.size_percent
         message = msg("The interface will be scaled to {percent}\u00a0%.", percent=size)
         hint, action = msg("Takes effect after a restart."), msg("Restart now")
-        self._controller.notify(Notice(message, hint=hint, action_text=action, action=self.restart_asked.emit))
+        self._controller.notify(Notice(message, hint=hint, action_text=action, action=self._ask_for_restart))
+
+    def _ask_for_restart(self) -> None:
+        self.restart_asked.emit()
 
     def _active_view(self) -> PictureView:
         """Return the diagram view of the current mode."""

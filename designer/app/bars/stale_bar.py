@@ -53,7 +53,7 @@ class StaleBar(QFrame):
         due = [design for design in project.designs if self._checked.get(design.id) is not design]
         if due:
             job = partial(_check, project, due, dict(self._checked), frozenset(self._stale_ids))
-            self._context.tasks.submit(_CHANNEL, job, self._take)
+            self._context.tasks.submit(_CHANNEL, job, self._take, automatic=True)
 
     def _restart(self) -> None:
         self._context.tasks.forget(_CHANNEL)

@@ -66,7 +66,7 @@ class DesignCanvas(QWidget):
         holds_elements(view)
         self.setLayout(column(view))
         self._drawn = DrawnVariant(view, controller, context)
-        self._navigator = Navigator(view, controller)
+        self._navigator = Navigator(view, controller, context.settings)
         self._editor = InlineEditing(view, controller, context)
         self.overlays = CanvasOverlays(view, controller, context, drawn=self._drawn, actions=actions)
         self.host = CanvasToolHost(
@@ -123,6 +123,12 @@ class DesignCanvas(QWidget):
         self._navigator.restore_view()
         self.overlays.show_selection(self._controller.selection)
         self.view_shown.emit()
+
+    def copy_view_from(self, former: "DesignCanvas") -> None:
+        """Show what the canvas of a replaced window showed, at the same zoom and position."""
+        self._navigator.restore_view()  # that of the overview, which leaving it saves again
+        self.show_view(former.shown_view)
+        self.view.restore_view_state(former.view.view_state)
 
     # Tools
 

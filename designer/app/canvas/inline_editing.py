@@ -31,7 +31,7 @@ class InlineEditing(QObject):
     """The :class:`Command` that applies the entered text; not emitted if the text is unchanged."""
 
     def __init__(self, view: CanvasView, controller: DocumentController, context: AppContext) -> None:
-        super().__init__()
+        super().__init__(view)
         self._view = view
         self._controller = controller
         self._context = context

@@ -6,6 +6,7 @@ from PySide6.QtGui import QCursor
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.rendering.qt_marks import rect_f
 from designer.app.document.document_controller import DocumentController
+from designer.app.services.page_settings import PageSettings
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.scene import SceneItem
 from designer.drawing.views.view import View
@@ -20,12 +21,12 @@ class Navigator(QObject):
     revealed = Signal()
     """Elements were brought into view, so the view may have scrolled."""
 
-    def __init__(self, view: CanvasView, controller: DocumentController) -> None:
+    def __init__(self, view: CanvasView, controller: DocumentController, settings: PageSettings) -> None:
         super().__init__(view)
         self._view = view
         self._controller = controller
         self._shown = controller.design_id, View.OVERVIEW
-        self._saved_views: dict[tuple[str, View], tuple[float, Point] | None] = {}
+        self._saved_views = settings.canvas_views
 
     def fit(self, element_ids: tuple[str, ...]) -> None:
         """Zoom to the elements."""

@@ -37,6 +37,8 @@ class PlatformButton(SetupButton):
         self.setEnabled(design is not None)
         platform = USUAL_PLATFORM if design is None else configured_platform(design)
         self.show_setup(ClusterSetup(platform.era, platform.product, design.san if design else SanProtocol.ISCSI))
+        if design is not None:
+            self.show_results((design,))
 
     def _parts(self) -> list[Message | str]:
         return [facts(self.setup.era).label, *super()._parts()[-2:]]

@@ -22,6 +22,7 @@ from designer.app.cluster_setup.by_architecture import (
     ClusterSetup,
     products_in,
 )
+from designer.app.cluster_setup.own_disks import own_disk_sites
 from designer.app.layouts import STRETCH, column, form, row
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
@@ -30,6 +31,7 @@ from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import PADDING, hint_label
 from designer.app.widgets.version_box import VersionBox
 from designer.base.texts import Message, msg, msg_in
+from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.link import SanProtocol
 from designer.model.products import on_pools
@@ -43,6 +45,9 @@ SETUP_TITLE = msg("Architecture and storage")
 _CLASSIC = msg("EMC arrays of this version")
 _STORAGE = {SanProtocol.FC: "Fibre Channel", SanProtocol.ISCSI: "iSCSI", None: "Storage Spaces Direct"}
 _SHORT = {SanProtocol.FC: "FC", SanProtocol.ISCSI: "iSCSI", None: "S2D"}
+_OWN_DISKS = msg("own disks")
+OwnDisksOf = Callable[[ClusterSetup], frozenset[SiteRole]]
+"""Says which sites a setup would leave on their own disks."""
 
 
 class SetupButton(QPushButton):
@@ -54,6 +59,8 @@ class SetupButton(QPushButton):
     def __init__(self, context: AppContext, extra: Sequence[StorageProduct | None] = ()) -> None:
         super().__init__(autoDefault=False)
         self._context, self._extra = context, extra
+        self.own_disks_of: OwnDisksOf = lambda _setup: frozenset()
+        """Set where the node counts are settled, so that the popup does not ask for the storage of a single host."""
         self.setStyleSheet("SetupButton { padding-right: 24px; }")
         self.setAccessibleDescription(context.text(SETUP_TITLE))
         self.clicked.connect(self._open_popup)
@@ -66,7 +73,18 @@ class SetupButton(QPushButton):
 
     def show_setup(self, setup: ClusterSetup) -> None:
         self.setup = setup
+        self.show_results(())
+
+    def show_results(self, designs: Sequence[Design]) -> None:
+        """Name no SAN or pool for a site that has its own disks in all the designs made from the setup."""
+        sites = [own_disk_sites(design) for design in designs]
+        self._own_disk_sites = frozenset.intersection(*sites) if sites else frozenset()
         self.setText(" · ".join(map(self._context.text, self._parts())))
+
+    @property
+    def has_csvs(self) -> bool:
+        product = self.setup.product
+        return product is not None and product.uses_csv and SiteRole.PRIMARY not in self._own_disk_sites
 
     def follow(self, era: Era) -> None:
         """Give up, silently, what this Windows version lacks."""
@@ -74,7 +92,14 @@ class SetupButton(QPushButton):
             self.show_setup(replace(self.setup, era=era).changed_to(self.setup.product))
 
     def new_popup(self) -> "SetupPopup":
-        popup = SetupPopup(self._context, self.setup, self, self._extra, asks_version=self._asks_version)
+        popup = SetupPopup(
+            self._context,
+            self.setup,
+            self,
+            self._extra,
+            asks_version=self._asks_version,
+            own_disks_of=self.own_disks_of,
+        )
         popup.chosen.connect(self._choose)
         return popup
 
@@ -89,8 +114,11 @@ class SetupButton(QPushButton):
         """Name the architecture, the product if there is a choice, and the storage."""
         offer, product = self.setup.offer, self.setup.product
         name = on_pools(product, ()).title if product else _CLASSIC
-        storage = " + ".join(dict.fromkeys(_SHORT[self.setup.storage_at(role)] for role in offer.sites))
+        storage = " + ".join(dict.fromkeys(map(self._storage_name, offer.sites)))
         return [offer.title, name, storage] if len(products_in(offer)) > 1 else [offer.title, storage]
+
+    def _storage_name(self, role: SiteRole) -> str:
+        return self._context.text(_OWN_DISKS) if role in self._own_disk_sites else _SHORT[self.setup.storage_at(role)]
 
 
 class SetupPopup(Dialog):
@@ -106,11 +134,13 @@ class SetupPopup(Dialog):
         extra: Sequence[StorageProduct | None] = (),
         *,
         asks_version: bool = False,
+        own_disks_of: OwnDisksOf = lambda _setup: frozenset(),
     ) -> None:
         super().__init__(parent, "setupPopup", context.text(SETUP_TITLE))
         self.setWindowFlags(Qt.WindowType.Popup)
         self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         self._context, text = context, context.text
+        self._own_disks_of = own_disks_of
         self._products = {offer: list[StorageProduct | None](products_in(offer)) for offer in OFFERS.values()}
         for product in (*extra, setup.product and on_pools(setup.product, ())):
             if product not in (listed := self._products[replace(setup, product=product).offer]):
@@ -186,10 +216,11 @@ class SetupPopup(Dialog):
         self.product.setEnabled(len(products) > 1)
         self.offers.show_options(list(self._products).index(offer))
         misfits = [offer.misfit(setup, storage) for storage in _STORAGE]
+        asked_sites = set(offer.sites) - self._own_disks_of(setup)
         for role, options in self.storage.items():
             options.show_options(list(_STORAGE).index(setup.storage_at(role)), misfits)
-            self._rows.setRowVisible(options, role in offer.sites)
-        lines = map(self._context.text, filter(None, (offer.meaning, *misfits)))
+            self._rows.setRowVisible(options, role in asked_sites)
+        lines = map(self._context.text, filter(None, (offer.meaning, *(misfits if asked_sites else ()))))
         self.hint.setText("\n".join(dict.fromkeys(lines)))
 
 

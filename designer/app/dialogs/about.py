@@ -66,7 +66,8 @@ class AboutDialog(Dialog):
     def _build_tabs(self) -> QTabWidget:
         tabs = QTabWidget()
         tabs.setDocumentMode(True)
-        self.parts = FactTable(self._context, "licenceTable")
+        tabs.tabBar().setAccessibleName(self.windowTitle())
+        self.parts = FactTable(self._context, "licenceTable", msg("Components"))
         self.parts.facts.show(
             [FactCell(self._context.text(msg("Built with"))), FactCell(self._context.text(msg("Licence")))],
             [FactRow((FactCell(name), FactCell(licence, Role.DIM))) for name, licence in PARTS],
@@ -76,6 +77,7 @@ class AboutDialog(Dialog):
         for name, path in _TEXTS:
             text = QPlainTextEdit(resource_bytes(path).decode("utf-8"))
             text.setReadOnly(True)
+            text.setAccessibleName(name)
             text.setFont(interface_font(8.5, Face.MONO))
             text.setLineWrapMode(QPlainTextEdit.LineWrapMode.WidgetWidth)
             tabs.addTab(plain_area(column(text, margins=(0, 8, 0, 0), spacing=0)), name)

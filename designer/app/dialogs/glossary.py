@@ -18,15 +18,13 @@ class GlossaryDialog(Dialog):
 
     def __init__(self, context: AppContext, parent: QWidget | None = None, *, sought: str = "") -> None:
         super().__init__(parent, "glossary", context.text(msg("Glossary")), size=(560, 620))
-        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         self.field = QLineEdit()
         self.field.setPlaceholderText(context.text(msg("Filter…")))
         self.field.setAccessibleName(context.text(msg("Find a term")))
         self.nothing = styled_label(context.text(msg("No matches.")), role="dim")
         self.entries = tuple(_Entry(context, term) for term in TERMS)
         lines = column(*self.entries, self.nothing, STRETCH, margins=(2, 2, 12, 2), spacing=14)
-        area = scroll_area(container(lines), framed=False)
-        area.setAccessibleName(self.windowTitle())
+        area = scroll_area(container(lines), framed=False, name=self.windowTitle())
         self.setLayout(column(self.field, area, ButtonBox(self, context), margins=16, spacing=10))
         self.field.textChanged.connect(self._apply_filter)
         self.field.setText(sought)

@@ -4,13 +4,13 @@ from collections.abc import Callable
 from pathlib import Path
 
 from PySide6.QtCore import QObject, Signal
-from PySide6.QtWidgets import QFileDialog, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.app.commands.key_lists import key_groups, without_conflicts
 from designer.app.commands.mnemonics import MnemonicMenu
 from designer.app.printing.quick_print import QuickPrint
 from designer.app.services.context import AppContext
-from designer.app.services.file_dialogs import ask_save_path
+from designer.app.services.file_dialogs import ask_open_path, ask_save_path
 from designer.app.services.notices import write_failure
 from designer.base.texts import Message, msg, msg_n
 from designer.persistence.files import write_atomically
@@ -77,10 +77,9 @@ class KeyFiles(QObject):
 
     def ask_import(self) -> None:
         """Ask for a file and import shortcuts from it."""
-        dialog = QFileDialog(self._window, self._context.text(msg("Import shortcuts…")), self._folder())
-        dialog.setNameFilters([self._context.text(msg("Shortcut files (*.json)"))])
-        dialog.fileSelected.connect(self.import_from)
-        dialog.open()
+        text = self._context.text
+        filters = [text(msg("Shortcut files (*.json)"))]
+        ask_open_path(self._window, text(msg("Import shortcuts…")), self._folder(), filters, chosen=self.import_from)
 
     def save_sheet(self, path: str) -> None:
         self._write(path, lambda target: write_atomically(self.sheet(), target))

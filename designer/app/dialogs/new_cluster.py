@@ -268,6 +268,7 @@ class NewClusterDialog(PreviewDialog):
         except DesignerError as error:
             self.show_refusal(error)
             return
+        self.storage.show_results(designs)
         first = designs[0]
         circuits = (
             first.network_links

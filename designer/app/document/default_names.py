@@ -1,8 +1,11 @@
 """Offer to translate the default names of sites, arrays and links after a change of language."""
 
+from dataclasses import replace
+
 from designer.app.document.document_controller import DocumentController
+from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice
-from designer.base.texts import Translator, msg, msg_in
+from designer.base.texts import msg, msg_in
 from designer.editing.commands.elements import RenameElement
 from designer.editing.undo.macro import MacroCommand
 from designer.model.array import Array
@@ -11,12 +14,13 @@ from designer.model.site import Site
 from designer.report.user_texts import default_name_translations
 
 
-def offer_translated_names(controller: DocumentController, translator: Translator) -> None:
+def offer_translated_names(controller: DocumentController, context: AppContext) -> None:
     """Ask first, because names are stored in the project."""
-    names = default_name_translations(translator)
+    project = controller.project
+    names = default_name_translations(context.translator)
     renames = tuple(
         RenameElement(design.id, element_id, names[name])
-        for design in controller.project.designs
+        for design in project.designs
         for element_id, element in design.by_id.items()
         if isinstance(element, Site | Array | ReplicationLink | WitnessPath) and (name := element.name) in names
     )
@@ -26,6 +30,10 @@ def offer_translated_names(controller: DocumentController, translator: Translato
     def translate() -> None:
         controller.run(MacroCommand(renames, msg("Translate the default names")))
 
-    name = controller.project.design(renames[0].design_id).name_of(renames[0].element_id)
+    def holds() -> bool:
+        return controller.project is project and context.preferences.language == context.translator.language
+
+    name = project.design(renames[0].design_id).name_of(renames[0].element_id)
     text = msg("Default names such as “{name}” are in another language.", name=name)
-    controller.notify(Notice(text, action_text=msg("Translate"), action=translate, other_text=msg_in("names", "Keep")))
+    offer = Notice(text, action_text=msg("Translate"), action=translate, other_text=msg_in("names", "Keep"))
+    controller.notify(replace(offer, stands=True, holds=holds))  # it returns after the outcome of a job

@@ -33,6 +33,12 @@ class LiveChecks(QObject):
         controller.design_shown.connect(self._restart)
         controller.document_opened.connect(self._restart)
 
+    def move_to(self, tasks: TaskRunner) -> None:
+        """Go on with another runner, and repeat the check that the former one may have dropped."""
+        self._tasks = tasks
+        if self._controller.judgement.is_stale:
+            self._restart()
+
     def check_now(self) -> None:
         self._delay.stop()
         design = self._controller.design
@@ -42,7 +48,7 @@ class LiveChecks(QObject):
             return
         job = partial(_run_rules, design, local_date())
         name = msg("Checking the design") if len(design.vms) > _MANY_VMS else None
-        self._tasks.submit(CHANNEL, job, self._show, name=name)
+        self._tasks.submit(CHANNEL, job, self._show, name=name, automatic=True)
 
     def _follow(self, change: DocumentChange) -> None:
         if change.alters(self._controller.design_id):

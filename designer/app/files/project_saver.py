@@ -41,7 +41,6 @@ class ProjectSaver(WindowPart):
         self._after_save: Callable[[], None] | None = None
         self._backed_up: Path | None = None
         self._autosave_failure_reported = False
-        self._confirms_next_save = False
         external.missing_reported.connect(self._confirm_next_save)
 
     @cached_property
@@ -86,9 +85,9 @@ class ProjectSaver(WindowPart):
             self._confirm_next_save()
             return False
         self._mark_saved(path)
-        if self._confirms_next_save:
+        if self._context.settings.must_confirm_save:
             self._controller.notify(Notice(msg("{name} has been saved.", name=path.name), NoticeSeverity.DONE))
-            self._confirms_next_save = False
+            self._context.settings.must_confirm_save = False
         add_to_recent(self._context.preferences, path)
         return True
 
@@ -159,7 +158,7 @@ class ProjectSaver(WindowPart):
 
     def _confirm_next_save(self) -> None:
         """Have the next successful save show a notice, which replaces the error on display."""
-        self._confirms_next_save = True
+        self._context.settings.must_confirm_save = True
 
     def _mark_saved(self, path: Path) -> None:
         self._external.record_own_write()  # first: listeners to the save check whether file warnings still apply

@@ -85,6 +85,7 @@ class WelcomePage(QWidget):
         self._banner = self._build_banner()
         self._scroll = QScrollArea()
         self._scroll.setObjectName("onGround")
+        self._scroll.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         self._scroll.setWidgetResizable(True)
         self._scroll.setFrameShape(QFrame.Shape.NoFrame)
         self.setLayout(column(self._banner, grows(self._scroll), spacing=0))

@@ -90,7 +90,7 @@ class CapacityTable(QWidget):
     def _build(self) -> None:
         """Stack both tables in one scroll area."""
         inside = container(layouts.column(self.table, self.sizes, STRETCH, spacing=10), "scrolled")
-        scroll = scroll_area(inside, framed=False)
+        scroll = scroll_area(inside, framed=False, name=self.table.accessibleName())
         scroll.setAccessibleName(self.table.accessibleName())
         self.setLayout(layouts.column(scroll))
 

@@ -59,7 +59,7 @@ class ModelTree(QWidget):
         self._context = context
         self._items: dict[str, QTreeWidgetItem] = {}
         self._branches: _Branches = {}
-        self._expanded: dict[str, bool] = {}
+        self._expanded = context.settings.expanded["model tree"]
         self._listed: Design | None = None
         """The design that the rows show."""
         self._finding_counts: dict[str, int] = {}

@@ -73,7 +73,7 @@ class VoteTable(QWidget):
             tuple(row for cluster in clusters for row in self._members(cluster, is_named=cluster is not design))
         )
         if design is not None:
-            self._context.tasks.submit(_CHANNEL, partial(_evaluate_failures, design), self._show_losses)
+            self._context.tasks.submit(_CHANNEL, partial(_evaluate_failures, design), self._show_losses, automatic=True)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         """Hide the Site column before the failure table would be cut off."""

@@ -8,10 +8,11 @@ from PySide6.QtPrintSupport import (  # noqa: TID251 - pages are set elsewhere; 
     QPrinter,
     QPrinterInfo,
 )
-from PySide6.QtWidgets import QDialog, QWidget
+from PySide6.QtWidgets import QWidget
 
 from designer.app.modes.document.page_preview import PdfPages
 from designer.app.printing.print_job import PrintJob, preselect_paper
+from designer.app.widgets.dialog import open_once
 
 
 class QuickPrint(QObject):
@@ -35,7 +36,7 @@ class QuickPrint(QObject):
         pages.close()
         dialog = QPrintDialog(printer, self._window)
         dialog.accepted.connect(partial(self.print_on, printer, data))
-        QDialog.open(dialog)  # QPrintDialog.open requires a slot name
+        open_once(dialog)
 
     def print_on(self, printer: QPrinter, data: bytes) -> None:
         printer.setFullPage(True)

@@ -7,6 +7,9 @@ A *job* is a function without arguments, and a *channel* is the name of what it 
 Each submission takes the channel's next *ticket*, and only the outcome with the newest ticket is delivered. If the user
 edits again while the rules are running, the findings of the older design are thus dropped. A *heavy* job runs in a
 worker process, so it and its result must be picklable. Never pass a widget, a QObject or mutable data to a job.
+
+A job counts as *requested* by the user, and a change of theme or language waits for it before it replaces the window.
+Only an *automatic* job, such as a check or a preview, is dropped then, because the new window starts it again.
 """
 
 import logging
@@ -178,10 +181,12 @@ class TaskRunner(QObject):
         self._names: dict[str, Message] = {}
         self._numbers: dict[str, int] = {}
         self._lasting: set[str] = set()
+        self._automatic: set[str] = set()
+        self._is_shut_down = False
         self._waiting: dict[str, Callable[[JobOutcome[Any]], None]] = {}
 
     def beside(self) -> "TaskRunner":
-        """Return a runner that shares the executors but has its own channels, for another project."""
+        """Return a runner that shares the executors but has its own channels, for another window."""
         other = TaskRunner(parent=self)
         other._executors, other._shares_executors = self._executors, True
         other.faulted.connect(self.faulted)
@@ -191,6 +196,11 @@ class TaskRunner(QObject):
     def most_workers(self) -> int:
         """The number of heavy jobs that can run side by side. The system shares the cores among them."""
         return MOST_WORKERS if self._executors.has_processes and (os.cpu_count() or 1) > 1 else 1
+
+    @property
+    def has_requested_job(self) -> bool:
+        """Whether the outcome of a job that is not automatic is still to be delivered."""
+        return not self._waiting.keys() <= self._automatic
 
     def start_workers(self, number: int, module: str) -> None:
         """Start those of the first workers that do not run yet, and let them import the module of their jobs."""
@@ -214,13 +224,21 @@ class TaskRunner(QObject):
         name: Message | None = None,
         heavy: bool = False,
         lasts: bool = False,
+        automatic: bool = False,
         worker: int = 0,
     ) -> None:
         """Start ``job`` on the channel; ``done`` receives its outcome unless a newer job supersedes it.
 
         Use :func:`functools.partial` to bind values to a module-level function. ``name`` appears in the status bar. A
         superseded heavy job is cancelled, unless ``lasts`` is set (for writing files). Each ``worker`` is a process.
+        Set ``automatic`` only if a new window would start the job again by itself.
         """
+        if self._is_shut_down:
+            return  # a closed window's timers can still fire until it is deleted
+        if automatic:
+            self._automatic.add(channel)
+        else:
+            self._automatic.discard(channel)
         self._tickets[channel] = self._tickets.get(channel, 0) + 1
         self._waiting[channel] = done
         if name is not None:
@@ -278,7 +296,8 @@ class TaskRunner(QObject):
         return None if number is None else self._executors.job_progress(number)
 
     def shutdown(self) -> None:
-        """Stop delivering outcomes; the owner of the executors also cancels queued jobs."""
+        """Stop taking jobs and delivering outcomes; the owner of the executors also cancels queued jobs."""
+        self._is_shut_down = True
         for other in self.findChildren(TaskRunner):
             other.shutdown()
         for channel in tuple(self._numbers):
@@ -287,6 +306,7 @@ class TaskRunner(QObject):
             self._executors.shutdown()
         self._tickets = {channel: ticket + 1 for channel, ticket in self._tickets.items()}
         self._waiting.clear()
+        self._names.clear()
 
     def deliver(self, delivery: _Delivery) -> None:
         """Call the job's callback on the GUI thread, if it is still the newest of its channel."""
@@ -333,7 +353,9 @@ class TaskRunner(QObject):
 
 
 def _is_receiver_deleted(done: Callable[..., None]) -> bool:
-    """Whether the callback's widget has been deleted, for example by a language change."""
+    """Whether the callback's widget has been deleted, as a dialog is when it closes."""
+    if isinstance(done, partial):
+        return _is_receiver_deleted(done.func)
     receiver = getattr(done, "__self__", None)
     return isinstance(receiver, QObject) and not isValid(receiver)
 

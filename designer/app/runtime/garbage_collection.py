@@ -7,6 +7,19 @@ from PySide6.QtCore import QObject, QTimer
 _EVERY_MS = 1000
 
 
+def delete_and_collect(window: QObject) -> None:
+    """Delete a window, and then free the pictures and results that its Python objects hold.
+
+    These objects refer to each other and are old by then, so only a full collection finds them, which is rare.
+    """
+    window.destroyed.connect(_collect_soon)
+    window.deleteLater()
+
+
+def _collect_soon() -> None:
+    QTimer.singleShot(_EVERY_MS, gc.collect)
+
+
 class Collector(QObject):
     """Replaces Python's automatic garbage collection with a timer."""
 

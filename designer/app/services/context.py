@@ -1,7 +1,7 @@
 """The application context passed to every widget: language, colours, icons, preferences, background tasks.
 
 A context is immutable and belongs to one language and theme. When either changes, the window is rebuilt with a new
-context around the same controller.
+context around the same controller and page settings.
 """
 
 from dataclasses import field
@@ -10,6 +10,7 @@ from PySide6.QtGui import QColor, QIcon
 
 from designer.app.runtime.background import TaskRunner
 from designer.app.services.icons import IconSet
+from designer.app.services.page_settings import PageSettings
 from designer.app.services.preferences import Preferences
 from designer.app.services.presets import PresetLibrary
 from designer.assets.translations import translator
@@ -34,6 +35,7 @@ class AppContext:
     """Font metrics and language for composing scenes."""
     presets: PresetLibrary = field(default_factory=PresetLibrary)
     """Built-in and user-defined hardware presets."""
+    settings: PageSettings = field(default_factory=PageSettings)
 
     def text(self, message: Message | str) -> str:
         """Translate the message into the window's language."""
@@ -55,9 +57,10 @@ class AppContext:
         return self.ink is DARK
 
 
-def build_context(preferences: Preferences, tasks: TaskRunner) -> AppContext:
+def build_context(preferences: Preferences, tasks: TaskRunner, settings: PageSettings | None = None) -> AppContext:
     """Build a context for the preferred language and theme."""
     ink = DARK if preferences.is_dark else LIGHT
     chosen = translator(preferences.language)
     shelf = PresetLibrary(preferences.folder / "presets.json")
-    return AppContext(chosen, ink, preferences, tasks, IconSet(ink), Lettering(BundledRuler(), chosen), shelf)
+    lettering = Lettering(BundledRuler(), chosen)
+    return AppContext(chosen, ink, preferences, tasks, IconSet(ink), lettering, shelf, settings or PageSettings())

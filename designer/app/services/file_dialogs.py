@@ -6,6 +6,8 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QFileDialog, QWidget
 
+from designer.app.widgets.dialog import open_once
+
 
 def ask_open_path(
     parent: QWidget, title: str, folder: str, filters: Sequence[str], *, chosen: Callable[[str], object]
@@ -15,7 +17,7 @@ def ask_open_path(
     dialog.setFileMode(QFileDialog.FileMode.ExistingFile)
     dialog.setNameFilters(filters)
     dialog.fileSelected.connect(chosen)
-    dialog.open()
+    open_once(dialog)
 
 
 def ask_save_path(
@@ -29,7 +31,7 @@ def ask_save_path(
     if len(filters) > 1:
         dialog.filterSelected.connect(partial(_follow_filter, dialog))
     dialog.fileSelected.connect(chosen)
-    dialog.open()
+    open_once(dialog)
     return dialog
 
 

@@ -31,6 +31,9 @@ class Notice:
     removed automatically once ``holds`` returns False.
 
     ``of_edit`` marks a refused edit, which the next edit clears; other errors, such as a full disk, remain.
+
+    A notice outlives a rebuild of the window. An action that needs the window must therefore be a method of one of its
+    parts, or a ``partial`` of one, and neither a lambda nor a signal's ``emit``.
     """
 
     message: Message

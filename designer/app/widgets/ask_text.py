@@ -6,6 +6,7 @@ from PySide6.QtWidgets import QLabel, QLineEdit, QWidget
 from designer.app.layouts import column
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
+from designer.app.widgets.parts import label_for
 from designer.base.texts import Message, msg
 
 
@@ -21,8 +22,9 @@ class TextPrompt(Dialog):
         self.setMinimumWidth(380)
         self.line = QLineEdit(text)
         self.line.selectAll()
+        name = label_for(self.line, QLabel(context.text(label)))
         self.buttons = ButtonBox(self, context, msg("OK"), self._submit)
-        self.setLayout(column(QLabel(context.text(label)), self.line, self.buttons, margins=16, spacing=10))
+        self.setLayout(column(name, self.line, self.buttons, margins=16, spacing=10))
         self.line.textChanged.connect(self._check)
         self._check()
 

@@ -1,8 +1,8 @@
 """Typing into the cells of a table: Enter commits at once, and a refused text stays in its cell."""
 
-from PySide6.QtCore import QEvent, QObject, Qt, QTimer
+from PySide6.QtCore import QEvent, QModelIndex, QObject, QPersistentModelIndex, Qt, QTimer
 from PySide6.QtGui import QKeyEvent
-from PySide6.QtWidgets import QComboBox, QLineEdit, QStyledItemDelegate, QWidget
+from PySide6.QtWidgets import QComboBox, QLineEdit, QStyledItemDelegate, QStyleOptionViewItem, QTableView, QWidget
 
 _ENTER = frozenset({Qt.Key.Key_Return, Qt.Key.Key_Enter})
 _HINTS = dict.fromkeys(_ENTER, QStyledItemDelegate.EndEditHint.SubmitModelCache) | {
@@ -21,6 +21,25 @@ class CommittingDelegate(QStyledItemDelegate):
         self._is_refused = False
         self._typing_ahead = QTimer(self, singleShot=True, interval=PAUSE_MS)
         self.closeEditor.connect(self._typing_ahead.stop)
+
+    def createEditor(
+        self, parent: QWidget, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
+    ) -> QWidget:
+        """Name the editor for screen readers: after its column in a table, and after the list otherwise."""
+        editor = self.make_editor(parent, option, index)
+        view = parent.parentWidget()
+        assert view is not None
+        heading = None
+        if isinstance(view, QTableView):
+            heading = index.model().headerData(index.column(), Qt.Orientation.Horizontal)
+        editor.setAccessibleName(editor.accessibleName() or str(heading or view.accessibleName()))
+        return editor
+
+    def make_editor(
+        self, parent: QWidget, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
+    ) -> QWidget:
+        """Override this instead of ``createEditor``."""
+        return super().createEditor(parent, option, index)
 
     def refuse(self) -> None:
         """Keep the editor whose text is being committed open. The caller shows the reason."""

@@ -47,11 +47,11 @@ class Dialog(QDialog):
 
     def open_once(self) -> None:
         """Open the dialog, and delete it when it is closed."""
-        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-        self.open()
+        open_once(self)
 
     def bring_up(self) -> None:
-        """Show the dialog modelessly, in front and with the focus."""
+        """Show the dialog modelessly, in front and with the focus, and delete it when it is closed."""
+        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         self.show()
         self.raise_()
         self.activateWindow()
@@ -80,6 +80,12 @@ class ButtonBox(QDialogButtonBox):
         if action is not None:
             self.button(_Button.Cancel).setText(context.text(msg("Cancel")))
             self.accepted.connect(slot or dialog.accept)
+
+
+def open_once(dialog: QDialog) -> None:
+    """Open any dialog without blocking, and delete it when it is closed: its parent would keep it otherwise."""
+    dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
+    QDialog.open(dialog)  # the method of the same name in QPrintDialog requires a slot
 
 
 def assign_mnemonics(dialog: QWidget) -> None:

@@ -6,7 +6,7 @@ from typing import TypeAlias
 from PySide6.QtWidgets import QMessageBox, QWidget
 
 from designer.app.services.context import AppContext
-from designer.app.widgets.dialog import assign_mnemonics
+from designer.app.widgets.dialog import assign_mnemonics, open_once
 from designer.base.texts import Message, msg
 
 Answer: TypeAlias = QMessageBox.StandardButton
@@ -33,5 +33,5 @@ class QuestionBox(QMessageBox):
         self.setDefaultButton(default)
         callbacks = {button.value: callback for button, (_, callback) in answers.items()}
         self.finished.connect(lambda code: callbacks.get(code, given_up)())
-        self.open()
+        open_once(self)
         assign_mnemonics(self)

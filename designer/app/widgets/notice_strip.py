@@ -170,7 +170,8 @@ class NoticeStrip(QFrame):
             return
         offers = ((self._other, notice.other), (self._third, notice.third))
         act = next((action for button, action in offers if button is self.sender()), notice.action)
-        if notice.holds is None:  # otherwise it stays until its condition clears, as the action may be cancelled
+        # A notice with a condition stays until that clears, as its action may be cancelled.
+        if notice.holds is None or act is None:
             self._dismiss()
         if act is not None:
             act()

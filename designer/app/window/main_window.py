@@ -206,7 +206,7 @@ class MainWindow(QMainWindow):
             step = former.tour.step
             former.tour.end()
             self.tour.begin(step)
-        self.pages.copy_state_from(former.pages)
+        self.pages.copy_runs_from(former.pages)
 
     # Building
 
@@ -375,7 +375,7 @@ class MainWindow(QMainWindow):
         title, label = msg("Save as custom preset"), msg("Name")
         dialog = TextPrompt(self._context, title, label, name, parent=self)
         dialog.given.connect(self.each.inspector.save_preset)
-        dialog.open()
+        dialog.open_once()
 
     def _follow_price_list(self) -> None:
         if self._context.presets.follow_price_list(self._controller.project.prices.product_list):
@@ -395,7 +395,7 @@ class MainWindow(QMainWindow):
         if at is not None:
             dialog.move(at)
         dialog.focus_field(field)
-        dialog.open()
+        dialog.open_once()
 
     def _close_agreed(self) -> None:
         if not self.has_host:

@@ -113,12 +113,10 @@ class Pages(QStackedWidget):
         return self.compare.player if self.plays_jointly else self.simulate.playback
 
     def document_order(self) -> "DocumentOrder":
-        """Return the settings of Document mode, or those that it will open with."""
-        from designer.app.modes.document.document_job import DocumentOrder  # noqa: PLC0415 - not needed at startup
+        """Return the settings of Document mode, without building its page."""
+        from designer.app.modes.document.chosen_order import chosen_order  # noqa: PLC0415 - not needed at startup
 
-        if self.has("document"):
-            return self.document.settings.order()
-        return DocumentOrder(language=self._context.preferences.language)
+        return chosen_order(self._controller, self._context)
 
     def compared_assessments(self) -> tuple["Assessment", ...]:
         """Return the assessments of Compare's finished comparison, if it has one that is up to date."""
@@ -156,9 +154,9 @@ class Pages(QStackedWidget):
             widget.setSizePolicy(wanted, wanted)
         self.setCurrentWidget(page)
 
-    def copy_state_from(self, former: "Pages") -> None:
-        """Carry over the state of Simulate and Compare from the pages of a replaced window."""
+    def copy_runs_from(self, former: "Pages") -> None:
+        """Carry over the films of Simulate and Compare from the pages of a replaced window."""
         if former.has("simulate"):
             self.simulate.copy_state_from(former.simulate)
-        if former.has("compare"):
+        if former.has("compare") and former.compare.player.is_open:
             self.compare.copy_state_from(former.compare)

@@ -1,4 +1,8 @@
-"""One open document with its window, which is rebuilt for a new language or theme once it is in sight."""
+"""One open document with its window, which is rebuilt for a new language or theme once it is in sight.
+
+A rebuild must lose nothing. It waits for the jobs that the user requested and for open dialogs. The document and the
+settings of the pages belong to the workspace, and the notices are shown again in the new window.
+"""
 
 from collections.abc import Callable
 from contextlib import suppress
@@ -8,9 +12,9 @@ from os.path import realpath
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from PySide6.QtCore import QLocale, QObject, QTimer, Signal
+from PySide6.QtCore import QLocale, QObject, Qt, QTimer, Signal
 from PySide6.QtGui import QGuiApplication
-from PySide6.QtWidgets import QApplication, QDialog
+from PySide6.QtWidgets import QApplication
 
 from designer.app.document.autosave import Autosave, find_unsaved_work, move_to_discarded, name_of
 from designer.app.document.document_controller import DocumentController, Mode
@@ -18,13 +22,16 @@ from designer.app.document.file_watch import FileWatch
 from designer.app.document.live_checks import LiveChecks
 from designer.app.runtime.background import TaskRunner
 from designer.app.runtime.compare_workers import start_workers
+from designer.app.runtime.garbage_collection import delete_and_collect
 from designer.app.services.context import AppContext, build_context
 from designer.app.services.notices import Notice, NoticeSeverity
+from designer.app.services.page_settings import PageSettings
 from designer.app.services.preferences import Preferences
 from designer.app.services.qt_texts import QtTexts
 from designer.app.widgets.theme import apply_theme, style_window
 from designer.app.window.main_window import MainWindow
-from designer.base.texts import Message, msg, msg_n
+from designer.app.window.moved_notice import moved_notice
+from designer.base.texts import Language, Message, msg, msg_n
 from designer.persistence.discarded import DAYS_KEPT, find_discarded, has_discarded, restore_discarded
 from designer.persistence.files import backup_paths
 from designer.persistence.journal import Recoverable, discard, read_journal
@@ -39,7 +46,7 @@ _SETTLE_MS = 60
 
 
 class Workspace(QObject):
-    """Owns the controller, live checks, autosave, file watcher and window of one project."""
+    """Owns the controller, jobs, page settings, live checks, autosave, file watcher and window of one project."""
 
     window_built = Signal(object)
     """Carries the new :class:`MainWindow` after a rebuild."""
@@ -56,12 +63,16 @@ class Workspace(QObject):
         super().__init__()
         self._application = application
         self._preferences = preferences
+        self._shared_tasks = tasks
         self._tasks = tasks.beside()
         self._qt_texts: QtTexts | None = None
         self._recovery_folder = recovery_folder
         self._pending_recovery: Recoverable | None = None
         self._is_outdated = False
+        self._is_delay_explained = False
         self.controller = DocumentController(parent=self)
+        self._settings = PageSettings()
+        self.controller.document_opened.connect(self._forget_settings)
         self.checks = LiveChecks(self.controller, self._tasks, self)
         self.recovery = Autosave(self.controller, recovery_folder, self, run=run)
         self.watch = FileWatch(self.controller, self)
@@ -174,33 +185,53 @@ class Workspace(QObject):
         self._rebuild_soon.stop()
         self._tasks.shutdown()
         self.window.close_quietly()
-        self.window.deleteLater()
+        delete_and_collect(self.window)
+        self._tasks.deleteLater()
         self.deleteLater()
 
     def update_appearance(self) -> None:
-        """Rebuild an outdated window, but only once no modal dialog is open, whose input would be lost."""
-        if not self._is_outdated:
-            return
-        modal = (dialog for dialog in self.window.findChildren(QDialog) if dialog.isVisible() and dialog.isModal())
-        if any(dialog.objectName() != "preferencesDialog" for dialog in modal):
-            self._rebuild_soon.start(_ASK_AGAIN_MS)
-        else:
+        """Rebuild the window if the language or theme has changed since it was built."""
+        if self._is_outdated:
             self.rebuild()
 
     def rebuild(self) -> None:
-        """Rebuild the window around the same document."""
+        """Replace the window, now or as soon as that loses neither a requested job nor the input of a dialog."""
+        self._is_outdated = True
+        if _has_open_dialog(self.window):
+            self._rebuild_soon.start(_ASK_AGAIN_MS)
+        elif self._tasks.has_requested_job:
+            self._explain_delay()
+            self._rebuild_soon.start(_ASK_AGAIN_MS)
+        else:
+            self._replace_window()
+
+    def _explain_delay(self) -> None:
+        if not self._is_delay_explained:
+            self._is_delay_explained = True
+            text = msg("The new theme or language will apply when the running task has finished.")
+            self.controller.notify(Notice(text, stands=True, holds=lambda: self._tasks.has_requested_job))
+
+    def _replace_window(self) -> None:
         from designer.app.dialogs.preferences import PreferencesDialog  # noqa: PLC0415 - loads the report
 
         self._is_outdated = False
+        self._is_delay_explained = False
         self.controller.open_field.take()
-        old = self.window
+        old, old_tasks = self.window, self._tasks
         preferences = next((dialog for dialog in old.findChildren(PreferencesDialog) if dialog.isVisible()), None)
         sizes = old.panels.sizes()
         geometry, was_visible = old.saveGeometry(), old.isVisible()
         state = old.saveState()
         tabs = {side: panels.currentIndex() for side, panels in old.sides.items()}
         old.closed.disconnect(self._end)
-        language = self._context.lettering.translator.language
+        self.controller.noticed.disconnect(old.strip.show_notice)
+        old_language = self._context.translator.language
+
+        # Only automatic jobs are left. With their runner shut down, no outcome can reach the old window.
+        old_tasks.shutdown()
+        self._tasks = self._shared_tasks.beside()
+        self.checks.move_to(self._tasks)
+
         self._context = self._apply_appearance()
         self.window = self._build_window()
         self.window.copy_runs_from(old)
@@ -211,24 +242,26 @@ class Workspace(QObject):
             self.window.show()
             if self.controller.is_open and self.controller.mode is Mode.DESIGN:
                 self.window.panels.set_sizes(sizes)
+        self.window.canvas.copy_view_from(old.canvas)
         if preferences is not None:
             self.window.open_preferences(preferences.pos(), preferences.focused_field_index)
-        self._repeat_notices(old.strip.persistent)
-        if (translator := self._context.lettering.translator).language != language:
+        self._repeat_notices(old, old_language)
+        old.close_quietly()
+        delete_and_collect(old)
+        old_tasks.deleteLater()
+
+    def _repeat_notices(self, old: MainWindow, old_language: Language) -> None:
+        """Show the old window's notices again. The one in sight goes last, since it may be the outcome of a job."""
+        old.strip.prune_persistent()
+        in_sight = None if old.strip.isHidden() else old.strip.notice
+        for notice in old.strip.persistent:
+            self.controller.notify(moved_notice(notice, old, self.window))
+        if self._context.translator.language != old_language:
             from designer.app.document.default_names import offer_translated_names  # noqa: PLC0415 - loads the report
 
-            offer_translated_names(self.controller, translator)
-        old.close_quietly()
-        old.deleteLater()
-
-    def _repeat_notices(self, standing: tuple[Notice, ...]) -> None:
-        """Repeat the old window's persistent notices; file notices are recreated, as their actions are bound to it."""
-        for notice in standing:
-            self.controller.notify(notice)
-        if self.watch.is_changed:
-            self.window.files.external.report_changed()
-        elif self.watch.is_gone:
-            self.window.files.external.report_missing()
+            offer_translated_names(self.controller, self._context)
+        if in_sight is not None:
+            self.controller.notify(moved_notice(in_sight, old, self.window))
 
     def _build_window(self) -> MainWindow:
         window = MainWindow(self.controller, self._context)
@@ -248,7 +281,7 @@ class Workspace(QObject):
         return window
 
     def _apply_appearance(self) -> AppContext:
-        context = build_context(self._preferences, self._tasks)
+        context = build_context(self._preferences, self._tasks, self._settings)
         apply_theme(self._application, context.ink)
         language = context.translator.language
         QLocale.setDefault(QLocale(language))
@@ -325,6 +358,9 @@ class Workspace(QObject):
         self.window.files.external.report_changed()
         self.recovery.write_quietly()
 
+    def _forget_settings(self) -> None:
+        self._settings.forget_project()
+
     def _prepare_comparison(self) -> None:
         if not self.controller.judgement.is_stale:
             start_workers(self._tasks, self.controller.project.designs)
@@ -336,3 +372,18 @@ class Workspace(QObject):
     def _end(self) -> None:
         self.recovery.stop()
         self.watch.stop()
+        self._rebuild_soon.stop()
+        self._tasks.shutdown()
+
+
+def _has_open_dialog(window: MainWindow) -> bool:
+    """Whether a modal dialog, a presentation or a popup is open. Preferences do not count: they are opened again."""
+    for widget in QApplication.topLevelWidgets():
+        takes_input = widget.isModal() or widget.windowType() is Qt.WindowType.Popup
+        if widget.isVisible() and takes_input and widget.objectName() != "preferencesDialog":
+            owner: QObject | None = widget
+            while owner is not None and owner is not window:
+                owner = owner.parent()
+            if owner is window:
+                return True
+    return False

@@ -1,5 +1,7 @@
 """The popup for architecture, product and storage, on the canvas and in the dialogs."""
 
+from dataclasses import replace
+
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
@@ -16,6 +18,8 @@ from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.project import Project
+from designer.planning.advice import todays_blueprint
+from designer.planning.blueprint import build
 from tests.support.setups import set_up
 from tests.support.unstretched import replicated, single_site
 
@@ -141,3 +145,20 @@ def test_the_storage_dialog_asks_for_the_copies_of_a_pool(qtbot, controller, con
     dialog.accept()
 
     assert [pool.copies for pool in controller.design.pools] == [2]
+
+
+@pytest.mark.slow
+def test_single_hosts_are_neither_asked_for_a_san_nor_shown_with_one(qtbot, context, controller):
+    controller.adopt(Project(designs=(build(replace(todays_blueprint(), primary=1, secondary=1, vms=4)),)), None)
+    qtbot.addWidget(dialog := StorageDialog(controller, context, controller.design))
+    qtbot.addWidget(platform := PlatformButton(controller, context))
+
+    set_up(dialog.storage.button, "hyper-v-replica")
+    popup = dialog.storage.button.new_popup()
+
+    assert dialog.storage.button.text().endswith("own disks")
+    assert dialog.storage.volumes.isHidden()
+    assert all(options.isHidden() for options in popup.storage.values())
+    popup.reject()
+    dialog.accept()
+    assert platform.text().endswith("own disks")

@@ -33,8 +33,7 @@ class ReviewPage(EnablerPage):
         self.first_control = self.groups
 
     def _tree_parts(self, view: DependencyTreeView, title: Message) -> tuple[Part, ...]:
-        area = scroll_area(view, sideways=True)
-        area.setAccessibleName(self._context.text(title))
+        area = scroll_area(view, sideways=True, name=self._context.text(title))
         tree = column(section_head(self._context, title), grows(area), margins=(0, 6, 0, 0))
         return separator(self._context, vertical=True), grows(tree)
 

@@ -2,7 +2,6 @@
 
 from itertools import pairwise
 
-from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QWidget
 
 from designer.app.dialogs.enabler_wizard.cluster_page import ClusterPage
@@ -38,7 +37,6 @@ class EnablerWizard(Wizard):
         self.draft = EnablerDraft.of(controller.project, controller.design_id)
         self.setObjectName("enablerWizard")
         self.setWindowTitle(context.text(msg("Configure Cluster Enabler")))
-        self.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         self._build_pages()
         self.steps.currentRowChanged.connect(self._refresh)
         self._go_to(0)

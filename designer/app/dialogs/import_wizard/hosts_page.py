@@ -63,6 +63,7 @@ class HostsPage(QWidget):
 
     def _build(self) -> QSplitter:
         self.tabs = QTabWidget()
+        self.tabs.tabBar().setAccessibleName(self._context.text(msg("Hosts and their sites")))
         self.hosts = FactTable(self._context, "importedHosts", msg("Hosts and their sites"))
         self.hosts.setSelectionMode(QAbstractItemView.SelectionMode.ExtendedSelection)
         self.hosts.selectionModel().selectionChanged.connect(self._update_move_buttons)
@@ -73,6 +74,9 @@ class HostsPage(QWidget):
         self.assumed.setWordWrap(True)
         self.assumed.setSelectionMode(QAbstractItemView.SelectionMode.NoSelection)
         self._hosts_page = self._build_hosts()
+        for page in (self._hosts_page, self.vms, self.skipped, self.assumed):
+            page.setParent(self.tabs)  # or a page that never gets a tab would outlive the dialog
+            page.hide()
         self.shapes = ShapeList(self._context)
         self.shapes.changed.connect(self.changed)
         self.picture = ScenePreview(self._context)

@@ -156,6 +156,8 @@ class TargetPage(QWidget):
         self.assumed.clear()
         self.disks.clear()
         if draft is not None:
+            self.button.show_results(draft.designs)
+            self._form.offer(self.volumes, applies=self.button.has_csvs)
             self.assumed.addItems(
                 [self._context.text(assumption) for assumption in draft.assumptions[len(draft.warnings) :]]
             )
@@ -205,7 +207,7 @@ class TargetPage(QWidget):
         form.fill(self.witness, (("", msg("automatic")), *places))
         sizes = ((repr(size), size.label) for size in node_sizes(usual_hardware_era(era)))
         form.fill(self.node_size, (("", msg("Sized for the VMs")), *sizes))
-        form.offer(self.volumes, applies=product is not None and product.uses_csv)
+        form.offer(self.volumes, applies=self.button.has_csvs)
 
     def _on_form_changed(self) -> None:
         for by_hand in (self.counts, self.variants):

@@ -52,14 +52,12 @@ class ManualViewer(Dialog):
     def visit(self, address: str = INDEX) -> None:
         """Show the window at an address such as ``rules.md#qu01``."""
         self.setWindowState(self.windowState() & ~Qt.WindowState.WindowMinimized)
-        self.show()  # first: an anchor's position depends on the width
+        self.bring_up()  # first: an anchor's position depends on the width
         if address != self.address:
             self._scrolled[self._at] = self.page.verticalScrollBar().value()
             self._history[self._at + 1 :] = [address]
             self._at += 1
         self._display()
-        self.raise_()
-        self.activateWindow()
         self.page.setFocus()
 
     def _build_bar(self) -> QHBoxLayout:

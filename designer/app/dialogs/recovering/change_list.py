@@ -40,7 +40,7 @@ def compare_with_file(context: AppContext, work: Recoverable, name: str, parent:
             head = msg("{name}: changes in the recovered work compared with the file:", name=name)
         except DesignerError as error:
             head = msg("{name}: the file cannot be read. {reason}", name=name, reason=error.message)
-    ChangeListDialog(context, head, differences(before, work.project), parent).open()
+    ChangeListDialog(context, head, differences(before, work.project), parent).open_once()
 
 
 def differences(before: Project, after: Project) -> tuple[Message, ...]:

@@ -112,7 +112,7 @@ class RecoveryDialog(Dialog):
             compare_with_file(self._context, _work(entry), title, self)
         elif (before := self._load(entry)) is not None:
             head = msg("Changes since this version ({version}):", version=title)
-            ChangeListDialog(self._context, head, differences(before, self._project), self).open()
+            ChangeListDialog(self._context, head, differences(before, self._project), self).open_once()
 
     def _restore(self) -> None:
         chosen = [self._load(entry) if isinstance(entry, Path) else _work(entry) for entry in self._chosen()]

@@ -130,6 +130,7 @@ class NewVariantDialog(PreviewDialog):
         except DesignerError as error:
             self.show_refusal(error)
         else:
+            self.button.show_results(added)
             self.show_result(added[0], map(variant_facts, added))
 
 

@@ -3,6 +3,8 @@
 from PySide6.QtWidgets import QWidget
 
 from designer.analysis.lookups import oldest_era
+from designer.app.cluster_setup.by_architecture import ClusterSetup
+from designer.app.cluster_setup.own_disks import own_disk_sites
 from designer.app.cluster_setup.popup import SETUP_TITLE
 from designer.app.dialogs.variants.storage_fields import StorageFields
 from designer.app.document.document_controller import DocumentController
@@ -20,6 +22,7 @@ from designer.model.era import Era
 from designer.model.site import SiteRole
 from designer.planning.advice import products_for, usual_choice
 from designer.planning.storage_choice import storage_choice_of
+from designer.planning.variants import with_product
 from designer.requirements.changes import hardware_changes
 
 
@@ -39,10 +42,12 @@ class StorageDialog(PreviewDialog):
         form.heading(SETUP_TITLE)
         self.storage = StorageFields(context, form)
         choice = storage_choice_of(design) or usual_choice(products_for(self._era)[0], 1, 1)
+        self.storage.button.own_disks_of = self._own_disks_of
         self.storage.show_choice(self._era, choice, design.san)
         self.changes = plain_label(context, "", wrap=True)
-        changes = scroll_area(container(column(self.changes, STRETCH), "page"))
-        extend(self.left, form, gap(12), section_head(context, msg("What will change")), grows(changes))
+        heading = msg("What will change")
+        changes = scroll_area(container(column(self.changes, STRETCH), "page"), name=context.text(heading))
+        extend(self.left, form, gap(12), section_head(context, heading), grows(changes))
         form.changed.connect(self._update)
         self.storage.button.setFocus()
         self.confirm.setDefault(True)
@@ -53,9 +58,21 @@ class StorageDialog(PreviewDialog):
         if self._controller.run(self._command()):
             super().accept()
 
-    def _command(self) -> Command:
+    def _node_counts(self) -> list[int]:
         sites = (self._design.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY))
-        choice = self.storage.choice(*(len(self._design.nodes_in(site.id)) if site else 0 for site in sites))
+        return [len(self._design.nodes_in(site.id)) if site else 0 for site in sites]
+
+    def _own_disks_of(self, setup: ClusterSetup) -> frozenset[SiteRole]:
+        counts = self._node_counts()
+        if setup.product is None or 1 not in counts:
+            return frozenset()
+        try:
+            return own_disk_sites(with_product(self._design, usual_choice(setup.product, *counts)))
+        except DesignerError:
+            return frozenset()
+
+    def _command(self) -> Command:
+        choice = self.storage.choice(*self._node_counts())
         assert choice is not None
         change = ChangeStorage(self._design.id, choice, self._context.wording)
         steps = self.storage.button.setup.san_steps(self._design)
@@ -69,6 +86,7 @@ class StorageDialog(PreviewDialog):
             self.changes.clear()
             self.show_refusal(error)
             return
+        self.storage.show_results((after,))
         lines = hardware_changes(self._design, after)
         unchanged = msg("The product and its options stay the same.")
         self.changes.setText("\n".join(map(self._context.text, lines or [unchanged])))

@@ -11,6 +11,7 @@ from designer.app.widgets.choice_box import choose
 from designer.app.widgets.form import Form
 from designer.base.texts import msg, msg_in
 from designer.help.choice_labels import name_of_choice
+from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import SanProtocol
 from designer.model.storage.product import HostPaths, StorageProduct
@@ -62,9 +63,14 @@ class StorageFields:
             form.fill(self.paths, ((path.value, name_of_choice(path)) for path in paths))
         if places:
             form.fill(self.mediator, ((place.value, MEDIATOR_PLACES[place]) for place in places))
-        form.offer(self.volumes, applies=product is not None and product.uses_csv)
+        form.offer(self.volumes, applies=self.button.has_csvs)
         form.offer(self.paths, applies=bool(paths))
         form.offer(self.mediator, applies=bool(places))
+
+    def show_results(self, designs: Sequence[Design]) -> None:
+        """Stop asking for what none of the resulting designs has."""
+        self.button.show_results(designs)
+        self._form.offer(self.volumes, applies=self.button.has_csvs)
 
     def show_choice(self, era: Era, choice: StorageChoice | None, san: SanProtocol) -> None:
         self.button.show_setup(ClusterSetup(era, choice.product if choice else None, san))

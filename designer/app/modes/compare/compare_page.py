@@ -88,7 +88,6 @@ class ComparePage(QWidget):
         self._ranking: Ranking | None = None
         """None while the overview is incomplete or stale."""
         self._chosen: tuple[str, ...] = ()
-        self.choice = VariantChoice()
         self._is_stale = True
         self._focus_later: FactTable | None = None
         self._debounce = QTimer(self, singleShot=True, interval=_DEBOUNCE_MS)
@@ -104,13 +103,20 @@ class ComparePage(QWidget):
         self._controller.document_changed.connect(self._on_document_changed)
         self._controller.document_opened.connect(self._reset)
         self._controller.mode_changed.connect(self._on_mode_changed)
-        self._reset()
+        context.settings.keep_tab("compare", self.tabs)
+        has_contenders = self.choice.contenders(controller.project)
+        self._set_choice(self.choice if has_contenders else VariantChoice())
         if self._controller.mode is Mode.COMPARE:
-            self._focus_later = self.overview.table
+            self.refresh()
+            self._focus_later = self._shown_table()
 
     @property
     def comparison(self) -> Comparison | None:
         return self._comparison
+
+    @property
+    def choice(self) -> VariantChoice:
+        return self._context.settings.compared or VariantChoice()
 
     @property
     def is_stale(self) -> bool:
@@ -141,11 +147,13 @@ class ComparePage(QWidget):
         self.cost.go_to(part_kind)
 
     def copy_state_from(self, former: "ComparePage") -> None:
-        """Copy the selected variants, tabs and film from the page of a window that is being replaced."""
-        self.tabs.setCurrentIndex(former.tabs.currentIndex())
-        self._set_choice(former.choice)
-        self.refresh()
-        self.player.copy_state_from(former.player)
+        """Copy the film from the page of a window that is being replaced."""
+        if self._controller.mode is not Mode.COMPARE:
+            self.refresh()  # now, because a later one would close the player
+        if former.player.played is None:  # it was waiting for the ranking
+            self.play_deciding()
+        else:
+            self.player.copy_state_from(former.player)
 
     def refresh(self) -> None:
         """Recompute the comparison, discarding any computation in progress."""
@@ -443,7 +451,7 @@ class ComparePage(QWidget):
             self._debounce.start()
 
     def _set_choice(self, choice: VariantChoice) -> None:
-        self.choice = choice
+        self._context.settings.compared = choice
         self._set_chosen(choice.first_columns(self._controller.project, self._chosen))
 
     def _toggle_variant(self, design_id: str, checked: bool) -> None:

@@ -167,7 +167,9 @@ class Comparer(QObject):
         if steps is self._steps:  # unless a signal's receiver has stopped it
             self._results, self._job_count = [], len(jobs)
             for worker, job in enumerate(jobs):
-                self._tasks.submit(_CHANNELS[worker], job, self._collect, name=_NAME, heavy=is_heavy, worker=worker)
+                self._tasks.submit(
+                    _CHANNELS[worker], job, self._collect, name=_NAME, heavy=is_heavy, worker=worker, automatic=True
+                )
 
     def _collect(self, outcome: JobOutcome[Any]) -> None:
         if outcome.value is None:

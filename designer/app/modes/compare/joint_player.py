@@ -73,6 +73,7 @@ class JointPlayer(QFrame):
             self._open(former.designs, former.played)
             self._on_result(JobOutcome(former.courses))
             self._seek(former.slider.value())
+            self._set_playing(playing=former.is_playing)
 
     def stop(self) -> None:
         """Close the player, and abandon a film that is being computed."""

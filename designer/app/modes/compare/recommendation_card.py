@@ -64,14 +64,13 @@ class RecommendationCard(QWidget):
         self._missing_note: Message | None = None
         """Stands below the opening of the recommendation while the rest is missing."""
         self._label = ""
-        self._expanded: dict[str, bool] = {}
+        self._expanded = context.settings.expanded["recommendation"]
         self._head = section_head(context, msg("Recommendation"))
         self.name = plain_label(context, "", face=Face.SEMIBOLD, role=Role.PRIMARY, wrap=True)
         self.name.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Minimum)
         self._texts = column(spacing=UNIT)
         self._inside = Scrolled(self._texts)
-        self._scroll = scroll_area(self._inside)
-        self._scroll.setAccessibleName(context.text(msg("Recommendation")))
+        self._scroll = scroll_area(self._inside, name=context.text(msg("Recommendation")))
         tip = msg("Makes this variant the subject of the documents")
         self.adopt = push_button(context, msg("Recommendation"), self._adopt, accent=True, tip=tip)
         tip = msg("Adds the decision to the document, with its options and reasons")

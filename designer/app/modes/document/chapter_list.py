@@ -9,13 +9,13 @@ from PySide6.QtWidgets import QAbstractItemView, QListWidget, QListWidgetItem, Q
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, column, grows, row
 from designer.app.modes.document.chapter_marks import MARK, ChapterMark, MarkDelegate
+from designer.app.modes.document.chosen_order import omitted_locally
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, ROW, hint_label, icon_button, named
 from designer.base.texts import Message, msg
 from designer.editing.commands.authoring import ArrangeChapters
 from designer.model.project_data.authoring import MAX_TITLE, OWN_PREFIX
 from designer.model.project_data.register import DocumentDetails
-from designer.report.chapter import Chapter
 from designer.report.outline import (
     arranged,
     listed_title,
@@ -42,7 +42,7 @@ class ChapterList(QWidget):
         super().__init__()
         self._controller = controller
         self._context = context
-        self._profile = Profile.HLD
+        self._profile = context.settings.profile or Profile.HLD
         self._shown: object = None
         self._marks: Mapping[str, ChapterMark] = {}
         self._keys: dict[str, QToolButton] = {}
@@ -99,21 +99,15 @@ class ChapterList(QWidget):
     def title_of(self, key: str) -> str:
         return self._context.text(listed_title(self._controller.project, self._profile, key))
 
-    def omitted_locally(self) -> frozenset[Chapter]:
-        """The chapters that an earlier version switched off in the preferences; the next change stores them."""
-        path = self._controller.path
-        names = () if path is None else self._context.preferences.left_out(path)
-        return frozenset(chapter for chapter in Chapter if chapter.value in names)
-
     def refresh(self) -> None:
         details = self._controller.project.document
         keys = ordered_chapters(details, self._profile)
-        omitted = omitted_chapters(details, self._profile) | self.omitted_locally()
+        omitted = omitted_chapters(details, self._profile) | omitted_locally(self._controller, self._context)
         rows = [(key, self.title_of(key), key in omitted) for key in keys]
         if rows == self._shown:
             return
         self._shown = rows
-        current, row = self.current, max(0, self.list.currentRow())
+        current, row = self._context.settings.chapter, max(0, self.list.currentRow())
         with QSignalBlocker(self.list):
             while self.list.count() > len(rows):
                 self.list.takeItem(self.list.count() - 1)
@@ -151,6 +145,7 @@ class ChapterList(QWidget):
         return [self.list.item(row) for row in range(self.list.count())]
 
     def _follow_current(self) -> None:
+        self._context.settings.chapter = self.current
         row = self.list.currentRow()
         self.up.setEnabled(row > 0)
         self.down.setEnabled(row < self.list.count() - 1)
@@ -164,7 +159,7 @@ class ChapterList(QWidget):
         """Return the details with any pending text, and with the omissions moved out of the preferences."""
         self._controller.open_field.take()
         details = self._controller.project.document
-        if local := self.omitted_locally():
+        if local := omitted_locally(self._controller, self._context):
             for profile in Profile:
                 order = ordered_chapters(details, profile)
                 details = arranged(details, profile, order, omitted_chapters(details, profile) | local)
@@ -206,7 +201,8 @@ class ChapterList(QWidget):
 
     def _rename(self) -> None:
         self.list.setFocus()
-        self.list.editItem(self.list.currentItem())
+        if self.list.state() is not QAbstractItemView.State.EditingState:
+            self.list.editItem(self.list.currentItem())
 
     def _remove(self) -> None:
         self._store(without_own_chapter(self._details(), self.current))

@@ -87,8 +87,6 @@ class DocumentPage(QWidget):
         controller.document_changed.connect(self._on_document_changed)
         controller.document_opened.connect(self._on_document_opened)
         controller.mode_changed.connect(self._on_mode_changed)
-        for channel in (PREVIEW, EXPORT):
-            context.tasks.forget(channel)
         if controller.mode is Mode.DOCUMENT:
             self._debounce.start(0)
 
@@ -111,7 +109,7 @@ class DocumentPage(QWidget):
             self._centre.setCurrentWidget(self._waiting)
         job = partial(generate_preview, *wanted)
         self._context.tasks.submit(
-            PREVIEW, job, self._on_preview_ready, name=msg("Generating the document"), heavy=True
+            PREVIEW, job, self._on_preview_ready, name=msg("Generating the document"), heavy=True, automatic=True
         )
 
     def go_to_passage(self, name: str) -> None:
@@ -185,6 +183,7 @@ class DocumentPage(QWidget):
         tabs.tabBar().setAccessibleName(self.outline.accessibleName())
         tabs.addTab(self.chapters, self._context.text(msg("Chapters")))
         tabs.addTab(self.outline, self._context.text(msg("Contents")))
+        self._context.settings.keep_tab("document outline", tabs)
         side = plain_area(column(grows(tabs), spacing=0))
         side.setMinimumWidth(160)
         return side
@@ -208,6 +207,8 @@ class DocumentPage(QWidget):
         self._centre = stack(self.preview, self._waiting, self._nothing, self._refused)
         self._centre.setCurrentWidget(self._waiting)
         self.preview.page_changed.connect(self._show_page_number)
+        self.preview.page_changed.connect(self._store_page)
+        self.preview.zoomed.connect(self._store_scale)
         return plain_area(column(bar, separator(self._context), grows(self._centre), spacing=0))
 
     def _build_bar(self) -> QHBoxLayout:
@@ -233,6 +234,12 @@ class DocumentPage(QWidget):
         if action is not None and is_final:
             action()
 
+    def _store_page(self, page: int) -> None:
+        self._context.settings.preview_page = page
+
+    def _store_scale(self, scale: float | None) -> None:
+        self._context.settings.preview_scale = scale
+
     def _go_to_chapter(self, key: str) -> None:
         self._awaited = "" if self.preview.go_to_chapter(key) and self.is_current else key
 
@@ -244,10 +251,16 @@ class DocumentPage(QWidget):
             self._show_error(outcome.refusal)
             self.again.setVisible(outcome.is_cancelled)
             return
+        is_first = not self._data
+        page, scale = self._context.settings.preview_page, self._context.settings.preview_scale
         self._data, self._warnings, self._shown = outcome.value.data, outcome.value.warnings, self._wanted
         bookmarks = self.preview.show_document(self._data)
         self.preview.show_passages(outcome.value.regions, outcome.value.passages)
         self._centre.setCurrentWidget(self.preview)
+        if is_first and scale is not None:
+            self.preview.zoom(scale / self.preview.current_scale)
+        if is_first and page:
+            self.preview.go_to(page)
         if self._awaited == self.chapters.current and self.preview.go_to_chapter(self._awaited):
             self._awaited = ""
         self._selection.show_document(outcome.value)

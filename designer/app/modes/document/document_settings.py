@@ -2,7 +2,6 @@
 
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QDate, Qt, Signal
 from PySide6.QtWidgets import QComboBox, QFormLayout, QLabel, QLineEdit, QTabWidget, QVBoxLayout, QWidget
@@ -10,6 +9,7 @@ from PySide6.QtWidgets import QComboBox, QFormLayout, QLabel, QLineEdit, QTabWid
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import FROM_STYLE, column, container, form, scroll_area
 from designer.app.modes.document.chapter_list import ChapterList
+from designer.app.modes.document.chosen_order import chosen_order
 from designer.app.modes.document.document_job import DocumentOrder
 from designer.app.modes.document.file_choice import FileChoice
 from designer.app.modes.document.final_dialog import FinalDialog
@@ -41,9 +41,6 @@ from designer.report.sections.control import is_default_title
 from designer.report.terms import STATUS
 from designer.report.versions.history import issued_versions, printed_details, unedited_version
 
-if TYPE_CHECKING:
-    from designer.inventory.as_built.collected import CollectedCluster
-
 LANGUAGE_NAMES: dict[Language, str] = {"en": "English", "cs": "Čeština"}
 _FIELDS = ("title", "customer", "author", "document_id", "version", "date", "classification")
 _ALL = ""
@@ -66,7 +63,6 @@ class DocumentSettings(QWidget):
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.setMinimumWidth(272)
         self._names: list[QLabel] = []
-        self._collected: CollectedCluster | None = None
         self.is_deciding_status = False
         """Whether Final is chosen and awaits the check or the user's answer."""
         self.chapters = chapters
@@ -91,14 +87,7 @@ class DocumentSettings(QWidget):
 
     def order(self) -> DocumentOrder:
         """Return the current document settings."""
-        profile = Profile(self.profile.currentData())
-        return DocumentOrder(
-            profile,
-            self.language.currentData(),
-            self.designs.currentData() or None,
-            self.chapters.omitted_locally(),
-            self._collected if profile is Profile.AS_BUILT else None,
-        )
+        return chosen_order(self._controller, self._context)
 
     @property
     def is_as_built(self) -> bool:
@@ -130,21 +119,28 @@ class DocumentSettings(QWidget):
         self.tabs.tabBar().setAccessibleName(context.text(msg("Document")))
         self.tabs.addTab(details, context.text(msg("Details")))
         self.tabs.addTab(self.text, context.text(msg("Text")))
+        context.settings.keep_tab("document details", self.tabs)
         return self.tabs
 
     def _build_order(self, column: QVBoxLayout) -> None:
         column.addWidget(section_head(self._context, msg("Document")))
         form = self._form(column)
+        order = self.order()
         self.profile = self._choice(form, msg("Profile"))
-        set_choices(self.profile, self._context, {profile.value: profile.heading for profile in Profile})
+        headings = {profile.value: profile.heading for profile in Profile}
+        set_choices(self.profile, self._context, headings, order.profile.value)
+        self.profile.currentIndexChanged.connect(self._store_profile)
         self.language = self._choice(form, msg("Language"))
-        set_choices(self.language, self._context, LANGUAGE_NAMES, self._context.preferences.language)
+        set_choices(self.language, self._context, LANGUAGE_NAMES, order.language)
+        self.language.currentIndexChanged.connect(self._store_language)
         self.designs = self._choice(form, msg("Variants"))
+        self.designs.currentIndexChanged.connect(self._store_design)
         for box in (self.profile, self.language, self.designs):
             box.activated.connect(self.order_changed)
         self.collected = FileChoice(
             self._context, msg("Compare with a collector's output"), msg("Collector output (*.json)")
         )
+        self.collected.show_name(self._context.settings.collected_name)
         self.collected.chosen.connect(self._choose_collected)
         self._add(form, msg("Collected"), self.collected)
         tip = msg("Your company's logo, colours, Word styles, standard texts and prices")
@@ -204,20 +200,31 @@ class DocumentSettings(QWidget):
         self._names.append(name)
         form.addRow(name, field)
 
+    def _store_profile(self) -> None:
+        self._context.settings.profile = Profile(self.profile.currentData())
+
+    def _store_language(self) -> None:
+        self._context.settings.document_language = self.language.currentData()
+
+    def _store_design(self) -> None:
+        self._context.settings.documented_design = self.designs.currentData() or None
+
     def _show_order(self) -> None:
-        profile = Profile(self.profile.currentData())
+        profile = self.order().profile
         self.chapters.show_profile(profile)
         self._order_form.setRowVisible(self.collected, profile is Profile.AS_BUILT)
 
     def _choose_collected(self, path: Path | None) -> None:
         from designer.report.collected import read_collected  # noqa: PLC0415 - loads the inventory readers
 
+        settings = self._context.settings
         try:
-            self._collected = None if path is None else read_collected(path)
+            settings.collected = None if path is None else read_collected(path)
         except DesignerError as refusal:
             self._controller.notify(notice_of(refusal))
             return
-        self.collected.show_name("" if path is None else path.name)
+        settings.collected_name = "" if path is None else path.name
+        self.collected.show_name(settings.collected_name)
         self.order_changed.emit()
 
     def _show_number(self) -> None:
@@ -329,7 +336,7 @@ class DocumentSettings(QWidget):
     def _on_document_opened(self) -> None:
         self._context.tasks.forget(_FINAL_CHECK)
         self._decide_status(is_final=False)
-        self._collected = None
+        self._context.settings.forget_project()
         self.collected.show_name("")
         for field in self.fields.values():
             self._show_refusal(None, field)
@@ -345,7 +352,7 @@ class DocumentSettings(QWidget):
                 field.setToolTip(field.text())
         self._show_number()
         self._load_status()
-        kept = self.designs.currentData() or _ALL
+        kept = self.order().design_id or _ALL
         labels = {design.id: design.label for design in self._controller.project.designs}
         set_choices(self.designs, self._context, {_ALL: msg("All variants"), **labels})
         self.choose_design(kept)

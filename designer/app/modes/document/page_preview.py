@@ -74,6 +74,8 @@ class PagePreview(QAbstractScrollArea):
 
     page_changed = Signal(int)
     """Carries the zero-based page in the upper part of the view."""
+    zoomed = Signal(object)
+    """Carries the scale that the user chose, or None for the width of the view."""
 
     def __init__(self, context: AppContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -167,6 +169,7 @@ class PagePreview(QAbstractScrollArea):
         self._fits_width = False
         self._lay_out()  # landscape pages are no longer shrunk
         self._set_scale(self._scale * factor)
+        self.zoomed.emit(self._scale)
 
     def zoom_in(self) -> None:
         self.zoom(_STEP)
@@ -178,6 +181,7 @@ class PagePreview(QAbstractScrollArea):
         """Fit the pages to the width, also after later resizes."""
         self._fits_width = True
         self._lay_out()
+        self.zoomed.emit(None)
         self.viewport().update()
 
     def next_page(self) -> None:

@@ -70,7 +70,7 @@ class FitCards(QWidget):
         if due is not None and self._running is None:
             self._running = (due, project.reliability)
             job = partial(fit_of, upgrade(project).design(due.id), project.reliability, local_date())
-            self._context.tasks.submit("fit", job, self._keep, heavy=len(due.vms) > _MOST_VMS_IN_THREAD)
+            self._context.tasks.submit("fit", job, self._keep, heavy=len(due.vms) > _MOST_VMS_IN_THREAD, automatic=True)
 
     def _keep(self, outcome: JobOutcome[VariantFit]) -> None:
         question, self._running = self._running, None

@@ -93,8 +93,6 @@ class RequirementsPage(QWidget):
         tip = msg("Tries the accepted storage in each architecture, and compares up to four variants")
         self.propose = push_button(context, msg("Propose variants"), accent=True, tip=tip)
         foot = container(column(self.propose, margins=PADDING + UNIT), "scrolled")
-        for area in (self._area, side):
-            area.setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         self.setLayout(
             row(grows(self._area), separator(context, vertical=True), column(grows(side), foot, spacing=0), spacing=0)
         )
@@ -175,8 +173,10 @@ class RequirementsPage(QWidget):
             swap_sites(self._controller, source.id)
 
     def _fold(self, title: Message, content: QLayout) -> Fold:
-        fold = Fold(self._context, title, {}, lambda body: body.addLayout(content), parent=None)
+        expanded = self._context.settings.expanded["requirements"]
+        fold = Fold(self._context, title, expanded, lambda body: body.addLayout(content), parent=None)
         fold.build()
+        fold.follow()
         fold.head.clicked.connect(lambda: self._reveal(fold))
         return fold
 

@@ -9,7 +9,7 @@ from designer.app.modes.simulate.views.run_ending import EndingTable
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.app.modes.simulate.views.state_table import StateTable
 from designer.app.services.context import AppContext
-from designer.base.texts import msg
+from designer.base.texts import msg, msg_in
 from designer.engine.kernel.timeline import Moment
 
 
@@ -21,6 +21,7 @@ class RunTabs(QTabWidget):
         self._playback = playback
         self._shown: tuple[RunFacts, Moment] | None = None
         self.setDocumentMode(True)
+        self.tabBar().setAccessibleName(context.text(msg_in("run", "Details")))
         self.events = EventTable(context)
         self.states = StateTable(context)
         self.endings = EndingTable(context)

@@ -60,13 +60,14 @@ class SimulatePage(QWidget):
         self._request: RunRequest | None = None
         self._facts: RunFacts | None = None
         self._branches = Branches()
-        self._is_chosen = False
+        self.is_chosen = False
+        """Whether the user chose the scenario; until then it is the first in the list."""
         self.playback = FilmPlayback(self)
         self.playback.set_reduced_motion(context.preferences.reduced_motion)
         self._build()
+        self._keep_pace()
         self.animation = AnimationExport(controller, context, self)
         self._connect()
-        context.tasks.forget(CHANNEL)
         self._follow_project()
 
     # Called by the window
@@ -75,7 +76,7 @@ class SimulatePage(QWidget):
         """Play a scenario in the current variant, discarding any computation in progress."""
         design = self._controller.design
         if design is not None:
-            self._is_chosen = True
+            self.is_chosen = True
             self._compute(RunRequest(design, scenario, plays=True))
 
     def ask_inject_event(self) -> None:
@@ -97,6 +98,7 @@ class SimulatePage(QWidget):
             self._on_result,
             name=msg("Simulating"),
             heavy=len(design.vms) > _MANY_VMS,
+            automatic=not request.plays,
         )
 
     def play_event(self, target: str) -> None:
@@ -110,15 +112,17 @@ class SimulatePage(QWidget):
 
     def copy_state_from(self, former: "SimulatePage") -> None:
         """Copy the run and playback position from a window that is replaced after a language or theme change."""
-        self.playback.set_speed(former.playback.speed)
-        self.playback.set_clock(former.playback.pace.clock)
-        self.view.details_button.setChecked(former.view.details_button.isChecked())
         if former.facts is not None and former.request is not None and former.shows_run:
             self._context.tasks.forget(CHANNEL)
             self._request, self._facts, self._branches = former.request, former.facts, former.branches
-            self._is_chosen = True
+            self.is_chosen = True
             self._show_run(former.facts, former.request)
             self.playback.go_to(former.playback.cursor)
+            if former.playback.is_playing:
+                self.playback.play()
+        elif former.request is not None and former.is_chosen:  # it was refused, or is being computed again
+            self.is_chosen = True
+            self._compute(RunRequest(former.request.design, former.request.scenario))
 
     def cancel(self) -> None:
         """Cancel the computation in progress."""
@@ -166,6 +170,18 @@ class SimulatePage(QWidget):
         self.canvas = self.view.film_screen.canvas
         self._stack = stack(self.message, self._waiting, self.view)
         self.setLayout(row(self._side, grows(self._stack), spacing=1))
+
+    def _keep_pace(self) -> None:
+        settings = self._context.settings
+        self.playback.set_speed(settings.playback_speed)
+        if settings.playback_clock is not None:
+            self.playback.set_clock(settings.playback_clock)
+        self.playback.speed_changed.connect(self._store_pace)
+        self.playback.pace_changed.connect(self._store_pace)
+
+    def _store_pace(self) -> None:
+        self._context.settings.playback_speed = self.playback.speed
+        self._context.settings.playback_clock = self.playback.pace.clock
 
     def _connect(self) -> None:
         self.scenarios.chosen.connect(self.run_scenario)
@@ -237,7 +253,7 @@ class SimulatePage(QWidget):
             self._fork(self._facts.design, forked(self._request.scenario, action), action.at_ms)
 
     def _fork(self, design: Design, scenario: Scenario, at_ms: int) -> None:
-        self._is_chosen = True
+        self.is_chosen = True
         self._compute(RunRequest(design, scenario, plays=True, fork_ms=at_ms))
 
     def _take_next_action(self) -> None:
@@ -323,7 +339,7 @@ class SimulatePage(QWidget):
         self.scenarios.set_design(design, saved)
         if request is not None and request.design is design:
             self.scenarios.select(request.scenario)
-        elif request is not None and self._is_chosen:
+        elif request is not None and self.is_chosen:
             self._compute(RunRequest(design, request.scenario))
         elif self.scenarios.offers:
             self._compute(RunRequest(design, self.scenarios.offers[0].scenario))
@@ -334,7 +350,7 @@ class SimulatePage(QWidget):
     def _forget_run(self) -> None:
         self.playback.pause()
         self._context.tasks.forget(CHANNEL)
-        self._request, self._branches, self._is_chosen = None, Branches(), False
+        self._request, self._branches, self.is_chosen = None, Branches(), False
         self._show_message(msg("Choose a scenario"))
         self._follow_project()
 

@@ -33,6 +33,7 @@ class ProblemBar(QWidget):
         self.filter = filter_field(context, msg("Filter the problems"))
         self.filter.setMinimumWidth(90)
         self.filter.setMaximumWidth(220)
+        context.settings.keep_text("problem filter", self.filter)
         self.filter.textChanged.connect(self.changed)
         self._kinds = QMenu(self)
         self.severities = {severity: self._switch(_NAMES[severity]) for severity in Severity}
@@ -91,6 +92,7 @@ class ProblemBar(QWidget):
         action = self._kinds.addAction(self._context.text(name))
         action.setCheckable(True)
         action.setChecked(True)
+        self._context.settings.keep_checked(f"problems: {name.text}", action)
         action.toggled.connect(self.changed)
         return action
 

@@ -31,7 +31,7 @@ class VariantFindings(QObject):
         if any(design.id not in known or known[design.id][0] is not design for design in designs):
             self.is_looking = True
             today = local_date()
-            self._tasks.submit(_CHANNEL, partial(_check_all, tuple(designs), today), self._on_result)
+            self._tasks.submit(_CHANNEL, partial(_check_all, tuple(designs), today), self._on_result, automatic=True)
         return tuple((design, known[design.id][1] if design.id in known else ()) for design in designs)
 
     def _on_result(self, outcome: JobOutcome[tuple[tuple[Design, tuple[Finding, ...]], ...]]) -> None:

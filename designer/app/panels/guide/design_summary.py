@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
+from designer.app.cluster_setup.own_disks import has_only_own_disks
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import FROM_STYLE, column, form
 from designer.app.panels.fields.by_architecture import fields_of
@@ -112,11 +113,12 @@ def _distance(design: Design) -> Iterator[Message | str]:
 def _facts(design: Design) -> dict[str, tuple[Message | str, ...]]:
     memory_mib = sum(vm.memory.startup_mib for vm in design.vms if vm.is_vm)
     vms = sum(vm.is_vm for vm in production_vms(design))
+    san = (name_of_choice(design.san),) if design.uses_iscsi and not has_only_own_disks(design) else ()
     return {
         "replicated": (msg_n("{some} of {n} VM", "{some} of {n} VMs", vms, some=len(replicated_vms(design))),),
         "workload": (role_counts(design.vms), msg("{memory} at startup", memory=memory_text(memory_mib))),
         "distance": tuple(_distance(design)),
-        "network": (layout_name(design.network_layout), *(name_of_choice(design.san),) * design.uses_iscsi),
+        "network": (layout_name(design.network_layout), *san),
         "targets": tuple(_targets(design)),
     }
 

@@ -68,7 +68,7 @@ class FailureCards(QWidget):
         self._latest = design
         if self._running is None:
             self._running = design
-            self._context.tasks.submit(_CHANNEL, partial(_answers, design), self._show)
+            self._context.tasks.submit(_CHANNEL, partial(_answers, design), self._show, automatic=True)
 
     def _show(self, outcome: "JobOutcome[tuple[OverviewAnswer, ...]]") -> None:
         design, self._running = self._running, None

@@ -77,7 +77,7 @@ class AfterLoss(QWidget):
         head = msg("After {site} fails", site=design.name_of(lost))
         self._head.setText(self._context.text(head).upper())
         if not self._controller.judgement.is_stale:  # otherwise it would delay the diagram and the findings
-            self._context.tasks.submit(_CHANNEL, partial(_node_load, design, node, lost), self._show)
+            self._context.tasks.submit(_CHANNEL, partial(_node_load, design, node, lost), self._show, automatic=True)
 
     def _on_findings_changed(self, judgement: CheckResult) -> None:
         """Refresh once the findings are current; they are recomputed after every relevant edit."""

@@ -38,7 +38,7 @@ class Inspector(QWidget):
         self._context = context
         self._forms: dict[_FormKey, InspectorForm] = {}
         """Least recently used first."""
-        self._expanded: dict[str, bool] = {}
+        self._expanded = context.settings.expanded["inspector"]
         self._shown: tuple[str, ...] = ()
         self._design: Design | None = None
         self._header: QWidget | None = None

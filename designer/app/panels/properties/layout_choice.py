@@ -4,6 +4,7 @@ from collections.abc import Iterable
 
 from PySide6.QtWidgets import QLabel, QWidget
 
+from designer.app.cluster_setup.own_disks import has_only_own_disks
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import column
 from designer.app.services.context import AppContext
@@ -41,11 +42,13 @@ class LayoutChoice(QWidget):
 
     def show_design(self, design: Design) -> None:
         self.box.setCurrentIndex(_LAYOUTS.index(design.network_layout))
-        self.meaning.setText(self._context.text(layout_meaning(design.network_layout, on_iscsi=design.uses_iscsi)))
+        has_san = not has_only_own_disks(design)
+        meaning = layout_meaning(design.network_layout, on_iscsi=has_san and design.uses_iscsi)
+        self.meaning.setText(self._context.text(meaning))
         self.box.setAccessibleDescription(self.meaning.text())
         self.san.setCurrentIndex(_SANS.index(design.san))
         for part in (self._san_label, self.san):
-            part.setVisible(iscsi_misfit(platform_of(design).product) is None)
+            part.setVisible(has_san and iscsi_misfit(platform_of(design).product) is None)
 
     def _field(self, name: str, entries: Iterable[Message | str]) -> tuple[QLabel, ChoiceBox]:
         box = ChoiceBox()

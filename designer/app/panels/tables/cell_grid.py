@@ -171,7 +171,7 @@ class _CellDelegate(CommittingDelegate):
         self._grid = grid
         self.closeEditor.connect(self._clear_draft)
 
-    def createEditor(self, parent: QWidget, option: QStyleOptionViewItem, index: Index) -> QWidget:
+    def make_editor(self, parent: QWidget, option: QStyleOptionViewItem, index: Index) -> QWidget:
         choices = self._cells.choices(index.column(), index.row()) if index.row() < len(self._cells.elements) else ()
         if choices:
             box = QComboBox(parent)
@@ -185,7 +185,7 @@ class _CellDelegate(CommittingDelegate):
             made = QLineEdit(parent)
             made.setFrame(False)
             made.textEdited.connect(self._record_draft)
-        made.setAccessibleName(self._cells.title(index.column()))
+        made.setAccessibleName(self._cells.title(index.column()))  # the heading may be abbreviated
         return made
 
     def updateEditorGeometry(self, editor: QWidget, option: QStyleOptionViewItem, index: Index) -> None:

@@ -87,11 +87,13 @@ class TableEditor(QWidget):
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Preferred)
         self._is_filling = self._is_fitting = False
         self.model = CellModel(controller, context)
-        self.model.rows = kinds[0]
         self.kinds = named(QTabBar(), "table-kinds", context.text(msg("Element type")))
         self.kinds.setDrawBase(False)
         for rows in kinds:
             self.kinds.addTab(context.text(_TITLES[rows]))
+        if len(kinds) > 1:
+            context.settings.keep_tab("table", self.kinds)
+        self.model.rows = kinds[self.kinds.currentIndex()]
         self.table = CellGrid(self.model)
         holds_elements(self.table)
         self.table.setObjectName("element-table")
@@ -217,7 +219,7 @@ class TableEditor(QWidget):
         if plan.errors:
             dialog = CellErrorsDialog(self._context, plan.errors, self, has_rest=plan.rest is not None)
             dialog.accepted.connect(partial(self._apply_plan, replace(plan, command=plan.rest, errors=())))
-            dialog.open()
+            dialog.open_once()
             return
         if plan.command is None or self._controller.run(plan.command):
             self._fit_columns(only_wider=True)
@@ -259,7 +261,7 @@ class TableEditor(QWidget):
         if plan.command is not None:
             self._controller.run(plan.command)
         elif plan.errors:
-            CellErrorsDialog(self._context, plan.errors, self).open()
+            CellErrorsDialog(self._context, plan.errors, self).open_once()
         elif fields := self._required_fields({column for _, column in cells}):
             hint = msg("To delete an element, select its row by the row number.")
             self._controller.notify(Notice(msg("A value is required: {fields}.", fields=fields), hint=hint))

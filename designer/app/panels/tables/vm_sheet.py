@@ -47,6 +47,7 @@ class VmSheet(QWidget):
         self._lay_out()
 
         self.filter.textChanged.connect(self.editor.filter_rows)
+        context.settings.keep_text("VM filter", self.filter)
         self.filter.returnPressed.connect(self.focus_default)
         self.tier_menu.aboutToShow.connect(self._list_tiers)
         self.editor.refreshed.connect(self._show_totals)

@@ -14,7 +14,7 @@ from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import PADDING, Scrolled, plain_label
 from designer.app.widgets.verdicts import outcome_cell
 from designer.assessment.outcome_words import Judgement
-from designer.base.texts import Message
+from designer.base.texts import Message, msg
 from designer.comparison.criterion import Criterion, figure_text
 from designer.drawing.graphics.ink import Face, Role
 
@@ -40,7 +40,8 @@ class ExplanationPane(QWidget):
         self._text = plain_label(context, "", points=9.5, wrap=True)
         self._facts = plain_label(context, "", points=9.25, role=Role.DIM, wrap=True)
         inside = Scrolled(column(self._facts, self._text, STRETCH, margins=(0, 0, 8, 0), spacing=4))
-        self.setLayout(column(head, grows(scroll_area(inside)), margins=(PADDING, 8, 4, 6), spacing=4))
+        area = scroll_area(inside, name=context.text(msg("Explanation")))
+        self.setLayout(column(head, grows(area), margins=(PADDING, 8, 4, 6), spacing=4))
 
     @property
     def shown(self) -> str:

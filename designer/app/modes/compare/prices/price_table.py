@@ -215,7 +215,7 @@ class _PriceEditor(CommittingDelegate):
     def paint(self, painter: QPainter, option: QStyleOptionViewItem, index: Index) -> None:
         paint_cell(self._context, painter, option, index)
 
-    def createEditor(self, parent: QWidget, _option: QStyleOptionViewItem, index: Index) -> QWidget:
+    def make_editor(self, parent: QWidget, _option: QStyleOptionViewItem, index: Index) -> QWidget:
         """A price's editor starts with the typed amount alone, so that one from the list never becomes typed."""
         row = self._table.rows[index.row()]
         if index.column() == NAME:

@@ -46,6 +46,7 @@ class BreakdownPanel(QScrollArea):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
+        self.setAccessibleName(context.text(msg("Cost breakdown")))
         self.table = FullHeightTable(
             context, "costTable", msg("Hardware and cost of every variant"), least=_TITLE_WIDTH
         )

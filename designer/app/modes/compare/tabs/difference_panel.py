@@ -106,7 +106,7 @@ class DifferencePanel(QWidget):
     # Selection
 
     def _fill_choices(self) -> None:
-        chosen = self.first.currentData(), self.second.currentData()
+        chosen = self._context.settings.difference_sides or ("", "")
         sides = [DiffSide(design.id, design.label, design) for design in self._designs]
         for baseline in self._controller.project.kept_baselines:
             for design in baseline.designs:
@@ -159,7 +159,10 @@ class DifferencePanel(QWidget):
 
     def _show(self) -> None:
         pair = self._pair()
-        if pair is None or not self.isVisible():
+        if pair is None:
+            return
+        self._context.settings.difference_sides = pair[0].key, pair[1].key
+        if not self.isVisible():
             return
         self.baselines.show_side(next((side for side in pair if side.baseline), None))
         diff = difference(pair[0].design, pair[1].design)
@@ -171,7 +174,7 @@ class DifferencePanel(QWidget):
         self._fill(pair, diff)
         if self._impact is None and not diff.is_empty:
             job = partial(consequences, self._controller.project, pair[0].design, pair[1].design, local_date())
-            self._context.tasks.submit(CHANNEL, job, self._on_result, name=msg("Evaluating the impact"))
+            self._context.tasks.submit(CHANNEL, job, self._on_result, name=msg("Evaluating the impact"), automatic=True)
         self._emit_markers()
 
     def _on_result(self, outcome: JobOutcome[Consequences]) -> None:

@@ -29,6 +29,7 @@ class DowntimePanel(QScrollArea):
         self._context = context
         self._years: tuple[AnnualDowntime, ...] = ()
         self.setWidgetResizable(True)
+        self.setAccessibleName(context.text(msg("Availability")))
         head = row(grows(section_head(context, msg("Annual downtime per VM"))), margins=(PADDING, 4, PADDING, 0))
         self.chart = ChartView(context)
         self.figures = FullHeightTable(

@@ -28,6 +28,7 @@ class MemoryPanel(QScrollArea):
         self._context = context
         self._variants: tuple[tuple[Design, tuple[MemoryAfter, ...]], ...] = ()
         self.setWidgetResizable(True)
+        self.setAccessibleName(context.text(msg("Memory")))
         self.loss = ChoiceBox()
         self.loss.setAccessibleName(context.text(msg("Failure after which memory is shown")))
         self.loss.setToolTip(self.loss.accessibleName())
@@ -44,7 +45,7 @@ class MemoryPanel(QScrollArea):
 
     def show_memory(self, designs: Sequence[Design], memory: Sequence[tuple[MemoryAfter, ...]]) -> None:
         """Show these variants, keeping the selected failure or else selecting a site failure."""
-        chosen = self.loss.currentData()
+        chosen = self._context.settings.memory_loss
         self._variants = tuple(zip(designs, memory, strict=True))
         losses = self._failure_titles()
         with QSignalBlocker(self.loss):
@@ -72,6 +73,7 @@ class MemoryPanel(QScrollArea):
 
     def _show(self) -> None:
         lost = self.loss.currentData()
+        self._context.settings.memory_loss = lost
         variants = [(design, _after(design, figures, lost)) for design, figures in self._variants]
         bars = [bar for design, after in variants if after is not None for bar in _bars(design, after)]
         self.chart.setVisible(bool(bars))

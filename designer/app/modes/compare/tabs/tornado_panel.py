@@ -49,7 +49,7 @@ class TornadoPanel(QWidget):
         self._is_stale = False
         self._sensitivities: tuple[Sensitivity, ...] = ()
         self._trials: dict[str, Trial] = {}
-        self._chosen = ""
+        self._chosen = context.settings.sensitivity_input
         self.results: list[QLabel] = []
         self.waiting = plain_label(context, msg("Running the sensitivity analysis…"), points=9.5, role=Role.DIM)
         self.waiting.setContentsMargins(PADDING, 4, PADDING, 4)
@@ -108,6 +108,7 @@ class TornadoPanel(QWidget):
         self.first.tried.connect(self._update_trial)
         self.second.tried.connect(self._update_trial)
         self.everywhere = QCheckBox(self._context.text(msg("For all components of this type")))
+        self._context.settings.keep_checked("vary all components", self.everywhere)
         self.everywhere.toggled.connect(self._update_trial)
         self.origin = hint_label(self._context, role=Role.FAINT)
         lever = row(
@@ -140,7 +141,7 @@ class TornadoPanel(QWidget):
         job = partial(sensitivities, self._controller.project, self._design_ids)
         is_large = sum(len(design.vms) for design in self._controller.project.designs) > _MANY_VMS
         name = msg("Running the sensitivity analysis")
-        self._context.tasks.submit(CHANNEL, job, self._on_result, name=name, heavy=is_large)
+        self._context.tasks.submit(CHANNEL, job, self._on_result, name=name, heavy=is_large, automatic=True)
 
     def _on_result(self, outcome: JobOutcome[tuple[Sensitivity, ...]]) -> None:
         self.waiting.hide()
@@ -152,7 +153,7 @@ class TornadoPanel(QWidget):
         self.setVisible(bool(self._sensitivities))
         for filled in (self.variant, self.chart):
             filled.show()
-        shown = self.variant.currentData() or self._controller.design_id
+        shown = self._context.settings.sensitivity_design or self._controller.design_id
         with QSignalBlocker(self.variant):
             set_choices(self.variant, self._context, {result.design: result.label for result in outcome.value}, shown)
         self._build_results()
@@ -185,6 +186,7 @@ class TornadoPanel(QWidget):
         current = self._current
         if current is None:
             return
+        self._context.settings.sensitivity_design = current.design
         keys = [lever.key for lever in current.levers]
         if self._chosen not in keys:
             self._chosen = keys[0] if keys else ""
@@ -195,6 +197,7 @@ class TornadoPanel(QWidget):
         self._draw()
 
     def _show_lever(self) -> None:
+        self._context.settings.sensitivity_input = self._chosen
         lever = self._lever(self._chosen)
         if lever is None:
             return

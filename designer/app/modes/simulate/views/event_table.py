@@ -42,6 +42,8 @@ class EventTable(QWidget):
         self.filter.setMinimumWidth(110)
         self.follow = QCheckBox(context.text(msg("Follow the playhead")))
         self.follow.setChecked(True)
+        context.settings.keep_text("event filter", self.filter)
+        context.settings.keep_checked("follow the playhead", self.follow)
         self.setLayout(
             layouts.column(layouts.row(grows(self.filter), self.follow, margins=(PADDING, 4, PADDING, 0)), self.table)
         )

@@ -12,7 +12,7 @@ class StateTable(FactTable):
     """A row for each node, array, pair, link, witness and VM."""
 
     def __init__(self, context: AppContext) -> None:
-        super().__init__(context, "stateTable")
+        super().__init__(context, "stateTable", msg("State table"))
 
     def clear(self) -> None:
         self.facts.show((), ())
