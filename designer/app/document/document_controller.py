@@ -140,6 +140,7 @@ class DocumentController(QObject):
         self._revision: RevisedProject | None = None
         self._has_edited = False
         """Whether the last command changed anything, so that ``_revision`` is its own."""
+        self._documented: tuple[Project, str] | None = None
         self._release: WeakMethod[Callable[[], bool]] | None = None
         self.open_field = PendingEdit(self)
         self.last_cut = LastCut()
@@ -274,7 +275,7 @@ class DocumentController(QObject):
 
         if not outdated.can_outdate_texts(self.project, revision.project):
             return revision
-        bases = outdated.missing_bases(self.project)
+        bases = outdated.missing_bases(self.project, self.known_documented_id())
         return revision.with_each_stage(partial(outdated.with_bases, bases=bases)) if bases else revision
 
     def break_merging(self) -> None:
@@ -395,6 +396,18 @@ class DocumentController(QObject):
         """Show another run, or none."""
         self._timeline = timeline
         self.timeline_changed.emit(timeline)
+
+    def set_documented(self, project: Project, design_id: str) -> None:
+        """Publish which variant the document of this state of the project describes."""
+        self._documented = project, design_id
+
+    def known_documented_id(self) -> str | None:
+        """Return that variant, unless an edit since may have changed it."""
+        from designer.report.wording.outdated import can_outdate_texts  # noqa: PLC0415 - loads the analysis
+
+        if self._documented is None or can_outdate_texts(self._documented[0], self.project):
+            return None
+        return self._documented[1]
 
     def notify(self, notice: Notice) -> None:
         """Show a notice in the message strip."""
