@@ -185,8 +185,6 @@ def _mark_slow(items: list[pytest.Item]) -> None:
         is_every_case_slow = item.get_closest_marker("every_case") and not item.get_closest_marker("sweep")
         if item.get_closest_marker("release") or is_every_case_slow:
             item.add_marker(pytest.mark.slow)
-        if item.get_closest_marker("mostly_slow") and not item.get_closest_marker("quick"):
-            item.add_marker(pytest.mark.slow)
         if marker := item.get_closest_marker("sweep"):
             test = _test_of(item)
             if seen[test] % marker.kwargs.get("every", len(items)):

@@ -21,6 +21,7 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
 
+@pytest.mark.every_case
 def test_no_key_belongs_to_two_actions() -> None:
     keys = Counter(QKeySequence(key).toString() for spec in SPECS.values() for key in spec.keys)
     letters = Counter(spec.canvas_key for spec in SPECS.values() if spec.canvas_key)
@@ -28,6 +29,7 @@ def test_no_key_belongs_to_two_actions() -> None:
     assert [key for key, count in (keys + letters).items() if count > 1] == []
 
 
+@pytest.mark.every_case
 def test_no_key_is_taken_from_those_who_type_czech_or_use_menus() -> None:
     forbidden = {"F10", "Shift+F10", "Ctrl+M", "Ctrl+H", "/", ";", "'", "[", "]"}
     used = {key for spec in SPECS.values() for key in (*spec.keys, spec.canvas_key)}
@@ -36,10 +38,12 @@ def test_no_key_is_taken_from_those_who_type_czech_or_use_menus() -> None:
     assert not any("Ctrl+Alt" in key for key in used)
 
 
+@pytest.mark.every_case
 def test_redo_answers_to_both_of_its_keys() -> None:
     assert SPECS["edit.redo"].keys == ("Ctrl+Y", "Ctrl+Shift+Z")
 
 
+@pytest.mark.every_case
 def test_what_cannot_be_done_says_why(context: AppContext, qtbot: QtBot) -> None:
     actions = ActionSet(context)
     actions.refresh(ActionState(is_open=True, has_design=True, mode=Mode.DESIGN))
@@ -52,6 +56,7 @@ def test_what_cannot_be_done_says_why(context: AppContext, qtbot: QtBot) -> None
     assert str(actions.reason("insert.node")) == "Available in Design mode only."
 
 
+@pytest.mark.every_case
 def test_every_action_has_a_text_in_both_languages() -> None:
     czech = read_po(BytesIO(resource_bytes("locale/cs/geocluster.po")))
 
@@ -64,6 +69,7 @@ def test_every_action_has_a_text_in_both_languages() -> None:
     assert untold == []
 
 
+@pytest.mark.every_case
 def test_every_action_has_a_menu_entry_or_a_key_and_is_in_the_palette(
     open_window: Callable[[Project], MainWindow],
 ) -> None:
@@ -107,6 +113,7 @@ def test_a_panel_comes_up_by_its_name_and_takes_the_keyboard(
     assert tabs.current_panel.isAncestorOf(focus)
 
 
+@pytest.mark.every_case
 def test_the_menu_bar_has_at_most_120_entries_and_none_twice(workspace) -> None:
     """Counts what can be chosen, in submenus too, with the samples."""
     actions = [action for menu in workspace.window.menuBar().actions() for action in _below(menu)]
@@ -115,6 +122,7 @@ def test_the_menu_bar_has_at_most_120_entries_and_none_twice(workspace) -> None:
     assert len(set(entries)) == len(entries) <= 120
 
 
+@pytest.mark.every_case
 def test_every_tooltip_says_what_the_action_does_and_its_key(context: AppContext, qtbot: QtBot) -> None:
     actions = ActionSet(context)
 

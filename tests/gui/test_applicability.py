@@ -49,6 +49,7 @@ def test_a_vm_moves_only_if_another_node_can_take_it() -> None:
     assert "simulate.move" not in refused(three, three.vms[0])
 
 
+@pytest.mark.every_case
 @pytest.mark.qt_log_ignore("This plugin does not support raise", extend=True)
 def test_the_menu_gives_the_reason_and_the_palette_follows(workspace) -> None:
     workspace.controller.adopt(Project(designs=(replicated(),)), None)

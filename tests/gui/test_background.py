@@ -251,6 +251,7 @@ def test_a_document_tells_the_window_how_much_of_it_is_done(qtbot: QtBot) -> Non
     runner.shutdown()
 
 
+@pytest.mark.every_case
 def test_work_that_nobody_waits_for_any_more_makes_way(qtbot: QtBot) -> None:
     """The first two jobs would never end by themselves: one is at hand, one waits behind it."""
     taker, runner = Taker(), TaskRunner()
@@ -265,6 +266,7 @@ def test_work_that_nobody_waits_for_any_more_makes_way(qtbot: QtBot) -> None:
     runner.shutdown()
 
 
+@pytest.mark.every_case
 def test_an_interrupted_job_reports_that_it_has_stopped(qtbot: QtBot) -> None:
     taker, runner = Taker(), TaskRunner()
     runner.submit("export", report_for_ever, taker.take, heavy=True)
@@ -276,6 +278,7 @@ def test_an_interrupted_job_reports_that_it_has_stopped(qtbot: QtBot) -> None:
     runner.shutdown()
 
 
+@pytest.mark.every_case
 def test_a_window_that_closes_waits_for_no_preview(qtbot: QtBot) -> None:
     runner = TaskRunner()
     runner.submit("report", report_for_ever, Taker().take, heavy=True)

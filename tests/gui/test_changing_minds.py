@@ -276,6 +276,7 @@ def test_variants_stay_on_one_basis():
     run_state_machine_as_test(ChangingMinds, settings=settings(stateful_step_count=20))
 
 
+@pytest.mark.every_case
 def test_stored_variants_that_differ_open_unchanged_and_stay_so(tmp_path):
     stored = SetMemory("single", "vm-01", 1024).apply(SetFact("replica", "distance", 200).apply(first_project()))
     save(stored, tmp_path / "old.geocluster")

@@ -11,7 +11,7 @@ from designer.app.search.command_palette import PaletteEntry, folded, matching, 
 from designer.app.window.main_window import MainWindow
 from designer.model.project import Project
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 
 def entry(text: str, reason: str = "") -> PaletteEntry:
@@ -62,7 +62,7 @@ def test_a_mistyped_word_finds_what_comes_nearest() -> None:
     assert nearest("qqqq", entries) == []
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_alt_enter_shows_an_element_in_the_tree(open_window: Callable[[Project], MainWindow], project: Project) -> None:
     window = open_window(project)
     window.search.ask()

@@ -18,6 +18,7 @@ from designer.planning.blueprint import Blueprint, build
 PLANTED = ("Globex", "Initech", "Hooli", "HVBRNO7", "SQLPAYROLL", "Novakova", "Umbrella")
 
 
+@pytest.mark.every_case
 @pytest.mark.logs_warnings
 def test_diagnostics_have_the_error_but_no_planted_name(qapp, preferences, tasks, tmp_path):
     path = tmp_path / "Globex" / "Initech.geocluster"

@@ -7,6 +7,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 ROOT = Path(__file__).resolve().parents[2]
 UNTIL_PAINTED = """
 import json, os, sys
@@ -31,6 +33,7 @@ LATER = (
 )
 
 
+@pytest.mark.every_case
 def test_the_design_is_painted_before_the_rest_is_loaded(tmp_path: Path) -> None:
     project = shutil.copy(ROOT / "samples" / "article.geocluster", tmp_path)
     environment = os.environ | {"HOME": str(tmp_path), "QT_QPA_PLATFORM": "offscreen"}

@@ -56,6 +56,7 @@ def memory(controller):
     return [design.nodes[0].memory_mib // GIB for design in controller.project.designs]
 
 
+@pytest.mark.every_case
 def test_one_notice_tells_of_the_sizes_and_keeps_them_in_the_same_step(controller, notices, project):
     controller.run(SetFact(controller.design_id, "growth", 100))
     (notice,) = notices
@@ -73,6 +74,7 @@ def test_one_notice_tells_of_the_sizes_and_keeps_them_in_the_same_step(controlle
     assert controller.project is project
 
 
+@pytest.mark.every_case
 def test_the_notice_tells_of_a_shorter_replication_interval(controller, notices):
     controller.adopt(Project(designs=(generate(estate("hyper-v-replica", (2, 2), 6)),)), None)
 
@@ -82,6 +84,7 @@ def test_the_notice_tells_of_a_shorter_replication_interval(controller, notices)
     assert "replication interval 5\u00a0min → 30\u00a0s" in str(notice.message)
 
 
+@pytest.mark.every_case
 def test_vms_that_make_room_are_neither_announced_nor_flashed(controller, notices):
     flashed = []
     controller.came_back.connect(lambda touched, selected: flashed.append((set(touched), selected)))
@@ -96,6 +99,7 @@ def test_vms_that_make_room_are_neither_announced_nor_flashed(controller, notice
     assert flashed == [({vm.id, controller.design.group_of(vm.id).id}, (vm.id,))] * 2
 
 
+@pytest.mark.every_case
 def test_the_first_sizes_of_a_design_are_not_announced(controller, notices, project):
     design = project.designs[0]
     emptying = RemoveElements(design.id, tuple(vm.id for vm in design.vms))
@@ -107,6 +111,7 @@ def test_the_first_sizes_of_a_design_are_not_announced(controller, notices, proj
     assert not notices
 
 
+@pytest.mark.every_case
 def test_an_edit_keeps_stale_values_and_offers_to_update_them(open_window, workspace, stale):
     window, controller = open_window(stale), workspace.controller
     opened = controller.project
@@ -122,6 +127,7 @@ def test_an_edit_keeps_stale_values_and_offers_to_update_them(open_window, works
     assert controller.project is opened
 
 
+@pytest.mark.every_case
 def test_the_bar_stands_until_it_is_answered_and_returns_with_undo(qtbot, open_window, workspace, stale):
     bar, controller = open_window(stale).stale_bar, workspace.controller
     qtbot.waitUntil(bar.isVisible)
@@ -138,6 +144,7 @@ def test_the_bar_stands_until_it_is_answered_and_returns_with_undo(qtbot, open_w
         qtbot.waitUntil(bar.isVisible)
 
 
+@pytest.mark.every_case
 def test_the_bar_names_a_stale_variant_that_is_restored(qtbot, open_window, workspace, stale):
     (version,) = KeepBaseline("1.0").apply(stale).kept_baselines
     bar = open_window(stale.evolve(designs=tuple(map(generate, stale.designs)), kept_baselines=(version,))).stale_bar
@@ -150,6 +157,7 @@ def test_the_bar_names_a_stale_variant_that_is_restored(qtbot, open_window, work
     assert "of N2 (1.0) are" in bar.text.text()
 
 
+@pytest.mark.every_case
 def test_the_menu_sets_and_releases_the_values_of_one_variant(open_window, workspace, project):
     window, controller = open_window(project), workspace.controller
 
@@ -162,6 +170,7 @@ def test_the_menu_sets_and_releases_the_values_of_one_variant(open_window, works
     assert str(window.strip.notice.message).startswith("N2: 512 → 1,024")
 
 
+@pytest.mark.every_case
 def test_the_stored_shortcut_of_a_removed_action_is_free_again():
     own = {"variant.resize": "Ctrl+Shift+F9"}
 
@@ -169,6 +178,7 @@ def test_the_stored_shortcut_of_a_removed_action_is_free_again():
     assert key_refusal("variant.release_values", "Ctrl+Shift+F9", own) is None
 
 
+@pytest.mark.every_case
 def test_another_windows_version_says_that_the_licences_lose_their_price(controller, notices):
     controller.adopt(sample_project("active-active"), None)
 

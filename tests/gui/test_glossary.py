@@ -20,6 +20,7 @@ def _shown(dialog: GlossaryDialog) -> list[str]:
     return [term.name for term, entry in zip(TERMS, dialog.entries, strict=True) if entry.isVisibleTo(dialog)]
 
 
+@pytest.mark.every_case
 def test_typing_leaves_what_fits_by_name_or_meaning(context, qtbot) -> None:
     dialog = GlossaryDialog(context)
     qtbot.addWidget(dialog)

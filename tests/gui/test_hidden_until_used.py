@@ -11,7 +11,7 @@ from designer.model.project import Project
 from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import Blueprint, build
 
-pytestmark = [pytest.mark.mostly_slow, pytest.mark.qt_log_ignore("does not support")]
+pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support")]
 
 
 def _versions(qtbot, context, chosen: Era) -> VersionBox:
@@ -28,7 +28,6 @@ def _listed(box: VersionBox) -> list[str]:
     return [box.itemText(place) for place in range(box.count()) if not box.view().isRowHidden(place)]
 
 
-@pytest.mark.quick
 @pytest.mark.parametrize("by_mouse", [False, True])
 def test_older_versions_are_listed_on_request(qtbot, context, by_mouse):
     box = _versions(qtbot, context, Era.W2022)

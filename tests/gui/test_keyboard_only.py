@@ -14,7 +14,7 @@ from designer.app.window.workspace import Workspace
 from designer.model.project import Project
 from designer.model.site import SiteRole
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 Key, Held = Qt.Key, Qt.KeyboardModifier
 
@@ -177,7 +177,7 @@ def test_f6_leads_into_each_part_of_the_window_and_back(open_window, project) ->
         assert focus.focusPolicy() & Qt.FocusPolicy.TabFocus, "a mere holder of others answers to no key"
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_a_migration_is_simulated_and_played_by_keys_alone(
     open_window: Callable[[Project], MainWindow], project: Project, qtbot: QtBot
 ) -> None:

@@ -13,7 +13,7 @@ from designer.app.window.workspace import Workspace
 from designer.model.project import Project
 
 ROOM = QSize(960, 540)
-pytestmark = [pytest.mark.mostly_slow, pytest.mark.qt_log_ignore("does not support")]
+pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support")]
 
 
 @pytest.fixture
@@ -25,8 +25,7 @@ def window(
     return open_window(project)
 
 
-@pytest.mark.sweep
-@pytest.mark.quick
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "action", ["edit.preferences", "help.shortcuts", "help.glossary", "help.about", "variant.new", "file.print"]
 )

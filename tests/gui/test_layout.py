@@ -22,7 +22,7 @@ from designer.model.project_data.priorities import Priorities, Weight
 from designer.persistence.files import load, save
 
 LEFT = Qt.MouseButton.LeftButton
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 
 def started(workspace: Workspace, project, qtbot) -> MainWindow:
@@ -47,7 +47,7 @@ def canvas_share(window: MainWindow) -> float:
     return area.width() * area.height() / (1366 * 768)
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_the_canvas_has_three_fifths_of_a_laptop_screen(window, workspace) -> None:
     assert canvas_share(window) >= 0.6
 

@@ -66,6 +66,7 @@ def test_find_on_a_page_and_on_all(viewer) -> None:
     assert viewer.page.textCursor().selectedText() == "KB5072033"
 
 
+@pytest.mark.every_case
 def test_only_a_click_opens_the_browser(viewer, monkeypatch) -> None:
     opened = []
     monkeypatch.setattr(QDesktopServices, "openUrl", opened.append)
@@ -76,6 +77,7 @@ def test_only_a_click_opens_the_browser(viewer, monkeypatch) -> None:
     assert viewer.status.text() == "No browser could open https://example.org/."
 
 
+@pytest.mark.every_case
 def test_a_wide_image_fits_the_window(viewer, qtbot, tmp_path: Path, monkeypatch) -> None:
     for module in (manual, page_view):
         monkeypatch.setattr(module, "manual_root", tmp_path.resolve)
@@ -91,11 +93,13 @@ def test_a_wide_image_fits_the_window(viewer, qtbot, tmp_path: Path, monkeypatch
     assert viewer.page.horizontalScrollBar().maximum() == 0
 
 
+@pytest.mark.every_case
 def test_a_missing_page_is_named(viewer) -> None:
     viewer.visit("gone.md")
     assert "gone.md cannot be read" in viewer.page.toPlainText()
 
 
+@pytest.mark.every_case
 def test_only_the_czech_window_names_the_language(viewer, preferences, tasks, qtbot) -> None:
     preferences.language = "cs"
     czech = ManualViewer(build_context(preferences, tasks))

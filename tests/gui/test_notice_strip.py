@@ -14,7 +14,7 @@ from designer.editing.commands.elements import AddElement
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
@@ -64,8 +64,7 @@ def test_an_edit_settles_no_trouble_outside_the_document(window: MainWindow, wor
     assert window.strip.isVisible()
 
 
-@pytest.mark.sweep
-@pytest.mark.quick
+@pytest.mark.slow
 @pytest.mark.parametrize(("other", "stays"), [(None, False), (msg("Add as nodes"), True)])
 def test_a_question_waits_for_its_answer(window: MainWindow, qtbot, other, stays) -> None:
     window.strip._leave.setInterval(1)

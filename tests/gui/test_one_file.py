@@ -18,7 +18,7 @@ from designer.report.handover.open_items import CheckPlace, OpenItem
 from designer.report.profile import Profile
 from tests.support.exporting import save_one_file
 
-pytestmark = [pytest.mark.mostly_slow, pytest.mark.qt_log_ignore("does not support")]
+pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support")]
 
 
 @pytest.fixture
@@ -32,7 +32,7 @@ def _opened(window: MainWindow, action_id: str) -> ExportDialog:
     return window.findChild(ExportDialog)
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("typed", "written", "start"), [("mine.drawio", "mine.drawio", b"<?xml"), ("mine", "mine.svg", b"<svg")]
 )

@@ -19,7 +19,7 @@ from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, build
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 TYPED = "Quokka"
 IN_PLACE = ["name", "note", "cell"]
@@ -67,8 +67,7 @@ def _type(window: MainWindow, controller: DocumentController, field: str) -> Non
         QTest.keyClicks(window.focusWidget(), letter)
 
 
-@pytest.mark.sweep
-@pytest.mark.quick
+@pytest.mark.slow
 @pytest.mark.parametrize("field", FIELDS)
 def test_saving_takes_what_is_being_typed(window, controller, field) -> None:
     _type(window, controller, field)

@@ -169,6 +169,7 @@ class HeldExecutor(Executor):
         return self.future
 
 
+@pytest.mark.every_case
 def test_escape_cancels_the_preparation(preferences: Preferences, owner: QWidget) -> None:
     worker = HeldExecutor()
     tasks = TaskRunner(ImmediateExecutor(), worker)
@@ -251,6 +252,7 @@ def test_with_reduced_motion_a_film_has_one_picture_for_each_caption(show: Show,
     assert beats == list(range(1, len(prepared().deck.slides[FILM].film.film.beats)))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("index", [FILM, FILM + 1])
 def test_a_frame_repaints_all_that_changes(show: Show, qapp, index: int) -> None:
     window = show()

@@ -26,7 +26,7 @@ from designer.persistence.files import save
 from designer.persistence.journal import Journal, digest_of, find_recoverable, read_journal
 from designer.planning.blueprint import Blueprint, build
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
@@ -283,7 +283,7 @@ def test_who_works_without_a_recovery_copy_is_told_once(
     assert shell.shown.recovery.write_now()
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_what_is_being_saved_is_in_the_recovery_copy_first(
     shell: Shell, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -21,7 +21,7 @@ from designer.editing.layout import bounds
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 NO, CTRL = Qt.KeyboardModifier.NoModifier, Qt.KeyboardModifier.ControlModifier
 KEYS = [(Qt.Key.Key_Delete, NO), (Qt.Key.Key_Backspace, NO), (Qt.Key.Key_X, CTRL)]
@@ -79,8 +79,7 @@ def test_a_band_around_one_site_leaves_the_pairs_of_which_it_has_a_copy(window, 
     assert canvas.host.elements_in(copy, touched=False) == ("lun-01",)
 
 
-@pytest.mark.sweep
-@pytest.mark.quick
+@pytest.mark.slow
 @pytest.mark.parametrize("removed", ["array-s", "site-s", "p1"])
 def test_undo_selects_what_was_removed_and_not_what_went_along(window, controller, removed) -> None:
     controller.select((removed,))

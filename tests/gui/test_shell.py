@@ -33,7 +33,7 @@ from designer.persistence.lock_note import Holder, read_note, remove_note, write
 from designer.planning.blueprint import Blueprint, build
 from tests.support.workbooks import rvtools
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
@@ -211,7 +211,7 @@ def test_a_file_that_another_program_changed_is_asked_about_before_the_end(shell
     assert not any(workspace.window.isVisible() for workspace in shell.workspaces)
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_cancel_keeps_everything_open(shell: Shell, file_of) -> None:
     shell.open_all((file_of("one"),))
     _rename(shell, "Changed")

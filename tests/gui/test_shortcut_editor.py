@@ -48,6 +48,7 @@ def test_keys_of_the_canvas_and_of_menus_are_refused(dialog, keys: str) -> None:
     assert not dialog.give("arrange.left", keys)
 
 
+@pytest.mark.every_case
 def test_keys_that_were_taken_away_are_free_for_another_action(dialog, context) -> None:
     assert dialog.give("file.export_pdf", "")
     assert dialog.give("arrange.left", "Ctrl+E")

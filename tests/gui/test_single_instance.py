@@ -101,6 +101,7 @@ def _file(folder: Path, title: str) -> Path:
     return path
 
 
+@pytest.mark.every_case
 def test_the_file_of_a_second_start_becomes_a_tab_of_the_window_that_is_open(
     shell: Shell, address: str, later_start, tmp_path: Path
 ) -> None:
@@ -156,6 +157,7 @@ def test_a_start_while_the_first_is_still_opening_waits_for_it(
     assert [workspace.controller.project.title for workspace in shell.workspaces] == ["first", "second"]
 
 
+@pytest.mark.every_case
 def test_a_start_that_waits_goes_on_by_itself_when_the_first_ends(address: str, start_at) -> None:
     assert acquire_instance_lock(address)
     later = start_at(address)
@@ -166,10 +168,12 @@ def test_a_start_that_waits_goes_on_by_itself_when_the_first_ends(address: str, 
     assert later.wait(_LONG_MS / 1000) == 1
 
 
+@pytest.mark.every_case
 def test_nobody_there_means_a_window_of_its_own(address: str) -> None:
     assert forward_files((), address) is InstanceResponse.NOBODY
 
 
+@pytest.mark.every_case
 @needs_files_as_sockets
 def test_the_socket_of_a_program_that_died_is_taken_over(address: str, later_start, qtbot: QtBot) -> None:
     with socket.socket(socket.AF_UNIX) as dead:
@@ -186,6 +190,7 @@ def test_the_socket_of_a_program_that_died_is_taken_over(address: str, later_sta
     doorman.leave()
 
 
+@pytest.mark.every_case
 @needs_files_as_sockets
 def test_a_program_that_lives_keeps_its_address(address: str, qtbot: QtBot) -> None:
     first = InstanceServer(address)
@@ -196,6 +201,7 @@ def test_a_program_that_lives_keeps_its_address(address: str, qtbot: QtBot) -> N
     first.leave()
 
 
+@pytest.mark.every_case
 @needs_files_as_sockets
 def test_a_program_that_does_not_answer_is_not_waited_for(address: str, monkeypatch) -> None:
     monkeypatch.setattr(single_instance, "_PATIENCE_MS", 30)
@@ -206,6 +212,7 @@ def test_a_program_that_does_not_answer_is_not_waited_for(address: str, monkeypa
         assert forward_files((Path("a.geocluster"),), address) is InstanceResponse.SILENT
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("words", [b"what?\n", b'{"paths": 3}\n', b'{"paths": ["/late"], "until": 1}\n'])
 @needs_files_as_sockets
 def test_what_is_no_call_or_comes_too_late_opens_nothing(address: str, qtbot: QtBot, words: bytes) -> None:
@@ -231,6 +238,7 @@ def test_what_is_no_call_or_comes_too_late_opens_nothing(address: str, qtbot: Qt
     doorman.leave()
 
 
+@pytest.mark.every_case
 def test_only_a_start_that_asks_for_nothing_but_files_is_answered_by_another_window(monkeypatch) -> None:
     asked: list[list[Path]] = []
     monkeypatch.setattr(instance_lock, "is_taken", lambda paths: asked.append(paths) or True)

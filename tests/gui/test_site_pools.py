@@ -33,7 +33,7 @@ def test_the_standbys_pool_counts_the_volumes_of_the_replicas():
     assert spec.computed(design, design.by_id["pool-s"]) >= 300
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("node", "states"), [("p1", ["degraded", "healthy"]), ("s1", ["healthy", "degraded"])])
 def test_each_pool_has_its_own_figure(node, states):
     (design,) = stages("hyper-v-replica-s2d")[-1].designs

@@ -66,6 +66,7 @@ def inspector(qtbot, controller, context) -> Inspector:
     return panel
 
 
+@pytest.mark.every_case
 def test_the_wizard_opens_on_todays_values(wizard):
     (blueprint,) = wizard.blueprints()
 
@@ -73,6 +74,7 @@ def test_the_wizard_opens_on_todays_values(wizard):
     assert blueprint.storage.product.arbitration is not None
 
 
+@pytest.mark.every_case
 def test_the_classic_cluster_is_one_click_away(wizard):
     QTest.mouseClick(wizard.classic, Qt.MouseButton.LeftButton)
 
@@ -91,6 +93,7 @@ def test_every_product_and_version_in_the_wizard_makes_a_design(wizard):
         assert wizard.confirm.isEnabled(), wizard.refusal.text()
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("typed", "reason"), [("", "such as 2+2"), ("3+3, 4", "such as 2+2"), ("0+2", "not 0"), ("2+99", "not 99")]
 )
@@ -136,6 +139,7 @@ def test_every_panel_and_table_shows_the_design(open_window, workspace, product)
     assert not any("R1" in editor.model.title(column) for column in columns)
 
 
+@pytest.mark.every_case
 def test_the_pool_shows_its_usable_capacity(controller, inspector):
     controller.adopt(project_on(S2D_CAMPUS), None)
     design = controller.design
@@ -151,6 +155,7 @@ def test_the_pool_shows_its_usable_capacity(controller, inspector):
     assert inspector.row("usable").editor.text() == "4\u00a0TiB", "20 TiB less four reserve drives, in four copies"
 
 
+@pytest.mark.every_case
 def test_a_csv_shows_how_full_it_is(controller, inspector):
     controller.adopt(project_on(ACTIVECLUSTER), None)
     design = controller.design
@@ -240,6 +245,7 @@ def test_an_ordinary_job_takes_few_clicks_from_the_welcome_page_to_the_pdf(qtbot
     assert all(word in text for word in ("3+3", "4+2", "2+2", "Windows Server 2025", "active-active"))
 
 
+@pytest.mark.every_case
 def test_only_a_pod_offers_to_have_no_preferred_side():
     pure, netapp = (project_on(product).designs[0] for product in (ACTIVECLUSTER, SNAPMIRROR_ACTIVE_SYNC))
 
@@ -248,6 +254,7 @@ def test_only_a_pod_offers_to_have_no_preferred_side():
     assert "writable" in unused_fields(pure, pure.luns[0].evolve(no_preference=True))
 
 
+@pytest.mark.every_case
 def test_the_fix_of_a_race_gives_the_pod_its_preference_back(controller, inspector):
     controller.adopt(project_on(ACTIVECLUSTER), None)
     volume = controller.design.luns[0].id
@@ -261,6 +268,7 @@ def test_the_fix_of_a_race_gives_the_pod_its_preference_back(controller, inspect
     assert not controller.design.lun(volume).no_preference
 
 
+@pytest.mark.every_case
 def test_a_product_that_needs_a_later_version_says_so_and_cannot_be_chosen(wizard):
     set_up(wizard.storage.button, S2D_CAMPUS.id)
     choose(wizard.era, Era.W2022.value)
@@ -298,6 +306,7 @@ def test_the_wizard_offers_the_same_vms_stretched_replicated_and_at_one_site(wiz
     assert [design.label for design in wizard.project().designs] == ["3+0 single-site", "3+2 Replica"]
 
 
+@pytest.mark.every_case
 def test_a_single_site_gets_variants_with_a_second_site(qtbot, controller, context):
     controller.adopt(Project(designs=(single_site(),)), None)
     dialog = NewVariantDialog(controller, context, controller.design)
@@ -315,6 +324,7 @@ def test_a_single_site_gets_variants_with_a_second_site(qtbot, controller, conte
     assert products_of(controller.project.designs[2]) == (STORAGE_REPLICA,)
 
 
+@pytest.mark.every_case
 def test_new_variants_of_a_classic_cluster_get_the_witness_that_their_votes_need(qtbot, controller, context):
     controller.adopt(Project(designs=(built(Blueprint(2, 1, vms=2)),)), None)
     dialog = NewVariantDialog(controller, context, controller.design)
@@ -327,6 +337,7 @@ def test_new_variants_of_a_classic_cluster_get_the_witness_that_their_votes_need
     assert [design.witness is not None for design in controller.project.designs] == [False, True, True]
 
 
+@pytest.mark.every_case
 def test_the_storage_dialog_changes_the_interval_of_hyper_v_replica(qtbot, controller, context):
     controller.adopt(Project(designs=(replicated(),)), None)
     dialog = StorageDialog(controller, context, controller.design)

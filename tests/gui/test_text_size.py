@@ -33,5 +33,6 @@ def test_a_window_made_after_the_factor_has_changed_keeps_the_former_size() -> N
     assert _ratios("1") == [1.0, 1.0]
 
 
+@pytest.mark.every_case
 def test_a_new_start_takes_the_factor() -> None:
     assert _ratios("1.5") == [1.5, 1.5]

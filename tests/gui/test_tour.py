@@ -196,6 +196,7 @@ def test_the_tours_card_opens_no_gap_on_a_start_page_with_recent_projects(
     assert [_area(part).top() for part in parts] == without_card
 
 
+@pytest.mark.every_case
 def test_the_tour_opens_design_and_escape_leaves_a_tool_before_the_tour(shell: Shell, qtbot: QtBot) -> None:
     shell.open_all(())
     window, controller = _seen(shell).window, _seen(shell).controller

@@ -108,6 +108,7 @@ def test_recovered_work_is_offered(qtbot, page):
     assert asked.args == ["restore"]
 
 
+@pytest.mark.every_case
 def test_numbers_become_a_blueprint(qtbot, context):
     dialog = NewClusterDialog(context)
     qtbot.addWidget(dialog)
@@ -160,7 +161,7 @@ def with_recent(qtbot, page, preferences, tmp_path) -> WelcomePage:
     return page
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("start", ["card", "list"])
 def test_typing_narrows_the_recent_projects_and_enter_opens_the_first(qtbot, with_recent, start):
     page = with_recent
@@ -196,7 +197,7 @@ def test_enter_presses_the_button_that_has_the_keyboard(qtbot, page):
         qtbot.keyClick(page.empty, Qt.Key.Key_Return)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("end", ["minimum", "maximum"])
 def test_every_number_that_the_form_takes_makes_a_design(qtbot, context, end):
     dialog = NewClusterDialog(context)
@@ -208,6 +209,7 @@ def test_every_number_that_the_form_takes_makes_a_design(qtbot, context, end):
     assert build(dialog.blueprints()[0]).network_links[0].rate_mbit == (dialog.migration.value() or 1000)
 
 
+@pytest.mark.every_case
 def test_the_sample_inventory_is_offered(qtbot, page):
     with qtbot.waitSignal(page.inventory_requested) as asked:
         page.findChild(QPushButton, "start:inventory").click()

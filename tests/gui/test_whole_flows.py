@@ -27,7 +27,7 @@ from designer.planning.blueprint import Blueprint, build
 from tests.support.first_drawing import drag_point
 from tests.support.shipped import sample_project
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 
 def article() -> Project:
@@ -60,7 +60,7 @@ def type_into(editor: QLineEdit, text: str) -> None:
     QTest.keyClick(editor, Qt.Key.Key_Return)
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_the_article_is_edited_undone_redone_saved_and_reopened(
     open_window: Show, workspace: Workspace, tmp_path: Path
 ) -> None:
@@ -126,7 +126,6 @@ def test_a_name_typed_in_place_leaves_the_keyboard_on_the_canvas(
     assert window.canvas.tool_name != "select", "N is the key that places a node"
 
 
-@pytest.mark.quick
 @pytest.mark.slow
 def test_a_failure_chosen_in_compare_is_played_in_simulate(open_window: Show, workspace: Workspace) -> None:
     window = open_window(article())
@@ -160,12 +159,12 @@ def test_a_palette_row_dropped_on_the_canvas_adds_its_element(open_window: Show,
     assert len(window._controller.design.arrays_in("site-s")) == 2
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_every_action_of_the_table_does_something(open_window: Show, project: Project) -> None:
     assert open_window(project).actions_set.unbound() == ()
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 @pytest.mark.parametrize("mode", list(Mode))
 def test_each_mode_shows_its_page_and_leaves_the_document_alone(
     open_window: Show, workspace: Workspace, project: Project, mode: Mode
@@ -214,7 +213,7 @@ def test_what_is_compared_and_played_stays_while_the_language_changes(
     assert compare.player.button.text() == "Přehrát znovu"
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_closing_with_changes_asks_and_cancel_keeps_everything(
     open_window: Show, workspace: Workspace, project: Project, qtbot: QtBot
 ) -> None:
@@ -254,7 +253,7 @@ def test_findings_follow_what_is_typed(open_window: Show, workspace: Workspace) 
     assert "ST01" not in {finding.rule for finding in workspace.controller.judgement.findings}
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_a_click_on_a_problem_selects_its_elements(open_window: Show, workspace: Workspace) -> None:
     window = open_window(article())
     finding = window.each.problems.findings[0]
@@ -321,7 +320,7 @@ def test_a_failure_is_played_by_its_name(open_window: Show, project: Project, qt
     assert window.pages.simulate.request.scenario.actions[0].target == "node:p2"
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_work_left_behind_can_be_taken_up_again(workspace: Workspace, project: Project, open_window: Show) -> None:
     open_window(project)
     workspace.controller.select(("p1",))
@@ -395,7 +394,7 @@ def test_a_project_dropped_on_the_window_is_opened(open_window: Show, project: P
     assert window._controller.project == article()
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_a_file_that_is_no_project_is_refused_in_one_sentence(
     open_window: Show, workspace: Workspace, project: Project, tmp_path: Path
 ) -> None:

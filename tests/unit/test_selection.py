@@ -34,15 +34,9 @@ def test_products(product): ...
 
 @pytest.mark.release
 def test_exploration(): ...
-
-@pytest.mark.mostly_slow
-class TestWindow:
-    @pytest.mark.quick
-    def test_main(self): ...
-    def test_detail(self): ...
 """
-QUICK = {"test_plain", "test_main", "test_first[a]", "test_some[a]", "test_some[c]"}
-SLOW_IN_CI = {"test_long", "test_detail", "test_seeds[1]", "test_products[x]", "test_products[y]"}
+QUICK = {"test_plain", "test_first[a]", "test_some[a]", "test_some[c]"}
+SLOW_IN_CI = {"test_long", "test_seeds[1]", "test_products[x]", "test_products[y]"}
 RELEASE = {"test_exploration", "test_seeds[2]", "test_first[b]", "test_some[b]"}
 SLOW = SLOW_IN_CI | RELEASE
 

@@ -32,6 +32,7 @@ def press(*keys):
         QApplication.processEvents()
 
 
+@pytest.mark.every_case
 def test_every_key_that_a_text_or_the_manual_names_is_a_shortcut():
     """That each shortcut reaches its action is tested in ``test_keys``."""
     shortcuts = {keys for spec in SPECS.values() for keys in (*spec.keys, spec.canvas_key)}

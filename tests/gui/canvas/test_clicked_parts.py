@@ -25,7 +25,7 @@ from designer.planning.network.cables import CableUse, ethernet_cables
 from designer.planning.storage_choice import StorageChoice
 from tests.support.shipped import sample_project
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 LEFT = Qt.MouseButton.LeftButton
 
 
@@ -66,6 +66,7 @@ def enter(window: MainWindow, text: str) -> None:
     QTest.keyClick(window.focusWidget(), Qt.Key.Key_Return)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("shown", "typed", "field", "value"),
     [

@@ -117,6 +117,7 @@ def test_the_list_of_icons_shows_them(window, workspace):
     assert not any(first == second for first, second in combinations(images, 2))
 
 
+@pytest.mark.every_case
 def test_the_search_finds_the_box_by_what_it_shows(open_window, project):
     entries = open_window(project).search.finder.entries()
     for word in ("firewall", "backup server", "users", "router", "uživatelé", "zálohovací"):

@@ -208,6 +208,7 @@ def test_what_is_not_drawn_yet_is_no_error_in_the_window(
     assert [answer.tone for answer in if_this_fails(design)[:2]] == [None, None]
 
 
+@pytest.mark.every_case
 def test_a_deleted_replication_link_is_an_error_in_the_window(
     window: MainWindow, workspace: Workspace, qtbot: QtBot
 ) -> None:
@@ -223,6 +224,7 @@ def test_a_deleted_replication_link_is_an_error_in_the_window(
     assert if_this_fails(window.canvas.design)[1].tone == "bad"
 
 
+@pytest.mark.every_case
 def test_the_link_card_is_unrated_with_one_site(window: MainWindow) -> None:
     for entry in ("node", "array", "vm"):
         drop(window, entry, QPoint(200, 400))

@@ -5,7 +5,7 @@ import pytest
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize(("nodes", "size"), [(1, (1920, 1080)), (3, (1366, 768))], ids=str)

@@ -28,7 +28,7 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.first_drawing import drag_point
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 NO, SHIFT, CTRL, ALT = (
     Qt.KeyboardModifier.NoModifier,
@@ -186,7 +186,7 @@ def test_escape_leaves_connecting_without_a_step(window: MainWindow) -> None:
     assert window.canvas.view.adornments.wire is None
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_connecting_joins_the_two_that_are_selected(window: MainWindow) -> None:
     window._controller.select(("site-p", "site-s"))
 

@@ -17,7 +17,7 @@ from designer.editing.commands.placement import MoveElements
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 NO, CTRL = Qt.KeyboardModifier.NoModifier, Qt.KeyboardModifier.ControlModifier
 LEFT = Qt.MouseButton.LeftButton
@@ -145,7 +145,7 @@ def test_another_command_ends_the_gesture_first(window: MainWindow, gesture) -> 
     assert controller.history_state().redo is None, "the step was done again"
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_selecting_everything_ends_a_drag(window: MainWindow) -> None:
     hand = Hand(window)
     before = window._controller.project

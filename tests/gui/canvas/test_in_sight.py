@@ -7,7 +7,7 @@ from PySide6.QtTest import QTest
 from designer.app.canvas.design_canvas import DesignCanvas
 from designer.editing.commands.elements import AddElement, ElementKind
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture

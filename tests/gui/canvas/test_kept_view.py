@@ -47,7 +47,7 @@ def test_what_stands_still_is_not_painted_again(screen: Screen) -> None:
     assert screen.painted == 0
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 def test_many_small_steps_do_not_add_up_to_an_error(screen: Screen) -> None:
     for step in range(1, 46):
         seen = screen.look(-3 * step, step)

@@ -16,7 +16,7 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
 Button, Held = Qt.MouseButton, Qt.KeyboardModifier
-pytestmark = [pytest.mark.mostly_slow, pytest.mark.qt_log_ignore("does not support", "grabbing")]
+pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support", "grabbing")]
 
 
 @pytest.fixture
@@ -64,8 +64,7 @@ def _at(window: MainWindow, element_id: str) -> QPoint:
     return window.canvas.view.mapFromScene(centre.x, centre.y)
 
 
-@pytest.mark.sweep
-@pytest.mark.quick
+@pytest.mark.slow
 @pytest.mark.parametrize("button", [Button.MiddleButton, Button.RightButton])
 def test_the_middle_and_the_right_button_move_the_picture(window: MainWindow, button: Qt.MouseButton) -> None:
     assert _shift(window, lambda: _drag(window, button, QPoint(60, 40))) == (60, 40)

@@ -31,7 +31,7 @@ from tests.support.pictures import drawn
 from tests.support.sample_projects import article
 from tests.support.sample_runs import sample_runs
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 FEW = 40
 """Pixels in which the toolkit's thin curves differ by where on the screen they begin."""
@@ -59,8 +59,7 @@ def test_a_picture_moved_by_the_wheel_is_the_one_painted_at_once(canvas: DesignC
     assert _differing(canvas.view.viewport().grab().toImage(), _painted_at_once(canvas.view)) <= FEW
 
 
-@pytest.mark.sweep
-@pytest.mark.quick
+@pytest.mark.slow
 @pytest.mark.parametrize("dragged", ["p7", "site-p"])
 def test_a_drag_leaves_nothing_on_its_way(canvas: DesignCanvas, dragged: str) -> None:
     before, variant = _seen(canvas.view), canvas.design.id

@@ -1,5 +1,6 @@
 """The view stays still while a cluster is drawn on the empty canvas."""
 
+import pytest
 from PySide6.QtCore import QMimeData, QPoint, QPointF, Qt
 from PySide6.QtGui import QDropEvent
 
@@ -13,6 +14,7 @@ _LEFT, _RIGHT, _ABOVE = (0.25, 0.5), (0.75, 0.5), (0.5, 0.15)
 """Where the user aims, as parts of the view."""
 
 
+@pytest.mark.every_case
 def test_no_drop_pans_or_zooms_and_tidy_is_one_step(open_window, workspace) -> None:
     window = open_window(Project(designs=(Design(id="d", label="d"),)))
     view, controller = window.canvas.view, workspace.controller
@@ -39,6 +41,7 @@ def test_no_drop_pans_or_zooms_and_tidy_is_one_step(open_window, workspace) -> N
     assert controller.design == drawn
 
 
+@pytest.mark.every_case
 def test_the_view_returns_when_the_bottom_panel_closes(open_window, qtbot) -> None:
     window = open_window(Project(designs=(Design(id="d", label="d"),)))
     view = window.canvas.view

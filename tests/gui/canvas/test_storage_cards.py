@@ -11,7 +11,7 @@ from designer.planning.storage_choice import MediatorPlace
 from tests.gui.canvas.test_holding import Hand
 from tests.support.product_designs import design_on
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 
 def _drag(window, start, end):

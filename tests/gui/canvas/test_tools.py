@@ -120,6 +120,7 @@ def hand(canvas: DesignCanvas) -> Hand:
     return Hand(canvas)
 
 
+@pytest.mark.every_case
 def test_a_click_selects_and_a_click_on_nothing_deselects(hand: Hand, controller: RecordingController) -> None:
     hand.click(hand.middle("s1"))
     assert "s1" in controller.selection
@@ -129,6 +130,7 @@ def test_a_click_selects_and_a_click_on_nothing_deselects(hand: Hand, controller
     assert controller.commands == []
 
 
+@pytest.mark.every_case
 def test_control_click_toggles_and_shift_click_adds(hand: Hand, controller: RecordingController) -> None:
     hand.click(hand.middle("p1"))
     hand.click(hand.middle("p2"), SHIFT)
@@ -138,6 +140,7 @@ def test_control_click_toggles_and_shift_click_adds(hand: Hand, controller: Reco
     assert controller.selection == ("p2",)
 
 
+@pytest.mark.every_case
 def test_a_drag_is_one_move_that_rests_on_the_grid(hand: Hand, controller: RecordingController) -> None:
     start = hand.middle("p1")
 
@@ -151,6 +154,7 @@ def test_a_drag_is_one_move_that_rests_on_the_grid(hand: Hand, controller: Recor
     assert place.y % 8 == 0
 
 
+@pytest.mark.every_case
 def test_alt_suspends_the_grid(hand: Hand, controller: RecordingController, canvas: DesignCanvas) -> None:
     canvas.view.zoom_to(1.0)
     start = hand.middle("p1")
@@ -161,6 +165,7 @@ def test_alt_suspends_the_grid(hand: Hand, controller: RecordingController, canv
     assert command == MoveElements(DESIGN, ("p1",), 13, 61)
 
 
+@pytest.mark.every_case
 def test_shift_keeps_a_drag_on_one_axis(hand: Hand, controller: RecordingController, canvas: DesignCanvas) -> None:
     canvas.view.zoom_to(1.0)
     start = hand.middle("p1")
@@ -171,6 +176,7 @@ def test_shift_keeps_a_drag_on_one_axis(hand: Hand, controller: RecordingControl
     assert command == MoveElements(DESIGN, ("p1",), -90, 0)
 
 
+@pytest.mark.every_case
 def test_escape_cancels_a_drag(hand: Hand, controller: RecordingController, canvas: DesignCanvas) -> None:
     start = hand.middle("p1")
     before = canvas.picture
@@ -185,6 +191,7 @@ def test_escape_cancels_a_drag(hand: Hand, controller: RecordingController, canv
     assert canvas.picture == before
 
 
+@pytest.mark.every_case
 def test_a_drag_with_control_leaves_a_copy(hand: Hand, controller: RecordingController) -> None:
     start = hand.middle("p1")
 
@@ -198,6 +205,7 @@ def test_a_drag_with_control_leaves_a_copy(hand: Hand, controller: RecordingCont
     assert len(controller.project.design(DESIGN).nodes) == 4
 
 
+@pytest.mark.every_case
 def test_a_drag_with_control_copies_the_selected_vms_with_their_node(
     hand: Hand, controller: RecordingController
 ) -> None:
@@ -213,6 +221,7 @@ def test_a_drag_with_control_copies_the_selected_vms_with_their_node(
     assert len(design.nodes) == 4
 
 
+@pytest.mark.every_case
 def test_a_drag_with_control_copies_what_is_under_the_pointer_not_what_was_selected(
     hand: Hand, controller: RecordingController
 ) -> None:
@@ -225,6 +234,7 @@ def test_a_drag_with_control_copies_what_is_under_the_pointer_not_what_was_selec
     assert (len(design.nodes), controller.selection) == (3, (copy,))
 
 
+@pytest.mark.every_case
 def test_a_drag_with_control_from_a_selected_symbol_copies_all_that_is_selected(
     hand: Hand, controller: RecordingController
 ) -> None:
@@ -237,6 +247,7 @@ def test_a_drag_with_control_from_a_selected_symbol_copies_all_that_is_selected(
     assert (len(design.nodes), len(design.arrays)) == (4, 3)
 
 
+@pytest.mark.every_case
 def test_a_copy_belongs_to_the_site_it_is_dropped_on(
     hand: Hand, canvas: DesignCanvas, controller: RecordingController
 ) -> None:
@@ -258,6 +269,7 @@ def test_a_copy_belongs_to_the_site_it_is_dropped_on(
     assert not any(canvas.picture.symbol_of(copy.id).outline.bounds().overlaps(other) for other in others)
 
 
+@pytest.mark.every_case
 def test_what_finds_another_place_than_the_pointer_s_comes_into_view(hand: Hand, canvas: DesignCanvas) -> None:
     canvas.view.zoom_to(1.0)
     canvas.reveal(("s1",))
@@ -269,6 +281,7 @@ def test_what_finds_another_place_than_the_pointer_s_comes_into_view(hand: Hand,
     assert canvas.view.seen().contains(node)
 
 
+@pytest.mark.every_case
 def test_a_site_is_not_copied_and_the_reason_stands_at_the_pointer(
     hand: Hand, canvas: DesignCanvas, controller: RecordingController
 ) -> None:
@@ -283,6 +296,7 @@ def test_a_site_is_not_copied_and_the_reason_stands_at_the_pointer(
     assert len(controller.project.design(DESIGN).nodes) == 3
 
 
+@pytest.mark.every_case
 def test_a_vm_dragged_with_control_is_copied_to_the_node(hand: Hand, controller: RecordingController) -> None:
     hand.drag(hand.middle("vm-01"), hand.middle("s1"), CTRL)
 
@@ -291,6 +305,7 @@ def test_a_vm_dragged_with_control_is_copied_to_the_node(hand: Hand, controller:
     assert [vm.node for vm in design.vms][-1] == "s1"
 
 
+@pytest.mark.every_case
 def test_dragging_a_node_into_another_site_moves_it_there(hand: Hand, controller: RecordingController) -> None:
     hand.drag(hand.middle("p2"), hand.middle("s1"))
 
@@ -300,6 +315,7 @@ def test_dragging_a_node_into_another_site_moves_it_there(hand: Hand, controller
     assert controller.project.design(DESIGN).node("p2").site == "site-s"
 
 
+@pytest.mark.every_case
 def test_a_node_dragged_to_the_third_site_is_refused_with_a_reason(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -312,12 +328,14 @@ def test_a_node_dragged_to_the_third_site_is_refused_with_a_reason(
     assert any("third site" in sentence for sentence in told)
 
 
+@pytest.mark.every_case
 def test_dragging_a_vm_to_another_node_places_it_there(hand: Hand, controller: RecordingController) -> None:
     hand.drag(hand.middle("vm-01"), hand.middle("s1"))
 
     assert controller.commands == [MoveVms(DESIGN, ("vm-01",), "s1")]
 
 
+@pytest.mark.every_case
 def test_a_rubber_band_to_the_right_takes_what_it_encloses(hand: Hand, controller: RecordingController) -> None:
     inside = [hand.canvas.picture.symbol_of(one).bounds for one in ("p1", "p2")]
     left, top = inside[0].x - 6, inside[0].y - 6
@@ -333,6 +351,7 @@ def test_a_rubber_band_to_the_right_takes_what_it_encloses(hand: Hand, controlle
     assert left < inside[1].right
 
 
+@pytest.mark.every_case
 def test_a_rubber_band_to_the_left_takes_what_it_touches(hand: Hand, controller: RecordingController) -> None:
     box = hand.canvas.picture.symbol_of("s1").bounds
     far = hand.canvas.picture.bounds
@@ -342,6 +361,7 @@ def test_a_rubber_band_to_the_left_takes_what_it_touches(hand: Hand, controller:
     assert "s1" in controller.selection
 
 
+@pytest.mark.every_case
 def test_a_rubber_band_selects_as_preferred_whichever_way_it_is_drawn(
     hand: Hand, controller: RecordingController, context: AppContext
 ) -> None:
@@ -358,6 +378,7 @@ def test_a_rubber_band_selects_as_preferred_whichever_way_it_is_drawn(
     assert controller.selection == ()
 
 
+@pytest.mark.every_case
 def test_a_handle_pulls_a_line_to_another_element(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -372,6 +393,7 @@ def test_a_handle_pulls_a_line_to_another_element(
     assert controller.commands == [Connect(DESIGN, "array-p", "array-s")]
 
 
+@pytest.mark.every_case
 def test_the_link_tool_joins_by_two_clicks_and_dims_what_is_refused(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -387,6 +409,7 @@ def test_the_link_tool_joins_by_two_clicks_and_dims_what_is_refused(
     assert canvas.tool_name == "select"
 
 
+@pytest.mark.every_case
 def test_placing_previews_and_then_adds_where_one_clicks(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -407,6 +430,7 @@ def test_placing_previews_and_then_adds_where_one_clicks(
     assert canvas.tool_name == "select"
 
 
+@pytest.mark.every_case
 def test_a_vm_follows_the_hand_until_a_node_takes_it(hand: Hand, controller: RecordingController) -> None:
     start, background = hand.middle("vm-01"), Point(700, 560)
     view = hand.canvas.view
@@ -423,6 +447,7 @@ def test_a_vm_follows_the_hand_until_a_node_takes_it(hand: Hand, controller: Rec
     assert (view.adornments.carried, controller.commands) == (None, [])
 
 
+@pytest.mark.every_case
 def test_vms_that_are_selected_go_to_another_node_together(hand: Hand, controller: RecordingController) -> None:
     hand.click(hand.middle("vm-02"))
     hand.click(hand.middle("vm-01"), CTRL)
@@ -433,6 +458,7 @@ def test_vms_that_are_selected_go_to_another_node_together(hand: Hand, controlle
     assert {vm.id for vm in controller.project.design(DESIGN).vms if vm.node == "s1"} == {"vm-01", "vm-02"}
 
 
+@pytest.mark.every_case
 def test_a_drag_right_after_a_click_is_a_drag_and_no_double_click(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -453,6 +479,7 @@ def test_a_drag_right_after_a_click_is_a_drag_and_no_double_click(
     assert canvas.findChild(QLineEdit) is None
 
 
+@pytest.mark.every_case
 def test_quick_clicks_with_shift_put_one_down_each(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -467,6 +494,7 @@ def test_quick_clicks_with_shift_put_one_down_each(
     assert len(controller.project.design(DESIGN).vms) - before >= 6
 
 
+@pytest.mark.every_case
 def test_enter_with_shift_puts_one_down_after_the_other(canvas: DesignCanvas, controller: RecordingController) -> None:
     controller.select(("s1",))
     canvas.place_at_pointer(next(placeable for placeable in PLACEABLES if placeable.id == "vm"))
@@ -500,6 +528,7 @@ def test_without_a_pointer_nodes_stand_in_their_site_as_the_layout_has_them(
         ]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("kind", ["node", "array"])
 def test_the_first_node_of_an_empty_design_brings_its_site(
     canvas: DesignCanvas, controller: RecordingController, kind: str
@@ -516,6 +545,7 @@ def test_the_first_node_of_an_empty_design_brings_its_site(
     assert controller.design.sites == ()
 
 
+@pytest.mark.every_case
 def test_escape_gives_placing_up(hand: Hand, controller: RecordingController, canvas: DesignCanvas) -> None:
     before = canvas.picture
     canvas.use_place(PLACEABLES[2])
@@ -527,6 +557,7 @@ def test_escape_gives_placing_up(hand: Hand, controller: RecordingController, ca
     assert (controller.commands, canvas.tool_name) == ([], "select")
 
 
+@pytest.mark.every_case
 def test_a_preset_sets_its_facts_in_one_step(hand: Hand, controller: RecordingController, canvas: DesignCanvas) -> None:
     preset = next(one for one in PresetLibrary().of(ElementKind.NODE) if one.name == "2 × 6 cores, 64 GiB")
 
@@ -538,6 +569,7 @@ def test_a_preset_sets_its_facts_in_one_step(hand: Hand, controller: RecordingCo
     assert controller.project.design(DESIGN).node("s2").preset == "2 × 6 cores, 64 GiB"
 
 
+@pytest.mark.every_case
 def test_renaming_in_place_is_one_command(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas, qtbot: QtBot
 ) -> None:
@@ -553,6 +585,7 @@ def test_renaming_in_place_is_one_command(
     assert controller.commands == [RenameElement(DESIGN, "s1", "HV-B1")]
 
 
+@pytest.mark.every_case
 def test_the_corner_of_a_selected_site_resizes_it(hand: Hand, controller: RecordingController) -> None:
     controller.select(("site-s",))
     box = hand.canvas.picture.symbol_of("site-s").outline.bounds()
@@ -565,6 +598,7 @@ def test_the_corner_of_a_selected_site_resizes_it(hand: Hand, controller: Record
     assert command.width > box.width
 
 
+@pytest.mark.every_case
 def test_the_corner_opposite_to_the_one_that_is_pulled_stays(hand: Hand, controller: RecordingController) -> None:
     controller.select(("site-s",))
     box = hand.canvas.picture.symbol_of("site-s").outline.bounds()
@@ -577,6 +611,7 @@ def test_the_corner_opposite_to_the_one_that_is_pulled_stays(hand: Hand, control
     assert (command.x + command.width, command.y + command.height) == (box.right, box.bottom)
 
 
+@pytest.mark.every_case
 def test_dragging_a_line_bends_it(hand: Hand, controller: RecordingController, canvas: DesignCanvas) -> None:
     item = canvas.picture.symbol_of("san-p1")
     line = item.outline.flattened()[0]
@@ -593,6 +628,7 @@ def _way(canvas: DesignCanvas, link_id: str) -> tuple[Point, ...]:
     return corners_of(canvas.picture.symbol_of(link_id).outline)
 
 
+@pytest.mark.every_case
 def test_a_piece_of_a_line_moves_across_itself_and_the_line_stays_at_right_angles(
     hand: Hand, canvas: DesignCanvas
 ) -> None:
@@ -611,6 +647,7 @@ def test_a_piece_of_a_line_moves_across_itself_and_the_line_stays_at_right_angle
     assert lowest == tuple(Point(one.x, one.y + 40) if one.y != start.y else one for one in lower)
 
 
+@pytest.mark.every_case
 def test_a_corner_of_a_line_takes_both_its_pieces_along(hand: Hand, canvas: DesignCanvas) -> None:
     start, _ = _way(canvas, "link-replication")
     hand.drag(Point(start.x + 40, start.y), Point(start.x + 40, start.y + 120))
@@ -623,6 +660,7 @@ def test_a_corner_of_a_line_takes_both_its_pieces_along(hand: Hand, canvas: Desi
     assert after[1:4] == (Point(corner.x, before[1].y), corner, Point(before[3].x, corner.y))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("keys", "distance"), [(Qt.KeyboardModifier.NoModifier, 8), (SHIFT, 40), (CTRL, 1)])
 def test_arrows_nudge(
     canvas: DesignCanvas, controller: RecordingController, keys: Qt.KeyboardModifier, distance: int
@@ -634,6 +672,7 @@ def test_arrows_nudge(
     assert controller.commands == [MoveElements(DESIGN, ("p1",), distance, 0)]
 
 
+@pytest.mark.every_case
 def test_an_arrow_held_down_is_one_step(canvas: DesignCanvas, controller: RecordingController) -> None:
     controller.select(("p1",))
     before = controller.project
@@ -648,6 +687,7 @@ def test_an_arrow_held_down_is_one_step(canvas: DesignCanvas, controller: Record
     assert controller.project is before
 
 
+@pytest.mark.every_case
 def test_arrows_bend_a_selected_line_and_leave_it_at_right_angles(
     canvas: DesignCanvas, controller: RecordingController
 ) -> None:
@@ -664,6 +704,7 @@ def test_arrows_bend_a_selected_line_and_leave_it_at_right_angles(
     assert len(controller.session.undo_labels) == 1
 
 
+@pytest.mark.every_case
 def test_tab_walks_through_the_elements_and_alt_arrow_to_the_neighbour(
     canvas: DesignCanvas, controller: RecordingController
 ) -> None:
@@ -678,6 +719,7 @@ def test_tab_walks_through_the_elements_and_alt_arrow_to_the_neighbour(
     assert controller.selection == ("p2",)
 
 
+@pytest.mark.every_case
 def test_the_wheel_with_control_zooms_at_the_pointer(canvas: DesignCanvas) -> None:
     point = QPoint(300, 200)
     before = canvas.view.point_at(point)
@@ -689,6 +731,7 @@ def test_the_wheel_with_control_zooms_at_the_pointer(canvas: DesignCanvas) -> No
     assert abs(after.y - before.y) < 1.5
 
 
+@pytest.mark.every_case
 def test_only_what_differs_is_painted_anew(canvas: DesignCanvas, controller: RecordingController) -> None:
     areas = []
     canvas.view.canvas.invalidated.connect(areas.extend)
@@ -701,6 +744,7 @@ def test_only_what_differs_is_painted_anew(canvas: DesignCanvas, controller: Rec
     assert {one for one, middle in middles.items() if any(area.contains(*middle) for area in areas)} == {"s1"}
 
 
+@pytest.mark.every_case
 def test_a_node_placed_beside_the_sites_goes_to_the_nearest_one(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -713,6 +757,7 @@ def test_a_node_placed_beside_the_sites_goes_to_the_nearest_one(
     assert controller.project.design(DESIGN).node("s2").site == "site-s"
 
 
+@pytest.mark.every_case
 def test_a_node_placed_between_the_sites_leaves_them_apart(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -728,6 +773,7 @@ def test_a_node_placed_between_the_sites_leaves_them_apart(
     assert not left.overlaps(right, 0)
 
 
+@pytest.mark.every_case
 def test_undo_selects_only_what_can_be_seen(hand: Hand, controller: RecordingController, canvas: DesignCanvas) -> None:
     canvas.use_place(next(placeable for placeable in PLACEABLES if placeable.id == "node"))
     hand.click(hand.middle("site-s"))
@@ -737,6 +783,7 @@ def test_undo_selects_only_what_can_be_seen(hand: Hand, controller: RecordingCon
     assert all(canvas.picture.symbol_of(one) is not None for one in controller.selection)
 
 
+@pytest.mark.every_case
 def test_the_mark_of_a_selected_line_leaves_its_label_legible(
     controller: RecordingController, canvas: DesignCanvas, context: AppContext
 ) -> None:
@@ -755,6 +802,7 @@ def test_the_mark_of_a_selected_line_leaves_its_label_legible(
     assert label_pixels(Adornments(selected=(link,))).copy(corner) == label_pixels(Adornments()).copy(corner)
 
 
+@pytest.mark.every_case
 def test_an_edit_does_not_move_the_ground_under_the_pointer(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -766,6 +814,7 @@ def test_an_edit_does_not_move_the_ground_under_the_pointer(
     assert canvas.view.point_at(point) == before
 
 
+@pytest.mark.every_case
 def test_a_double_click_on_a_waypoint_takes_it_away(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -782,6 +831,7 @@ def test_a_double_click_on_a_waypoint_takes_it_away(
     assert controller.commands == [SetWaypoints(DESIGN, "san-p1", tuple((it.x, it.y) for it in others))]
 
 
+@pytest.mark.every_case
 def test_a_project_dragged_far_out_can_still_be_reached(controller: RecordingController, canvas: DesignCanvas) -> None:
     controller.attempt(MoveElements(DESIGN, ("s1",), 90_000, 0))
     canvas.reveal(("s1",))
@@ -790,6 +840,7 @@ def test_a_project_dragged_far_out_can_still_be_reached(controller: RecordingCon
     assert shown.contains(canvas.picture.symbol_of("s1").bounds.centre.x, 300) or shown.left() > 80_000
 
 
+@pytest.mark.every_case
 def test_a_line_that_ends_on_a_chip_joins_the_card_under_it(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -839,6 +890,7 @@ def test_a_drag_in_a_large_picture_shows_the_card_where_it_will_be(crowded: Desi
     assert (shown.x - before.by_key["p7"].bounds.x, shown.y - before.by_key["p7"].bounds.y) == (command.dx, command.dy)
 
 
+@pytest.mark.every_case
 def test_escape_puts_a_large_picture_back(crowded: DesignCanvas) -> None:
     hand = Hand(crowded)
     crowded.fit_elements(("p7",))
@@ -854,6 +906,7 @@ def test_escape_puts_a_large_picture_back(crowded: DesignCanvas) -> None:
     assert crowded._controller.commands == []
 
 
+@pytest.mark.every_case
 def test_a_moved_card_is_pointed_at_where_it_is(
     hand: Hand, controller: RecordingController, canvas: DesignCanvas
 ) -> None:
@@ -864,6 +917,7 @@ def test_a_moved_card_is_pointed_at_where_it_is(
     assert canvas.host.element_at(at) != "s1"
 
 
+@pytest.mark.every_case
 def test_far_away_a_very_large_picture_is_painted_from_arrays(
     qtbot: QtBot, context: AppContext, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -887,6 +941,7 @@ def test_far_away_a_very_large_picture_is_painted_from_arrays(
     assert len({near.pixel(x, y) for x in range(220, 380) for y in range(160, 240)}) > 50, "letters, bar and chips"
 
 
+@pytest.mark.every_case
 def test_everything_fits_however_far_apart_it_stands(canvas: DesignCanvas, controller: RecordingController) -> None:
     controller.attempt(MoveElements(DESIGN, ("site-s",), 30_000, 0))
 
@@ -900,6 +955,7 @@ def test_everything_fits_however_far_apart_it_stands(canvas: DesignCanvas, contr
     assert canvas.view.current_scale == pytest.approx(scale), "further away there is nothing more to see"
 
 
+@pytest.mark.every_case
 def test_names_of_sites_stand_above_them_in_a_tiny_picture(canvas: DesignCanvas, context: AppContext) -> None:
     canvas.view.zoom_to(0.1)
 
@@ -913,6 +969,7 @@ def test_names_of_sites_stand_above_them_in_a_tiny_picture(canvas: DesignCanvas,
     assert sum(inked) > 60
 
 
+@pytest.mark.every_case
 def test_a_pinch_zooms_where_the_fingers_are(canvas: DesignCanvas, hand: Hand) -> None:
     at = hand.at(hand.middle("p1"))
     before, scale = canvas.view.mapToScene(at), canvas.view.current_scale
@@ -926,6 +983,7 @@ def test_a_pinch_zooms_where_the_fingers_are(canvas: DesignCanvas, hand: Hand) -
     assert (canvas.view.mapToScene(at) - before).manhattanLength() < 3
 
 
+@pytest.mark.every_case
 def test_what_is_selected_at_both_sites_stays_at_both_when_it_is_moved(
     hand: Hand, controller: RecordingController
 ) -> None:
@@ -939,6 +997,7 @@ def test_what_is_selected_at_both_sites_stays_at_both_when_it_is_moved(
     assert set(command.element_ids) == {"p1", "s1"}
 
 
+@pytest.mark.every_case
 def test_a_node_dropped_beside_the_sites_goes_to_the_nearest(hand: Hand, controller: RecordingController) -> None:
     far = hand.canvas.picture.symbol_of("site-s").outline.bounds()
 
@@ -949,6 +1008,7 @@ def test_a_node_dropped_beside_the_sites_goes_to_the_nearest(hand: Hand, control
     assert command.site_id == "site-s"
 
 
+@pytest.mark.every_case
 def test_a_node_dragged_a_little_out_of_its_site_keeps_it(hand: Hand, controller: RecordingController) -> None:
     own = hand.canvas.picture.symbol_of("site-p").outline.bounds()
 
@@ -958,6 +1018,7 @@ def test_a_node_dragged_a_little_out_of_its_site_keeps_it(hand: Hand, controller
     assert isinstance(command, MoveElements)
 
 
+@pytest.mark.every_case
 def test_a_handle_pulled_to_free_ground_of_a_site_offers_what_can_be_joined(
     hand: Hand, canvas: DesignCanvas, qtbot
 ) -> None:

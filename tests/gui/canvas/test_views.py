@@ -21,7 +21,7 @@ from tests.support.first_drawing import drag_point
 from tests.support.pictures import words_of
 from tests.support.switched import switched
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 LEFT = Qt.MouseButton.LeftButton
 
 
@@ -36,7 +36,7 @@ def centre_of(window: MainWindow, element_id: str) -> QPoint:
     return window.canvas.view.mapFromScene(*window.canvas.picture.symbol_of(element_id).bounds.centre)
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_a_click_selects_for_all_views_and_nothing_can_be_moved(window: MainWindow, qtbot: QtBot) -> None:
     canvas, before = window.canvas, window.canvas.design
     viewport, start = canvas.view.viewport(), centre_of(window, "p1")

@@ -13,6 +13,7 @@ from designer.app.widgets.choice_box import choose
 from tests.support.setups import set_up
 
 
+@pytest.mark.every_case
 def test_choices_are_kept_at_once(qtbot, context, preferences):
     dialog = PreferencesDialog(context)
     qtbot.addWidget(dialog)
@@ -33,6 +34,7 @@ def test_choices_are_kept_at_once(qtbot, context, preferences):
     assert preferences.author == "Jana"
 
 
+@pytest.mark.every_case
 def test_about_tells_version_and_every_licence(qtbot, context):
     dialog = AboutDialog(context)
     qtbot.addWidget(dialog)
@@ -41,6 +43,7 @@ def test_about_tells_version_and_every_licence(qtbot, context):
     assert [row.cells[0].text for row in dialog.parts.facts.rows] == [name for name, _ in PARTS]
 
 
+@pytest.mark.every_case
 def test_text_keeps_off_the_edge_in_every_spin_box(qtbot, context):
     dialog = NewClusterDialog(context)
     qtbot.addWidget(dialog)
@@ -50,6 +53,7 @@ def test_text_keeps_off_the_edge_in_every_spin_box(qtbot, context):
     assert all(box.lineEdit().textMargins().left() >= 4 for box in boxes)
 
 
+@pytest.mark.every_case
 def test_the_first_number_typed_replaces_the_one_proposed(context, qtbot) -> None:
     dialog = NewClusterDialog(context)
     qtbot.addWidget(dialog)
@@ -61,6 +65,7 @@ def test_the_first_number_typed_replaces_the_one_proposed(context, qtbot) -> Non
     assert dialog.counts.text() == "4+2"
 
 
+@pytest.mark.every_case
 def test_the_wizard_names_the_customer_and_the_sites_and_titles_the_document(context, qtbot) -> None:
     dialog = NewClusterDialog(context)
     qtbot.addWidget(dialog)
@@ -74,6 +79,7 @@ def test_the_wizard_names_the_customer_and_the_sites_and_titles_the_document(con
     assert [[site.name for site in design.sites[:2]] for design in project.designs] == [["Leeds", "York"]] * 2
 
 
+@pytest.mark.every_case
 def test_the_wizards_network_layout_suits_the_product_until_another_is_chosen(context, qtbot) -> None:
     dialog = NewClusterDialog(context)
     qtbot.addWidget(dialog)

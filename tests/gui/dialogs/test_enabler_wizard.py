@@ -238,6 +238,7 @@ def test_owners_are_reordered_and_a_shared_lun_is_an_obstacle(open_window: Show,
     assert workspace.controller.design.vms == design.vms
 
 
+@pytest.mark.every_case
 def test_a_finding_offers_the_wizard_and_enter_goes_through_it(open_window: Show, workspace: Workspace) -> None:
     window = open_window(project_of(bare()))
     window.panels.show_panel("bottom", "problems")

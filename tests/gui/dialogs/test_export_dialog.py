@@ -24,7 +24,7 @@ from designer.report.handover.open_items import CheckPlace, OpenItem
 from designer.requirements.commands import SetFact
 from tests.support.prices import row
 
-pytestmark = [pytest.mark.mostly_slow, pytest.mark.qt_log_ignore("does not support")]
+pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support")]
 
 
 @pytest.fixture
@@ -48,7 +48,7 @@ def _issuing(dialog: ExportDialog) -> ExportDialog:
     return dialog
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_enter_issues_the_version_and_undo_leaves_it(ask, workspace, tmp_path):
     QTest.keyClick(_issuing(ask()).version, Qt.Key.Key_Return)
 
@@ -136,7 +136,7 @@ def test_check_leads_to_the_place_and_keeps_what_was_typed(ask, workspace, monke
     assert (ask().version.text(), dialog.changes.text()) == ("2.0", "A zebra moved in.")
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_the_ticks_are_remembered(qapp, context):
     ticks = DeliverableTicks(context)
     for key in ("lld", "hld.docx"):
@@ -145,7 +145,7 @@ def test_the_ticks_are_remembered(qapp, context):
     assert DeliverableTicks(context).ticked() == {"hld": ["pdf"], "tables": ["xlsx"], "runbook": ["md", "ps1"]}
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 @pytest.mark.parametrize("stored", [(), ("hld", "hld.pdf")], ids=["first start", "ticks of an earlier release"])
 def test_one_click_ticks_the_slides(qapp, context, stored):
     context.preferences.export_ticks = stored
@@ -157,7 +157,7 @@ def test_one_click_ticks_the_slides(qapp, context, stored):
     assert ticks.ticked()["slides"] == ["pptx"]
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_generated_lines_follow_the_project_around_the_typed_ones(qapp):
     field = ChangesField()
     kept, reworded, outdated, new = (msg("Export {label}", label=label) for label in "ABCD")

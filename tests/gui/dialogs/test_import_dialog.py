@@ -21,7 +21,7 @@ from tests.support.commands import in_process
 from tests.support.drawings import drawio, model, vertex
 from tests.support.workbooks import VINFO, rows, rvtools, vm
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 LEFT = Qt.MouseButton.LeftButton
 
@@ -66,7 +66,7 @@ def choose_host(dialog: ImportWizard, row: int) -> None:
     QTest.mouseClick(dialog.existing.hosts.viewport(), LEFT, pos=place)
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_a_dropped_inventory_becomes_a_variant_that_one_undo_takes_back(window, export, project):
     drop(window, export)
     dialog = at_hosts(window)

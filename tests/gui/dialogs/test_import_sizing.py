@@ -17,7 +17,7 @@ from tests.support.exporting import save_one_file
 from tests.support.setups import set_up
 from tests.support.workbooks import workbook
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 LEFT = Qt.MouseButton.LeftButton
 SHAPES = (("web", 2, 4, 60), ("app", 4, 8, 100), ("dc", 2, 4, 40), ("file", 4, 16, 500), ("sql", 8, 32, 300))

@@ -134,6 +134,7 @@ def test_a_new_variant_takes_name_interval_and_protocol_in_one_undo_step(qtbot, 
     assert controller.project == before
 
 
+@pytest.mark.every_case
 def test_the_storage_dialog_asks_for_the_copies_of_a_pool(qtbot, controller, context):
     controller.adopt(Project(designs=(single_site(),)), None)
     qtbot.addWidget(dialog := StorageDialog(controller, context, controller.design))

@@ -1,5 +1,6 @@
 """The new cluster wizard can leave the Cluster Enabler to its own wizard."""
 
+import pytest
 from pytestqt.qtbot import QtBot
 
 from designer.app.dialogs.new_cluster import NewClusterDialog
@@ -9,6 +10,7 @@ from designer.planning.blueprint import build
 from tests.support.setups import set_up
 
 
+@pytest.mark.every_case
 def test_the_enabler_is_left_out_only_where_the_storage_has_one(context: AppContext, qtbot: QtBot) -> None:
     dialog = NewClusterDialog(context)
     qtbot.addWidget(dialog)

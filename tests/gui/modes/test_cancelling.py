@@ -31,6 +31,7 @@ def project() -> Project:
     return Project(title="T", designs=(build(Blueprint(1, 1)), build(Blueprint(2, 1))))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("kind", "channel"), [(ComparePage, CHANNEL), (DocumentPage, PREVIEW)])
 def test_a_cancelled_task_can_be_run_again(controller, context, qtbot, kind, channel):
     page = kind(controller, context)

@@ -34,6 +34,7 @@ def page(controller, context, qtbot) -> SimulatePage:
     return made
 
 
+@pytest.mark.every_case
 def test_a_line_is_added_and_typed_in_place(registers, controller, qtbot) -> None:
     registers.kinds.setCurrentIndex(list(RegisterKind).index(RegisterKind.RISK))
     QTest.mouseClick(registers.add, Qt.MouseButton.LeftButton)
@@ -47,6 +48,7 @@ def test_a_line_is_added_and_typed_in_place(registers, controller, qtbot) -> Non
     assert controller.project.registers[-1].kind is RegisterKind.RISK
 
 
+@pytest.mark.every_case
 def test_a_text_of_whichever_length_is_read_whole(workspace, controller, context, qtbot) -> None:
     """At the width it is painted in: the cell's, without the padding of the style and the margins of Qt."""
     for words in range(4, 24):
@@ -65,6 +67,7 @@ def test_a_text_of_whichever_length_is_read_whole(workspace, controller, context
         assert table.rowHeight(row) >= table.fontMetrics().boundingRect(room, Qt.TextFlag.TextWordWrap, text).height()
 
 
+@pytest.mark.every_case
 def test_a_cell_changes_its_field_and_an_empty_text_is_refused(registers, controller) -> None:
     controller.run(AddRegisterEntry(RegisterKind.REQUIREMENT, "RTO of a site: 15 min"))
     notices = []
@@ -81,6 +84,7 @@ def test_a_cell_changes_its_field_and_an_empty_text_is_refused(registers, contro
     assert registers.table.item(row, 1).text() == "RTO of a site: 15 min"
 
 
+@pytest.mark.every_case
 def test_delete_removes_a_line_and_undo_brings_it_back(registers, controller) -> None:
     controller.run(AddRegisterEntry(RegisterKind.DECISION, "2+1"))
     registers.kinds.setCurrentIndex(list(RegisterKind).index(RegisterKind.DECISION))
@@ -112,6 +116,7 @@ def test_a_saved_scenario_is_changed(page, controller) -> None:
     assert page.request.scenario == saved
 
 
+@pytest.mark.every_case
 def test_a_scenario_in_which_nothing_happens_is_refused(page, controller) -> None:
     QTest.mouseClick(page.saved_scenarios.edit, Qt.MouseButton.LeftButton)
     dialog = page.findChild(ScenarioDialog)
@@ -124,6 +129,7 @@ def test_a_scenario_in_which_nothing_happens_is_refused(page, controller) -> Non
     assert len(controller.project.scenarios[0].actions) == 1
 
 
+@pytest.mark.every_case
 def test_a_saved_scenario_is_removed_and_comes_back(page, controller) -> None:
 
     QTest.mouseClick(page.saved_scenarios.remove, Qt.MouseButton.LeftButton)

@@ -70,7 +70,7 @@ def paste(page, text):
     QTest.keyClick(page.networks, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "text", "read", "value"),
     [
@@ -95,6 +95,7 @@ def test_one_typed_value_reaches_all_variants_in_one_step(page, controller, name
     assert controller.project == before
 
 
+@pytest.mark.every_case
 def test_each_case_has_its_own_targets_and_tab_goes_on(page, controller):
     enter(page, "rto", "15 min", Qt.Key.Key_Tab)
     assert page.editors["site-rto"].input.hasFocus()
@@ -106,13 +107,14 @@ def test_each_case_has_its_own_targets_and_tab_goes_on(page, controller):
     assert cluster.recovery_targets(FailureCase.SITE) == RecoveryTargets(None, 0, is_automatic=False)
 
 
+@pytest.mark.every_case
 def test_typing_an_assumed_value_confirms_it(page):
     for name in ("headroom", "writes", "peak-writes"):
         assert page.editors[name].mark.text() == "assumed"
         assert not enter(page, name, "10").mark.text()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "text", "said"), [("rto", "soon", "5\u00a0min"), ("headroom", "95", "90"), ("dns-servers", "10.1", "IP")]
 )
@@ -138,6 +140,7 @@ def test_a_variant_that_differs_is_named_and_follows_on_request(page, controller
     assert note.isHidden()
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("link", "count"), [("0", 2), ("1", 5)])
 def test_the_user_chooses_whose_vms_win_and_is_told_the_effect(page, controller, link, count):
     controller.adopt(pair(vms=5), None)
@@ -166,7 +169,7 @@ def test_pasted_vlans_reach_all_variants_in_one_step(page, controller, project, 
     assert controller.project == project
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("sheet", ["110\n9999", "110\t10.1"])
 def test_a_bad_cell_refuses_the_whole_paste(qtbot, page, controller, project, sheet):
     with qtbot.waitSignal(controller.noticed):
@@ -226,6 +229,7 @@ def add_erp(page, controller):
     dialog.buttons.main.click()
 
 
+@pytest.mark.every_case
 def test_one_form_adds_a_tier_to_all_variants_and_its_table_replaces_the_fields(page, controller):
     before = controller.project
     add_erp(page, controller)
@@ -238,6 +242,7 @@ def test_one_form_adds_a_tier_to_all_variants_and_its_table_replaces_the_fields(
     assert (controller.project, page.tiers.isHidden(), page.editors["site-rpo"].isHidden()) == (before, True, False)
 
 
+@pytest.mark.every_case
 def test_the_other_vms_have_the_designs_targets_and_a_wrong_time_is_refused(page, controller):
     add_erp(page, controller)
     dialog = opened(page.tiers.cells[1][3])
@@ -248,6 +253,7 @@ def test_the_other_vms_have_the_designs_targets_and_a_wrong_time_is_refused(page
     assert [controller.design.cluster.recovery_targets(case).rto_s for case in FailureCase] == [None, 14_400]
 
 
+@pytest.mark.every_case
 def test_an_rto_of_hours_allows_manual_recovery_in_one_undo_step(page, controller):
     before = controller.project
     enter(page, "site-rto", "8 h")
@@ -257,6 +263,7 @@ def test_an_rto_of_hours_allows_manual_recovery_in_one_undo_step(page, controlle
     assert controller.project == before
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("line", [0, 1], ids=["tier", "other VMs"])
 @pytest.mark.parametrize("ticks_again", [False, True])
 def test_an_rto_of_hours_clears_the_dialogs_tick_which_can_be_set_again(page, controller, line, ticks_again):
@@ -272,6 +279,7 @@ def test_an_rto_of_hours_clears_the_dialogs_tick_which_can_be_set_again(page, co
     assert (targets.rto_s, targets.is_automatic) == (28_800, ticks_again)
 
 
+@pytest.mark.every_case
 def test_a_tick_that_was_set_beside_an_rto_of_hours_survives_another_rto(page, controller):
     add_erp(page, controller)
     for rto in ("8 h", "1 h"):
@@ -331,6 +339,7 @@ def test_an_empty_project_takes_a_tier_that_is_restored_from_backup(page, contro
     assert controller.design.cluster.requirements.tiers == (Tier(name="Test", from_backup=True, after_others=True),)
 
 
+@pytest.mark.every_case
 def test_version_and_swap_reach_every_variant(page, controller):
     enter(page, "site-name:primary", "Brno")
     enter(page, "site-name:secondary", "Vyskov")
@@ -344,6 +353,7 @@ def test_version_and_swap_reach_every_variant(page, controller):
         assert (design.eras, design.name_of("site-p")) == ({Era.W2012R2}, "Vyskov")
 
 
+@pytest.mark.every_case
 def test_owned_equipment_is_stated_in_one_dialog_and_listed(page, controller, qtbot):
     page.owned.button.click()
     dialog = page.findChild(OwnedDialog)
@@ -369,6 +379,7 @@ def add_backup(page, qtbot):
     qtbot.waitUntil(page.backup.remove.isVisible)
 
 
+@pytest.mark.every_case
 def test_one_key_states_a_sound_backup_policy_and_one_removes_it(page, controller, qtbot):
     add_backup(page, qtbot)
     assert policies(controller) == [SOUND_POLICY] * 2
@@ -382,6 +393,7 @@ def test_one_key_states_a_sound_backup_policy_and_one_removes_it(page, controlle
     assert policies(controller) == [SOUND_POLICY] * 2
 
 
+@pytest.mark.every_case
 def test_a_backup_policy_can_precede_the_first_variant(page, controller, qtbot):
     controller.adopt(Project(), None)
     qtbot.waitUntil(page.import_vms.isVisible)
@@ -390,6 +402,7 @@ def test_a_backup_policy_can_precede_the_first_variant(page, controller, qtbot):
     assert policies(controller) == [SOUND_POLICY]
 
 
+@pytest.mark.every_case
 def test_without_a_copy_the_dialog_shows_the_lock_as_the_repositorys(page, controller, qtbot):
     policy = BackupPolicy(copy_place=CopyPlace.NONE, immutable_days=30)
     controller.run(SetFact(controller.project.designs[0].id, "backup", policy))
@@ -404,6 +417,7 @@ def test_without_a_copy_the_dialog_shows_the_lock_as_the_repositorys(page, contr
     assert policies(controller) == [BackupPolicy(copy_place=CopyPlace.NONE)] * 2
 
 
+@pytest.mark.every_case
 def test_the_backup_dialog_folds_its_assumptions_and_shows_their_result(page, controller, context, qtbot):
     add_backup(page, qtbot)
     page.backup.button.click()
@@ -435,6 +449,7 @@ def test_czech_labels_and_choices_are_whole_on_a_narrow_page(qtbot, controller, 
         assert field.width() >= field.sizeHint().width(), name
 
 
+@pytest.mark.every_case
 def test_a_sizing_choice_is_made_for_all_variants_or_for_one(page, controller):
     tick, scope = page.sizing.ticks["same_servers"], page.sizing.scope
 
@@ -457,6 +472,7 @@ def test_a_sizing_choice_is_made_for_all_variants_or_for_one(page, controller):
     assert choices() == [False, False]
 
 
+@pytest.mark.every_case
 def test_requirements_and_risks_open_from_the_page_and_are_counted(open_window, project):
     window = open_window(project)
 
@@ -466,6 +482,7 @@ def test_requirements_and_risks_open_from_the_page_and_are_counted(open_window, 
     assert window.pages.requirements.registers.text.text() == "Requirements 1"
 
 
+@pytest.mark.every_case
 def test_the_backup_dialog_refuses_an_impossible_value_and_is_one_step(page, controller, qtbot):
     add_backup(page, qtbot)
     page.backup.button.click()

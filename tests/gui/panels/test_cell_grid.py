@@ -58,6 +58,7 @@ def _gib(controller) -> list[int]:
     return [node.memory_mib // 1024 for node in controller.design.nodes]
 
 
+@pytest.mark.every_case
 def test_enter_takes_what_is_typed_and_goes_down(editor: TableEditor, controller) -> None:
     _stand(editor, 0, "memory_mib")
 
@@ -67,6 +68,7 @@ def test_enter_takes_what_is_typed_and_goes_down(editor: TableEditor, controller
     assert _place(editor) == (2, "memory_mib")
 
 
+@pytest.mark.every_case
 def test_tab_goes_right_and_enter_returns_below_the_first_cell(editor: TableEditor, controller) -> None:
     _stand(editor, 0, "sockets")
 
@@ -132,6 +134,7 @@ def test_a_choice_is_typed_or_taken_by_its_first_letters(editor: TableEditor, co
     assert controller.design.nodes[0].site == controller.design.nodes[2].site
 
 
+@pytest.mark.every_case
 def test_new_rows_are_typed_one_after_the_other(editor: TableEditor, controller) -> None:
     _stand(editor, 3, "name")
 
@@ -168,6 +171,7 @@ def test_delete_removes_rows_that_are_chosen_whole(editor: TableEditor, controll
     assert [node.name for node in controller.design.nodes] == ["P1", "S1"]
 
 
+@pytest.mark.every_case
 def test_one_copied_cell_fills_the_selected_range(editor: TableEditor, controller) -> None:
     _stand(editor, 0, "memory_mib")
     _type("40 GB", Qt.Key.Key_Return, Qt.Key.Key_Up)
@@ -195,6 +199,7 @@ def test_a_row_of_cells_fills_the_selected_rows(editor: TableEditor, controller)
     assert {(node.sockets, node.cores_per_socket) for node in controller.design.nodes} == {(4, 16)}
 
 
+@pytest.mark.every_case
 def test_a_paste_widens_columns_but_not_those_a_person_has_set(editor: TableEditor, context) -> None:
     editor.show_rows(Rows.VMS)
     name, system = _column(editor, "name"), _column(editor, "guest_os")

@@ -37,6 +37,7 @@ def _words(card: FieldCard) -> str:
     return "\n".join(label.text() for label in card.findChildren(QLabel))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("modifier", [Qt.KeyboardModifier.NoModifier, Qt.KeyboardModifier.ShiftModifier])
 def test_f1_explains_the_field_that_has_the_keyboard_and_any_key_goes_back(inspector: Inspector, modifier) -> None:
     editor = inspector.row("votes").editor
@@ -55,6 +56,7 @@ def test_f1_explains_the_field_that_has_the_keyboard_and_any_key_goes_back(inspe
     assert QApplication.activePopupWidget() is None
 
 
+@pytest.mark.every_case
 def test_a_click_on_the_name_explains_the_field(inspector: Inspector) -> None:
     QTest.mouseClick(inspector.row("memory_mib").label, Qt.MouseButton.LeftButton)
 
@@ -62,6 +64,7 @@ def test_a_click_on_the_name_explains_the_field(inspector: Inspector) -> None:
     _card().close()
 
 
+@pytest.mark.every_case
 def test_a_screen_reader_is_told_the_meaning_with_the_field(inspector: Inspector) -> None:
     row = inspector.row("processor_compatibility")
 
@@ -69,6 +72,7 @@ def test_a_screen_reader_is_told_the_meaning_with_the_field(inspector: Inspector
     assert "VMs see only the features" in row.editor.accessibleDescription()
 
 
+@pytest.mark.every_case
 def test_each_figure_of_a_preset_has_its_own_source_and_grade(inspector: Inspector, controller, context) -> None:
     preset = next(one for one in context.presets.all() if one.name == "2 × 6 cores, 96 GiB")
     controller.run(preset.command(controller.design_id, "p1"))

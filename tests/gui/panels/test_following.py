@@ -25,7 +25,7 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from tests.support.builders import commands, full_project
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 DESIGN = "two-plus-one"
 
@@ -116,7 +116,7 @@ def test_the_tree_keeps_its_place_when_a_vm_goes(window: MainWindow, workspace: 
     assert bar.value() == 10
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_the_tree_stays_where_it_was_scrolled_to(window: MainWindow, workspace: Workspace, qtbot: QtBot) -> None:
     window.panels.show_panel("left", "model")
     workspace.controller.select(("p1",))

@@ -188,6 +188,7 @@ def test_failures_are_unrated_until_a_vm_runs_and_then_follow_the_drawing(mouse:
     assert site.height() == height
 
 
+@pytest.mark.every_case
 def test_the_cards_say_what_compare_says(open_window: Show, project: Project) -> None:
     window = open_window(project)
     rows = {row.topic: row.answers[0] for row in key_rows(compare(project))}
@@ -200,6 +201,7 @@ def test_the_cards_say_what_compare_says(open_window: Show, project: Project) ->
     ]
 
 
+@pytest.mark.every_case
 def test_edits_during_an_evaluation_lead_to_one_more_of_the_latest_design(
     qtbot: QtBot, preferences: Preferences, project: Project
 ) -> None:
@@ -215,6 +217,7 @@ def test_edits_during_an_evaluation_lead_to_one_more_of_the_latest_design(
     assert cards.cards[0].outcome.text() == "No VMs yet"
 
 
+@pytest.mark.every_case
 def test_an_edit_does_not_wait_for_the_cards(qtbot: QtBot, preferences: Preferences, project: Project) -> None:
     executor = HeldExecutor()
     cards = FailureCards(build_context(preferences, TaskRunner(executor)))
@@ -308,6 +311,7 @@ def test_the_empty_canvas_changes_the_platform_of_what_is_drawn_next(mouse: Mous
     assert {node.os for node in mouse.design.nodes} == {Era.W2012R2}
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("typed", "key", "expected"),
     [("20", Qt.Key.Key_Return, [20]), ("", Qt.Key.Key_Return, []), ("20", Qt.Key.Key_Escape, [])],
@@ -342,6 +346,7 @@ def _with_one_vm_from_backup():
     return generate(with_policy(design))
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("make", [_with_one_vm_from_backup, two_tiers])
 def test_a_narrow_site_card_keeps_the_time_of_the_restore(qtbot, context, make):
     cards = FailureCards(context)

@@ -64,6 +64,7 @@ def type_into(editor: QLineEdit, text: str, key: Qt.Key = Qt.Key.Key_Return) -> 
     QTest.keyClick(editor, key)
 
 
+@pytest.mark.every_case
 def test_every_kind_of_element_shows_all_its_fields(inspector: Inspector, controller: DocumentController) -> None:
     design = controller.project.design(DESIGN)
     for element in design.elements():
@@ -74,6 +75,7 @@ def test_every_kind_of_element_shows_all_its_fields(inspector: Inspector, contro
         assert wanted
 
 
+@pytest.mark.every_case
 def test_the_usual_settings_come_first_and_the_rest_on_request(inspector, controller) -> None:
     controller.select(("p1",))
     more = inspector.form.findChild(Fold).head
@@ -112,6 +114,7 @@ def test_no_label_or_choice_is_cut_in_the_narrow_panel(controller, preferences, 
                 )
 
 
+@pytest.mark.every_case
 def test_with_nothing_selected_the_settings_of_the_cluster_show(
     inspector: Inspector, controller: DocumentController
 ) -> None:
@@ -134,6 +137,7 @@ def test_memory_is_typed_with_or_without_a_unit(inspector: Inspector, controller
         assert controller.project.design(DESIGN).node("s1").memory_mib == expected, typed
 
 
+@pytest.mark.every_case
 def test_what_makes_no_sense_is_refused_under_the_field_and_changes_nothing(
     inspector: Inspector, controller: DocumentController
 ) -> None:
@@ -148,6 +152,7 @@ def test_what_makes_no_sense_is_refused_under_the_field_and_changes_nothing(
     assert row.editor.property("refused") is True
 
 
+@pytest.mark.every_case
 def test_what_the_model_refuses_is_said_under_the_field_and_aloud(
     inspector: Inspector, controller: DocumentController, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -248,6 +253,7 @@ def test_different_values_show_as_mixed_in_every_kind_of_field(
             assert box.checkState() is Qt.CheckState.PartiallyChecked
 
 
+@pytest.mark.every_case
 def test_a_value_computed_alike_for_all_is_shown(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("p1", "p2"))
 
@@ -255,6 +261,7 @@ def test_a_value_computed_alike_for_all_is_shown(inspector: Inspector, controlle
     assert line(inspector, "reserve_mib").text() not in {"", MIXED}
 
 
+@pytest.mark.every_case
 def test_a_choice_is_committed_at_once(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("array-p",))
     box = inspector.row("family").editor
@@ -266,6 +273,7 @@ def test_a_choice_is_committed_at_once(inspector: Inspector, controller: Documen
     assert controller.project.design(DESIGN).array("array-p").family == "vmax"
 
 
+@pytest.mark.every_case
 def test_the_origin_says_typed_default_or_computed(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("s1",))
     assert inspector.row("hbas").origin == "default"
@@ -286,6 +294,7 @@ def test_undo_shows_the_former_value(inspector: Inspector, controller: DocumentC
     assert line(inspector, "memory_mib").text() == "96\u00a0GiB"
 
 
+@pytest.mark.every_case
 def test_values_are_read_by_their_path(controller: DocumentController) -> None:
     design = controller.project.design(DESIGN)
 
@@ -293,6 +302,7 @@ def test_values_are_read_by_their_path(controller: DocumentController) -> None:
     assert value_at(design.vm("vm-01"), "memory.startup_mib") == 4096
 
 
+@pytest.mark.every_case
 def test_escape_takes_back_what_was_refused(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("p1",))
     before = line(inspector, "memory_mib").text()
@@ -317,6 +327,7 @@ def _type_nonsense(inspector: Inspector) -> None:
     type_into(line(inspector, "fabrics"), "many")
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("path", "refused"),
     [
@@ -343,6 +354,7 @@ def test_what_was_refused_is_forgotten_when_the_document_changes_elsewhere(
     assert value_at(controller.project.design(DESIGN).site("site-p"), path) == shown
 
 
+@pytest.mark.every_case
 def test_a_refused_choice_is_forgotten_when_the_document_changes_elsewhere(
     inspector: Inspector, controller: DocumentController
 ) -> None:
@@ -360,6 +372,7 @@ def test_a_refused_choice_is_forgotten_when_the_document_changes_elsewhere(
     assert row.editor.currentData() is None
 
 
+@pytest.mark.every_case
 @pytest.mark.qt_log_ignore("This plugin does not support", extend=True)
 def test_several_values_that_were_refused_are_forgotten_too(
     inspector: Inspector, controller: DocumentController
@@ -378,6 +391,7 @@ def test_several_values_that_were_refused_are_forgotten_too(
     assert not row.refusal.isVisible()
 
 
+@pytest.mark.every_case
 def test_a_refused_text_taken_back_by_hand_is_refused_no_more(
     inspector: Inspector, controller: DocumentController, qtbot: QtBot
 ) -> None:
@@ -394,6 +408,7 @@ def test_a_refused_text_taken_back_by_hand_is_refused_no_more(
     assert editor.text() == "1"
 
 
+@pytest.mark.every_case
 def test_limits_are_told_in_the_unit_of_the_field(inspector: Inspector, controller: DocumentController) -> None:
     controller.select(("s1",))
 
@@ -421,6 +436,7 @@ def test_a_section_opened_late_takes_the_keyboard_after_its_own_head(
     assert following not in heads
 
 
+@pytest.mark.every_case
 def test_a_vm_with_static_memory_is_not_asked_about_dynamic_memory(
     inspector: Inspector, controller: DocumentController
 ) -> None:
@@ -432,7 +448,7 @@ def test_a_vm_with_static_memory_is_not_asked_about_dynamic_memory(
     assert {row.spec.path for row in inspector.rows} - static >= {"memory.maximum_mib", "memory.buffer_percent"}
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("chosen", [("vm-01",), ("vm-01", "vm-02")])
 def test_a_choice_that_brings_more_fields_leaves_the_keyboard_in_its_field(inspector, controller, chosen) -> None:
     controller.select(chosen)
@@ -448,6 +464,7 @@ def test_a_choice_that_brings_more_fields_leaves_the_keyboard_in_its_field(inspe
     assert line(inspector, "memory.minimum_mib").hasFocus()
 
 
+@pytest.mark.every_case
 def test_what_is_half_typed_for_one_element_is_not_given_to_the_next(
     inspector: Inspector, controller: DocumentController
 ) -> None:
@@ -465,6 +482,7 @@ def test_what_is_half_typed_for_one_element_is_not_given_to_the_next(
     assert (design.node("p1").name, design.node("s1").name) == ("P1", "S1")
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("first", "path"), [("p1", "name"), ("note-1", "text")])
 def test_what_is_half_typed_is_not_given_to_another_kind_either(inspector, controller, first, path) -> None:
     before = controller.project
@@ -480,6 +498,7 @@ def test_what_is_half_typed_is_not_given_to_another_kind_either(inspector, contr
     assert inspector.form.hasFocus()
 
 
+@pytest.mark.every_case
 def test_a_kind_comes_back_at_the_top_with_the_facts_of_now(inspector, controller) -> None:
     inspector.resize(340, 200)
     controller.select(("array-p",))
@@ -510,6 +529,7 @@ def test_a_section_shut_for_one_kind_is_shut_for_one_seen_before(inspector, cont
     assert not line(inspector, "threads_per_core").isVisible()
 
 
+@pytest.mark.every_case
 def test_other_elements_of_a_kind_are_named_as_they_are_called_now(inspector, controller) -> None:
     controller.select(("p1", "p2"))
     controller.select(("p1", "s1"))
@@ -519,6 +539,7 @@ def test_other_elements_of_a_kind_are_named_as_they_are_called_now(inspector, co
     assert inspector.form.findChild(QLabel, "names-of-selected").text() == "P1 and Brno"
 
 
+@pytest.mark.every_case
 def test_the_field_that_gets_the_keyboard_is_scrolled_into_sight(inspector, controller) -> None:
     inspector.resize(340, 200)
     controller.select(("p1",))
@@ -529,6 +550,7 @@ def test_the_field_that_gets_the_keyboard_is_scrolled_into_sight(inspector, cont
     assert not line(inspector, "name").visibleRegion().isEmpty()
 
 
+@pytest.mark.every_case
 def test_tab_comes_to_the_link_under_the_heading_first(inspector, controller, qapp) -> None:
     for vm in ("vm-01", "vm-02"):
         controller.select((vm,))
@@ -540,6 +562,7 @@ def test_tab_comes_to_the_link_under_the_heading_first(inspector, controller, qa
     assert qapp.focusWidget().objectName() == "way:group-02"
 
 
+@pytest.mark.every_case
 def test_a_box_that_was_mixed_is_painted_as_checked_for_those_that_agree(inspector, controller, qtbot) -> None:
     controller.run(SetProperty(DESIGN, "group-01", "cluster_enabler_resource", False))
     controller.select(("group-01", "group-02"))
@@ -565,6 +588,7 @@ def test_forms_do_not_pile_up(inspector, controller, qtbot) -> None:
     qtbot.waitUntil(lambda: len(inspector.findChildren(type(inspector.form))) <= 12)
 
 
+@pytest.mark.every_case
 def test_the_way_to_the_group_is_that_of_the_vm_shown(inspector: Inspector, controller: DocumentController) -> None:
     for vm in ("vm-01", "vm-02"):
         controller.select((vm,))
@@ -586,12 +610,14 @@ def test_nothing_flashes_on_the_screen_while_the_selection_changes(
     assert shown_windows == []
 
 
+@pytest.mark.every_case
 def test_sites_of_different_roles_are_sites(inspector, controller) -> None:
     controller.select(("site-p", "site-s", "p1"))
 
     assert [button.text() for button in inspector.form.findChild(KindChoice).buttons] == ["2 sites", "1 node"]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("chosen", "head", "names"),
     [(("p1", "s1"), "2 nodes", "P1 and S1"), (("p1", "array-p"), "2 elements", "P1 and Array P")],
@@ -604,6 +630,7 @@ def test_several_elements_are_counted_by_their_kind_and_named(inspector, control
     assert names in [label.text() for label in labels]
 
 
+@pytest.mark.every_case
 def test_a_mixed_selection_is_narrowed_to_one_kind(inspector, controller, qtbot) -> None:
     controller.select(("p1", "vm-01", "p2"))
     choice = inspector.form.findChild(KindChoice)
@@ -621,6 +648,7 @@ def test_a_time_that_nobody_has_typed_is_called_assumed(inspector: Inspector, co
     assert inspector.row("timings.vm_boot_ms").origin == "assumed"
 
 
+@pytest.mark.every_case
 @pytest.mark.qt_log_ignore("This plugin does not support", extend=True)  # the offscreen platform
 @pytest.mark.parametrize("path", ["price.once", "price.yearly"])
 def test_a_monthly_price_of_a_box_becomes_its_cost_per_year(inspector, controller, path):

@@ -127,6 +127,7 @@ def test_an_empty_address_shows_the_proposal_of_its_node(tables):
     assert addresses == ["proposed: 10.0.10.11", "proposed: 10.0.10.12"]
 
 
+@pytest.mark.every_case
 def test_a_column_of_adapters_is_one_network_whatever_adapters_a_node_has(tables, controller):
     management, *others = controller.design.node("p2").nics
     controller.run(SetProperty(controller.design_id, "p2", "nics", (*others[1:], management)))
@@ -141,6 +142,7 @@ def test_a_column_of_adapters_is_one_network_whatever_adapters_a_node_has(tables
     assert not tables.model.setData(missing, "10.9.9.3")
 
 
+@pytest.mark.every_case
 def test_the_team_and_without_ports_the_speed_of_an_adapter_are_in_the_table(tables, controller):
     tables.show_rows(Rows.ADAPTERS)
     assert [spec.path for spec in tables.model.columns[-2:]] == ["virtual_switch", "teaming"]
@@ -231,6 +233,7 @@ def test_the_ports_of_all_nodes_are_edited_in_a_table(tables, controller):
     assert controller.design.node("p2").ports[1].rate_mbit == 100_000
 
 
+@pytest.mark.every_case
 def test_the_table_of_ports_follows_the_layout(tables, controller):
     tables.show_rows(Rows.PORTS)
     assert tables.model.columnCount() == 1 + 2 * 4
@@ -282,6 +285,7 @@ def test_a_switch_is_found_in_the_tree_and_its_failure_can_be_simulated(open_win
     assert needs_failable(action_state_of(window._controller, plays_jointly=False)) is None
 
 
+@pytest.mark.every_case
 def test_a_proposed_subnet_is_shown_but_not_edited(tables, controller):
     tables.show_rows(Rows.NETWORKS)
     row = [network.id for network in controller.design.networks].index("net-client")
@@ -323,6 +327,7 @@ def test_iscsi_is_a_setting_of_the_cluster_and_hides_fibre_channel(inspector, co
         assert _paths(inspector) >= paths
 
 
+@pytest.mark.every_case
 def test_a_product_without_iscsi_says_so_and_removes_the_choice(inspector, controller, context, qtbot):
     controller.run(SetSan(controller.design_id, SanProtocol.ISCSI))
     button = PlatformButton(controller, context)
@@ -352,6 +357,7 @@ def test_the_wizard_offers_iscsi_where_the_product_has_it(qtbot, context):
     assert (dialog.link.isHidden(), dialog.link.value()) == (True, 0)
 
 
+@pytest.mark.every_case
 def test_replication_on_the_routes_shows_their_figures_and_can_leave_them(inspector, controller, qtbot):
     for route in controller.design.network_links:
         controller.run(SetProperty(controller.design_id, route.id, "rate_mbit", 1000))
@@ -367,6 +373,7 @@ def test_replication_on_the_routes_shows_their_figures_and_can_leave_them(inspec
         assert ("paths" in _paths(inspector)) is has_own_figures
 
 
+@pytest.mark.every_case
 def test_a_network_that_is_not_stretched_has_a_subnet_for_each_site(inspector, controller):
     controller.select(("net-client",))
     assert "secondary_subnet" not in _paths(inspector)
@@ -379,6 +386,7 @@ def test_a_network_that_is_not_stretched_has_a_subnet_for_each_site(inspector, c
     assert inspector.row("subnet").editor.placeholderText() == "proposed: 10.0.10.0/24"
 
 
+@pytest.mark.every_case
 def test_an_array_shows_its_proposed_address_until_one_is_entered(inspector, controller):
     controller.select(("array-p",))
     assert inspector.row("address").editor.placeholderText().startswith("proposed: 10.0.10.")

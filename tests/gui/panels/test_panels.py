@@ -29,7 +29,7 @@ from designer.model.workload import MemoryKind, VmMemory
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from tests.support.designs import with_settings
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 Show = Callable[[Project], MainWindow]
 DESIGN = "two-plus-one"
@@ -195,7 +195,7 @@ def test_configured_votes_and_those_in_force_are_told_apart(open_window: Show, w
     assert [editor.text() for editor in editors if isinstance(editor, QLineEdit)] == ["1", "0"]
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_the_capacity_table_adds_up(window: MainWindow) -> None:
     window.panels.show_panel("bottom", "capacity")
 

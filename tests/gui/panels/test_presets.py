@@ -38,6 +38,7 @@ def _use(inspector: Inspector, name: str) -> None:
     choice.activated.emit(choice.currentIndex())
 
 
+@pytest.mark.every_case
 def test_choosing_a_preset_is_one_step_and_its_values_say_so(inspector, controller) -> None:
     before = controller.project
 
@@ -52,6 +53,7 @@ def test_choosing_a_preset_is_one_step_and_its_values_say_so(inspector, controll
     assert controller.project is before
 
 
+@pytest.mark.every_case
 def test_choosing_none_keeps_the_values_and_lets_go_of_the_preset(inspector, controller) -> None:
     _use(inspector, "4 × 8 cores, 256 GiB")
 
@@ -62,6 +64,7 @@ def test_choosing_none_keeps_the_values_and_lets_go_of_the_preset(inspector, con
     assert inspector.row("memory_mib").origin == "set"
 
 
+@pytest.mark.every_case
 def test_arrays_that_are_selected_together_take_a_preset_in_one_step(inspector, controller) -> None:
     before = controller.project
     controller.select(("array-p", "array-s"))
@@ -74,6 +77,7 @@ def test_arrays_that_are_selected_together_take_a_preset_in_one_step(inspector, 
     assert controller.project is before
 
 
+@pytest.mark.every_case
 def test_a_value_typed_over_the_preset_goes_back_to_it(inspector, controller) -> None:
     _use(inspector, "4 × 8 cores, 256 GiB")
     row, threads = inspector.row("threads_per_core"), controller.design.node("p1").threads_per_core
@@ -89,6 +93,7 @@ def test_a_value_typed_over_the_preset_goes_back_to_it(inspector, controller) ->
     assert row.reset.isHidden()
 
 
+@pytest.mark.every_case
 def test_ones_own_preset_is_kept_for_other_projects_and_forgotten_again(
     inspector, controller, context, tmp_path
 ) -> None:
@@ -104,6 +109,7 @@ def test_ones_own_preset_is_kept_for_other_projects_and_forgotten_again(
     assert controller.design.node("p1").memory_mib == 384 * 1024
 
 
+@pytest.mark.every_case
 def test_the_palette_offers_every_preset_with_its_source_and_grade(context, qtbot) -> None:
     palette = PaletteRail(context, ActionSet(context))
     qtbot.addWidget(palette)
@@ -116,12 +122,14 @@ def test_the_palette_offers_every_preset_with_its_source_and_grade(context, qtbo
     }
 
 
+@pytest.mark.every_case
 def test_an_assumption_of_the_program_says_so(inspector, controller) -> None:
     controller.select(("vm-01",))
 
     assert inspector.row("dirty_mib_s").origin == "assumed"
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     "content", ["", "[]", "{}", '{"format": "geocluster/presets/1", "presets": [3, {"kind": "vm"}]}']
 )
@@ -135,6 +143,7 @@ def test_a_damaged_file_of_presets_offers_nothing_and_harms_nothing(tmp_path: Pa
     assert (tmp_path / "presets.json.bak").read_text("utf-8") == content
 
 
+@pytest.mark.every_case
 def test_a_preset_of_the_catalogue_is_read_in_the_language_of_the_window_and_kept_under_its_own_name() -> None:
     preset = next(one for one in PresetLibrary().of(ElementKind.NODE) if one.name == "2 × 12 cores, 128 GiB")
 
@@ -143,6 +152,7 @@ def test_a_preset_of_the_catalogue_is_read_in_the_language_of_the_window_and_kep
     assert dict(preset.whole)["preset"] == "2 × 12 cores, 128 GiB"
 
 
+@pytest.mark.every_case
 def test_an_own_preset_cannot_hide_behind_the_name_of_a_shipped_one(inspector, controller, context) -> None:
     before = context.presets.of(ElementKind.NODE)
     controller.select(("p1",))
@@ -152,6 +162,7 @@ def test_an_own_preset_cannot_hide_behind_the_name_of_a_shipped_one(inspector, c
     assert context.presets.of(ElementKind.NODE) == before
 
 
+@pytest.mark.every_case
 def test_several_elements_go_back_to_their_preset_in_one_step(inspector, controller) -> None:
     controller.select(("p1", "p2"))
     _use(inspector, "4 × 8 cores, 256 GiB")
@@ -168,6 +179,7 @@ def test_several_elements_go_back_to_their_preset_in_one_step(inspector, control
     assert controller.project is typed
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("entry", "count"), [(0, 2), (1, 3), (2, 5)])
 def test_a_server_model_reaches_a_site_a_variant_or_all_in_one_step(inspector, controller, entry, count) -> None:
     controller.adopt(Project(designs=(build(Blueprint(2, 1)), build(Blueprint(1, 1)))), None)
@@ -184,6 +196,7 @@ def test_a_server_model_reaches_a_site_a_variant_or_all_in_one_step(inspector, c
     assert controller.project is before
 
 
+@pytest.mark.every_case
 def test_the_servers_of_the_price_list_are_offered_first_until_it_goes(workspace) -> None:
     window, controller = workspace.window, workspace.controller
     window.files.new_from(Project(designs=(build(Blueprint(1, 1, vms=1)),)))
@@ -202,6 +215,7 @@ def test_the_servers_of_the_price_list_are_offered_first_until_it_goes(workspace
     assert window.canvas.placer.find(f"preset:node:{listed.preset_name}") is None
 
 
+@pytest.mark.every_case
 def test_a_listed_array_far_above_the_need_can_be_picked_and_has_its_own_price(workspace) -> None:
     window, controller = workspace.window, workspace.controller
     window.files.new_from(Project(designs=(estate("storage-replica", (1, 1), 2),)))

@@ -17,7 +17,7 @@ from designer.editing.fixes import fix_for
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
@@ -54,7 +54,7 @@ def test_typing_and_switches_narrow_the_list(window) -> None:
     assert {finding.severity for finding in window.each.problems.findings} <= {Severity.INFO}
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_a_fix_is_shown_before_it_is_made_and_is_one_step(window, workspace) -> None:
     before = workspace.controller.project
     rule = _fixable(window, workspace)

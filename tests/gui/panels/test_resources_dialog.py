@@ -72,6 +72,7 @@ def choose(*titles: str) -> None:
         QTest.keyClick(menu, Key.Key_Return)
 
 
+@pytest.mark.every_case
 def test_built_in_dependencies_are_shown(dialog):
     click(dialog, box("disk"))
 
@@ -80,6 +81,7 @@ def test_built_in_dependencies_are_shown(dialog):
     assert not dialog.remove.isEnabled()
 
 
+@pytest.mark.every_case
 def test_dragging_to_a_box_adds_and_and_dropping_on_a_line_adds_or(dialog, controller):
     drag(dialog, box(NAME), box(A))
     drag(dialog, box(B), DependencyItem("line", NAME, 0, A))
@@ -94,6 +96,7 @@ def test_dragging_to_a_box_adds_and_and_dropping_on_a_line_adds_or(dialog, contr
     assert group_of(controller).settings[NAME].depends_on == ((A, B), ("disk",))
 
 
+@pytest.mark.every_case
 def test_escape_cancels_a_drag_and_leaves_the_dialog_open(dialog, controller):
     drag(dialog, box(NAME), box(A), cancel=True)
 
@@ -101,6 +104,7 @@ def test_escape_cancels_a_drag_and_leaves_the_dialog_open(dialog, controller):
     assert dialog.isVisible()
 
 
+@pytest.mark.every_case
 def test_a_cycle_is_refused_with_its_path(dialog, controller):
     drag(dialog, box(NAME), box("configuration"))
     before = controller.project
@@ -112,6 +116,7 @@ def test_a_cycle_is_refused_with_its_path(dialog, controller):
     assert "Physical Disk → Name → Virtual Machine Configuration → Physical Disk" in dialog.wrong.text()
 
 
+@pytest.mark.every_case
 def test_delete_removes_the_selected_line_or_resource_but_nothing_built_in(dialog, controller):
     drag(dialog, box(NAME), box(A))
     for part in (
@@ -127,6 +132,7 @@ def test_delete_removes_the_selected_line_or_resource_but_nothing_built_in(dialo
     assert "is built in and cannot be removed" in dialog.wrong.text()
 
 
+@pytest.mark.every_case
 def test_the_line_from_the_disk_to_the_enabler_is_the_group_s_setting(dialog, controller):
     click(dialog, DependencyItem("line", "disk", 0, "enabler"))
     press(dialog, Key.Key_Delete)
@@ -139,6 +145,7 @@ def test_the_line_from_the_disk_to_the_enabler_is_the_group_s_setting(dialog, co
     assert group_of(controller).disk_resource.depends_on == ()
 
 
+@pytest.mark.every_case
 def test_arrows_reach_every_resource(dialog):
     seen = set()
     for _ in range(7):
@@ -152,6 +159,7 @@ def test_arrows_reach_every_resource(dialog):
     assert dialog.name.text() == "Physical Disk"
 
 
+@pytest.mark.every_case
 def test_dependencies_are_edited_by_keyboard(dialog, controller):
     click(dialog, box(NAME))
     press(dialog, Key.Key_A)
@@ -166,6 +174,7 @@ def test_dependencies_are_edited_by_keyboard(dialog, controller):
     assert group_of(controller).settings[NAME].depends_on == ((B,),)
 
 
+@pytest.mark.every_case
 def test_a_resource_is_added_named_and_retyped_by_keyboard(dialog, controller):
     press(dialog, Key.Key_Insert)
     choose("File Share")
@@ -178,6 +187,7 @@ def test_a_resource_is_added_named_and_retyped_by_keyboard(dialog, controller):
     assert dialog.isVisible()
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("typed", "reason"), [(" ", "Enter a name"), ("IP 2", "already has a resource named")])
 def test_an_empty_or_repeated_name_is_refused(dialog, controller, typed, reason):
     click(dialog, box(A))
@@ -189,6 +199,7 @@ def test_an_empty_or_repeated_name_is_refused(dialog, controller, typed, reason)
     assert reason in dialog.wrong.text()
 
 
+@pytest.mark.every_case
 def test_the_context_menu_and_the_buttons_edit_the_selected_resource(dialog, controller):
     click(dialog, box(NAME))
     spot = dialog.canvas.point_of(box(NAME))
@@ -203,6 +214,7 @@ def test_the_context_menu_and_the_buttons_edit_the_selected_resource(dialog, con
     assert NAME in group_of(controller).settings
 
 
+@pytest.mark.every_case
 def test_undo_and_redo_stay_within_the_dialog(dialog, controller):
     opened = controller.project
     assert not dialog.undo.isEnabled()
@@ -218,6 +230,7 @@ def test_undo_and_redo_stay_within_the_dialog(dialog, controller):
     assert not dialog.redo.isEnabled()
 
 
+@pytest.mark.every_case
 def test_redo_does_not_bring_back_what_was_undone_outside(controller, context, qtbot):
     controller.run(AddResource(controller.design_id, GROUP, FurtherKind("ip-address"), "IP"))
     controller.undo()
@@ -227,6 +240,7 @@ def test_redo_does_not_bring_back_what_was_undone_outside(controller, context, q
     assert not dialog.redo.isEnabled()
 
 
+@pytest.mark.every_case
 def test_the_engine_follows_the_drawn_order(dialog, controller):
     drag(dialog, box(A), box(NAME))
     drag(dialog, box("configuration"), box(A))
@@ -254,6 +268,7 @@ def test_the_engine_follows_the_drawn_order(dialog, controller):
     assert reaching("Offline") == up[::-1]
 
 
+@pytest.mark.every_case
 def test_the_inspector_of_a_group_leads_there(controller, context, qtbot):
     inspector = Inspector(controller, context)
     qtbot.addWidget(inspector)

@@ -38,6 +38,7 @@ def choose_tier(sheet: VmSheet, title: str) -> None:
     next(action for action in sheet.tier_menu.actions() if action.text() == title).trigger()
 
 
+@pytest.mark.every_case
 def test_escape_leaves_the_open_cell_then_the_filter_and_then_the_page(sheet, window, controller):
     table = sheet.editor.table
     assert window.focusWidget() is table
@@ -58,6 +59,7 @@ def test_escape_leaves_the_open_cell_then_the_filter_and_then_the_page(sheet, wi
     assert (sheet.isVisible(), controller.mode) == (False, Mode.DESIGN)
 
 
+@pytest.mark.every_case
 def test_the_totals_follow_the_filter_and_an_edit(sheet):
     assert sheet.totals.text().startswith("12 VMs · 24 vCPUs")
 
@@ -70,6 +72,7 @@ def test_the_totals_follow_the_filter_and_an_edit(sheet):
     assert sheet.totals.text().startswith("3 of 12 VMs · 14 vCPUs")
 
 
+@pytest.mark.every_case
 def test_the_filtered_vms_get_one_tier_in_all_variants_and_one_step(sheet, controller):
     before = controller.project
     sheet.filter.setText("vm-1")
@@ -87,6 +90,7 @@ def test_the_filtered_vms_get_one_tier_in_all_variants_and_one_step(sheet, contr
     assert controller.project is before
 
 
+@pytest.mark.every_case
 def test_a_tier_needs_selected_rows(sheet, window, controller):
     choose_tier(sheet, "New tier…")
 
@@ -94,6 +98,7 @@ def test_a_tier_needs_selected_rows(sheet, window, controller):
     assert controller.is_clean
 
 
+@pytest.mark.every_case
 def test_pasting_and_clearing_leave_the_hidden_rows_alone(sheet, controller):
     table = sheet.editor.table
     QGuiApplication.clipboard().setText("Name\tTier\nVM-01\tGold\nVM-10\tGold\n")
@@ -110,6 +115,7 @@ def test_pasting_and_clearing_leave_the_hidden_rows_alone(sheet, controller):
     assert [vm.name for vm in controller.design.vms if vm.tier] == ["VM-01"]
 
 
+@pytest.mark.every_case
 def test_a_new_row_appears_in_spite_of_the_filter(sheet):
     sheet.filter.setText("nothing")
 
@@ -118,12 +124,14 @@ def test_a_new_row_appears_in_spite_of_the_filter(sheet):
     assert sheet.totals.text().startswith("1 of 13 VMs")
 
 
+@pytest.mark.every_case
 def test_an_edit_can_be_kept_to_the_shown_variant(sheet, window):
     sheet.editor.model.setData(sheet.editor.model.index(0, 2), "4")
 
     assert str(window.strip.notice.action_text) == "Only in this variant"
 
 
+@pytest.mark.every_case
 def test_a_long_notice_stays_below_the_table(sheet, window, controller):
     controller.notify(Notice(msg("{value}", value="A sentence that goes on. " * 12)))
 

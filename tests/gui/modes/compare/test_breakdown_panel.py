@@ -50,6 +50,7 @@ def test_without_prices_it_shows_the_hardware(priced):
     assert not panel.chart.isVisible()
 
 
+@pytest.mark.every_case
 def test_an_incomplete_total_says_so_and_is_not_charted(priced):
     panel = priced(PartGroup.SERVERS)
 
@@ -58,6 +59,7 @@ def test_an_incomplete_total_says_so_and_is_not_charted(priced):
     assert not panel.chart.isVisible()
 
 
+@pytest.mark.every_case
 def test_complete_prices_are_broken_down_and_charted(priced):
     panel = priced(*UNIT_PRICES)
 
@@ -69,6 +71,7 @@ def test_complete_prices_are_broken_down_and_charted(priced):
     assert {f"dot:{design.id}" for design in DESIGNS} <= panel.chart.value.by_key.keys()
 
 
+@pytest.mark.every_case
 def test_without_an_exchange_rate_it_says_that_the_amounts_are_estimates_in_euros(priced):
     panel = priced(PartGroup.SERVERS, currency="KES")
 
@@ -76,6 +79,7 @@ def test_without_an_exchange_rate_it_says_that_the_amounts_are_estimates_in_euro
     assert "KES" not in str(rows(panel))
 
 
+@pytest.mark.every_case
 def test_the_bars_for_a_client_hold_no_amount(context):
     variants = [Assessment(design) for design in DESIGNS]
 

@@ -25,7 +25,7 @@ from designer.requirements.commands import SetFact
 from designer.resilience.evaluation.matrix import events_of, matrix
 from tests.support.blueprints import built
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
@@ -68,7 +68,7 @@ def test_every_event_of_every_variant_has_its_outcome_in_words(page, controller)
         assert expected.items() <= words(page, column).items()
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_the_page_opens_on_the_key_rows_below_their_thumbnails_without_scrolling(page):
     table = page.overview.table
 

@@ -69,6 +69,7 @@ def conclusions(comparison):
     return comparison.criteria, comparison.recommendation, key_rows(comparison, with_suggestion=True)
 
 
+@pytest.mark.every_case
 def test_only_the_edited_variant_is_assessed_again(page, controller, assessed):
     controller.run(SetVote("two-plus-one", "p2", 0))
     page.refresh()

@@ -73,6 +73,7 @@ def test_only_prices_can_be_typed_while_the_figures_are_stale(page, controller):
     assert [panel for panel in (*panels, page.card) if panel.isEnabled()] == [page.cost]
 
 
+@pytest.mark.every_case
 def test_a_comparison_that_an_edit_has_overtaken_is_dropped(page, controller, context, monkeypatch):
     forgotten = []
     monkeypatch.setattr(context.tasks, "forget", forgotten.append)

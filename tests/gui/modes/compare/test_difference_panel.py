@@ -16,7 +16,7 @@ from designer.model.set_values import as_set
 from designer.model.value_kind import ValueKind
 from designer.planning.blueprint import Blueprint, build
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 
 def designs():
@@ -125,7 +125,7 @@ def test_what_has_changed_since_a_baseline_and_what_follows_from_it(qtbot, panel
     assert {one.element for one in missing["two-plus-one"]} >= {"vm-02"}
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_a_variant_of_a_baseline_is_compared_with_what_it_is_today(qtbot, panel, controller):
     panel.show_designs(controller.project.designs)
     controller.run(KeepBaseline("Offer"))

@@ -9,7 +9,7 @@ from designer.app.widgets.fact_table import CELL_ROLE
 from designer.comparison.overview import overview_of
 from tests.support.shipped import compared
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 WIDTH_AT_1280 = 880
 
@@ -34,8 +34,7 @@ def test_no_outcome_is_cut_with_four_variants(panel):
             assert " ".join(table.painter.lines_in(cell, table.columnWidth(column))) == cell.text
 
 
-@pytest.mark.sweep
-@pytest.mark.quick
+@pytest.mark.slow
 def test_pointing_at_a_cell_tells_the_outcome_first(panel):
     index = panel.table.facts.index(0, 1)
 

@@ -100,6 +100,7 @@ def test_names_notes_positions_and_prices_evaluate_no_failure(path, compared, ev
     assert evaluated
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("spelled", [str, str.swapcase])
 def test_a_name_that_is_an_error_reaches_the_ranking(compared, spelled):
     design = built(Blueprint(1, 1, vms=1))
@@ -110,6 +111,7 @@ def test_a_name_that_is_an_error_reaches_the_ranking(compared, spelled):
     assert ["Duplicate node name" in map(str, it.errors) for it in results] == [False, True, False]
 
 
+@pytest.mark.every_case
 def test_a_tier_keeps_the_name_that_it_shared_with_a_vm():
     design = built(Blueprint(1, 1, vms=1))
     requirements = design.cluster.requirements.evolve(tiers=(Tier(name=design.vms[0].name),))

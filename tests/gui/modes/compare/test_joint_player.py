@@ -11,7 +11,7 @@ from designer.model.project import Project
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 LEFT = Qt.MouseButton.LeftButton
 
@@ -33,7 +33,7 @@ def page(qtbot, controller, context) -> ComparePage:
     page.hide()
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_one_click_fills_the_page_with_the_deciding_failure_until_escape(qtbot, page):
     qtbot.mouseClick(page.together, LEFT)
 

@@ -18,7 +18,7 @@ from tests.support.blueprints import built
 from tests.support.client_facts import edited, unnamed
 from tests.support.shipped import sample_project
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 SAMPLES = Path(__file__).parents[4] / "samples"
 PAGE_ON_A_LAPTOP = (1366, 640)
 """What the title bar, menus, tool bar and status bar leave of 1366 × 768."""
@@ -74,7 +74,7 @@ def test_the_targets_stand_above_the_table_and_one_click_leads_to_requirements(p
     assert "defaults" not in page.overview.targets.text()
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_a_star_is_reached_by_tab_and_chooses_its_variant_or_clears_the_choice(qtbot, page, controller):
     page.overview.table.setFocus()
     for _ in range(2):

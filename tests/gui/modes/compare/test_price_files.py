@@ -43,6 +43,7 @@ def server_row(workspace):
     return price_rows(workspace.controller.project)[0]
 
 
+@pytest.mark.every_case
 def test_a_list_is_loaded_with_a_markup_as_one_edit(window, ask, workspace):
     before = workspace.controller.project
     dialog = ask(LIST.format(currency="CZK"))

@@ -104,6 +104,7 @@ def test_other_text_is_not_guessed_at(text):
         parse_amount(text)
 
 
+@pytest.mark.every_case
 def test_totals_follow_the_typing_and_escape_takes_them_back(qtbot, panel, controller):
     editor = start_typing(qtbot, panel, "1000")
     assert totals(panel) == ["2,000", "4,000", "3,000"]
@@ -216,6 +217,7 @@ def two_servers(**terms: object) -> Project:
     return Project(designs=(design,), prices=PriceList(**terms))
 
 
+@pytest.mark.every_case
 def test_the_marks_of_an_older_file_are_confirmed_one_or_all(panel, controller):
     assert not panel.confirm_all.isVisible()
     rows = price_rows(controller.project)[:2]
@@ -229,6 +231,7 @@ def test_the_marks_of_an_older_file_are_confirmed_one_or_all(panel, controller):
     assert (panel.confirm_all.isVisible(), totals(panel)) == (False, ["400", "600", "500"])
 
 
+@pytest.mark.every_case
 def test_a_typed_price_replaces_the_marked_estimate_until_it_is_cleared(panel, controller):
     controller.adopt(two_servers(), None)
     assert server_cells(panel) == ["≈ 21,040", "≈ 3,304"]
@@ -250,6 +253,7 @@ def test_a_usual_currency_shows_its_assumed_rate(panel, controller):
     assert not panel.ask_rate.isVisible()
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("typed", ["24.125", "24,125"])
 def test_estimates_stay_in_euros_until_the_exchange_rate_is_entered(qtbot, panel, controller, typed):
     controller.adopt(two_servers(currency="KES"), None)
@@ -283,6 +287,7 @@ def test_a_price_far_from_the_rates_is_queried(panel, controller, typed, is_quer
     assert ("Is this price right?" in second_line(panel)) is is_queried
 
 
+@pytest.mark.every_case
 def test_a_resized_part_follows_the_old_quotation_until_that_is_deleted(panel, controller):
     controller.adopt(two_servers(), None)
     panel.table.enter(0, FIRST_PRICE, [["15780"]])
@@ -308,6 +313,7 @@ def rates(panel, controller) -> RateDialog:
     return panel.findChild(RateDialog)
 
 
+@pytest.mark.every_case
 def test_a_rate_changes_the_estimates_and_can_be_reset_and_undone(panel, rates, controller):
     type_ahead(rates, "7000\n")
     assert server_cells(panel)[0] == "≈ 22,040"
@@ -331,6 +337,7 @@ def test_an_impossible_rate_is_refused(rates, controller, rate, text, reason):
     assert not controller.project.prices.rates
 
 
+@pytest.mark.every_case
 def test_only_a_box_with_a_price_is_listed_and_one_entry_changes_it_in_all_variants(panel, controller):
     boxes = USERS.evolve(price=Price(once=500)), USERS.evolve(id="unpriced")
     designs = tuple(design.evolve(boxes=boxes) for design in controller.project.designs)
@@ -345,7 +352,7 @@ def test_only_a_box_with_a_price_is_listed_and_one_entry_changes_it_in_all_varia
     assert controller.project == before
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("column", "cells"), [(0, ["900/month"]), (1, ["900/month"]), (0, ["900/month", ""])])
 def test_a_monthly_price_counts_twelve_times_a_year_in_either_column(panel, column, cells):
     panel.table.enter(0, FIRST_PRICE + column, [cells])
@@ -369,6 +376,7 @@ def test_a_cost_of_one_variant_is_added_named_priced_deleted_and_restored(panel,
     assert totals(panel) == ["0", "50", "0"]
 
 
+@pytest.mark.every_case
 def test_a_typed_cell_replaces_only_that_cell_of_the_list_until_it_is_deleted(qtbot, panel, controller):
     controller.adopt(with_list(two_servers(), server(32, 512, 18_000, 1800), follows=False), None)
     assert (server_cells(panel), second_line(panel)) == (["18,000", "1,800"], "price list · SRV-32-512")
@@ -385,6 +393,7 @@ def test_a_typed_cell_replaces_only_that_cell_of_the_list_until_it_is_deleted(qt
     assert server_cells(panel) == ["18,000", "1,800"]
 
 
+@pytest.mark.every_case
 def test_no_cell_moves_for_a_queried_or_refused_price(qtbot, panel, controller):
     controller.adopt(two_servers(), None)
 
@@ -399,6 +408,7 @@ def test_no_cell_moves_for_a_queried_or_refused_price(qtbot, panel, controller):
         assert place() == before
 
 
+@pytest.mark.every_case
 def test_the_totals_stay_below_their_columns_when_eight_variants_scroll(qtbot, panel, controller):
     design = controller.project.designs[0]
     controller.adopt(Project(designs=tuple(design.evolve(id=f"v{n}", label=f"V{n}") for n in range(8))), None)
@@ -421,6 +431,7 @@ def test_the_bars_are_in_proportion_to_the_amounts(panel):
     assert servers / storage == pytest.approx(400 / 100, rel=0.05)
 
 
+@pytest.mark.every_case
 def test_saving_takes_the_price_that_is_being_typed(qtbot, panel, controller):
     start_typing(qtbot, panel, "1000")
 

@@ -9,7 +9,7 @@ from designer.app.modes.compare.tabs.reliability_dialog import ReliabilityDialog
 from designer.model.project_data.reliability import AssumptionKind, Grade, PartKind
 from tests.support.keys import type_ahead
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
@@ -81,7 +81,7 @@ def test_grade_and_source_can_be_given(qtbot, dialog, controller):
     assert (typed.source, typed.grade) == ("Contract 17", Grade.VENDOR)
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_one_element_gets_figures_of_its_own_and_loses_them(qtbot, dialog, controller):
     dialog.parts.setCurrentCell(0, 2)
     menu = dialog.own.menu()

@@ -89,6 +89,7 @@ def places(page):
     return {row.key: (table.rowViewportPosition(at), table.rowHeight(at)) for at, row in enumerate(table.facts.rows)}
 
 
+@pytest.mark.every_case
 def test_hardware_comes_at_once_then_the_failures_and_the_downtime_last(page, held):
     assert (page.overview.isVisible(), page.overview.isEnabled()) == (True, True)
     assert saying(page, "computing…") == UNKNOWN_AT_FIRST
@@ -136,6 +137,7 @@ def card_places(page):
     return {label.text(): (label.mapTo(page, label.rect().topLeft()), label.size()) for label in labels}
 
 
+@pytest.mark.every_case
 def test_the_recommendation_precedes_the_downtime_which_then_moves_nothing(page, held):
     downtime_of.cache_clear()
     run_until_recommended(page, held)
@@ -150,6 +152,7 @@ def test_the_recommendation_precedes_the_downtime_which_then_moves_nothing(page,
     assert len(card_places(page)) > len(texts)
 
 
+@pytest.mark.every_case
 def test_cancelling_keeps_the_first_place(page, held, tasks):
     run_until_recommended(page, held)
     tasks.cancel_shown()

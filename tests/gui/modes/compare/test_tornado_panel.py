@@ -12,7 +12,7 @@ from designer.model.project import Project
 from designer.model.project_data.reliability import PartKind
 from designer.planning.blueprint import Blueprint, build
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
@@ -46,7 +46,7 @@ def click_row(qtbot, panel: TornadoPanel, key: str) -> None:
     qtbot.mouseClick(panel.chart, Qt.MouseButton.LeftButton, pos=panel.chart.point_of(f"row:{key}"))
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_a_click_on_a_bar_offers_its_figures_with_their_source(qtbot, panel):
     click_row(qtbot, panel, "site@site-p")
 

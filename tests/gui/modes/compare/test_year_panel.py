@@ -27,6 +27,7 @@ def panel(qtbot, context, controller, years) -> DowntimePanel:
     return panel
 
 
+@pytest.mark.every_case
 def test_every_class_of_minutes_has_its_row_and_the_total_stands_last(panel):
     keys = [row.key for row in panel.figures.facts.rows]
 

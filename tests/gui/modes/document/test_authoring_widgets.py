@@ -48,6 +48,7 @@ def _click_row(qtbot, page, row):
     qtbot.mouseClick(chapters.viewport(), _LEFT, pos=chapters.visualItemRect(chapters.item(row)).center())
 
 
+@pytest.mark.every_case
 def test_typing_is_one_undo_step_and_stays_with_its_chapter(qtbot, page, controller):
     first, second = _order(controller)[:2]
     area = page.settings.text.chapter.editor.area
@@ -68,6 +69,7 @@ def test_typing_is_one_undo_step_and_stays_with_its_chapter(qtbot, page, control
     assert area.text() == "One two"
 
 
+@pytest.mark.every_case
 def test_saving_takes_the_text_that_is_being_typed(qtbot, page, controller):
     qtbot.keyClicks(page.settings.text.chapter.editor.area, "Text")
     qtbot.keyClicks(page.settings.statements.reason, "Cheaper")
@@ -78,6 +80,7 @@ def test_saving_takes_the_text_that_is_being_typed(qtbot, page, controller):
     assert controller.project.recommendation_reason == "Cheaper"
 
 
+@pytest.mark.every_case
 def test_the_indicative_budget_is_stored_and_can_be_undone(page, controller):
     tick = page.settings.statements.budget
 
@@ -88,6 +91,7 @@ def test_the_indicative_budget_is_stored_and_can_be_undone(page, controller):
     assert not tick.isChecked()
 
 
+@pytest.mark.every_case
 def test_a_chapter_is_added_named_moved_and_removed(qtbot, page, controller):
     before = _order(controller)
     qtbot.mouseClick(page.chapters.add, _LEFT)
@@ -107,6 +111,7 @@ def test_a_chapter_is_added_named_moved_and_removed(qtbot, page, controller):
     assert page.chapters.list.item(0).text() == "Support"
 
 
+@pytest.mark.every_case
 def test_an_inserted_image_is_stored_and_undone(qtbot, page, controller, tmp_path, monkeypatch):
     editor = page.settings.text.chapter.editor
     Image.new("RGB", (60, 20), "red").save(tmp_path / "Rack_A.png")
@@ -121,6 +126,7 @@ def test_an_inserted_image_is_stored_and_undone(qtbot, page, controller, tmp_pat
     assert (controller.project.document.images, editor.area.text()) == ((), "")
 
 
+@pytest.mark.every_case
 def test_a_pasted_image_survives_cutting_and_pasting_its_reference(page, controller):
     editor = page.settings.text.chapter.editor
     picture = QImage(30, 20, QImage.Format.Format_RGB32)
@@ -138,6 +144,7 @@ def test_a_pasted_image_survives_cutting_and_pasting_its_reference(page, control
     assert counts == [1, 0, 1]
 
 
+@pytest.mark.every_case
 def test_a_dropped_file_that_is_no_image_is_refused(qtbot, page, tmp_path):
     editor = page.settings.text.chapter.editor
     (tmp_path / "notes.png").write_text("notes", "utf-8")
@@ -150,6 +157,7 @@ def test_a_dropped_file_that_is_no_image_is_refused(qtbot, page, tmp_path):
     assert (editor.refusal.isHidden(), editor.area.text()) == (False, "")
 
 
+@pytest.mark.every_case
 def test_a_dragged_row_is_stored(page, controller):
     first, second, *rest = _order(controller)
 
@@ -158,6 +166,7 @@ def test_a_dragged_row_is_stored(page, controller):
     assert _order(controller) == (second, first, *rest)
 
 
+@pytest.mark.every_case
 def test_chapters_omitted_in_the_preferences_move_into_the_project(qtbot, page, controller, context, tmp_path):
     path = tmp_path / "old.geocluster"
     context.preferences.leave_out(path, ["capacity"])
@@ -177,6 +186,7 @@ def test_chapters_omitted_in_the_preferences_move_into_the_project(qtbot, page, 
     assert context.preferences.left_out(path) == ()
 
 
+@pytest.mark.every_case
 def test_a_template_is_edited_saved_and_loaded(qtbot, page, controller, tmp_path, monkeypatch):
     logo = tmp_path / "logo.png"
     monkeypatch.setattr(file_choice, "ask_file", lambda *_: logo)
@@ -208,6 +218,7 @@ def test_a_template_is_edited_saved_and_loaded(qtbot, page, controller, tmp_path
     assert controller.project.document.template == Template()
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("button", "status"), [("back", "for-review"), ("anyway", "final")])
 def test_final_first_lists_what_is_open(qtbot, page, controller, button, status):
     controller.run(SetChapterText("capacity", "Growth is TBD."))
@@ -222,6 +233,7 @@ def test_final_first_lists_what_is_open(qtbot, page, controller, button, status)
     assert controller.project.document.status == page.settings.status.currentData() == status
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("button", "exported_as"), [("back", []), ("anyway", [DocumentStatus.FINAL])])
 def test_an_export_waits_for_the_decision_on_final(qtbot, page, controller, button, exported_as):
     statuses = []
@@ -235,6 +247,7 @@ def test_an_export_waits_for_the_decision_on_final(qtbot, page, controller, butt
     assert statuses == exported_as
 
 
+@pytest.mark.every_case
 def test_only_a_recommendation_against_the_figures_asks_for_a_reason(qtbot, controller, context):
     project = Project(designs=(build(Blueprint(1, 1, vms=1)), build(Blueprint(2, 2, vms=1))))
     best, other = sorted(project.designs, key=lambda one: bool(favoured_instead(project.evolve(recommended=one.id))))
@@ -256,6 +269,7 @@ def test_only_a_recommendation_against_the_figures_asks_for_a_reason(qtbot, cont
     assert not any(dialog.isVisible() for dialog in window.findChildren(ReasonDialog))
 
 
+@pytest.mark.every_case
 def test_only_the_as_built_takes_a_collector_s_output(qtbot, page, controller, tmp_path, monkeypatch):
     noticed, settings, path = [], page.settings, tmp_path / "cluster.json"
     controller.noticed.connect(noticed.append)

@@ -14,7 +14,7 @@ from designer.assets.translations import translator
 from designer.editing.commands.properties import SetDocumentDetail
 from designer.report.document import report
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
@@ -29,7 +29,7 @@ def page(qtbot, controller, context) -> DocumentPage:
     page.hide()
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_the_preview_shows_every_page_of_the_document(qtbot, page):
     with_pages = pypdfium2.PdfDocument(page._data)
 
@@ -53,7 +53,7 @@ def test_the_outline_leads_to_its_page(page):
     assert page.preview.page == item.data(0, Qt.ItemDataRole.UserRole)
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_export_writes_the_bytes_of_the_preview(page, controller, tmp_path: Path):
     noticed = []
     controller.noticed.connect(noticed.append)
@@ -65,7 +65,7 @@ def test_export_writes_the_bytes_of_the_preview(page, controller, tmp_path: Path
     assert "design.pdf" in str(noticed[-1].message)
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_an_export_that_cannot_be_written_is_told(page, controller, tmp_path: Path):
     noticed = []
     controller.noticed.connect(noticed.append)

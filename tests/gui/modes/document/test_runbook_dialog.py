@@ -14,7 +14,7 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
-pytestmark = [pytest.mark.mostly_slow, pytest.mark.qt_log_ignore("does not support")]
+pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support")]
 
 
 @pytest.fixture
@@ -56,7 +56,7 @@ def test_its_language_is_not_that_of_the_window(dialog):
     assert dialog.windowTitle() == "Runbook for 1+1"
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_what_is_read_is_saved_under_the_name_that_is_typed(qtbot, dialog, controller, tmp_path: Path):
     said: list[Notice] = []
     controller.noticed.connect(said.append)

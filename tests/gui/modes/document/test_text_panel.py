@@ -19,7 +19,7 @@ from designer.model.project_data.register import RegisterKind
 from designer.report.wording.passages import GeneratedPassage, PassageKind
 from designer.report.wording.states import PassageState
 
-pytestmark = pytest.mark.mostly_slow
+pytestmark = pytest.mark.slow
 
 NEED, FAILURES, DECISION = "summary/need", "summary/main-failures", "summary/decision"
 
@@ -57,7 +57,7 @@ def _outdate(controller, name, text="Mine", **fields):
     controller.break_merging()
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_typing_is_one_undo_step_and_outlasts_the_new_document(qtbot, page, panel, controller):
     page.preview.edit_asked.emit(DECISION)
     area = panel.passage.editor.area
@@ -290,7 +290,7 @@ def test_an_own_risk_is_added_and_put_first(page, panel, controller):
     assert controller.project.document.leading_risks is None
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_an_abbreviation_and_a_slide_count_for_the_chapter_that_they_stand_with():
     names = (("nodes/a", ""), ("abbreviations/s2d", ""), ("scope/b", ""), ("slides/need/title", "nodes/a"))
     passages = [GeneratedPassage(name, PassageKind.PARAGRAPH, "", "", short_for=long_form) for name, long_form in names]
@@ -300,7 +300,7 @@ def test_an_abbreviation_and_a_slide_count_for_the_chapter_that_they_stand_with(
     assert [shown.chapter_of(name) for name, _ in names] == ["nodes", "nodes", "scope", "nodes"]
 
 
-@pytest.mark.quick
+@pytest.mark.every_case
 def test_the_difference_strikes_and_adds_whole_words_and_escapes_them():
     html = difference_html("<b> takes 42 min", "<b> takes 55 min", LIGHT)
 

@@ -86,6 +86,7 @@ def notices_of(controller: DocumentController) -> list[Notice]:
     return notices
 
 
+@pytest.mark.every_case
 def test_simulate_opens_on_the_first_scenario_of_its_list(page):
     assert page.request.scenario.movement.kind is MovementKind.LIVE
     assert page.canvas.isVisible()
@@ -186,6 +187,7 @@ def test_the_canvas_shows_each_beat_with_its_caption_in_a_view_that_stays_still(
         assert page.canvas.seen() == seen
 
 
+@pytest.mark.every_case
 def test_a_run_begins_healthy_and_the_first_step_brings_the_fault(page):
     page.play_event("site:site-p")
     assert all(vm.condition is VmCondition.RUNNING for vm in page.moment.state.vms)
@@ -197,6 +199,7 @@ def test_a_run_begins_healthy_and_the_first_step_brings_the_fault(page):
     assert page.moment.state is page.facts.timeline.start
 
 
+@pytest.mark.every_case
 def test_the_outcome_is_told_when_the_run_reaches_it(page):
     page.playback.go_to_step(page.playback.track.last - 1)
     assert not page.view.ending.text()
@@ -208,6 +211,7 @@ def test_the_outcome_is_told_when_the_run_reaches_it(page):
     assert not page.view.ending.text()
 
 
+@pytest.mark.every_case
 def test_the_default_clock_takes_as_long_as_the_film(wall):
     wall.playback.play()
     wall.wait(wall.film.length_s - 0.25)
@@ -218,6 +222,7 @@ def test_the_default_clock_takes_as_long_as_the_film(wall):
     assert (wall.playback.is_playing, wall.playback.is_at_end) == (False, True)
 
 
+@pytest.mark.every_case
 def test_the_constant_clock_stays_true_to_scale(wall):
     wall.playback.set_clock(Clock.CONSTANT)
     wall.playback.play()
@@ -226,6 +231,7 @@ def test_the_constant_clock_stays_true_to_scale(wall):
     assert wall.playback.cue.time_us == 7_000_000
 
 
+@pytest.mark.every_case
 def test_with_reduced_motion_nothing_is_shown_between_two_steps(wall):
     wall.playback.set_reduced_motion(True)
     cues = []
@@ -238,6 +244,7 @@ def test_with_reduced_motion_nothing_is_shown_between_two_steps(wall):
     assert len({cue.beat for cue in cues}) == len(wall.film.beats) - 1
 
 
+@pytest.mark.every_case
 def test_the_reduced_motion_preference_reaches_the_frame(page, preferences):
     film = page.playback.film
     page.playback.seek(film.beats[2].start_s + 0.1)
@@ -277,6 +284,7 @@ def test_one_button_takes_the_next_action_and_plays_on(qtbot, page):
     assert (page.playback.is_playing, page.playback.cursor.step) == (True, waited)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("project", [Project(designs=(replicated(),), scenarios=(MIGRATION,))])
 def test_the_button_plays_the_move_of_a_volume_that_stayed_behind(qtbot, page):
     page.run_scenario(MIGRATION)
@@ -317,6 +325,7 @@ def test_an_image_exported_in_simulate_is_the_frame_shown(window, tmp_path):
     assert window.pages.simulate.view.film_screen.caption.title.text() in written
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["run.avi", pytest.param("a-file/run.html", marks=pytest.mark.slow)])
 def test_an_export_that_fails_says_so(page, controller, tmp_path, name):
     (tmp_path / "a-file").touch()
@@ -335,6 +344,7 @@ class Stalled(Executor):
         return Future()
 
 
+@pytest.mark.every_case
 def test_an_export_shows_its_progress_and_can_be_cancelled(qtbot, controller, context, tmp_path, monkeypatch):
     tasks = TaskRunner(ImmediateExecutor(), Stalled())
     monkeypatch.setattr(tasks, "job_progress", lambda _channel: 0.4)

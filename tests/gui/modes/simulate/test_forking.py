@@ -24,6 +24,7 @@ def targets(element: str, *, scenario: Scenario = MIGRATION, at_ms: int = 1000, 
     return {(one.kind, one.target) for one in offered}
 
 
+@pytest.mark.every_case
 def test_what_has_failed_is_repaired_and_everything_else_fails():
     broken = forked(MIGRATION, fail("node:p1", 500))
 
@@ -33,17 +34,20 @@ def test_what_has_failed_is_repaired_and_everything_else_fails():
     assert (ActionKind.FAIL, "node:p1") in targets("p1", scenario=broken, at_ms=499), "it has not failed yet"
 
 
+@pytest.mark.every_case
 def test_quorum_is_forced_only_where_there_is_none():
     assert (ActionKind.REPAIR, "quorum:s1") not in targets("s1")
     assert (ActionKind.REPAIR, "quorum:s1") in targets("s1", has_quorum=False)
 
 
+@pytest.mark.every_case
 def test_a_moved_vm_is_cancelled_and_its_resources_fail():
     assert (ActionKind.CANCEL, "vm-01") in targets("vm-01")
     assert (ActionKind.CANCEL, "vm-02") not in targets("vm-02")
     assert (ActionKind.FAIL, "resource:group-01/disk") in targets("vm-01")
 
 
+@pytest.mark.every_case
 def test_runs_of_one_design_make_a_tree_and_another_design_begins_anew():
     first = ForkedRun(MIGRATION, RunFacts(DESIGN, run(DESIGN, MIGRATION)))
     second = ForkedRun(forked(MIGRATION, fail("node:p1", 5000)), first.facts, parent=0, at_ms=5000)
@@ -76,6 +80,7 @@ def middle_of(page: SimulatePage, element_id: str):
     return page.canvas.mapFromScene(item.bounds.centre.x, item.bounds.y + 6)
 
 
+@pytest.mark.every_case
 @pytest.mark.qt_log_ignore("This plugin does not support")  # the offscreen platform raises and grabs nothing
 def test_a_right_click_lets_a_node_fail_in_the_middle_of_a_migration(qtbot, page):
     page.playback.go_to_time(6_000_000)
@@ -92,6 +97,7 @@ def test_a_right_click_lets_a_node_fail_in_the_middle_of_a_migration(qtbot, page
     assert page.playback.is_playing
 
 
+@pytest.mark.every_case
 @pytest.mark.qt_log_ignore("This plugin does not support")
 def test_quorum_is_forced_at_the_step_that_asks_for_it(qtbot, page):
     page.play_event("site:site-p")
@@ -109,6 +115,7 @@ def test_quorum_is_forced_at_the_step_that_asks_for_it(qtbot, page):
     assert page.playback.cursor.step == len(shown), "playback continues with the injected action"
 
 
+@pytest.mark.every_case
 def test_a_fault_at_the_first_step_comes_after_the_migration_has_begun(page):
     first = page.facts.timeline.steps[0]
 
@@ -135,6 +142,7 @@ def test_the_run_as_it_was_is_one_click_away(qtbot, page):
     assert page.request.scenario == MIGRATION
 
 
+@pytest.mark.every_case
 def test_everything_else_is_found_in_a_list(qtbot, page):
     page.playback.go_to_time(3_000_000)
     qtbot.mouseClick(page.view.branch_list.inject, Qt.MouseButton.LeftButton)
@@ -147,6 +155,7 @@ def test_everything_else_is_found_in_a_list(qtbot, page):
     assert page.request.scenario.actions[0].target == "link:link-lan"
 
 
+@pytest.mark.every_case
 def test_what_has_failed_is_not_in_the_list_of_what_can_fail(qtbot, page):
     page.run_scenario(Scenario(id="run", name="x", actions=(fail("node:p1", 0),)))
     page.ask_inject_event()

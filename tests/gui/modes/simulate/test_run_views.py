@@ -1,5 +1,7 @@
 """The states and figures of a run."""
 
+import pytest
+
 from designer.app.modes.simulate.views.run_facts import RunFacts, outcome_text, votes_figure
 from designer.base.texts import ENGLISH
 from designer.model.array import PairState
@@ -30,6 +32,7 @@ def test_replication_is_never_called_synchronized_over_a_dead_site():
     assert "Synchronized" not in shown
 
 
+@pytest.mark.every_case
 def test_pairs_are_counted_together_where_the_product_has_one_word_for_their_states():
     """The VMs restart one by one, so only some of the LUNs have been written to meanwhile."""
     design = sample_project("active-active").design("two-plus-two")

@@ -64,6 +64,7 @@ def offered(script) -> list[str]:
     return [target for target in found if target is not None]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("kind", list(ActionKind))
 def test_the_engine_takes_everything_that_is_offered(kind):
     design = build(Blueprint(1, 1, vms=1))
@@ -73,6 +74,7 @@ def test_the_engine_takes_everything_that_is_offered(kind):
         run(design, Scenario(id="x", name="x", actions=(Action(kind=kind, target=target),)))
 
 
+@pytest.mark.every_case
 def test_all_kinds_of_targets_are_offered():
     designs = (
         build(Blueprint(1, 1, witness=WitnessPlace.THIRD)),
@@ -86,6 +88,7 @@ def test_all_kinds_of_targets_are_offered():
     assert words >= {kind.value for kind in LossKind}
 
 
+@pytest.mark.every_case
 def test_what_only_mends_cannot_fail_and_a_split_is_not_taken_back():
     design = build(Blueprint(1, 1))
 
@@ -96,6 +99,7 @@ def test_what_only_mends_cannot_fail_and_a_split_is_not_taken_back():
     assert {"quorum:p1", "promote:lun-01/array-s", "update:lun-01"} <= repairs - fails
 
 
+@pytest.mark.every_case
 def test_names_are_told_not_ids(context):
     design = build(Blueprint(1, 1))
 
@@ -106,12 +110,14 @@ def test_names_are_told_not_ids(context):
     assert context.text(cancelled) == "The migration of VM-01 is cancelled"
 
 
+@pytest.mark.every_case
 def test_words_narrow_the_list_in_any_order(script):
     QTest.keyClicks(script.chooser.filter, "heartbeat s1")
 
     assert offered(script) == ["nic:s1/net-heartbeat"]
 
 
+@pytest.mark.every_case
 def test_a_name_that_nothing_has_is_answered(script):
     QTest.keyClicks(script.chooser.filter, "zzz")
 
@@ -120,12 +126,14 @@ def test_a_name_that_nothing_has_is_answered(script):
     assert not script.add.isEnabled()
 
 
+@pytest.mark.every_case
 def test_a_sort_shows_only_its_own(script):
     script.chooser.sort.setCurrentIndex(script.chooser.sort.findData(EventCategory.NODES.value))
 
     assert offered(script) == ["node:p1", "node:p2", "node:s1"]
 
 
+@pytest.mark.every_case
 def test_arrows_pass_over_the_headings_between_the_sorts(script):
     events = script.chooser.events
     for _ in range(3):
@@ -134,6 +142,7 @@ def test_arrows_pass_over_the_headings_between_the_sorts(script):
     assert script.chooser.happening().target == "site:site-p"
 
 
+@pytest.mark.every_case
 def test_a_degraded_line_takes_its_loss_and_latency(script):
     script.chooser.choose("link:link-lan~")
     assert script.chooser.loss.isVisible()
@@ -145,6 +154,7 @@ def test_a_degraded_line_takes_its_loss_and_latency(script):
     assert script.script() == (Action(kind=ActionKind.FAIL, target="link:link-lan~loss=2.5,latency=50"),)
 
 
+@pytest.mark.every_case
 def test_a_line_neither_lossy_nor_slow_cannot_be_added(script):
     script.chooser.choose("link:link-lan~")
 
@@ -153,6 +163,7 @@ def test_a_line_neither_lossy_nor_slow_cannot_be_added(script):
     assert not script.add.isEnabled()
 
 
+@pytest.mark.every_case
 def test_lines_are_joined_at_once_and_in_turn(script):
     take(script, "node:p1")
     join(script, "together")
@@ -163,6 +174,7 @@ def test_lines_are_joined_at_once_and_in_turn(script):
     assert script.script() == (Action(kind=ActionKind.FAIL, target="node:p1+node:p2>site:site-s"),)
 
 
+@pytest.mark.every_case
 def test_a_repair_together_with_a_fault_is_a_line_of_its_own_at_the_same_time(script):
     script.at.setValue(5)
     take(script, "node:p1")
@@ -176,12 +188,14 @@ def test_a_repair_together_with_a_fault_is_a_line_of_its_own_at_the_same_time(sc
     )
 
 
+@pytest.mark.every_case
 def test_nothing_can_follow_while_there_is_no_line(script):
     model = script.joint.model()
 
     assert [model.item(place).isEnabled() for place in range(3)] == [True, False, False]
 
 
+@pytest.mark.every_case
 def test_the_time_of_a_line_is_changed_in_place_and_delete_removes_it(script):
     take(script, "node:p1")
     field = script.lines.cellWidget(0, 0)
@@ -198,6 +212,7 @@ def test_the_time_of_a_line_is_changed_in_place_and_delete_removes_it(script):
     assert script.empty.isVisible()
 
 
+@pytest.mark.every_case
 def test_enter_on_an_event_adds_it(composer):
     script = composer.script
     script.chooser.choose("node:p2")
@@ -267,6 +282,7 @@ def test_the_end_of_a_run_says_whose_sessions_are_gone(page):
     assert "sessions of" in page.view.ending.text()
 
 
+@pytest.mark.every_case
 def test_a_migration_loses_neither_writes_nor_sessions(page):
     page.run_scenario(Scenario(id="run", name="x", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")))
 

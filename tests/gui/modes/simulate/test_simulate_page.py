@@ -60,6 +60,7 @@ def test_one_click_plays_the_migration_to_the_other_site(qtbot, page):
     assert page.view.tabs.events.table.facts.rowCount() == len(page.facts.timeline.steps)
 
 
+@pytest.mark.every_case
 def test_a_failback_with_every_vm_at_home_says_so_instead_of_playing(page):
     click_row(page.scenarios, "Failback")
 
@@ -151,6 +152,7 @@ def test_keys_on_the_ruler_play_the_run(qtbot, page):
     assert (stepped, ended, page.playback.cursor.step) == (1, True, 0)
 
 
+@pytest.mark.every_case
 def test_space_on_the_canvas_plays_and_pauses(qtbot, page):
     page.canvas.setFocus()
     with qtbot.waitSignal(page.playback.cursor_changed):
@@ -270,7 +272,7 @@ def test_a_refused_scenario_is_tried_again_after_the_design_is_repaired(page, co
     assert page.request.scenario == failure("node:p2")
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("title", ["Migrate a VM", "A node"])
 def test_every_phase_on_the_timeline_has_room_for_its_name(page, title):
     click_row(page.scenarios, title)
