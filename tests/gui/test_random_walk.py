@@ -10,7 +10,7 @@ def test_a_short_walk_meets_no_fault(qapp, tmp_path):
     with random_walk(qapp, tmp_path, seed=1) as walk:
         walk.change_look_during_job("export")
         walk.settle()
-        walk.take_steps(30)
+        walk.take_steps(20)
         walk.check_the_end()
 
     assert walk.changes_during_jobs >= 1

@@ -127,6 +127,7 @@ def test_the_settings_of_the_pages_stay(window, workspace):
     assert new.canvas.shown_view is View.STORAGE
 
 
+@pytest.mark.qt_log_ignore("This plugin does not support raise", extend=True)  # no window manager
 def test_dialogs_name_their_controls_and_are_deleted_when_closed(window):
     delete_what_is_closed()
     of_other_tests = closed_dialogs()
