@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QWidget
 
 from designer.app.modes.document.page_preview import PdfPages
 from designer.app.printing.print_job import PrintJob, preselect_paper
-from designer.app.widgets.dialog import open_once
+from designer.app.services.dialog_opening import open_once
 
 
 class QuickPrint(QObject):

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from PySide6.QtWidgets import QFileDialog, QWidget
 
-from designer.app.widgets.dialog import open_once
+from designer.app.services.dialog_opening import open_once
 
 
 def ask_open_path(

@@ -16,8 +16,6 @@ from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QAbstractButton, QLineEdit, QStackedWidget, QTabBar, QTabWidget
 
 if TYPE_CHECKING:
-    from designer.app.modes.compare.variant_choice import VariantChoice
-    from designer.app.modes.simulate.playback import Clock
     from designer.base.texts import Language
     from designer.drawing.graphics.geometry import Point
     from designer.drawing.views.view import View
@@ -45,7 +43,8 @@ class PageSettings:
     preview_scale: float | None = None
 
     # Compare
-    compared: "VariantChoice | None" = None
+    left_out_ids: frozenset[str] = frozenset()
+    asked_for_ids: tuple[str, ...] = ()
     difference_sides: tuple[str, str] | None = None
     memory_loss: str | None = None
     sensitivity_design: str | None = None
@@ -53,7 +52,7 @@ class PageSettings:
 
     # Simulate
     playback_speed: float = 1.0
-    playback_clock: "Clock | None" = None
+    playback_clock: str | None = None
 
     expanded: defaultdict[str, dict[str, bool]] = field(default_factory=lambda: defaultdict(dict))
     """For each panel, which of its folds or branches are open."""
@@ -67,7 +66,8 @@ class PageSettings:
         self.collected = None
         self.collected_name = ""
         self.preview_page = 0
-        self.compared = None
+        self.left_out_ids = frozenset()
+        self.asked_for_ids = ()
         self.difference_sides = None
 
     def keep_text(self, name: str, line: QLineEdit) -> None:

@@ -20,6 +20,7 @@ from designer.app.commands.mnemonics import chosen_letters, marked, read
 from designer.app.layouts import STRETCH, column, row
 from designer.app.runtime.screens import available_geometry
 from designer.app.services.context import AppContext
+from designer.app.services.dialog_opening import open_once
 from designer.app.widgets.parts import Slot
 from designer.base.texts import Message, msg, msg_in
 
@@ -80,12 +81,6 @@ class ButtonBox(QDialogButtonBox):
         if action is not None:
             self.button(_Button.Cancel).setText(context.text(msg("Cancel")))
             self.accepted.connect(slot or dialog.accept)
-
-
-def open_once(dialog: QDialog) -> None:
-    """Open any dialog without blocking, and delete it when it is closed: its parent would keep it otherwise."""
-    dialog.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
-    QDialog.open(dialog)  # the method of the same name in QPrintDialog requires a slot
 
 
 def assign_mnemonics(dialog: QWidget) -> None:

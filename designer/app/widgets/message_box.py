@@ -6,7 +6,8 @@ from typing import TypeAlias
 from PySide6.QtWidgets import QMessageBox, QWidget
 
 from designer.app.services.context import AppContext
-from designer.app.widgets.dialog import assign_mnemonics, open_once
+from designer.app.services.dialog_opening import open_once
+from designer.app.widgets.dialog import assign_mnemonics
 from designer.base.texts import Message, msg
 
 Answer: TypeAlias = QMessageBox.StandardButton

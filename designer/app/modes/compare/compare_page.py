@@ -116,7 +116,7 @@ class ComparePage(QWidget):
 
     @property
     def choice(self) -> VariantChoice:
-        return self._context.settings.compared or VariantChoice()
+        return VariantChoice(self._context.settings.left_out_ids, self._context.settings.asked_for_ids)
 
     @property
     def is_stale(self) -> bool:
@@ -451,7 +451,8 @@ class ComparePage(QWidget):
             self._debounce.start()
 
     def _set_choice(self, choice: VariantChoice) -> None:
-        self._context.settings.compared = choice
+        self._context.settings.left_out_ids = choice.left_out
+        self._context.settings.asked_for_ids = choice.asked_for
         self._set_chosen(choice.first_columns(self._controller.project, self._chosen))
 
     def _toggle_variant(self, design_id: str, checked: bool) -> None:

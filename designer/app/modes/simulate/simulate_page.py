@@ -9,6 +9,7 @@ from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.layouts import column, grows, row, stack
 from designer.app.modes.simulate.animation_export import AnimationExport
 from designer.app.modes.simulate.film_playback import FilmPlayback
+from designer.app.modes.simulate.playback import Clock
 from designer.app.modes.simulate.run_view import RunView
 from designer.app.modes.simulate.scenarios.fork_chooser import ForkChooser
 from designer.app.modes.simulate.scenarios.forking import Branches, ForkedRun, forked
@@ -175,13 +176,13 @@ class SimulatePage(QWidget):
         settings = self._context.settings
         self.playback.set_speed(settings.playback_speed)
         if settings.playback_clock is not None:
-            self.playback.set_clock(settings.playback_clock)
+            self.playback.set_clock(Clock(settings.playback_clock))
         self.playback.speed_changed.connect(self._store_pace)
         self.playback.pace_changed.connect(self._store_pace)
 
     def _store_pace(self) -> None:
         self._context.settings.playback_speed = self.playback.speed
-        self._context.settings.playback_clock = self.playback.pace.clock
+        self._context.settings.playback_clock = self.playback.pace.clock.value
 
     def _connect(self) -> None:
         self.scenarios.chosen.connect(self.run_scenario)
