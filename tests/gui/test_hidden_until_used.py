@@ -28,6 +28,7 @@ def _listed(box: VersionBox) -> list[str]:
     return [box.itemText(place) for place in range(box.count()) if not box.view().isRowHidden(place)]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("by_mouse", [False, True])
 def test_older_versions_are_listed_on_request(qtbot, context, by_mouse):
     box = _versions(qtbot, context, Era.W2022)

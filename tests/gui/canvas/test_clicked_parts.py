@@ -70,7 +70,7 @@ def enter(window: MainWindow, text: str) -> None:
 @pytest.mark.parametrize(
     ("shown", "typed", "field", "value"),
     [
-        pytest.param("30", "35", "vlan", 35, marks=pytest.mark.quick),
+        ("30", "35", "vlan", 35),
         ("/24*", "10.9.0.0/24", "subnet", "10.9.0.0/24"),
         ("9000", "1500", "mtu", 1500),
         ("Live Migration", "Moves", "name", "Moves"),

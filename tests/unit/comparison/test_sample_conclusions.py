@@ -10,10 +10,8 @@ from tests.support.shipped import compared, sample_project
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("kind", [FailureKind.NODE, FailureKind.SITE])
-@pytest.mark.parametrize(
-    "name", [pytest.param("active-active", marks=pytest.mark.slow), "article", "s2d-campus", "storage-replica"]
-)
+@pytest.mark.parametrize("kind", [FailureKind.SITE, FailureKind.NODE])
+@pytest.mark.parametrize("name", ["s2d-campus", "active-active", "article", "storage-replica"])
 def test_the_criteria_state_the_worst_single_failure(name, kind):
     found = compared(name)
     worst = [column.assessment.singles.worst(kind) for column in found.columns]

@@ -58,7 +58,7 @@ def test_arrows_stay_when_nodes_are_grouped_or_a_link_is_selected():
         assert all(follows(shown[arrow.id], on_paper[arrow.id]) for arrow in design.shown_arrows)
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.every_case
 @pytest.mark.parametrize("path", STORED[::-1], ids=lambda path: path.stem)
 def test_a_stored_layout_opens_without_overlaps(path):
     for design in load(path).designs:
