@@ -5,6 +5,7 @@ from concurrent.futures import Executor, Future
 import pytest
 from PySide6.QtCore import QEvent
 from PySide6.QtWidgets import QApplication, QPushButton
+from shiboken6 import isValid
 
 from designer.app.document.document_controller import Mode
 from designer.app.runtime.background import TaskRunner
@@ -128,6 +129,32 @@ def test_the_settings_of_the_pages_stay(window, workspace):
 
 
 @pytest.mark.qt_log_ignore("This plugin does not support raise", extend=True)  # no window manager
+def test_a_panel_that_was_never_shown_goes_with_its_window(window, workspace):
+    panel = window.each.problems
+    assert panel.parent() is None
+
+    workspace.rebuild()
+    for _ in ("window", "panel"):
+        QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
+
+    assert not isValid(panel)
+
+
+def test_propose_ends_as_usual_when_the_theme_changes_meanwhile(window, workspace, worker, qtbot):
+    notices = []
+    workspace.controller.noticed.connect(notices.append)
+    window.actions_set.trigger("variant.propose")
+
+    workspace.rebuild()
+    assert workspace.window is window
+    worker.finish()
+    qtbot.waitUntil(lambda: workspace.window is not window)
+
+    assert len(workspace.controller.project.designs) > 1
+    assert workspace.window.strip.notice == notices[-1]
+    assert "propos" in str(notices[-1].message).lower()
+
+
 def test_dialogs_name_their_controls_and_are_deleted_when_closed(window):
     delete_what_is_closed()
     of_other_tests = closed_dialogs()

@@ -1,7 +1,7 @@
 """Imports and builds the window's panels lazily, so that they do not delay the first paint."""
 
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 
 from PySide6.QtCore import QObject, Signal
 
@@ -21,6 +21,8 @@ if TYPE_CHECKING:
     from designer.app.panels.vote_table import VoteTable
 
 # ruff: noqa: PLC0415 - the window shows the diagram before it imports these panels
+
+_Panel = TypeVar("_Panel", bound=QObject)
 
 
 class LazyPanels(QObject):
@@ -60,7 +62,7 @@ class LazyPanels(QObject):
     def guide(self) -> "GuidePanel":
         from designer.app.panels.guide.guide_panel import GuidePanel
 
-        panel = GuidePanel(self._controller, self._context, self._actions, self.inspector)
+        panel = self._owned(GuidePanel(self._controller, self._context, self._actions, self.inspector))
         panel.play_asked.connect(self.play_asked)
         panel.migration_asked.connect(self.migration_asked)
         panel.vms_asked.connect(self.vms_asked)
@@ -73,7 +75,7 @@ class LazyPanels(QObject):
     def inspector(self) -> "Inspector":
         from designer.app.panels.properties.inspector import Inspector
 
-        panel = Inspector(self._controller, self._context)
+        panel = self._owned(Inspector(self._controller, self._context))
         panel.presets_changed.connect(self.presets_changed)
         panel.preset_name_asked.connect(self.preset_name_asked)
         panel.adapters_asked.connect(self.adapters_asked)
@@ -85,7 +87,7 @@ class LazyPanels(QObject):
     def problems(self) -> "ProblemsPanel":
         from designer.app.panels.findings.problems import ProblemsPanel
 
-        panel = ProblemsPanel(self._controller, self._context)
+        panel = self._owned(ProblemsPanel(self._controller, self._context))
         panel.shown.connect(self.subjects_shown)
         panel.fix_asked.connect(self.fix_asked)
         panel.wizard_asked.connect(partial(self._actions.trigger, "variant.enabler"))
@@ -97,7 +99,7 @@ class LazyPanels(QObject):
     def tree(self) -> "ModelTree":
         from designer.app.panels.model_tree import ModelTree
 
-        panel = ModelTree(self._controller, self._context)
+        panel = self._owned(ModelTree(self._controller, self._context))
         panel.rename_asked.connect(self.rename_asked)
         panel.revealed.connect(self.revealed)
         panel.properties_asked.connect(self.properties_asked)
@@ -109,22 +111,27 @@ class LazyPanels(QObject):
     def notes(self) -> "NotesPanel":
         from designer.app.panels.notes_panel import NotesPanel
 
-        return NotesPanel(self._controller, self._context, self._actions)
+        return self._owned(NotesPanel(self._controller, self._context, self._actions))
 
     @cached_property
     def votes(self) -> "VoteTable":
         from designer.app.panels.vote_table import VoteTable
 
-        return VoteTable(self._controller, self._context)
+        return self._owned(VoteTable(self._controller, self._context))
 
     @cached_property
     def capacity(self) -> "CapacityTable":
         from designer.app.panels.capacity import CapacityTable
 
-        return CapacityTable(self._controller, self._context)
+        return self._owned(CapacityTable(self._controller, self._context))
 
     @cached_property
     def tables(self) -> "TableEditor":
         from designer.app.panels.tables.table_editor import TableEditor
 
-        return TableEditor(self._controller, self._context)
+        return self._owned(TableEditor(self._controller, self._context))
+
+    def _owned(self, panel: _Panel) -> _Panel:
+        """A command can build a panel that no dock ever takes. It would then keep its window in memory."""
+        self.destroyed.connect(panel.deleteLater)
+        return panel

@@ -60,6 +60,9 @@ class NoticeStrip(QFrame):
         self.setLayout(self._row)
         self._leave = QTimer(self, singleShot=True, interval=_TIMEOUT_MS)
         self._leave.timeout.connect(self._dismiss)
+        # QTimer.singleShot would keep the window in memory if that is deleted before the timer fires.
+        self._recheck = QTimer(self, singleShot=True, interval=0)
+        self._recheck.timeout.connect(self.prune_persistent)
         self.hide()
 
     @property
@@ -128,7 +131,7 @@ class NoticeStrip(QFrame):
         """Recheck persistent notices, which may have been resolved in another tab."""
         super().showEvent(event)
         self._reposition()
-        QTimer.singleShot(0, self, self.prune_persistent)
+        self._recheck.start()
 
     def hideEvent(self, event: QHideEvent) -> None:
         super().hideEvent(event)
