@@ -1,6 +1,7 @@
 """Another theme or language waits for the user's jobs, and keeps their outcomes and the settings of the pages."""
 
 from concurrent.futures import Executor, Future
+from copy import copy
 
 import pytest
 from PySide6.QtCore import QEvent
@@ -71,6 +72,19 @@ def test_a_failed_export_is_reported_in_the_new_theme(window, workspace, worker,
     assert strip.isVisible()
     assert "could not be written to taken.pdf" in str(strip.notice.message)
     assert strip.persistent == ()
+
+
+def test_a_second_export_does_not_hide_that_the_first_has_failed(window, workspace, worker, qtbot, tmp_path):
+    notices = []
+    workspace.controller.noticed.connect(notices.append)
+    (tmp_path / "taken.docx").mkdir()
+    window.pages.document.export_to(str(tmp_path / "taken.docx"))
+    first = copy(worker)
+    window.pages.document.export_to(str(tmp_path / "free.docx"))
+
+    first.finish()
+
+    qtbot.waitUntil(lambda: any("taken.docx" in str(notice.message) for notice in notices))
 
 
 def test_an_automatic_job_neither_delays_nor_reaches_the_old_window(window, workspace, worker):
@@ -155,6 +169,7 @@ def test_propose_ends_as_usual_when_the_theme_changes_meanwhile(window, workspac
     assert "propos" in str(notices[-1].message).lower()
 
 
+@pytest.mark.qt_log_ignore("does not support raise", extend=True)
 def test_dialogs_name_their_controls_and_are_deleted_when_closed(window):
     delete_what_is_closed()
     of_other_tests = closed_dialogs()

@@ -73,6 +73,7 @@ class DocumentPage(QWidget):
         self._controller = controller
         self._context = context
         self._wanted: tuple[Project, DocumentOrder] | None = None
+        self._last_export = EXPORT
         self._shown: tuple[Project, DocumentOrder] | None = None
         self._data = b""
         self._warnings: tuple[Message, ...] = ()
@@ -139,13 +140,15 @@ class DocumentPage(QWidget):
         wanted = (self._controller.project, self.settings.order())
         self._show_busy(busy=True)
         name = msg("Writing {name}", name=path.name)
+        # Each file has its own channel, so that no export hides the outcome of another.
+        self._last_export = f"{EXPORT} {path}"
         if kind == "pdf" and wanted == self._shown:
             job = partial(write_document, Generated(self._data, self._warnings), path)
-            self._context.tasks.submit(EXPORT, job, self._on_export_done, name=name)
+            self._context.tasks.submit(self._last_export, job, self._on_export_done, name=name)
         else:
             styles = self._context.preferences.word_template if kind == "docx" else ""
             job = partial(generate_file, *wanted, path, kind, word_template=Path(styles) if styles else None)
-            self._context.tasks.submit(EXPORT, job, self._on_export_done, name=name, heavy=True, lasts=True)
+            self._context.tasks.submit(self._last_export, job, self._on_export_done, name=name, heavy=True, lasts=True)
 
     @property
     def is_current(self) -> bool:
@@ -335,7 +338,7 @@ class DocumentPage(QWidget):
 
     def _show_progress(self) -> None:
         """Show the progress once it is known."""
-        shares = [self._context.tasks.job_progress(channel) for channel in (PREVIEW, EXPORT)]
+        shares = [self._context.tasks.job_progress(channel) for channel in (PREVIEW, self._last_export)]
         share = next((done for done in shares if done is not None), None)
         if share is not None:
             percent = round(100 * share)
