@@ -1,4 +1,4 @@
-"""The window's resident memory and its number of QObjects during a long random walk. Linux only.
+"""The window's resident memory and its number of widgets during a long random walk. Linux only.
 
 Run: ``QT_QPA_PLATFORM=offscreen python -m tests.performance.memory [STEPS] [--seed N] [--every N]``. The walk does not
 wait for jobs, so two runs of a seed differ. Garbage is collected as in the program, and worker processes are not
@@ -11,24 +11,16 @@ import mmap
 import tempfile
 from pathlib import Path
 
-from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QApplication
 
 from designer.__main__ import _GC_THRESHOLDS
 from designer.app.runtime.garbage_collection import Collector
-from designer.app.window.shell import Shell
 from tests.support.random_walk import random_walk
 
 
 def resident_mb() -> int:
     pages = int(Path("/proc/self/statm").read_text(encoding="ascii").split()[1])
     return round(pages * mmap.PAGESIZE / 1e6)
-
-
-def object_count(shell: Shell) -> int:
-    windows = [widget for widget in QApplication.topLevelWidgets() if widget.parent() is None]
-    roots = (QApplication.instance(), shell._tasks, *shell.workspaces, *windows)
-    return sum(1 + len(root.findChildren(QObject)) for root in roots)
 
 
 def main() -> None:
@@ -44,11 +36,11 @@ def main() -> None:
         tempfile.TemporaryDirectory() as folder,
         random_walk(application, Path(folder), seed=options.seed, is_patient=False) as walk,
     ):
-        print("step     MB  QObjects  tabs")
+        print("step     MB  widgets  tabs")
         while walk.step < options.steps:
             walk.take_steps(min(options.every, options.steps - walk.step))
-            tabs = len(walk.shell.workspaces)
-            print(f"{walk.step:4} {resident_mb():6} {object_count(walk.shell):9} {tabs:5}", flush=True)
+            widgets, tabs = len(QApplication.allWidgets()), len(walk.shell.workspaces)
+            print(f"{walk.step:4} {resident_mb():6} {widgets:8} {tabs:5}", flush=True)
         walk.check_the_end()
     collector.stop()
     gc.collect()  # icons must not outlive the application

@@ -1,9 +1,13 @@
 """Keyboard focus cycling between the window's panes."""
 
 from collections.abc import Sequence
+from functools import partial
 
-from PySide6.QtCore import Qt
+from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QApplication, QScrollArea, QWidget
+
+_ROW_HEIGHT = 16
+"""Controls of one row differ in height, so their tops are a few pixels apart."""
 
 
 def cycle_focus(panes: Sequence[QWidget], step: int) -> None:
@@ -27,16 +31,21 @@ def enter(pane: QWidget) -> None:
 
 
 def _focus_target(pane: QWidget) -> QWidget | None:
-    """Return the pane's last focused widget, or its first focusable one; the pane may be a mere container."""
+    """Return the pane's last focused widget, or its top left focusable one; the pane may be a mere container."""
     last = pane.focusWidget()
     if _accepts_focus(last):
         return last
-    widget: QWidget | None = pane
-    while widget is not None and not (_accepts_focus(widget) and _contains(pane, widget)):
-        widget = widget.nextInFocusChain()
-        if widget is pane:
-            return None
-    return widget
+    if _accepts_focus(pane):
+        return pane
+    # WORKAROUND(PySide6 makes the result of nextInFocusChain a child of the widget that was asked, until after 6.11):
+    # the chain includes the window, so deleting that widget would invalidate the window's actions and viewports.
+    controls = [widget for widget in pane.findChildren(QWidget) if _accepts_focus(widget)]
+    return min(controls, key=partial(_reading_position, pane), default=None)
+
+
+def _reading_position(pane: QWidget, widget: QWidget) -> tuple[int, int]:
+    corner = widget.mapTo(pane, QPoint())
+    return corner.y() // _ROW_HEIGHT, corner.x()
 
 
 def _accepts_focus(widget: QWidget | None) -> bool:
