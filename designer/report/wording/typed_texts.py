@@ -159,10 +159,10 @@ def _description(design: Design, path: FieldPath) -> Iterator[TypedText]:
 def _variant_texts(design: Design, path: FieldPath) -> Iterator[TypedText]:
     """Yield what only the document about this variant prints."""
     diagram = _Place("diagram", msg("Diagram"))
-    drawn_ids = {element.id for element in (*design.client_boxes, *design.shown_arrows, *design.notes)}
+    drawn = (*design.client_boxes, *design.shown_arrows, *design.notes)
     for collection, fields in _DRAWN_FIELDS.items():
         for index, element in enumerate(getattr(design, collection)):
-            if element.id in drawn_ids:
+            if element in drawn:
                 yield from diagram.texts(element, (*path, collection, index), *fields)
     yield from _cost_names(design.cluster.costs.named_costs, (*path, "cluster", "costs"))
     for index, waiver in enumerate(design.waivers):
