@@ -33,6 +33,7 @@ def test_no_translation_is_left_over():
     assert texts.unused() == []
 
 
+@pytest.mark.every_case
 def test_a_translation_fills_in_the_values_of_its_original():
     """A form for exactly one may leave the number out; nothing may ask for a value that is not there."""
     wrong = [str(message.id) for message in texts.current() if message.id and not _fits(message.id, message.string)]

@@ -59,6 +59,7 @@ def test_figures_follow_from_the_rows(found: dict[str, Any]) -> None:
             assert row["error_pct"] == pytest.approx(expected, abs=0.05)
 
 
+@pytest.mark.every_case
 def test_known_dirty_rates_on_one_gigabit_are_as_close_as_published(found: dict[str, Any]) -> None:
     """The default law's errors by its research: 31.8 and 17.7 % over all, 11.7 % on average below λ 0.6."""
     whole = errors(found, "jo-")

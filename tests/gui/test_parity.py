@@ -58,7 +58,7 @@ def differences(scene, palette):
     return mean, sum(count for index, count in enumerate(counts) if index % 256 > FAR) / total
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("design", DESIGNS.values(), ids=DESIGNS.keys())
 @pytest.mark.parametrize("palette", [LIGHT, DARK], ids=["light", "dark"])
 def test_canvas_and_pdf_show_the_same_picture(qapp, design, palette):
@@ -68,6 +68,7 @@ def test_canvas_and_pdf_show_the_same_picture(qapp, design, palette):
     assert far < FAR_LIMIT
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("palette", [LIGHT, DARK], ids=["light", "dark"])
 def test_canvas_and_pdf_show_the_same_moment(qapp, palette):
     design = DESIGNS["2+1 with a share"]
@@ -88,6 +89,7 @@ def kerned(qapp):
         mark_font(face).setKerning(False)
 
 
+@pytest.mark.every_case
 def test_kerning_would_be_noticed(kerned):
     """The limits are tight enough to catch the mistake they were made for."""
     design = DESIGNS["1+1"]

@@ -187,6 +187,7 @@ def test_escape_cancels_the_preparation(preferences: Preferences, owner: QWidget
     assert not tasks.is_busy("slides")
 
 
+@pytest.mark.every_case
 def test_each_key_of_a_clicker_turns_one_slide_and_the_last_slide_stays(show: Show) -> None:
     window = show()
     forward = (Key.Key_Space, Key.Key_Return, Key.Key_Enter, Key.Key_Right, Key.Key_Down, Key.Key_PageDown)

@@ -25,6 +25,7 @@ def _keys(context, action_id: str) -> list[str]:
     return [shortcut.toString() for shortcut in actions.action(action_id).shortcuts()]
 
 
+@pytest.mark.every_case
 def test_an_action_takes_keys_of_ones_own(dialog, context) -> None:
     assert dialog.give("arrange.left", "Ctrl+Shift+F9")
 
@@ -130,6 +131,7 @@ def test_other_files_are_told_and_change_nothing(dialog, context, tmp_path: Path
     assert "other.json" in context.text(said[-1])
 
 
+@pytest.mark.every_case
 def test_all_keys_fit_on_one_sheet(dialog, context, tmp_path: Path) -> None:
     path = tmp_path / "keys.pdf"
     dialog.give("arrange.left", "Ctrl+Shift+F9")

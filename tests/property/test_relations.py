@@ -52,7 +52,7 @@ def with_another_writer(design):
     return design.evolve(vms=(*design.vms, vm), groups=(*design.groups, group))
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_another_writing_vm_never_lowers_the_data_lost(seed, geocluster):
     design = changed_all(changed(real_cluster(seed), "luns", "lun-01", csv=True), "vms", disk_gib=40)

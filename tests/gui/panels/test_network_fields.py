@@ -119,6 +119,7 @@ def test_adapters_run_at_the_speed_of_their_slowest_port(tables, controller):
     assert {nic.rate_mbit for nic in controller.design.node("p1").nics} == {10_000}
 
 
+@pytest.mark.every_case
 def test_an_empty_address_shows_the_proposal_of_its_node(tables):
     tables.show_rows(Rows.ADAPTERS)
 
@@ -168,6 +169,7 @@ def test_a_route_is_moved_to_other_switches(inspector, controller):
     assert controller.design.by_id[route.id].switches == ("switch-p-b", "switch-s-a")
 
 
+@pytest.mark.every_case
 def test_wwpns_are_entered_as_a_list(inspector, controller):
     controller.select(("p1",))
 

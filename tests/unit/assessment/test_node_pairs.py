@@ -52,6 +52,7 @@ def test_short_hld_evaluates_one_pair_of_the_chosen_variant(pairs, also, vms, co
     assert len(pairs) == count
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("shape", "witness", "is_risk"),
     [

@@ -102,6 +102,7 @@ def test_one_link_that_loses_writes_is_a_main_risk():
     assert "the LAN link" not in risks(replicated())
 
 
+@pytest.mark.every_case
 def test_a_combination_counts_only_if_it_adds_data_loss_to_a_risk():
     found = risks(build(Blueprint(2, 1)))
 

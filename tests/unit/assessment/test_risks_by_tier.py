@@ -37,6 +37,7 @@ def test_the_remedy_is_for_the_tier_that_the_risk_tells_of(risks):
     assert str(risks["the LAN link"].remedy) == "Add memory or a server."
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("name", "minutes"), [("the LAN link and the third site", 31), ("the LAN link, then a site", 61)]
 )

@@ -216,6 +216,7 @@ def test_a_host_backup_skips_some_disks(disk):
     assert found(with_policy(design), "BK07")[0].subjects == ("vm-01",)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("wait_s", "targets", "wins"),
     [
@@ -240,6 +241,7 @@ def test_a_single_site_wins_where_days_are_accepted_and_the_wait_is_stated(wait_
     assert any(finding.rule.startswith(("BK", "SF")) for finding in analyse(single.design)) is not wins
 
 
+@pytest.mark.every_case
 def test_a_proposed_single_site_can_meet_the_targets():
     design = generate(with_policy(accepting(replicated(2, 2, vms=3)), replacement_wait_s=DAY))
     (proposed,) = propose(Project(designs=(design,)), ProposalScope(products=(NO_REPLICATION,)))
@@ -248,6 +250,7 @@ def test_a_proposed_single_site_can_meet_the_targets():
     assert proposed.reason is None
 
 
+@pytest.mark.every_case
 def test_a_policy_changes_the_targets_but_no_verdict_or_downtime():
     def verdicts(variant):
         return [(row.verdict.outcome, row.verdict.vms) for row in variant.matrix()]

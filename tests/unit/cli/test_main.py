@@ -293,6 +293,7 @@ def test_failures_one_after_the_other_are_written_with_then(ask: Ask, small: Pat
     assert words["outcome"] == "stopped"
 
 
+@pytest.mark.every_case
 def test_elements_and_designs_are_found_by_the_names_that_answers_call_them_by(ask: Ask, article: Path) -> None:
     by_id = ask("simulate", article, "--design", "two-plus-one", "--migrate", "vm-01", "--to", "s1", "--json")
     by_name = ask("simulate", article, "--design", "2+1", "--migrate", "sql-01", "--to", "S1", "--json")
@@ -374,6 +375,7 @@ def test_a_moment_of_a_run_is_no_drawing_for_other_programs(ask: Ask, small: Pat
     assert not output.exists()
 
 
+@pytest.mark.every_case
 def test_a_moment_of_a_run_is_drawn_where_the_vm_then_is(ask: Ask, small: Path, tmp_path: Path) -> None:
     before, during = tmp_path / "before.svg", tmp_path / "during.svg"
     migration = ("--migrate", "vm-01", "--to", "s1")
@@ -413,6 +415,7 @@ def test_the_answer_is_in_the_language_asked_for(ask: Ask, article: Path) -> Non
     assert "hlasů" in ask("failures", article, "--language", "cs")[1]
 
 
+@pytest.mark.every_case
 def test_the_language_may_be_named_before_the_command(ask: Ask, small: Path) -> None:
     behind = ask("failures", small, "--language", "cs")
 

@@ -67,6 +67,7 @@ def test_a_stretched_cluster_that_leaves_vms_off_is_not_said_to_restart_all():
     assert "restart all" not in " ".join(map(str, advantages(asked(short), asked(single_site(vms=4)))))
 
 
+@pytest.mark.every_case
 def test_a_vm_that_cannot_run_is_worse_than_any_missed_target():
     """Nothing happens to a VM that never ran, whereas 1+1 without a witness survives no failure of a node."""
     huge = SOUND.vms[0].memory.evolve(startup_mib=2**20)

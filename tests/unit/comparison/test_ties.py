@@ -50,6 +50,7 @@ def test_totals_are_tied_below_three_per_cent_of_the_differing_parts_of_both(pri
     assert cost_difference(cheap, dear).is_tie is is_tie
 
 
+@pytest.mark.every_case
 def test_a_chain_of_ties_lets_no_clearly_dearer_variant_win_in_any_order():
     """Neighbours are 2.4 % apart, and the ends 4.8 %. Each dearer variant leaves one VM fewer off."""
     cheap, middle, dear = quoted(10_000, off_count=3), quoted(10_500, off_count=2), quoted(11_000, off_count=1)

@@ -88,6 +88,7 @@ def test_ports_outside_the_team_are_listed_with_their_networks():
     assert "NIC3 Replication A VLAN 40" in shown
 
 
+@pytest.mark.every_case
 def test_equal_nodes_are_drawn_once_and_an_oddly_cabled_one_on_its_own():
     scene = network_view(on_one_switch(cabled(16, ACTIVECLUSTER), "p3"), least=COMPACT)
     assert words(scene, "s1")[-2:] == ["S1–S16", "16 nodes · 2 × 25 Gbit/s"]

@@ -106,6 +106,7 @@ def test_a_volume_fails_over_once():
     assert agreed(design, "node:p1+array:array-p").rto_us == (262 + 66) * SECOND
 
 
+@pytest.mark.every_case
 def test_a_source_that_writes_alone_until_quorum_is_lost_loses_those_writes():
     design = changed(spread_on("s2d-stretch"), "luns", "lun-01", writable="pool-s")
     design = changed(design, "groups", "group-01", possible_owners=("p1",), preferred_owners=("p1",))
@@ -114,12 +115,14 @@ def test_a_source_that_writes_alone_until_quorum_is_lost_loses_those_writes():
     assert (verdict.outcome, verdict.data_loss) == (Outcome.QT, DataLoss.SECONDS)
 
 
+@pytest.mark.every_case
 def test_the_array_that_wins_outside_the_quorum_takes_writes_that_a_promotion_loses():
     design = spread_on("vplex-metro", mediator=MediatorPlace.SECONDARY, paths=HostPaths.LOCAL)
 
     assert agreed(design, "race:site-p+link:link-replication+link:link-lan").data_loss is DataLoss.SECONDS
 
 
+@pytest.mark.every_case
 def test_a_sequence_keeps_the_data_loss_and_the_time_of_its_first_failure():
     design = started(with_share(2, 2, vms=1), mode=ReplicationMode.ASYNC)
     verdict = agreed(design, "fabric:site-p>node:p1")

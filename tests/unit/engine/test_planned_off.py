@@ -43,6 +43,7 @@ def test_it_is_an_outage_when_all_vms_stay_off_as_planned(make):
     assert len(verdict.left_out) == len(timeline.planned_off) == 3
 
 
+@pytest.mark.every_case
 def test_confined_vms_are_excused_after_the_loss_of_their_site_or_of_all_its_nodes():
     design = tiered(stretched(), *MEMBERS)
     confined = (group.evolve(possible_owners=("p1", "p2"), preferred_owners=()) for group in design.groups[:2])

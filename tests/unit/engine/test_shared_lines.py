@@ -73,6 +73,7 @@ flows_drawn = st.lists(
 capacities = st.fixed_dictionaries({part: st.integers(1_000, 10_000_000) for part in PARTS})
 
 
+@pytest.mark.every_case
 @given(flows_drawn, capacities)
 def test_no_part_carries_more_than_it_can_and_nobody_could_have_more(flows, capacity):
     found = shares(flows, capacity)
@@ -330,6 +331,7 @@ def test_a_line_of_one_millisecond_with_half_its_rate_dirtied_ends():
     assert timeline.rounds[-1].volume_kib < timeline.rounds[0].volume_kib / 100
 
 
+@pytest.mark.every_case
 def test_a_run_can_be_taken_up_from_any_state_of_it():
     of = changed_all(design(2, 1, vms=6, era=Era.W2012R2), "vms", dirty_mib_s=40.0)
     of = changed(of, "vms", "vm-01", memory=of.vm("vm-01").memory.evolve(startup_mib=1024))

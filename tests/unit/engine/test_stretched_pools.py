@@ -63,6 +63,7 @@ def test_vms_outlive_their_pool_by_redirected_access():
     assert (end.pair("lun-01").writable, end.pools_offline) == ("pool-s", ("pool-p",))
 
 
+@pytest.mark.every_case
 def test_asynchronous_replication_loses_the_last_writes_with_the_source_site():
     design = changed_all(stretch(), "luns", mode=ReplicationMode.ASYNC)
 

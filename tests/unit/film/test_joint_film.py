@@ -169,6 +169,7 @@ def test_each_variant_has_a_strip_of_its_own_that_begins_at_the_failure():
         assert (curve.x, curve.y, curve.bottom) == pytest.approx((frame.x, frame.y, frame.bottom))
 
 
+@pytest.mark.every_case
 def test_the_recovery_time_is_written_once_the_vms_are_back():
     film = sample_film("article", "node")
     times = [plain(duration_text(course.recovery_us)) for course in film.courses.courses]

@@ -62,6 +62,7 @@ def test_the_arrows_count_the_vms_of_each_direction():
     ]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("events", "roles"),
     [

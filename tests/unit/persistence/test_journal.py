@@ -95,6 +95,7 @@ def test_a_write_cut_off_at_any_byte_costs_that_write_only(folder):
         assert read_journal(journal.path) is None
 
 
+@pytest.mark.every_case
 def test_a_changed_byte_is_never_taken_for_work(folder):
     journal = Journal(folder, None)
     journal.write(Project(title="First"))
@@ -127,6 +128,7 @@ def test_work_that_the_file_holds_is_not_offered(folder, saved):
     assert find_recoverable(folder) == ()
 
 
+@pytest.mark.every_case
 def test_work_is_offered_although_the_file_was_written_since(folder, saved):
     """Another program may have written it; the work must not be saved over that without a question."""
     journal = Journal(folder, saved)

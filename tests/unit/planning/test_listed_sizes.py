@@ -85,6 +85,7 @@ def test_without_a_row_that_suffices_the_usual_size_stays():
     assert servers(with_list(project_on(), server(64, 128, 9000))) == servers(project_on())
 
 
+@pytest.mark.every_case
 def test_a_set_memory_stays_and_chooses_among_the_rows_that_have_it():
     project = with_list(project_on(), server(24, 384, 10_000), server(48, 768, 30_000), server(32, 768, 20_000))
     design = project.designs[0]

@@ -25,7 +25,7 @@ from tests.support.networked import cabling, networked, ports_by_network
 CONVERGED, SEPARATE_STORAGE, SEPARATE_ALL = NetworkLayout
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("layout", NetworkLayout)
 @pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)
 def test_a_layout_leaves_no_warning(product: StorageProduct, layout: NetworkLayout) -> None:

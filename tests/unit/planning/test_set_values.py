@@ -126,6 +126,7 @@ def test_in_an_old_file_a_value_counts_as_set_unless_it_is_the_generated_one(hun
     assert {it.id: it.set_values for it in generated_elements(known) if it.set_values} == {"s2": (ValueKind.MEMORY,)}
 
 
+@pytest.mark.every_case
 def test_that_is_decided_before_the_first_edit(hundred):
     old = Project(designs=(hundred.designs[0].evolve(records_set_values=False),))
 

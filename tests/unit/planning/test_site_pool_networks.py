@@ -18,6 +18,7 @@ FC, ISCSI = SanProtocol.FC, SanProtocol.ISCSI
 BESIDE_ARRAY = Form("hyper-v-replica-s2d-primary", 3, 2)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("layout", "pool_ports", "fc_ports"), [(CONVERGED, 2, 2), (STORAGE, 4, 2), (ALL, 6, 4)])
 @pytest.mark.parametrize(("san", "iscsi_ports", "hbas"), [(FC, 0, 2), (ISCSI, 2, 0)])
 def test_each_node_has_the_ports_of_its_sites_storage(*, layout, pool_ports, fc_ports, san, iscsi_ports, hbas):

@@ -89,6 +89,7 @@ def missed(design):
     return {check.id for check in assess(design, Project(title="T", designs=(design,))).missed_targets}
 
 
+@pytest.mark.every_case
 def test_a_site_of_two_nodes_holds_its_vms_on_one():
     # 18 × 4 + 9 × 16 + 3 × 32 = 312 GiB, and 18 × 2 + 9 × 4 + 3 × 8 = 96 vCPUs on two nodes, four to a core.
     design = generated(STORAGE_REPLICA, 2, 2, vms=30, mix=GENERAL)
@@ -155,6 +156,7 @@ def test_another_product_gives_a_fresh_design(old, new, has_switches):
     assert {finding.rule for finding in analyse(changed)} <= {finding.rule for finding in analyse(fresh)}
 
 
+@pytest.mark.every_case
 def test_another_architecture_keeps_a_vote_that_is_set():
     design = built(Blueprint(2, 1, WitnessPlace.THIRD, no_votes=("p2",), era=Era.W2025))
     changed = with_product(design, usual_choice(HYPER_V_REPLICA, 2, 1))
@@ -162,6 +164,7 @@ def test_another_architecture_keeps_a_vote_that_is_set():
     assert changed.cluster.resiliency.period_s == 10
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("product", [STORAGE_REPLICA, S2D_CAMPUS, HYPER_V_REPLICA], ids=lambda product: product.id)
 def test_another_product_keeps_the_servers_and_the_lan_that_the_user_chose(product):
     design = imported(ACTIVECLUSTER)
@@ -172,12 +175,14 @@ def test_another_product_keeps_the_servers_and_the_lan_that_the_user_chose(produ
     assert changed.network_links[0].rate_mbit == 200_000
 
 
+@pytest.mark.every_case
 def test_more_memory_keeps_the_servers_model_and_price():
     design = imported(ACTIVECLUSTER)
     named = design.nodes[0].evolve(preset="R760", cpu_family="Xeon 6", cost=9.0)
     assert generate(with_element(design, named.evolve(memory_mib=GIB))).nodes[0] == named
 
 
+@pytest.mark.every_case
 def test_placement_heeds_owners_and_anti_affinity():
     design = generated(ACTIVECLUSTER, 3, 3, vms=9)
     apart = (design.group_of(key).evolve(anti_affinity=("dc",)) for key in ("vm-01", "vm-04", "vm-07"))
@@ -191,12 +196,14 @@ def test_placement_heeds_owners_and_anti_affinity():
     assert placed.group_of("vm-02").preferred_owners == variant.group_of("vm-02").possible_owners == ("p3", "s1")
 
 
+@pytest.mark.every_case
 def test_vms_return_to_the_sites_that_the_inventory_names():
     design = imported(HYPER_V_REPLICA, sites=("A", "A", "B"))
     changed = with_product(design, usual_choice(STORAGE_REPLICA, 3, 3))
     assert {vm.name for vm in changed.vms if vm.node.startswith("s")} == {"app2", "app5", "app8", "app11"}
 
 
+@pytest.mark.every_case
 def test_a_named_csv_keeps_its_vms():
     design = generated(ACTIVECLUSTER, 2, 2)
     design = with_element(design, design.luns[0].evolve(name="SQL"), design.vms[0].evolve(disk_gib=3920))
@@ -224,6 +231,7 @@ def test_variants_that_are_made_together_share_their_facts(network):
     assert not differences([generated(it.product, *it[:2], network=network, distance_km=5) for it in variants])
 
 
+@pytest.mark.every_case
 def test_a_new_variant_keeps_chosen_sizes_that_are_enough():
     design = built(Blueprint(2, 2, era=Era.W2025, node_memory_mib=40 * GIB, link_mbit=2000))
     variant = AddVariant(design.id, 1, 1).apply(Project(title="T", designs=(design,))).designs[1]
@@ -238,6 +246,7 @@ def test_a_half_drawn_design_takes_another_product(nodes, gone):
     assert command.apply(Project(designs=(design,))).designs[0].replica is None
 
 
+@pytest.mark.every_case
 def test_a_later_version_and_a_product_that_needs_it_are_one_edit():
     design = built(Blueprint(2, 2, era=Era.W2012R2, storage=usual_choice(HYPER_V_REPLICA, 2, 2)))
     command = SetPlatform(design.id, Platform(era=Era.W2025, storage=STORAGE_REPLICA.id))

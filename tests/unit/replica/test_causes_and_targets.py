@@ -31,6 +31,7 @@ def test_forced_quorum_is_no_remedy_where_the_switches_carry_the_storage():
     assert "spare switch" in str(remedy(design, failure).text)
 
 
+@pytest.mark.every_case
 def test_memory_is_not_blamed_where_no_server_is_left():
     design = replicated(2, 1)
 

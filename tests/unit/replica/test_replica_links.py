@@ -66,6 +66,7 @@ def test_evaluator_and_engine_agree_on_who_falls_behind(rate_mbit, network, even
     assert loss is (DataLoss.SINCE_SUSPEND if behind else DataLoss.INTERVAL)
 
 
+@pytest.mark.every_case
 def test_a_backup_link_that_keeps_up_has_its_own_rpo():
     """The log of 300 s at the peak takes 261 s at 160 Mbit/s, and 174 s at 240."""
     design = backed_up(200)

@@ -129,6 +129,7 @@ def test_the_summary_of_a_single_site_names_the_wait_on_which_it_rests():
     assert "includes 48 h for replacement hardware" in words(summary_section(one_site()))
 
 
+@pytest.mark.every_case
 def test_no_restore_is_promised_where_the_backups_are_lost_with_the_site():
     evidence = one_site(copy_place=CopyPlace.NONE, immutable_days=0)
 
@@ -137,6 +138,7 @@ def test_no_restore_is_promised_where_the_backups_are_lost_with_the_site():
     assert "Ransomware Nothing is sure to survive" in words(backup_chapter(evidence))
 
 
+@pytest.mark.every_case
 def test_the_data_of_a_single_site_leaves_it_with_the_copy():
     assert "All data stays at one site" not in words(security_section(one_site().chosen.design))
 

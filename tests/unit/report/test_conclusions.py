@@ -60,6 +60,7 @@ def test_servers_that_are_too_small_have_no_room_to_grow():
     assert "allows" not in text
 
 
+@pytest.mark.every_case
 def test_only_an_automatic_and_current_size_is_said_to_be_derived():
     derived = with_sized_nodes(with_automatic(build(Blueprint(2, 2, vms=4, era=Era.W2025))))
     typed = derived.evolve(nodes=tuple(as_set(node, ValueKind.MEMORY) for node in derived.nodes))

@@ -15,6 +15,7 @@ def large() -> Design:
     return build(Blueprint(4, 4, witness=WitnessPlace.THIRD, vms=8))
 
 
+@pytest.mark.every_case
 def test_losses_of_nodes_that_do_the_same_are_one_row(large: Design) -> None:
     """4 + 4 nodes and 16 pairs are 24 rows; all are survived, so that three sentences say as much."""
     rows = matrix(large)

@@ -78,6 +78,7 @@ def mirrored(vm_count: int, link_mbit: int) -> Design:
     return changed_all(design, "replication_links", rate_mbit=link_mbit)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("link_mbit", "time"), [(500, "57 min"), (4000, "29 min")])
 def test_a_synchronous_mirror_slows_the_copy_and_protects_throughout(link_mbit, time) -> None:
     design = mirrored(2, link_mbit)

@@ -82,6 +82,7 @@ def test_a_draft_of_the_next_version_and_damaged_files_are_not_issued(tmp_path):
     assert issued_files(tmp_path, issued("1.0")) is None
 
 
+@pytest.mark.every_case
 def test_the_status_final_alone_does_not_issue(tmp_path):
     fill(tmp_path)
     final = DRAFT.evolve(document=DRAFT.document.evolve(version="1.0", status=DocumentStatus.FINAL))

@@ -56,6 +56,7 @@ def test_every_step_that_does_something_says_when_to_go_on(evidence: Evidence) -
     assert all(isinstance(step.blocks[-1], Checklist) for step in steps)
 
 
+@pytest.mark.every_case
 def test_a_move_and_a_loss_name_the_way_back(evidence: Evidence) -> None:
     section = runbook_section(evidence)
     assert section is not None

@@ -52,6 +52,7 @@ def tables(section):
     return [[list(map(plain, row)) for row in table.rows if isinstance(row, tuple)] for table in found]
 
 
+@pytest.mark.every_case
 def test_the_article_starts_with_why_then_its_price_and_then_the_cure():
     """docs/model/timings.md by hand: the primary site needs two decisions of 30 min, and two minutes to restart."""
     summary = summary_section(gathered("article"))
@@ -127,6 +128,7 @@ def test_the_summary_says_that_a_price_can_change_the_ranking():
     assert "provided that quotations confirm the ranking" in summary
 
 
+@pytest.mark.every_case
 def test_a_document_of_2010_knows_no_end_of_support():
     assert "Support for" not in text_of(summary_section(gathered("article")))
 
@@ -140,6 +142,7 @@ def test_harm_that_depends_on_a_race_says_so():
     assert "race" not in rows["both arrays"]
 
 
+@pytest.mark.every_case
 def test_one_storage_path_is_told_from_all_paths_of_a_server():
     chapter = outages_chapter(of(SMALL))
     rows = {row[0]: row[1] for table in tables(chapter) for row in table}
@@ -233,6 +236,7 @@ def test_a_part_of_the_total_never_stands_above_percentages():
     assert variants[1][1].endswith("% more")
 
 
+@pytest.mark.every_case
 def test_tiers_without_targets_of_their_own_need_what_the_design_does():
     design = tiered(build(Blueprint(2, 2, vms=6)), (Tier(name="Gold"), slice(2)), (Tier(name="Silver"), slice(2, 6)))
 

@@ -68,6 +68,7 @@ def test_the_summary_does_not_extend_the_limits_of_a_tier_to_the_other_vms():
     assert str(need_text(design)).startswith("The ERP tier, with 1 of the 6 virtual machines (VMs), must")
 
 
+@pytest.mark.every_case
 def test_the_lists_of_vms_give_the_tier_and_its_priority():
     sheet = worksheets(evidence().project, evidence().chosen)[0]
     vms = [dict(zip((str(it.title) for it in sheet.columns), cells(row), strict=True)) for row in sheet.rows]

@@ -169,6 +169,7 @@ def test_a_variant_without_a_copy_is_not_best_for_link_failures():
     assert not link.answers[1].is_best
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("name", ["array mirror", "Hyper-V Replica"])
 def test_the_runbook_has_no_failover_to_a_missing_copy(name):
     procedures = {str(procedure.title): procedure for procedure in assemble(built(name)).procedures}

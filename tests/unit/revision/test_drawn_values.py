@@ -48,6 +48,7 @@ def test_several_vms_get_a_home_site_only_where_they_would_leave(drawn, site_id,
     assert {(design.node(vm.node).site, vm.home_site, vm.set_values) for vm in design.vms[6:]} == {(site_id, home, ())}
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     "command",
     [

@@ -62,6 +62,7 @@ def test_it_stays_when_the_need_grows_within_the_model(quoted):
     assert lost_prices(quoted, project, project.designs[0].id) == []
 
 
+@pytest.mark.every_case
 def test_it_lapses_with_the_model_and_returns_with_it(quoted):
     outgrown = grown(quoted, 50, 300)
 
@@ -73,6 +74,7 @@ def test_it_does_not_cover_offline_media_that_were_not_quoted(quoted):
     assert purchase(stating(quoted, "backup", BackupPolicy(retention_days=60, offline_days=7)).project) == SMALL
 
 
+@pytest.mark.every_case
 def test_a_variant_that_does_not_grow_keeps_it_too(quoted):
     (design,) = quoted.designs
     both = quoted.evolve(designs=(design, design.evolve(id="other", label="Other")))

@@ -1,5 +1,7 @@
 """A length that is typed on a link while the sites' distance is only assumed."""
 
+import pytest
+
 from designer.editing.commands.properties import SetProperty
 from designer.planning.sizing.distance import stated_distance_km, with_site_distance
 from designer.revision.revise import revise
@@ -15,6 +17,7 @@ def typing(kilometres):
     return SetProperty("stretched", "link-lan", "distance_km", kilometres)
 
 
+@pytest.mark.every_case
 def test_it_states_the_distance_of_all_variants_also_when_typed_digit_by_digit():
     first = revise(at(20), typing(7))
     project = revise(first.project, typing(70), continued=first).project

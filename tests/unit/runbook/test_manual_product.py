@@ -19,6 +19,7 @@ def test_nothing_speaks_of_hyper_v_replica(shape):
     assert not re.findall(REPLICA, text_of(with_product(*shape, history_h=48)))
 
 
+@pytest.mark.every_case
 def test_the_product_acts_in_manual_steps():
     procedures = {it.word: it.steps for it in assemble(with_product()).procedures}
 
@@ -35,6 +36,7 @@ def test_each_schedule_names_its_vms():
     assert "VM-02: Changes are sent at least every 10 s. Recovery points are kept for 6 h." in text
 
 
+@pytest.mark.every_case
 def test_a_subnet_that_moves_rules_out_a_partial_failover():
     text = text_of(with_product(changes_addresses=False))
 

@@ -56,6 +56,7 @@ def test_every_publication_named_is_listed_and_none_else() -> None:
     assert named == set(re.findall(r"^- (S\d+):", listed, re.MULTILINE))
 
 
+@pytest.mark.every_case
 def test_steps_name_who_does_them_and_what_must_be_seen() -> None:
     row = "| S1 is Up. |  | Cluster administrator |  |"
 

@@ -1,5 +1,7 @@
 """The printed runbook leaves long lists of data to the script, and keeps short ones."""
 
+import pytest
+
 from designer.runbook.assemble import assemble
 from designer.runbook.loops import array_lines, repeated
 from designer.runbook.writers.on_paper import function_definitions, shortened
@@ -40,6 +42,7 @@ def test_short_lists_and_those_to_fill_in_by_hand_stay() -> None:
     assert all(name in shortened(array_lines(names(14))) for name in names(14))
 
 
+@pytest.mark.every_case
 def test_the_search_for_replicated_vms_is_defined_once() -> None:
     runbook = assemble(replicated(2, 2, vms=2))
     definitions = function_definitions(runbook)

@@ -20,6 +20,7 @@ def verbs(commands: str) -> list[str]:
     return re.findall(r"(\w+)-(?:StorageMaintenanceMode|ClusterNode -Name)", commands)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("era", "drives"), [(Era.W2016, ON_2016), (Era.W2019, ON_2019)], ids=["2016", "2019"])
 def test_the_drives_are_in_maintenance_mode_during_the_work(era: Era, drives: str) -> None:
     (maintain,) = (

@@ -110,6 +110,7 @@ def test_a_move_takes_what_the_engine_takes_for_it_alone(era: Era) -> None:
     assert ENGLISH.render(duration_text(timeline.blackout_us)) in ENGLISH.render(step.notes[0])
 
 
+@pytest.mark.every_case
 def test_the_loss_takes_what_the_failure_table_says() -> None:
     assert procedure(two_plus_one(), "Loss").time_us == row(design(2, 1), "site:site-p").verdict.outage_us
 

@@ -23,6 +23,7 @@ def test_a_quoted_name_stays_on_its_line(name: str) -> None:
     assert len(quoted(name).splitlines()) <= 1
 
 
+@pytest.mark.every_case
 @given(NASTY)
 def test_a_comment_is_nothing_but_one_comment(text: str) -> None:
     line = comment(text)

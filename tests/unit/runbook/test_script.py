@@ -77,6 +77,7 @@ def test_a_step_shows_its_commands_and_asks_before_it_runs_them() -> None:
     assert "SupportsShouldProcess = $true, ConfirmImpact = 'High'" in body
 
 
+@pytest.mark.every_case
 def test_a_script_that_is_told_nothing_only_lists_its_procedures() -> None:
     *_, end = written().split("if (-not $Procedure) {")
 

@@ -1,5 +1,7 @@
 """What the tests and the documents say of two single hosts that each run a VM without a replica."""
 
+import pytest
+
 from designer.base.texts import ENGLISH
 from designer.costs.licences import recovery_rights_text
 from designer.model.design import Design
@@ -44,6 +46,7 @@ def test_a_controller_at_the_standby_is_not_asked_for() -> None:
     assert standby_name_services(replicated(1, 1, vms=4)) is None
 
 
+@pytest.mark.every_case
 def test_single_hosts_hear_of_no_cluster_that_uses_their_ports() -> None:
     text = runbook(replicated(1, 1, vms=4, network=NetworkLayout.CONVERGED), "md", ENGLISH).decode()
 

@@ -115,6 +115,7 @@ def test_totals_follow_the_typing_and_escape_takes_them_back(qtbot, panel, contr
     assert not controller.project.prices.items
 
 
+@pytest.mark.every_case
 def test_the_start_of_a_text_that_is_no_price_is_not_counted(qtbot, panel):
     editor = start_typing(qtbot, panel, "80")
     assert totals(panel) == ["160", "320", "240"]
@@ -163,6 +164,7 @@ def test_currency_and_period_apply_to_all_totals(qtbot, panel):
     assert panel.terms_button.text() == "USD · 3 years"
 
 
+@pytest.mark.every_case
 def test_a_block_with_a_bad_cell_changes_nothing_and_names_it(panel, controller):
     panel.table.enter(0, FIRST_PRICE, [["1000"], ["on request"]])
 
@@ -244,6 +246,7 @@ def test_a_typed_price_replaces_the_marked_estimate_until_it_is_cleared(panel, c
     assert server_cells(panel) == ["≈ 21,040", "≈ 3,304"]
 
 
+@pytest.mark.every_case
 def test_a_usual_currency_shows_its_assumed_rate(panel, controller):
     controller.adopt(two_servers(currency="Kč"), None)
     panel.terms_button.click()
@@ -268,6 +271,7 @@ def test_estimates_stay_in_euros_until_the_exchange_rate_is_entered(qtbot, panel
     assert not panel.ask_rate.isVisible()
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("typed", ["0", "-3", "nan", "today's"])
 def test_an_impossible_exchange_rate_is_refused(qtbot, panel, controller, typed):
     controller.adopt(two_servers(currency="KES"), None)
@@ -279,6 +283,7 @@ def test_an_impossible_exchange_rate_is_refused(qtbot, panel, controller, typed)
     assert controller.project.prices.exchange_rate is None
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("typed", "is_queried"), [(0, False), (4207, True), (4208, False), (105_201, True)])
 def test_a_price_far_from_the_rates_is_queried(panel, controller, typed, is_queried):
     controller.adopt(two_servers(), None)
@@ -326,6 +331,7 @@ def test_a_rate_changes_the_estimates_and_can_be_reset_and_undone(panel, rates, 
     assert rates.table.item(0, AMOUNT).text() == "7,000"
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(
     ("rate", "text", "reason"),
     [(Rate.SUPPORT_PERCENT, "150 %", "between 0 and 100"), (Rate.SERVER, "90/month", "not an amount for a year")],
@@ -423,6 +429,7 @@ def test_the_totals_stay_below_their_columns_when_eight_variants_scroll(qtbot, p
     assert panel.rect().contains(panel.totals.geometry())
 
 
+@pytest.mark.every_case
 def test_the_bars_are_in_proportion_to_the_amounts(panel):
     """Four servers at 100, and two arrays at 50."""
     panel.table.enter(0, FIRST_PRICE, [["100"], ["50"]])

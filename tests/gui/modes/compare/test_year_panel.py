@@ -34,6 +34,7 @@ def test_every_class_of_minutes_has_its_row_and_the_total_stands_last(panel):
     assert keys == ["repair", "manual", "failover", "restart", "planned", "total", "available"]
 
 
+@pytest.mark.every_case
 def test_rows_are_all_seen_without_scrolling_the_table(panel):
     last = panel.figures.facts.index(len(panel.figures.facts.rows) - 1, 0)
 

@@ -107,6 +107,7 @@ def test_a_site_without_majority_behind_it_waits_for_a_person():
     assert solution.minutes.total == solution.minutes.manual
 
 
+@pytest.mark.every_case
 def test_the_exact_figure_of_the_article_is_the_primary_site():
     """In a 2+1 without witness nothing else comes near: outage and disaster of one site, as shares of time."""
     exact = assess(build(Blueprint(2, 1)), reliability()).solution.exact
@@ -255,6 +256,7 @@ def test_measures_of_two_in_a_row():
     assert found.reduction == pytest.approx(0.28 / 0.2)
 
 
+@pytest.mark.every_case
 def test_single_points_and_pairs_in_plain_words():
     found = assess(build(Blueprint(2, 1)), reliability())
 

@@ -100,6 +100,7 @@ def test_vms_without_automatic_start_wait_in_a_large_cluster_too():
     assert study.minutes(only).manual == pytest.approx(expected, rel=0.02)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("budget", [0, limits.MOST_JUDGED])
 def test_a_failure_during_patching_strands_what_the_third_node_cannot_hold(monkeypatch, budget):
     """Of six VMs on three nodes, three stay off: in each node's 12 hours, while one of the two others is down."""
@@ -112,6 +113,7 @@ def test_a_failure_during_patching_strands_what_the_third_node_cannot_hold(monke
     assert minutes.planned - study.minutes(never).planned == pytest.approx(3 * 12 * 60 * 2 * 1e-4 / 2, rel=1e-3)
 
 
+@pytest.mark.every_case
 def test_a_vm_that_the_other_site_is_too_narrow_for_is_down_as_long_as_its_site():
     design = changed(build(Blueprint(2, 1, WitnessPlace.THIRD, vms=4, era=Era.W2022)), "vms", "vm-01", vcpus=8)
     study = Study(changed(design, "nodes", "s1", sockets=1, cores_per_socket=2), reliability())
@@ -120,12 +122,14 @@ def test_a_vm_that_the_other_site_is_too_narrow_for_is_down_as_long_as_its_site(
     assert study.minutes().repair == pytest.approx(lost / 4, abs=0.1)
 
 
+@pytest.mark.every_case
 def test_a_vm_that_no_node_can_run_is_down_all_year():
     design = changed(build(Blueprint(2, 1)), "vms", "vm-01", memory=VmMemory(startup_mib=524_288))
 
     assert YEAR / 6 < Study(design, reliability()).minutes().total < YEAR / 6 + 100
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize("changes_addresses", [True, False])
 def test_replicas_start_for_stranded_vms_unless_their_subnet_is_still_in_use(changes_addresses):
     """Both primary nodes are full. P1 is down for 100 hours in a million, and a failover takes under one."""

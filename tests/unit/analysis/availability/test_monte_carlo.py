@@ -44,6 +44,7 @@ def test_the_same_seed_gives_the_same_and_another_does_not():
     assert first != other
 
 
+@pytest.mark.every_case
 def test_one_unit_with_repair():
     """λ = 1e-3, μ = 0.1 an hour: down for 1/101 of the time."""
     found = study(Blueprint(1, 1))
@@ -55,6 +56,7 @@ def test_one_unit_with_repair():
     assert drawn.ci_low < 1 / 101 < drawn.ci_high
 
 
+@pytest.mark.every_case
 def test_parts_that_are_mostly_down_start_so():
     found = study(Blueprint(1, 1))
     figures = dict.fromkeys(found.figures(), NEVER) | {"p1": (1.0, 99.0)}
@@ -73,6 +75,7 @@ def test_three_and_more_faults_at_once_are_judged_as_well():
     assert drawn.ci_low <= found.exact(figures)[0] <= drawn.ci_high
 
 
+@pytest.mark.every_case
 def test_without_a_stop_the_upper_bound_says_what_could_not_be_seen():
     found = study(Blueprint(2, 2, witness=WitnessPlace.THIRD))
     figures = dict.fromkeys(found.figures(), NEVER) | {"p1-os": (8760.0, 0.3)}
@@ -83,6 +86,7 @@ def test_without_a_stop_the_upper_bound_says_what_could_not_be_seen():
     assert 0.0 < drawn.ci_high < 1e-6
 
 
+@pytest.mark.every_case
 def test_nothing_to_play():
     drawn = estimate(Study(Design(id="d", label="d"), reliability()))
 

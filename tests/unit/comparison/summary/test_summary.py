@@ -99,6 +99,7 @@ def test_the_key_rows_of_the_article():
     assert equipment.startswith("The client's own equipment is not in the cost")
 
 
+@pytest.mark.every_case
 def test_the_best_cell_of_a_row_is_marked_unless_all_are_equal():
     best = {key.topic: [cell.is_best for cell in key.answers] for key in key_rows(compared("article"))}
 

@@ -47,6 +47,7 @@ def test_a_rounded_rectangle_never_rounds_more_than_half_of_its_shorter_side():
 steps = st.lists(st.integers(1, 200).map(float), min_size=1, max_size=6)
 
 
+@pytest.mark.every_case
 @given(steps, st.integers(0, 12).map(float))
 def test_the_corners_of_a_rounded_line_are_found_again(lengths, radius):
     points = [Point(0.0, 0.0)]
@@ -59,6 +60,7 @@ def test_the_corners_of_a_rounded_line_are_found_again(lengths, radius):
     assert [(round(x, 4), round(y, 4)) for x, y in found] == points
 
 
+@pytest.mark.every_case
 @given(rects, rects)
 def test_united_holds_both(first, second):
     both = first.united(second)
@@ -109,6 +111,7 @@ def test_rounded_corners_stay_between_the_straight_pieces():
     assert curve.coordinates[8:10] == (50, 8)
 
 
+@pytest.mark.every_case
 @given(st.lists(numbers, min_size=8, max_size=8), st.floats(min_value=0, max_value=1))
 def test_a_cubic_never_leaves_the_boxes_along_it(ends, t):
     # Bernstein's form of the cubic, which the boxes are not made with.

@@ -114,6 +114,7 @@ def test_the_round_limit_and_the_volume_limit_end_the_copy():
 RATES = st.floats(min_value=0.0, max_value=300.0)
 
 
+@pytest.mark.every_case
 @given(first=RATES, second=RATES, rounds=st.integers(1, 12), law=st.sampled_from(("saturating", "linear")))
 def test_more_dirtied_means_more_sent(first, second, rounds, law):
     sent = [

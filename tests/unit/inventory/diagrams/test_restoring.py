@@ -163,6 +163,7 @@ def test_facts_that_contradict_each_other_are_refused_in_a_sentence(drawing):
         drawing.draft()
 
 
+@pytest.mark.every_case
 def test_a_person_sends_hosts_elsewhere_or_leaves_them_out(drawing):
     found = drawing.draft(places=(("P1", None), ("P2", SiteRole.SECONDARY)))
 
@@ -225,6 +226,7 @@ def test_a_box_stands_in_its_site_with_its_arrows_attached():
     assert [drawing.cell("line-arrow-1").get(end) for end in ("source", "target")] == ["box-box-1", "box-box-2"]
 
 
+@pytest.mark.every_case
 def test_boxes_can_be_renamed_moved_connected_and_deleted():
     drawing = Drawing(surrounded(DESIGN))
     drawing["box-box-3"].set("label", "<b>Tape</b><div>LTO-9</div>")
@@ -240,6 +242,7 @@ def test_boxes_can_be_renamed_moved_connected_and_deleted():
     assert [(it.name, it.a, it.b) for it in design.arrows] == [("", "box-1", "box-2"), ("RDP", "box-1", "p1")]
 
 
+@pytest.mark.every_case
 def test_the_size_and_colour_of_a_box_come_back_and_it_can_be_resized_there():
     box = FIREWALL.evolve(width=304, height=120, colour=CardColour.ORANGE)
     note = Note(id="note-9", text="Later", colour=CardColour.TEAL)
@@ -338,6 +341,7 @@ def test_a_link_is_renamed_in_its_data_and_an_arrow_in_its_label():
     assert (design.network_links[0].name, design.arrows[1].name) == ("Dark fibre", "weekly")
 
 
+@pytest.mark.every_case
 def test_a_line_to_a_part_of_a_symbol_ends_at_the_symbol():
     drawing = Drawing(surrounded(DESIGN))
 

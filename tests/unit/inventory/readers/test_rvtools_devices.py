@@ -21,6 +21,7 @@ def imported(*vms: Vm):
     return formats.read(Contents("a.xlsx", export(*vms)))[1].drafted(ImportOptions(switched_off=True)).design
 
 
+@pytest.mark.every_case
 def test_two_shared_disks_with_one_drive_letter_are_two_disks():
     small, large = Disk("a/data.vmdk", 500, "E:\\", is_shared=True), Disk("b/data.vmdk", 4000, "E:\\", is_shared=True)
 

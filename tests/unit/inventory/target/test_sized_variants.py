@@ -95,6 +95,7 @@ def test_proposals_start_at_the_fewest_nodes_of_the_given_size():
     assert [sized.label for sized in sizes(equal(40), node_size=NodeSize(2, 16, 256 * GIB))] == ["4+4", "5+5", "6+6"]
 
 
+@pytest.mark.every_case
 def test_automatic_proposals_get_smaller_nodes():
     found = [(sized.label, sized.size.memory_mib // GIB) for sized in sizes(equal(40))]
 

@@ -97,6 +97,7 @@ def test_the_slides_are_wide_and_have_only_our_layouts(presentation):
     assert names == ["Úvodní snímek", "Nadpis a obsah", "Dva obsahy", "Jenom nadpis"]
 
 
+@pytest.mark.every_case
 def test_every_placeholder_of_a_slide_and_its_layout_is_filled(presentation):
     assert [kinds(slide) for slide in presentation.slides] == [
         ["CENTER_TITLE", "SUBTITLE"],

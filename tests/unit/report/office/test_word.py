@@ -129,6 +129,7 @@ def test_every_text_is_in_the_file(file):
     ] == []
 
 
+@pytest.mark.every_case
 def test_formatting_comes_from_styles_that_exist(file):
     body = file.element.body
 
@@ -347,6 +348,7 @@ def test_all_that_opens_a_chapter_stays_with_its_diagram():
     assert kept == ["one", "two", "Mind\nthis"]
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("lines_before", "order"), [(0, ["Compared", "Costs"]), (12, ["Costs", "Compared"])])
 def test_a_tall_table_stays_whole_and_a_figure_fills_the_gap_before_it(lines_before, order):
     table = c.Table("Compared", (c.Column("A"),), (("row",),) * 34, whole=True)

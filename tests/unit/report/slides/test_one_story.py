@@ -147,6 +147,7 @@ def test_the_sample_has_the_eight_slides_with_its_stated_targets():
     assert slides[SlideTopic.FAILURE].headline.startswith("If Praha is lost, all VMs run again automatically after")
 
 
+@pytest.mark.every_case
 def test_an_estimate_is_never_an_amount_on_a_slide():
     slides = slides_of("three-variants").values()
 
@@ -173,6 +174,7 @@ def test_one_variant_at_one_site_has_neither_options_nor_a_migration():
     assert slides[SlideTopic.FAILURE].headline.startswith("If a server fails, all VMs run again automatically after")
 
 
+@pytest.mark.every_case
 def test_a_design_without_vms_has_only_its_diagram_and_asks_for_nothing():
     assert list(slides_for(build(Blueprint(1, 1, vms=0)))) == [SlideTopic.TITLE, SlideTopic.DESIGN]
 
@@ -205,6 +207,7 @@ def test_the_site_whose_loss_leaves_vms_off_is_the_one_that_is_told():
     assert plain(failure_headline(stretched)).startswith("If the primary site is lost, the protected VMs run again")
 
 
+@pytest.mark.every_case
 def test_a_manual_failover_is_called_manual():
     """docs/model/timings.md by hand: two decisions of 30 min, and two minutes to restart."""
     chosen = gathered("article").chosen
@@ -216,6 +219,7 @@ def test_a_manual_failover_is_called_manual():
     )
 
 
+@pytest.mark.every_case
 def test_a_manual_failover_that_the_client_accepts_has_the_same_colour_as_in_compare():
     place = [variant.design.label for variant in compared("article").assessments].index("2+1")
     in_compare = next(row for row in key_rows(compared("article")) if row.topic is OverviewTopic.SITE).answers[place]

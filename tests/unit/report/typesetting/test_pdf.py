@@ -132,6 +132,7 @@ def test_the_file_s_properties(reader: PdfReader) -> None:
     assert reader.trailer["/Root"]["/Lang"] == "en"
 
 
+@pytest.mark.every_case
 def test_only_embedded_fonts_are_named(reader: PdfReader) -> None:
     fonts = fonts_of(reader)
 
@@ -243,6 +244,7 @@ def test_a_design_with_nothing_in_it_is_written() -> None:
     assert "Summary" in page_texts(PdfReader(io.BytesIO(data)))[2]
 
 
+@pytest.mark.every_case
 def test_the_head_of_a_long_table_stands_on_every_page() -> None:
     rows = tuple((f"row {number}", "text") for number in range(120))
     table = Table("Long", (Column("Head of it"), Column("Other")), rows)

@@ -37,6 +37,7 @@ def texts(data: bytes) -> list[str]:
     return [*by_pdfium, *(page.extract_text() for page in PdfReader(io.BytesIO(data)).pages)]
 
 
+@pytest.mark.every_case
 def test_a_draft_looks_different_on_every_page_and_has_the_same_text() -> None:
     draft, final = written("DRAFT"), written("")
 

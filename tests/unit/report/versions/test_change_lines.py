@@ -184,6 +184,7 @@ def test_setting_a_value_that_stays_the_same_is_no_change():
     assert lines(edited(in_brno(), RecommendDesign("single"), KeepBaseline("Offer"), typed)) == []
 
 
+@pytest.mark.every_case
 def test_a_price_alone_is_a_change():
     assert lines(issued()) == []
     assert lines(priced(issued(), 9000)) == ["Cost: 20,000 EUR over 5 years → 18,000 EUR over 5 years."]
@@ -271,6 +272,7 @@ def test_a_renamed_vm_has_not_left_the_scope():
     assert removed_since_issue(evidence_of(edited(issued(), SetProperty(ID, "vm-04", "name", "ERP")))) is None
 
 
+@pytest.mark.every_case
 def test_a_target_that_is_now_missed_is_told():
     """No VM restarts in one second."""
     _, result, *_ = lines(edited(issued(), SetFact(ID, "site-rto", 1)))
@@ -278,6 +280,7 @@ def test_a_target_that_is_now_missed_is_told():
     assert result.startswith("Targets: ")
 
 
+@pytest.mark.every_case
 def test_a_changed_result_stands_beside_the_issued_one_in_the_readers_language():
     project = edited(issued(), SetFact(ID, "site-rto", 1))
     sent = project.kept_baselines[-1].issued
@@ -309,6 +312,7 @@ def with_listed_server(project, name):
     return price_lists.with_list(project, listed, follows=False)
 
 
+@pytest.mark.every_case
 @pytest.mark.parametrize(("name", "expected"), [("Rack 2", ["Server model: Rack 1 → Rack 2."]), ("Rack 1", [])])
 def test_another_listed_model_of_the_same_size_is_a_change(name, expected):
     first = with_listed_server(offer(), "Rack 1")

@@ -38,6 +38,7 @@ def issued_again():
     return decode(encode(issue_command(subject_of(opened()), "1.1", "2027-02-01", ()).apply(opened())), "new")
 
 
+@pytest.mark.every_case
 def test_todays_budget_is_printed_as_a_draft_of_the_next_version_which_says_why():
     details = printed_details(opened(), current_version(subject_of(opened())))
 
@@ -54,6 +55,7 @@ def test_changes_do_not_claim_that_the_version_gave_no_amount():
     assert "not fully priced" not in text
 
 
+@pytest.mark.every_case
 def test_a_version_stays_issued_while_its_estimates_stay():
     project = issued_again()
     earlier, version = project.kept_baselines
