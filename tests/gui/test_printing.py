@@ -65,10 +65,18 @@ def test_without_a_printer_the_dialog_says_so_and_saves_the_pages_that_it_shows(
 
 @pytest.mark.slow
 def test_paper_and_pdf_are_the_same(open_window: OpenWindow, qtbot: QtBot, tmp_path: Path) -> None:
-    dialog = _asked(qtbot, open_window(Project(title="Two sites", designs=(build(Blueprint(1, 1)),))))
-    dialog.across.setCurrentIndex(dialog.across.findData(3))
-    qtbot.waitUntil(lambda: dialog.preview.page_count >= 3)
-    dialog.save_to(str(tmp_path / "saved.pdf"))
+    window = open_window(Project(title="Two sites", designs=(build(Blueprint(1, 1)),)))
+
+    def three_across() -> PrintDialog:
+        qtbot.waitUntil(lambda: window.findChild(PrintDialog) is None)  # saving closes and deletes the dialog
+        window.actions_set.trigger("file.print")
+        dialog = window.findChild(PrintDialog)
+        dialog.across.setCurrentIndex(dialog.across.findData(3))
+        qtbot.waitUntil(lambda: dialog.preview.page_count >= 3)
+        return dialog
+
+    three_across().save_to(str(tmp_path / "saved.pdf"))
+    dialog = three_across()
     printer = _printer(tmp_path / "printed.pdf")
     printer.setPageRanges(printer.pageRanges().fromString("1,3"))
 
