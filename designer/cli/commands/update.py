@@ -53,7 +53,7 @@ from designer.model.site import SiteRole
 from designer.persistence.clock import local_date
 from designer.persistence.codec import encode
 from designer.persistence.files import load, read_bytes, shortened_name
-from designer.report.wording.outdated import missing_bases, with_bases
+from designer.report.wording.outdated import can_outdate_texts, missing_bases, with_bases
 from designer.requirements.changes import hardware_changes, size_changes
 from designer.requirements.commands import SetFact, SwapSites
 from designer.requirements.equipment_texts import site_name
@@ -129,7 +129,9 @@ def add_options(options: Options) -> None:
 
 
 def run(arguments: Namespace, console: Console) -> int:
-    before, own = _opened(arguments.file), console.translator
+    before, own = load(arguments.file, name=arguments.file), console.translator
+    if not before.designs:
+        raise DesignerError("project-empty", msg("The project {name} has no design yet.", name=arguments.file))
     update = _planned(before, arguments)
     stated = {fact.id: value for name, fact in _FACTS.items() if (value := getattr(arguments, name)) is not None}
     prices = read_price_options(arguments, arguments.output, console)
@@ -146,7 +148,7 @@ def run(arguments: Namespace, console: Console) -> int:
     progress = partial(console.progress, msg("{title}:", title=msg("Proposing variants")))
     proposal = propose(resized, words=words, progress=progress, today=local_date()) if arguments.propose else ()
     project = revise(resized, proposal_command(proposal)).project if proposal else resized
-    project, text_lines = with_own_texts(project, arguments, own)
+    project, text_lines = with_own_texts(_with_text_bases(before, project), arguments, own)
     wants_hints = (arguments.resize or arguments.follow) and not arguments.propose
     hints = cheaper_counts(project, words, today=local_date()) if wants_hints else {}
     note_missing_exchange_rate(project, console)
@@ -181,12 +183,9 @@ def run(arguments: Namespace, console: Console) -> int:
     return 0
 
 
-def _opened(file: str) -> Project:
-    """Note what the architect's new texts were written for, since the update can outdate them."""
-    project = load(file, name=file)
-    if not project.designs:
-        raise DesignerError("project-empty", msg("The project {name} has no design yet.", name=file))
-    return with_bases(project, missing_bases(project))
+def _with_text_bases(before: Project, after: Project) -> Project:
+    """Note what the architect's new texts were written for, if the update can have outdated them."""
+    return with_bases(after, missing_bases(before)) if can_outdate_texts(before, after) else after
 
 
 def _edited(

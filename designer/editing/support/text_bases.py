@@ -6,20 +6,16 @@ A long text counts paragraph by paragraph, so that adding one does not confirm t
 import hashlib
 import re
 
+from designer.model.products import products_of
 from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText, OwnPassage
 from designer.model.project_data.register import DocumentDetails
-from designer.model.storage.catalogue import CHOICES, NO_REPLICATION, PRODUCTS
+from designer.model.storage.catalogue import CHOICES, PRODUCTS
 
 _KEY_LENGTH = 16
 _DIGIT = re.compile(r"\d")
 _BLANK_LINE = re.compile(r"(\n[ \t\r]*\n)")
-_STORAGE_NAMES = frozenset(
-    name
-    for product in (*CHOICES, *PRODUCTS)
-    for name in (product.label, product.short_label)
-    if name and product is not NO_REPLICATION
-)
+_STORAGE_NAMES = frozenset(name for product in (*CHOICES, *PRODUCTS) for name in (product.label, product.short_label))
 
 
 def has_digit(text: str) -> bool:
@@ -31,7 +27,7 @@ def can_become_outdated(text: str, project: Project) -> bool:
     if has_digit(text):
         return True
     names = {design.label for design in project.designs} | _STORAGE_NAMES
-    names.update(design.replica.product_name for design in project.designs if design.replica)
+    names.update(product.label for design in project.designs for product in products_of(design))
     if project.prices.product_list is not None:
         names.update(product.name for product in project.prices.product_list.products)
     return any(name and name in text for name in names)
