@@ -108,6 +108,12 @@ def products_of(design: Design) -> tuple[StorageProduct, ...]:
     return tuple({product.id: product for product in (product_of(design, lun) for lun in protected)}.values())
 
 
+def typed_product_names(design: Design) -> set[str]:
+    """Return the names that the architect has given to another maker's arrays or replication product."""
+    settings = (design.cluster.generic_arrays, design.replica)
+    return {setting.product_name.strip() for setting in settings if setting is not None} - {""}
+
+
 def product_named(product_id: str) -> StorageProduct:
     """Return the offered product with this id; raises ``DesignerError``, listing the known ids."""
     for product in (*CHOICES, *ON_POOLS):

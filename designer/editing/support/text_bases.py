@@ -6,7 +6,7 @@ A long text counts paragraph by paragraph, so that adding one does not confirm t
 import hashlib
 import re
 
-from designer.model.products import products_of
+from designer.model.products import typed_product_names
 from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText, OwnPassage
 from designer.model.project_data.register import DocumentDetails
@@ -27,7 +27,7 @@ def can_become_outdated(text: str, project: Project) -> bool:
     if has_digit(text):
         return True
     names = {design.label for design in project.designs} | _STORAGE_NAMES
-    names.update(product.label for design in project.designs for product in products_of(design))
+    names.update(name for design in project.designs for name in typed_product_names(design))
     if project.prices.product_list is not None:
         names.update(product.name for product in project.prices.product_list.products)
     return any(name and name in text for name in names)

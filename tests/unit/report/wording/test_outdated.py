@@ -87,6 +87,14 @@ def test_a_digit_or_a_name_counts_and_nothing_else(text, is_flagged):
     assert flagged(grown(project)) == [text] * is_flagged
 
 
+def test_the_typed_name_of_another_replication_product_counts():
+    design = estate("other-replication", (2, 1), 2)
+    cluster = design.cluster.evolve(replica=design.cluster.replica.evolve(product_name="Mirrorit"))
+    project = noted(with_scope("You license Mirrorit.", Project(designs=(design.evolve(cluster=cluster),))))
+
+    assert flagged(grown(project), design.id) == ["You license Mirrorit."]
+
+
 def test_every_place_in_which_the_architect_types_is_checked():
     project = variants()
     box = ExternalBox(id="box-1", name="Firewall 7", detail="8 ports")
