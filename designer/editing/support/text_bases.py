@@ -42,7 +42,10 @@ def with_paragraph_replaced(text: str, old: str, new: str) -> str:
     """``old`` is one of the paragraphs, or the whole text. The rest stays exactly as it was typed."""
     if text.strip() == old.strip():
         return new
-    parts = [part.replace(old, new) if part.strip() == old else part for part in _BLANK_LINE.split(text)]
+    parts = _BLANK_LINE.split(text)
+    for index, part in enumerate(parts):
+        if part.strip() == old:
+            parts[index] = part.replace(old, new)
     return "".join(parts).strip()
 
 
