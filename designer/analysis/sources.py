@@ -592,6 +592,10 @@ SOURCES: dict[str, Source] = {
         "NetApp: Guidelines for using LUN multiprotocol type",
         "docs.netapp.com/ontap-9/topic/com.netapp.doc.onc-sm-help-930/GUID-BA361B17-0EC4-4EA0-9BE1-7CF47764629B.html",
     ),
+    "S590": Source(
+        "Microsoft: What's New in Failover Clustering in Windows Server 2012 R2",
+        "learn.microsoft.com/previous-versions/windows/it-pro/windows-server-2012-r2-and-2012/dn265972(v=ws.11)",
+    ),
     "S595": Source(
         "Veeam Backup & Replication 13 User Guide: the security and compliance checks",
         "helpcenter.veeam.com/docs/vbr/userguide/best_practices_analyzer.html",

@@ -644,10 +644,16 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "engine.operations.failback": {"judge_failback": "evaluate_failback"},
     "engine.operations.movement": {
         "disturb": "engine.operations.interruptions:reevaluate_procedures",
+        "request": "engine.operations.requests:request",
         "send_home": "fail_back",
     },
     "engine.operations.replication": {"judge_storage": "evaluate_storage", "tries": "disk_restart_stages"},
-    "engine.run": {"remembered": "outcome_history"},
+    "engine.run": {
+        "STEP_LIMIT": "engine.simulation:STEP_LIMIT",
+        "due_at_start": "engine.one_cluster:due_at_start",
+        "outcome_of": "engine.sequence.older_form:outcome_of",
+        "remembered": "engine.sequence.older_form:outcome_history",
+    },
     "engine.step": {"Effect": "EventResult"},
     "engine.transfer.bandwidth": {"share_lines": "share_bandwidth"},
     "engine.verify.calibration": {"Group": "MeasurementGroup"},

@@ -15,7 +15,10 @@ from designer.engine.kernel.events import (
     EvaluateStorage,
     Fail,
     MoveNext,
+    Operate,
+    Power,
     Promote,
+    Refuse,
     Repair,
     RequestMovement,
 )
@@ -25,10 +28,12 @@ from designer.engine.operations.administration import promote
 from designer.engine.operations.arbitration import begin_io_pauses, consult_mediator, end_io_pause
 from designer.engine.operations.failback import evaluate_failback
 from designer.engine.operations.faults import fail, repair
-from designer.engine.operations.movement import cancel_on_request, move_next, request
+from designer.engine.operations.movement import cancel_on_request, move_next
 from designer.engine.operations.pool_repair import evaluate_pool
+from designer.engine.operations.power import POWER_STEPS
 from designer.engine.operations.procedures import advance
 from designer.engine.operations.replication import evaluate_storage
+from designer.engine.operations.requests import operate, refuse, request
 from designer.engine.operations.uplinks import protect_networks
 from designer.engine.transfer.bandwidth import share_bandwidth
 
@@ -42,7 +47,7 @@ class EventResult:
     calls: tuple[ScheduledEvent, ...]
 
 
-def react(plan: Plan, state: ClusterState, entry: QueuedEvent, next_n: int) -> EventResult:  # noqa: C901 - one case per event
+def react(plan: Plan, state: ClusterState, entry: QueuedEvent, next_n: int) -> EventResult:  # noqa: C901, PLR0912 - one case per event
     """Apply one event to a state; steps are numbered from ``next_n``."""
     context = EventContext(plan, state, now_us=entry.time_us, next_n=next_n, cause=entry.cause)
     match entry.event:
@@ -54,6 +59,12 @@ def react(plan: Plan, state: ClusterState, entry: QueuedEvent, next_n: int) -> E
             promote(context, loss)
         case RequestMovement(movement):
             request(context, movement)
+        case Operate(action):
+            operate(context, action)
+        case Power(power_step, element_id):
+            POWER_STEPS[power_step](context, element_id)
+        case Refuse(action, reason):
+            refuse(context, action, reason)
         case CancelMovement(vm):
             cancel_on_request(context, vm)
         case MoveNext():
@@ -71,6 +82,8 @@ def react(plan: Plan, state: ClusterState, entry: QueuedEvent, next_n: int) -> E
             watch_resources(context)
             evaluate_failback(context)
             protect_networks(context)
+            if any(move.awaits for move in context.state.queued_moves):
+                context.call(MoveNext())
     follow_witness_host(context, state)
     begin_io_pauses(context, state)
     share_bandwidth(context, state)

@@ -62,6 +62,8 @@ class EraFacts:
     support_ended: int | None = None
     vm_versions: tuple[int, ...] = (4,)
     drain_sets_maintenance_mode: bool = False
+    fails_back_live: bool = False
+    drains_on_shutdown: bool = False
 
 
 _TIB = 1024 * 1024
@@ -117,12 +119,15 @@ _W2012 = _later(
     start_priorities=True,
     routes_shared_volumes=True,
     parallel_migrations=2,
+    # The moves that the cluster starts itself are live migrations (S523).
+    fails_back_live=True,
     support_ended=2023,
 )
 _W2012R2 = _later(
     "Windows Server 2012 R2",
     _W2012,
     dynamic_witness=True,
+    drains_on_shutdown=True,
     copy_rounds=5,
     migration_transports=True,
     vm_versions=(4, 5),

@@ -1,11 +1,18 @@
-"""Scenarios: scripted migrations and faults, saved with the project. Targets use the fault expression syntax."""
+"""Scenarios: what an administrator does to a design and what happens to it, as one ordered list of actions."""
 
 from enum import StrEnum
+from typing import Literal, Self
 
-from pydantic import Field
+from pydantic import Field, model_validator
 
+from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
+from designer.base.texts import msg
+
+MOST_ACTIONS = 2000
+LONGEST_MS = 31_536_000_000
+"""A year: the longest wait, and the latest start of an action after the one before."""
 
 
 class MovementKind(StrEnum):
@@ -35,32 +42,103 @@ class Movement(Frozen):
 
 
 class ActionKind(StrEnum):
-    """Fail or repair a target, or cancel a migration."""
+    """The values are the verbs of ``geocluster simulate --do``."""
 
     FAIL = "fail"
     REPAIR = "repair"
     CANCEL = "cancel"
+    MIGRATE = "migrate"
+    QUICK = "quick"
+    MOVE = "move"
+    MOVE_VOLUME = "move-volume"
+    PREFER = "prefer"
+    DRAIN = "drain"
+    EVACUATE = "evacuate"
+    VOTE = "vote"
+    RESUME = "resume"
+    SHUTDOWN = "shutdown"
+    START = "start"
+    FAILBACK = "failback"
+    PLANNED_FAILOVER = "planned-failover"
+    FAILOVER = "failover"
+    REVERSE = "reverse"
+    WAIT = "wait"
 
 
 EVERY_MOVEMENT = "movement"
 """Cancel target that means all running and queued migrations."""
 
+FAULT_KINDS = frozenset({ActionKind.FAIL, ActionKind.REPAIR})
+"""The kinds whose target is a fault expression, not an id."""
+KINDS_WITH_DESTINATION = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE, ActionKind.MOVE_VOLUME})
+KINDS_WITHOUT_TARGET = frozenset(
+    {ActionKind.FAILBACK, ActionKind.PLANNED_FAILOVER, ActionKind.FAILOVER, ActionKind.REVERSE, ActionKind.WAIT}
+)
+
 
 class Action(Frozen):
-    """An action on ``target`` (such as ``node:p1`` or ``link:link-lan+witness``) ``at_ms`` after the start.
+    """One line of a scenario.
 
-    The target of a cancel is a VM id, or ``movement`` for all migrations. An action ``injected`` during playback runs
-    after all other steps at that time, and a failback does not wait for it.
+    ``target`` is the id of the VM, LUN, array, node or site, or for a failure or repair an expression such as
+    ``link:link-lan+witness``. The target of a cancel is a VM id, or ``movement`` for all migrations. ``to`` is the
+    destination node of a move, ``vote`` a node's new weight, and ``wait_ms`` the length of a wait.
+
+    The action starts once the cluster has settled, or else ``after_ms`` after the one before began. One that was
+    ``injected`` during playback comes after all other steps of its instant. ``at_ms`` is the time since the start of
+    the run, and belongs to the older form of a :class:`Scenario`.
     """
 
     kind: ActionKind
-    target: str = Field(min_length=1, max_length=400)
-    at_ms: int = Field(default=0, ge=0, le=31_536_000_000)
+    target: str = Field(default="", max_length=400)
+    at_ms: int = Field(default=0, ge=0, le=LONGEST_MS)
     injected: bool = False
+    to: IdText | None = None
+    vote: Literal[0, 1] | None = None
+    wait_ms: int | None = Field(default=None, ge=0, le=LONGEST_MS)
+    after_ms: int | None = Field(default=None, ge=0, le=LONGEST_MS)
+
+    @model_validator(mode="after")
+    def _check_arguments(self) -> Self:
+        is_wanted_and_given = {
+            "target": (self.kind not in KINDS_WITHOUT_TARGET, bool(self.target)),
+            "to": (self.kind in KINDS_WITH_DESTINATION, self.to is not None),
+            "vote": (self.kind is ActionKind.VOTE, self.vote is not None),
+            "wait_ms": (self.kind is ActionKind.WAIT, self.wait_ms is not None),
+        }
+        for name, (is_wanted, is_given) in is_wanted_and_given.items():
+            if is_wanted and not is_given:
+                raise ValueError(f"the action {self.kind.value} needs {name}")
+            if is_given and not is_wanted:
+                raise ValueError(f"the action {self.kind.value} takes no {name}")
+        return self
+
+    @property
+    def command(self) -> str:
+        """The action as ``--do`` takes it, without its start: ``migrate vm-01 s1``."""
+        words = [self.kind.value]
+        if self.target and (self.kind, self.target) != (ActionKind.CANCEL, EVERY_MOVEMENT):
+            words.append(self.target)
+        if self.to is not None:
+            words.append(self.to)
+        if self.vote is not None:
+            words.append(str(self.vote))
+        if self.wait_ms is not None:
+            words.append(_duration_word(self.wait_ms))
+        return " ".join(words)
+
+
+def _duration_word(time_ms: int) -> str:
+    for unit, unit_ms in (("h", 3_600_000), ("min", 60_000), ("s", 1000)):
+        if time_ms >= unit_ms and time_ms % unit_ms == 0:
+            return f"{time_ms // unit_ms}{unit}"
+    return f"{time_ms}ms"
 
 
 class Scenario(Frozen):
-    """At most one planned operation and any number of faults and repairs, for one design or (None) for any.
+    """A ``sequence`` of actions in order, for one design or (None) for any.
+
+    The older form has instead one ``movement``, and faults, repairs and cancellations at absolute times in
+    ``actions``. Only :mod:`designer.engine.sequence.older_form` interprets it.
 
     ``begins_at_min`` is the start time in minutes after midnight, which matters for failback windows.
     Without ``is_listed``, the window does not show it: the samples keep such scenarios for scripts that name them.
@@ -74,3 +152,20 @@ class Scenario(Frozen):
     note: str = Field(default="", max_length=4000)
     begins_at_min: int = Field(default=9 * 60, ge=0, le=24 * 60 - 1)
     is_listed: bool = True
+    sequence: tuple[Action, ...] = Field(default=(), max_length=MOST_ACTIONS, fail_fast=True)
+
+    @model_validator(mode="after")
+    def _check_form(self) -> Self:
+        has_both_forms = self.sequence and (self.movement or self.actions)
+        has_absolute_time = any(action.at_ms for action in self.sequence)
+        if has_both_forms or has_absolute_time or not all(map(_fits_older_form, self.actions)):
+            text = msg(
+                "The scenario {name} mixes two forms. List all its actions in “sequence”, without “at_ms”.",
+                name=self.name,
+            )
+            raise IntegrityBroken("scenario-two-forms", text)
+        return self
+
+
+def _fits_older_form(action: Action) -> bool:
+    return action.after_ms is None and (action.kind in FAULT_KINDS or action.kind is ActionKind.CANCEL)

@@ -124,6 +124,7 @@ def begin_resiliency_periods(context: EventContext, members: tuple[str, ...] = (
         running = context.procedure_of(node.id)
         is_isolated = node.condition is NodeCondition.ISOLATED
         is_missed = bool(living) and node.id in members and node.id not in living and node.id in owners
+        is_missed = is_missed and not node.is_switched_off
         if running is None and (is_isolated or is_missed):
             stages = (Stage(Phase.REGROUP, Act.ISOLATE, time_us), Stage(Phase.REGROUP, Act.GIVE_UP_NODE))
             context.start(Procedure(0, ProcedureKind.ISOLATION, node.id, node.id, "", stages))
@@ -169,13 +170,13 @@ def end_resiliency_period(context: EventContext, procedure: Procedure, stage: St
 def note_losses(context: EventContext, living: tuple[str, ...]) -> None:
     """Record which members drop out now, and quarantine those that reach QuarantineThreshold.
 
-    A cluster that loses quorum quarantines no node.
+    A cluster that loses quorum quarantines no node, and a clean shutdown does not count.
     """
     design, resiliency = context.plan.design, context.plan.design.cluster.resiliency
     if not supports_resiliency(design):
         return
     for node in context.state.nodes:
-        if node.id not in context.state.quorum.living or node.id in living:
+        if node.id not in context.state.quorum.living or node.id in living or node.is_switched_off:
             continue
         recent = (*(lost_us for lost_us in node.lost_us if context.now_us - lost_us < US_PER_H), context.now_us)
         context.put_node(replace(node, lost_us=recent))

@@ -3,10 +3,11 @@
 Votes are counted by :mod:`designer.resilience.cluster.votes`; partitions follow from network reachability.
 """
 
+from collections.abc import Mapping
 from dataclasses import replace
 
 from designer.base.record import record
-from designer.base.texts import msg
+from designer.base.texts import Message, msg
 from designer.engine.cluster.isolation import (
     begin_resiliency_periods,
     keep_on_isolated_node,
@@ -52,7 +53,13 @@ from designer.engine.narration.quorum import (
 )
 from designer.model.workload import StartPriority
 from designer.resilience.cluster.second_site import nodes_near_data
-from designer.resilience.cluster.votes import Quorum, core_group_site, has_preferred_site, settled_votes
+from designer.resilience.cluster.votes import (
+    Quorum,
+    core_group_site,
+    has_preferred_site,
+    settled_votes,
+    uses_dynamic_votes,
+)
 from designer.resilience.failover.durations import detection_us
 from designer.storage.access import is_witness_down, reaches_witness
 from designer.topology.down import Down
@@ -93,6 +100,40 @@ def regroup_if_needed(context: EventContext, *, contact_changed: bool) -> None:
     context.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", stages))
 
 
+def leave(context: EventContext) -> None:
+    """Regroup after a member has been switched off cleanly: the others need not miss its heartbeats first.
+
+    Dynamic quorum has recounted before the node left, so a cluster can shrink to its last voting node (S42).
+    """
+    quorum = context.state.quorum
+    staying = tuple(node_id for node_id in quorum.living if not context.state.node(node_id).is_switched_off)
+    recounted = _with_settled_votes(context, replace(quorum, living=staying))
+    if uses_dynamic_votes(context.plan.design) and _has_majority_with_a_node(recounted):
+        quorum = replace(recounted, living=quorum.living)
+    context.set(quorum=replace(quorum, settled=False))
+    context.drop_procedure_of(CLUSTER)
+    context.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", membership(context.plan, 0)))
+
+
+def _has_majority_with_a_node(quorum: QuorumState) -> bool:
+    """The witness cannot carry a cluster alone, unless no node has a vote to begin with."""
+    return quorum.votes_held >= quorum.need and any(vote for _, vote in quorum.votes)
+
+
+def keeps_quorum_with(context: EventContext, node_id: str, weight: int) -> bool:
+    """Whether the members would have a majority if the node had this NodeWeight."""
+    changed = _with_settled_votes(context, context.state.quorum, {node_id: weight})
+    return _has_majority_with_a_node(changed) or context.state.quorum.forced_by is not None
+
+
+def set_weight(context: EventContext, node_id: str, weight: int) -> None:
+    """Set a node's NodeWeight. The members recount without a regroup."""
+    context.put_node(replace(context.state.node(node_id), weight=weight))
+    context.set(quorum=_with_settled_votes(context, context.state.quorum))
+    quorum = context.state.quorum
+    context.set(quorum=replace(quorum, forced_by=_still_forced(context, quorum.living)))
+
+
 def _is_back_in_time(context: EventContext, running: Procedure, partitions: tuple[tuple[str, ...], ...]) -> bool:
     """Whether heartbeats returned before the threshold, with no node down and the witness up."""
     state = context.state
@@ -127,22 +168,25 @@ def force(context: EventContext, node_id: str) -> None:
 
     Refused on a failed node, and while another partition has quorum, which would cause split brain.
     """
-    plan, quorum, text = context.plan, context.state.quorum, _membership_text(context)
-    node = plan.name(node_id)
-    problem = None
-    if context.state.node(node_id).condition is NodeCondition.DOWN:
-        problem = msg("{node} is not running.", node=node)
-    elif quorum.living:
-        problem = msg(
-            "{nodes} have quorum; both sides would run the same VMs.", nodes=tuple(map(plan.name, quorum.living))
-        )
+    quorum, text = context.state.quorum, _membership_text(context)
+    node, problem = context.plan.name(node_id), why_not_forced(context, node_id)
     if problem is not None:
         context.record(explain_forced_quorum_refusal(node, problem), phase=Phase.MANUAL, subject=node_id, before=text)
         return
     context.drop_procedure_of(CLUSTER)
     context.set(quorum=replace(quorum, settled=False, forced_by=node_id, by_hand=True))
     context.record(explain_forced_quorum(node), phase=Phase.MANUAL, subject=node_id, before=text)
-    context.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", membership(plan, 0)))
+    context.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", membership(context.plan, 0)))
+
+
+def why_not_forced(context: EventContext, node_id: str) -> Message | None:
+    if context.state.node(node_id).condition is NodeCondition.DOWN:
+        return msg("{node} is not running.", node=context.plan.name(node_id))
+    if living := context.state.quorum.living:
+        return msg(
+            "{nodes} have quorum; both sides would run the same VMs.", nodes=tuple(map(context.plan.name, living))
+        )
+    return None
 
 
 def start_to_join(context: EventContext, node_id: str) -> None:
@@ -151,7 +195,7 @@ def start_to_join(context: EventContext, node_id: str) -> None:
     before = node.condition.value
     context.node_does(node_id, NodeTrigger.START)
     if node.condition is not NodeCondition.UP:
-        context.put_node(replace(context.state.node(node_id), joins_only=True))
+        context.put_node(replace(context.state.node(node_id), joins_only=True, is_switched_off=False))
     narration = explain_prevent_quorum(context.plan.name(node_id))
     after = context.state.node(node_id).condition.value
     context.record(narration, phase=Phase.MANUAL, subject=node_id, before=before, after=after)
@@ -210,7 +254,8 @@ def settle(context: EventContext, procedure: Procedure, stage: Stage) -> None:
         context.record(narration, phase=stage.phase, subject=vm.id, before="running", after="failed")
     record_resumed(context, waited, stage.phase)
     begin_resiliency_periods(context, held)
-    if not count.living and held:
+    is_shut_down = all(context.state.node(node_id).is_switched_off for node_id in held)
+    if not count.living and not is_shut_down:
         context.record(_explain_intervention(context, count), phase=Phase.MANUAL, subject=CLUSTER, before=after)
     if count.living and not held:
         _keep_off(context)
@@ -248,6 +293,7 @@ def _keep_off(context: EventContext) -> None:
         for group, vm in ((group, context.vm(group.vm)) for group in plan.design.groups)
         if vm.condition not in ON_A_NODE
         and vm.waits_for is not Waiting.START
+        and not vm.is_shut_down
         and not (
             group.persistent_state
             and vm.down_since_us is not None
@@ -294,10 +340,14 @@ def _apply(context: EventContext, count: Quorum) -> tuple[str, ...]:
     return stopped
 
 
-def _with_settled_votes(context: EventContext, quorum: QuorumState) -> QuorumState:
+def _with_settled_votes(
+    context: EventContext, quorum: QuorumState, new_weights: Mapping[str, int] | None = None
+) -> QuorumState:
     """Adjust the votes to the nodes that have quorum. Without any, the votes stay as they were."""
     plan, down, living = context.plan, context.down, quorum.living
-    votes = settled_votes(plan.design, living, down) if living else votes_of(context.state)
+    weights = {node.id: node.weight for node in context.state.nodes if node.weight is not None}
+    weights.update(new_weights or {})
+    votes = settled_votes(plan.design, living, down, weights) if living else votes_of(context.state)
     at_witness = [node for node in living if reaches_witness(plan.design, down, plan.nodes[node])]
     holder = at_witness[0] if at_witness and votes.witness else None
     return replace(

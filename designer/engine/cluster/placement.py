@@ -19,7 +19,7 @@ def failover_options(context: EventContext, case: Case, vm_id: str) -> tuple[Fai
     making a copy writable without the other array needs an administrator's check (docs/model/failures.md, QT).
     """
     plan, state = context.plan, context.state
-    paused = {node.id for node in state.nodes if node.paused}
+    paused = {node.id for node in state.nodes if not node.accepts_groups}
     ask = partial(options, case, plan.vms[vm_id], state.quorum.living)
     ways = (
         plan.storage.recall(state, plan.vm_index[vm_id], options, ask) if case is storage_case(plan, state) else ask()
@@ -29,6 +29,16 @@ def failover_options(context: EventContext, case: Case, vm_id: str) -> tuple[Fai
     if paused:
         ways = tuple(way for way in ways if way.node not in paused)
     return claims_on(context, case, vm_id).open(vm_id, ways)
+
+
+def paused_hosts(context: EventContext, case: Case, vm_id: str) -> tuple[str, ...]:
+    """Return the paused members that could start the VM if they were resumed."""
+    state = context.state
+    paused = tuple(node_id for node_id in state.quorum.living if state.node(node_id).paused)
+    if not paused:
+        return ()
+    ways = claims_on(context, case, vm_id).open(vm_id, options(case, context.plan.vms[vm_id], paused))
+    return tuple(way.node for way in with_room(context, ways, vm_id))
 
 
 def claim_against(context: EventContext, case: Case, vm_id: str, node_ids: tuple[str, ...]) -> Claim | None:

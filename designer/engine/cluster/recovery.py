@@ -10,7 +10,7 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MS, memory_text
 from designer.engine.cluster.membership import CLUSTER
 from designer.engine.cluster.pausing import fail_volumes_over, resume_paused
-from designer.engine.cluster.placement import claim_against, failover_options, with_room
+from designer.engine.cluster.placement import claim_against, failover_options, paused_hosts, with_room
 from designer.engine.cluster.preemption import RoomMaker
 from designer.engine.cluster.restart_policy import hold_without_target, release, resume_held, roles_of
 from designer.engine.kernel.compile import Plan
@@ -30,6 +30,7 @@ from designer.engine.kernel.state import (
     Waiting,
 )
 from designer.engine.narration.by_architecture import narrator_for
+from designer.engine.narration.maintenance import explain_paused_hosts, with_absent_nodes
 from designer.engine.narration.waiting import (
     STAYS_OFF,
     explain_decision,
@@ -128,7 +129,7 @@ def _is_held(context: EventContext, vm: VirtualMachine) -> bool:
     A node failure moves every group, so it releases the hold.
     """
     group = context.group(vm.id)
-    if context.vm(vm.id).is_held_off:
+    if context.vm(vm.id).is_held_off or context.vm(vm.id).is_shut_down:
         return True
     if context.vm(vm.id).waits_for is Waiting.START:
         is_orphaned = group is not None and group.owner not in context.state.quorum.living
@@ -152,7 +153,7 @@ def _still_lacks_memory(context: EventContext, case: Case, vm: VirtualMachine, f
 
 def _choose(context: EventContext, case: Case, vm: VirtualMachine, room: RoomMaker) -> FailoverOption | None:
     """Choose where to start the VM; if it has to wait, record the reason once and return None."""
-    plan, living = context.plan, context.state.quorum.living
+    plan = context.plan
     choices = failover_options(context, case, vm.id)
     group, preemption = context.require_group(vm.id), None
     fits = _in_order(context, case, vm, with_room(context, choices, vm.id))
@@ -178,8 +179,7 @@ def _choose(context: EventContext, case: Case, vm: VirtualMachine, room: RoomMak
         return None
     fitting = fitting or next(iter(fits), None)
     if fitting is None:
-        misfit = why_off(plan.design, vm, (option.node for option in choices))
-        _wait_for(context, vm, Waiting(misfit) if choices else _no_node_reason(case, vm, living), None)
+        _wait_for(context, vm, _why_unplaced(context, case, vm, choices), None)
         return None
     if (delay := _delay_of(context, fitting)) is not None:
         _postpone(context, vm, fitting, delay)
@@ -188,6 +188,17 @@ def _choose(context: EventContext, case: Case, vm: VirtualMachine, room: RoomMak
         return None  # it is placed again when the VMs that it displaces have finished what they are doing
     _reserve(context, vm, fitting)
     return fitting
+
+
+def _why_unplaced(
+    context: EventContext, case: Case, vm: VirtualMachine, choices: tuple[FailoverOption, ...]
+) -> Waiting:
+    """A paused node that could take the VM is the reason to name, since a resume is all that it takes."""
+    if paused_hosts(context, case, vm.id):
+        return Waiting.PAUSED
+    if choices:
+        return Waiting(why_off(context.plan.design, vm, (option.node for option in choices)))
+    return _no_node_reason(case, vm, context.state.quorum.living)
 
 
 def _choose_for_displaced(
@@ -371,6 +382,8 @@ def _wait_for(context: EventContext, vm: VirtualMachine, reason: Waiting, option
     narration = _explain_storage(context, vm, reason) or _explain_waiting(context, vm, reason, option)
     if reason in _WITHOUT_NODE and off_as_planned(context.plan.design, context.down, (vm.id,)):
         narration = explain_planned_off(msg("{vm} stays off as planned", vm=vm.name))
+    elif reason in _WITHOUT_NODE:
+        narration = with_absent_nodes(narration, context.plan, context.state)
     context.record(narration, phase=phase, subject=vm.id)
 
 
@@ -410,6 +423,9 @@ def _explain_waiting(
         case Waiting.PERSON:
             assert option is not None
             return explain_decision(name, context.plan.name(option.node), why=why, source=row)
+        case Waiting.PAUSED:
+            paused = paused_hosts(context, storage_case(context.plan, context.state), vm.id)
+            return explain_paused_hosts(name, tuple(map(context.plan.name, paused)))
         case Waiting.COPY:
             return explain_resync_wait(name, why, row)
         case Waiting.THRESHOLD:

@@ -31,7 +31,7 @@ def with_open_sides(
         return after
     if after.state is PairState.SYNCHRONIZED:
         if arbitration_of(plan.design, lun).keeps_preference:
-            after = served_by(lun, after, lun.writable_array)
+            after = served_by(lun, after, after.preferred or lun.writable_array)
         return replace(after, source_access=Access.READ_WRITE, target_access=Access.READ_WRITE)
     preferred = before.writable or before.source
     if after.state is PairState.FAILED_OVER:

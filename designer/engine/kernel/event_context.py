@@ -30,6 +30,7 @@ from designer.engine.kernel.state import (
     Phase,
     Procedure,
     ProcedureKind,
+    QueuedMove,
     ResourceState,
     ResourceStatus,
     Stage,
@@ -58,6 +59,7 @@ PRIORITY_OF = {
     ProcedureKind.QUICK: Priority.WORKLOAD,
     ProcedureKind.MOVE: Priority.WORKLOAD,
     ProcedureKind.VOLUME: Priority.WORKLOAD,
+    ProcedureKind.GUEST_POWER: Priority.WORKLOAD,
 }
 """Priority of each kind of procedure among events at the same instant."""
 
@@ -377,6 +379,11 @@ class EventContext:
     def _exchange(self, serial: int, new: Procedure | None, **parts: int) -> None:
         """Add, replace or remove the procedure with this serial number."""
         self.set(procedures=self.plan.procedures.edited(self.state, serial, new), **parts)
+
+    def put_queue(self, moves: Iterable[QueuedMove]) -> None:
+        """Replace the moves that wait for their turn."""
+        queued = tuple(moves)
+        self.set(queued_moves=queued, queue=tuple(move.vm for move in queued))
 
     def conclude(self, vm_id: str, outcome: RunOutcome) -> None:
         """Record the outcome of a VM's migration."""

@@ -1,6 +1,6 @@
 """The event queue of the discrete-event simulation, ordered by time, then priority, then insertion order."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from enum import IntEnum
 from heapq import heapify, heappop, heappush
 from typing import NamedTuple
@@ -53,6 +53,10 @@ class EventQueue:
     def take(self) -> QueuedEvent:
         """Remove and return the first event. Raises IndexError if the queue is empty."""
         return heappop(self._heap)
+
+    def __iter__(self) -> Iterator[QueuedEvent]:
+        """Yield the pending entries in no particular order."""
+        return iter(self._heap)
 
     def entries(self) -> tuple[QueuedEvent, ...]:
         """Return the pending entries in order."""

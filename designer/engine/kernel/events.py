@@ -1,7 +1,10 @@
 """Simulation events: external faults, repairs and administrator requests, and the engine's internal events."""
 
+from enum import StrEnum
+
 from designer.base.record import record
-from designer.model.scenario import Movement
+from designer.base.texts import Message
+from designer.model.scenario import Action, Movement
 from designer.resilience.cluster.fault_syntax import Loss
 
 
@@ -24,6 +27,48 @@ class RequestMovement:
     """An administrator requests a migration, drain or failback."""
 
     movement: Movement
+
+
+@record
+class Operate:
+    """An administrator does what is no single move, such as a resume, a shutdown or a change of votes."""
+
+    action: Action
+
+
+class PowerStep(StrEnum):
+    """The parts of a shutdown or a start. Each begins when the cluster has settled after the one before."""
+
+    STOP_VMS = "stop-vms"
+    NODE_OFF = "node-off"
+    SITE_NODE_OFF = "site-node-off"
+    ARRAYS_OFF = "arrays-off"
+    SITE_OFF = "site-off"
+    ARRAYS_ON = "arrays-on"
+    NODES_ON = "nodes-on"
+    START_VMS = "start-vms"
+    RESUME_PAIRS = "resume-pairs"
+
+
+@record
+class Power:
+    """A shutdown or a start goes on with one step for a node or a site."""
+
+    step: PowerStep
+    element: str
+
+
+@record
+class Refuse:
+    """An action is refused, and changes nothing."""
+
+    action: Action
+    reason: Message
+
+
+@record
+class WaitEnds:
+    """The time of a wait has passed."""
 
 
 @record
@@ -82,6 +127,10 @@ Event = (
     | Repair
     | Promote
     | RequestMovement
+    | Operate
+    | Power
+    | Refuse
+    | WaitEnds
     | CancelMovement
     | MoveNext
     | Advance

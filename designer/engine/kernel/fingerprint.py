@@ -74,8 +74,6 @@ def _digest_of(state: ClusterState, collections: list[_Collection]) -> str:
         whole.update(_canonical((_serialize(state.degraded), state.silent)).encode())
     if state.no_swap:
         whole.update(_canonical(state.no_swap).encode())
-    if state.follows:
-        whole.update(_canonical(("follows", state.follows)).encode())
     for pool_id in state.pools_offline:
         whole.update(f"{pool_id} offline".encode())
     for switch_id in state.switches_down:

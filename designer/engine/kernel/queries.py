@@ -40,6 +40,33 @@ def is_up(state: ClusterState, node_id: str) -> bool:
     return state.node(node_id).condition is NodeCondition.UP
 
 
+def absence(plan: Plan, state: ClusterState, node_id: str) -> Message | None:
+    """Return why a node is no member of the running cluster, or None."""
+    if state.node(node_id).is_switched_off:
+        return msg("{node} is switched off", node=plan.name(node_id))
+    if not is_up(state, node_id):
+        return msg("{node} is not currently a cluster member", node=plan.name(node_id))
+    return None
+
+
+def pause_obstacle(plan: Plan, state: ClusterState, node_id: str) -> Message | None:
+    """Return how an administrator has closed the node to groups and volumes, or None."""
+    node = state.node(node_id)
+    if node.is_stopping:
+        return msg("{node} is shutting down", node=plan.name(node_id))
+    return msg("{node} is paused", node=plan.name(node_id)) if node.paused else None
+
+
+def destination_obstacle(plan: Plan, state: ClusterState, node_id: str) -> Message | None:
+    """Return why nothing can be moved to the node, or None."""
+    return absence(plan, state, node_id) or pause_obstacle(plan, state, node_id)
+
+
+def is_open(state: ClusterState, node_id: str) -> bool:
+    """Whether the node is a member that accepts groups."""
+    return is_up(state, node_id) and state.node(node_id).accepts_groups
+
+
 def are_connected(plan: Plan, state: ClusterState, first: str, second: str) -> bool:
     """Whether two nodes are up and connected by a cluster network, directly or through other nodes."""
     heard = plan.count(votes_of(state), plan.down(state)).standings
@@ -143,14 +170,16 @@ def lacks_enabler(state: ClusterState, vm_id: str, node_id: str) -> bool:
     return group is not None and group.resource(ResourceKind.ENABLER) is not None
 
 
-def movement_obstacle(plan: Plan, state: ClusterState, vm_id: str, *, source: str, target: str) -> Message | None:
+def movement_obstacle(
+    plan: Plan, state: ClusterState, vm_id: str, *, source: str, target: str, in_time: bool = False
+) -> Message | None:
     """Return why the VM's storage cannot move from source to target, or None.
 
     A group whose Cluster Enabler service is stopped is about to fail, and a failed group is not migrated.
     """
     if lacks_enabler(state, vm_id, source):
         return msg("the Cluster Enabler service is not running on {node}", node=plan.name(source))
-    return planned_obstacle(plan, state, vm_id, target)
+    return planned_obstacle(plan, state, vm_id, target, in_time=in_time)
 
 
 def writes_across_cut(plan: Plan, state: ClusterState, vm_id: str) -> bool:

@@ -50,7 +50,8 @@ def restarts_without_end(settings: ResourceSettings, attempt_ms: int) -> bool:
 def with_failover(plan: Plan, group: GroupState, now_us: int) -> GroupState:
     """Record a failover. A group with automatic failback is marked as away from its preferred owner."""
     rule = plan.group(group.vm)
-    return replace(group, failovers=(*group.failovers, now_us), is_away=rule is not None and rule.auto_failback)
+    counted = _within(group.failovers, now_us, rule.failover_period_h) if rule else ()
+    return replace(group, failovers=(*counted, now_us), is_away=rule is not None and rule.auto_failback)
 
 
 def with_restart(group: GroupState, key: str, now_us: int) -> GroupState:

@@ -220,6 +220,16 @@ def groups_stay_with_possible_owners(change: StateChange) -> Iterator[tuple[str,
             yield "groups-stay-with-possible-owners", group.vm
 
 
+def no_group_moves_to_a_paused_node(change: StateChange) -> Iterator[tuple[str, str]]:
+    """A node that is paused or shutting down gets no group, except one whose move away from it is rolled back."""
+    for group in change.groups:
+        previous = change.before.groups[change.plan.group_index[group.vm]]
+        if group.owner != previous.owner and not change.after.node(group.owner).accepts_groups:
+            procedure = change.after.procedure_of(group.vm)
+            if procedure is None or not procedure.is_rollback:
+                yield "no-group-moves-to-a-paused-node", group.vm
+
+
 def memory_is_not_overcommitted(change: StateChange) -> Iterator[tuple[str, str]]:
     """A VM starts only where it fits: the node can hold all its VMs at their minimum memory."""
     arrived = {
@@ -284,6 +294,7 @@ INVARIANTS: tuple[Check, ...] = (
     one_partition_has_quorum,
     providers_are_online,
     groups_stay_with_possible_owners,
+    no_group_moves_to_a_paused_node,
     memory_is_not_overcommitted,
     a_running_vm_has_its_resource_online,
     a_vm_starts_on_its_storage,
@@ -298,6 +309,7 @@ _LOOKS_AT: dict[Check, tuple[str, ...]] = {
     one_partition_has_quorum: ("quorum", "nodes"),
     providers_are_online: ("groups", "vms"),
     groups_stay_with_possible_owners: ("groups", "vms"),
+    no_group_moves_to_a_paused_node: ("groups",),
     memory_is_not_overcommitted: ("vms", "nodes"),
     a_running_vm_has_its_resource_online: ("vms", "groups", "nodes"),
     pool_copies_are_repaired_by_copying: ("nodes",),

@@ -135,6 +135,7 @@ class Waiting(StrEnum):
     ENABLER = "enabler"
     RESTARTS = "restarts"
     START = "start"
+    PAUSED = "paused"
 
 
 class Access(StrEnum):
@@ -169,7 +170,10 @@ class Phase(StrEnum):
 
 @record
 class NodeState:
-    """A node. A ``paused`` node is being drained and accepts no new groups.
+    """A node. A ``paused`` node accepts no new groups; ``drained`` names the VMs that return when it is resumed.
+
+    A node ``is_stopping`` from the request to shut it down until it ``is_switched_off``, which is down without having
+    failed. ``weight`` is its NodeWeight, if an administrator has set that during the run.
 
     ``lost_nics`` names the networks on which its adapter has failed; ``enabler`` is whether its Cluster Enabler service
     runs. ``joins_only`` is set for a node started with PreventQuorum, until it has joined. ``lost_us`` holds the times
@@ -191,14 +195,24 @@ class NodeState:
     unrebuilt: bool = silent(False)
     missed_us: tuple[int, ...] = silent(())
     in_maintenance: bool = silent(False)
+    drained: tuple[str, ...] = silent(())
+    is_stopping: bool = silent(False)
+    is_switched_off: bool = silent(False)
+    weight: int | None = silent(None)
+
+    @property
+    def accepts_groups(self) -> bool:
+        """Whether the administrator lets groups come here. It must also be a member."""
+        return not (self.paused or self.is_stopping)
 
 
 @record
 class PartState:
-    """The health of an array, a link or the witness."""
+    """The health of an array, a link, a site or the witness. One that ``is_switched_off`` is down as planned."""
 
     id: str
     health: PartHealth = PartHealth.UP
+    is_switched_off: bool = silent(False)
 
 
 @record
@@ -216,7 +230,8 @@ class PairCondition:
     ``source`` is the array that currently has the R1 personality, ``target`` the one with R2. ``writable`` is the array
     that the cluster's hosts use; ``source_access`` and ``target_access`` give host access at each side. ``copy`` is the
     age of the passive copy, and ``stale_since_us`` the time at which replication to it stopped (None while it is
-    replicated). ``by_hand`` means that only an administrator can resume the pair.
+    replicated). ``by_hand`` means that only an administrator can resume the pair. ``preferred`` is the active
+    array that an administrator has preferred during the run, else empty.
 
     See docs/model/storage.md.
     """
@@ -231,6 +246,7 @@ class PairCondition:
     copy: CopyAge = CopyAge.EQUAL
     stale_since_us: int | None = None
     by_hand: bool = False
+    preferred: str = silent("")
 
     @property
     def arrays_writable(self) -> tuple[str, ...]:
@@ -330,6 +346,7 @@ class VmState:
 
     While the VM is paused for storage, ``only_copies`` names each LUN with the only array that has all its writes.
     ``is_held_off`` marks a VM that its cluster never starts: a copy of Hyper-V Replica, or one unfit for its node.
+    One that ``is_shut_down`` stays off until an administrator starts it.
     """
 
     id: str
@@ -344,6 +361,7 @@ class VmState:
     only_copies: tuple[tuple[str, str], ...] = silent(())
     booted_on: str = silent("")
     is_held_off: bool = silent(False)
+    is_shut_down: bool = silent(False)
 
 
 @record
@@ -397,6 +415,7 @@ class ProcedureKind(StrEnum):
     QUARANTINE = "quarantine"
     POOL_REPAIR = "pool-repair"
     VOLUME = "move-volume"
+    GUEST_POWER = "guest-power"
 
 
 MOVEMENTS = (ProcedureKind.LIVE, ProcedureKind.QUICK, ProcedureKind.MOVE)
@@ -453,6 +472,10 @@ class Act(StrEnum):
     POOL_REPAIRED = "pool-repaired"
     HOLD_VOLUME = "hold-volume"
     OWN_VOLUME = "own-volume"
+    STOP_GUEST = "stop-guest"
+    GUEST_STOPPED = "guest-stopped"
+    START_GUEST = "start-guest"
+    GUEST_STARTED = "guest-started"
 
 
 @record
@@ -549,6 +572,21 @@ class Moved:
 
 
 @record
+class QueuedMove:
+    """A move that waits for its turn. The VM goes to the first of ``nodes`` that can then take it.
+
+    ``leaves`` is the node that is being emptied, if any: a VM that has left it meanwhile needs no move. ``awaits`` is
+    the serial number of the procedure that the VM was in when the move was requested.
+    """
+
+    vm: str
+    nodes: tuple[str, ...]
+    kind: ProcedureKind
+    leaves: str = ""
+    awaits: int | None = None
+
+
+@record
 class Degraded:
     """A degraded link: packet loss in parts per million, and added latency (RTT)."""
 
@@ -614,7 +652,8 @@ class ClusterState:
 
     ``mediator_down``, ``mediator_missed``, ``witness_side`` and ``share_host`` are as in ``Down``. ``io_pauses`` names
     the LUNs whose I/O is paused while their arrays arbitrate.
-    ``follows`` is the node to which the queued VMs follow their volume.
+    ``queued_moves`` gives the request of each VM in ``queue``. In a sequence, ``moved`` begins anew with each action
+    that finds the cluster settled.
 
     In the joined state of two clusters, ``replica`` is set, and ``quorum`` and ``witness`` are the primary's.
     """
@@ -642,7 +681,7 @@ class ClusterState:
     mediator_missed: bool = False
     witness_side: tuple[str, ...] = ()
     io_pauses: tuple[str, ...] = ()
-    follows: str = ""
+    queued_moves: tuple[QueuedMove, ...] = ()
     pools_offline: tuple[str, ...] = ()
     switches_down: tuple[str, ...] = ()
     replica: ReplicaState | None = None
@@ -652,6 +691,11 @@ class ClusterState:
     def quorums(self) -> tuple[QuorumState, ...]:
         """The quorum of each cluster."""
         return (self.quorum,) if self.replica is None else (self.quorum, self.replica.standby)
+
+    @property
+    def replica_losses(self) -> tuple[tuple[str, int | None], ...]:
+        """Each unplanned failover of a VM between two clusters so far, with the time of changes that it lost."""
+        return () if self.replica is None else self.replica.lost
 
     def node(self, node_id: str) -> NodeState:
         return next(node for node in self.nodes if node.id == node_id)

@@ -90,6 +90,7 @@ class StepKind(StrEnum):
     VM_RESUMED = "vm-resumed"
     CLEANED_UP = "cleaned-up"
     CLEAN_UP_SKIPPED = "clean-up-skipped"
+    MOVE_QUEUED = "move-queued"
     MOVE_AWAITS_RESYNC = "move-awaits-resync"
     MOVE_AWAITS_NODES = "move-awaits-nodes"
     MOVE_COMPLETED = "move-completed"
@@ -111,6 +112,17 @@ class StepKind(StrEnum):
     FAILBACK_DEFERRED = "failback-deferred"
     FAILBACK_WINDOW_OPENED = "failback-window-opened"
 
+    # Planned work
+    ACTION_REFUSED = "action-refused"
+    WAITING = "waiting"
+    SITE_EVACUATED = "site-evacuated"
+    NODE_RESUMED = "node-resumed"
+    SHUTDOWN_REQUESTED = "shutdown-requested"
+    SWITCHED_OFF = "switched-off"
+    SWITCHED_ON = "switched-on"
+    VM_START_REQUESTED = "vm-start-requested"
+    VOTE_CHANGED = "vote-changed"
+    PREFERENCE_CHANGED = "preference-changed"
     # Replication
     LINK_LIMBO = "link-limbo"
     LINK_LIMBO_ENDED = "link-limbo-ended"

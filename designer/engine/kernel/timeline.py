@@ -11,6 +11,7 @@ from designer.engine.kernel.fingerprint import state_digest, states_digest
 from designer.engine.kernel.safety import Violation
 from designer.engine.kernel.state import ClusterState, Phase, Procedure, ProcedureKind, Stage, VmCondition, VmState
 from designer.engine.kernel.step_kind import StepKind
+from designer.model.scenario import Action
 
 _WITHOUT_SESSIONS = frozenset({VmCondition.OFF, VmCondition.FAILED, VmCondition.SAVED, VmCondition.STARTING})
 
@@ -59,6 +60,11 @@ class Step:
     @property
     def end_us(self) -> int:
         return self.time_us + self.duration_us
+
+    @property
+    def pauses_io(self) -> bool:
+        """Whether I/O waits for the step's duration while the VMs count as running."""
+        return self.kind in {StepKind.IO_PAUSED, StepKind.PATH_FAILOVER}
 
     @property
     def digest(self) -> str:
@@ -125,6 +131,33 @@ class SentRound:
         return self.time_us / 1_000_000
 
 
+@record
+class ActionResult:
+    """What happened from an action's start until the cluster had settled. Actions that overlap share their steps.
+
+    ``steps`` are the indices of those steps, and ``refusal`` says why the action changed nothing. ``outcome`` is that
+    of its moves, or None if it asked for none; ``moved`` names the VMs and LUNs that arrived, and ``stayed`` the rest.
+
+    ``outage_us`` is the longest outage that ended during the action or lasts beyond it, counted from its beginning. A
+    VM that was shut down on purpose counts only once it runs again. ``vms_down`` are down at the end, for any reason.
+    ``lost_us`` is the longest time of lost changes: 0 without a loss, and None if that has no bound.
+    """
+
+    action: Action
+    start_us: int
+    end_us: int
+    steps: range
+    refusal: Message | None = None
+    outcome: RunOutcome | None = None
+    moved: tuple[str, ...] = ()
+    stayed: tuple[str, ...] = ()
+    restarted: tuple[str, ...] = ()
+    outage_us: int = 0
+    io_pause_us: int = 0
+    vms_down: tuple[str, ...] = ()
+    lost_us: int | None = 0
+
+
 @dataclass(frozen=True)
 class Timeline:
     """All steps of a run in order, numbered from 1, and the run's totals.
@@ -133,7 +166,9 @@ class Timeline:
     covers the memory rounds and the remainder sent during the blackout. ``violations`` is empty unless the engine has a
     bug. ``tcp_tolerance_us`` is the longest interruption that guest TCP sessions survive. ``further`` lists the
     additional resources of groups as (VM, id, name). ``planned_off`` are those of ``still_down`` that stay off as
-    their tier plans; ``blackout_us`` leaves them out.
+    their tier plans; ``blackout_us`` leaves them out, and those that are ``shut_down`` too.
+
+    ``actions`` holds the result of each action, in the order in which they began.
     """
 
     design: str
@@ -148,6 +183,7 @@ class Timeline:
     tcp_tolerance_us: int = 20_000_000
     further: tuple[tuple[str, str, str], ...] = ()
     planned_off: frozenset[str] = frozenset()
+    actions: tuple[ActionResult, ...] = ()
 
     def resource_name(self, vm_id: str, key: str) -> str:
         """Return a resource's display name: its type, or its own name if it is an additional resource."""
@@ -170,7 +206,13 @@ class Timeline:
     @property
     def left_down(self) -> tuple[str, ...]:
         """Those of ``still_down`` that should run."""
-        return tuple(vm_id for vm_id in self.still_down if vm_id not in self.planned_off)
+        as_planned = self.planned_off.union(self.shut_down)
+        return tuple(vm_id for vm_id in self.still_down if vm_id not in as_planned)
+
+    @property
+    def shut_down(self) -> tuple[str, ...]:
+        """The VMs that an administrator has shut down and not started again."""
+        return tuple(vm.id for vm in self.end.vms if vm.is_shut_down)
 
     @cached_property
     def dropped_sessions(self) -> tuple[str, ...]:
@@ -185,14 +227,12 @@ class Timeline:
     @cached_property
     def io_pause_us(self) -> int:
         """The longest pause of I/O, for an arbitration or the failover of an iSCSI path."""
-        paths = (step.duration_us for step in self.steps if step.kind is StepKind.PATH_FAILOVER)
-        return max((self.arbitration_pause_us, *paths))
+        return max((step.duration_us for step in self.steps if step.pauses_io), default=0)
 
     @cached_property
     def arbitration_pause_us(self) -> int:
         """The longest pause of I/O while active-active arrays arbitrate. Within the disk timeout it is no downtime."""
-        paused = (step for step in self.steps if step.phase is Phase.ARBITRATE and step.subject in step.state.io_pauses)
-        return max((step.duration_us for step in paused), default=0)
+        return max((step.duration_us for step in self.steps if step.kind is StepKind.IO_PAUSED), default=0)
 
     @property
     def has_resync(self) -> bool:
@@ -202,7 +242,8 @@ class Timeline:
     @property
     def is_idle(self) -> bool:
         """Whether the requested migration had nothing to move, and no VM was interrupted."""
-        return self.outcome is RunOutcome.COMPLETED and not self.end.moved and not self.blackout_us
+        has_moved = bool(self.end.moved) or any(result.moved or result.stayed for result in self.actions)
+        return self.outcome is RunOutcome.COMPLETED and not has_moved and not self.blackout_us
 
     @property
     def is_lasting(self) -> bool:

@@ -5,15 +5,17 @@ from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.step_kind import StepKind
 
 
-def explain_automatic_failback(node: str, vm: str) -> Narration:
+def explain_automatic_failback(node: str, vm: str, *, is_live: bool = False) -> Narration:
+    offline = msg(
+        "Automatic failback is enabled and this owner is preferred; the group is taken offline and moved as in a "
+        "planned move."
+    )
+    live = msg("Automatic failback is enabled and this owner is preferred; the VM returns by live migration.")
     return Narration(
         msg("{node} is back: the group of {vm} fails back", node=node, vm=vm),
-        msg(
-            "Automatic failback is enabled and this owner is preferred; the group is taken offline and moved as in a "
-            "planned move."
-        ),
+        live if is_live else offline,
         msg("The group would stay on the node it failed over to."),
-        "docs/model/failover.md; S6, S8",
+        "docs/model/failover.md; S6, S523" if is_live else "docs/model/failover.md; S6, S8",
         StepKind.AUTO_FAILBACK,
     )
 

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from designer.base.texts import Decimal, Message, msg
+from designer.base.texts import Decimal, Message, msg, msg_n
 from designer.base.units import memory_text, percent_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.state import VmCondition
@@ -301,6 +301,20 @@ def explain_refusal(vm: str, reason: Message, *, is_vm: bool = True) -> Narratio
         msg("The cluster would report an error and change nothing."),
         "docs/model/migration.md; S9",
         StepKind.MOVE_REFUSED,
+    )
+
+
+def explain_queued(vm: str, limit: int) -> Narration:
+    return Narration(
+        msg("The migration of {vm} waits for its turn", vm=vm),
+        msg_n(
+            "A node takes part in {n} live migration at a time.",
+            "A node takes part in {n} live migrations at a time.",
+            limit,
+        ),
+        msg("The migrations would share the node's bandwidth."),
+        "docs/model/migration.md; S71",
+        StepKind.MOVE_QUEUED,
     )
 
 

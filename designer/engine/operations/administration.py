@@ -43,29 +43,47 @@ _RESUME_TRANSITIONS = {
 _NEEDS_BOTH_ARRAYS = frozenset({_T.FAIL_OVER, _T.RETURN})
 """A promotion in which both arrays take part begins with one of these transitions."""
 
+_NOT_REPLICATING = msg("The pair is not replicating.")
 MANUAL_OPERATIONS = frozenset({LossKind.PAIR, LossKind.SPLIT, LossKind.PROMOTE, LossKind.UPDATE})
 """Scenario targets that are manual operations, not faults or repairs."""
 
 
+def why_rejected(context: EventContext, loss: Loss, *, is_repair: bool) -> Message | None:
+    """Return why the storage would reject one of the ``MANUAL_OPERATIONS``, or None."""
+    if not is_repair:
+        return None if _stoppable(context, loss) else _NOT_REPLICATING
+    match loss.kind:
+        case LossKind.PAIR:
+            return _why_not_resumed(context, loss)
+        case LossKind.UPDATE:
+            return _why_not_updated(context, loss)
+        case _:
+            return _why_not_promoted(context, loss)
+
+
 def stop_pair(context: EventContext, loss: Loss) -> None:
     """Suspend or split the pair that the target names."""
+    suspends, name = loss.kind is LossKind.PAIR, context.plan.name
+    members = _stoppable(context, loss)
+    for pair in map(context.pair, members):
+        context.drop_procedure_of(pair.id)
+        ends = (name(pair.source), name(pair.target or pair.source))
+        narration = explain_manual_suspend(name(pair.id), *ends) if suspends else None
+        change_pair(context, pair.id, _T.SUSPEND if suspends else _T.SPLIT, Phase.MANUAL, saying=narration)
+        context.put_pair(replace(context.pair(pair.id), by_hand=True))
+    if not members:
+        _record_rejection(context, loss, _NOT_REPLICATING)
+
+
+def _stoppable(context: EventContext, loss: Loss) -> list[str]:
     suspends = loss.kind is LossKind.PAIR
     trigger = _T.SUSPEND if suspends else _T.SPLIT
-    changed = False
-    for pair_id in context.plan.together(loss.id):
-        pair = context.pair(pair_id)
-        usable = pair.copy is not CopyAge.NONE and (pair.state is not PairState.SYNC_IN_PROGRESS or suspends)
-        if (pair.state, trigger) not in PAIR.moves or not usable:
-            continue
-        context.drop_procedure_of(pair_id)
-        name = context.plan.name
-        ends = (name(pair.source), name(pair.target or pair.source))
-        narration = explain_manual_suspend(name(pair_id), *ends) if suspends else None
-        change_pair(context, pair_id, trigger, Phase.MANUAL, saying=narration)
-        context.put_pair(replace(context.pair(pair_id), by_hand=True))
-        changed = True
-    if not changed:
-        _record_rejection(context, loss, msg("The pair is not replicating."))
+    members = []
+    for pair in map(context.pair, context.plan.together(loss.id)):
+        is_usable = pair.copy is not CopyAge.NONE and (pair.state is not PairState.SYNC_IN_PROGRESS or suspends)
+        if is_usable and (pair.state, trigger) in PAIR.moves:
+            members.append(pair.id)
+    return members
 
 
 def resume_pair(context: EventContext, loss: Loss) -> None:
@@ -83,43 +101,57 @@ def _state_name(context: EventContext, pair: PairCondition) -> str:
     return words_of(context.plan.design, context.plan.luns[pair.id]).state(pair.state)
 
 
-def _resume(context: EventContext, loss: Loss) -> None:
-    members = context.plan.together(loss.id)
-    ready = tuple(member for member in members if context.pair(member).state in _RESUME_TRANSITIONS)
-    down = context.down
-    pair = context.pair(loss.id)
+def resumable(context: EventContext, lun_id: str) -> tuple[str, ...]:
+    """Return the pairs of the LUN's consistency group that a resume would set copying."""
+    return tuple(pair for pair in context.plan.together(lun_id) if context.pair(pair).state in _RESUME_TRANSITIONS)
+
+
+def _why_not_resumed(context: EventContext, loss: Loss) -> Message | None:
+    pair, ready = context.pair(loss.id), resumable(context, loss.id)
     if pair.copy is CopyAge.NONE:
-        reason = NO_COPY
-    elif pair.state is PairState.SPLIT:
-        reason = msg("The copies have diverged: first promote the side whose copy you want to keep.")
-    elif not ready:
-        reason = msg("There is nothing to resume in the state {state}.", state=_state_name(context, pair))
-    elif not all(replicates(context.plan, down, member) for member in ready):
-        reason = wording_of(context.plan.design, context.plan.luns[loss.id]).disconnected
-    elif any(_is_reversing(context, member) for member in ready):
-        reason = msg("Replication is being reversed.")
-    else:
-        context.record(explain_manual_resume(context.plan.name(loss.id)), phase=Phase.MANUAL, subject=loss.id)
-        for state in dict.fromkeys(context.pair(member).state for member in ready):
-            alike = tuple(member for member in ready if context.pair(member).state is state)
-            for member in alike:
-                context.drop_procedure_of(member)
-            start_copying(context, alike, _RESUME_TRANSITIONS[state])
+        return NO_COPY
+    if pair.state is PairState.SPLIT:
+        return msg("The copies have diverged: first promote the side whose copy you want to keep.")
+    if not ready:
+        return msg("There is nothing to resume in the state {state}.", state=_state_name(context, pair))
+    if not all(replicates(context.plan, context.down, member) for member in ready):
+        return wording_of(context.plan.design, context.plan.luns[loss.id]).disconnected
+    if any(_is_reversing(context, member) for member in ready):
+        return msg("Replication is being reversed.")
+    return None
+
+
+def _resume(context: EventContext, loss: Loss) -> None:
+    if (reason := _why_not_resumed(context, loss)) is not None:
+        _record_rejection(context, loss, reason)
         return
-    _record_rejection(context, loss, reason)
+    ready = resumable(context, loss.id)
+    context.record(explain_manual_resume(context.plan.name(loss.id)), phase=Phase.MANUAL, subject=loss.id)
+    for state in dict.fromkeys(context.pair(member).state for member in ready):
+        alike = tuple(member for member in ready if context.pair(member).state is state)
+        for member in alike:
+            context.drop_procedure_of(member)
+        start_copying(context, alike, _RESUME_TRANSITIONS[state])
+
+
+def _failed_over(context: EventContext, lun_id: str) -> tuple[str, ...]:
+    return tuple(pair for pair in context.plan.together(lun_id) if context.pair(pair).state is PairState.FAILED_OVER)
+
+
+def _why_not_updated(context: EventContext, loss: Loss) -> Message | None:
+    members = _failed_over(context, loss.id)
+    if not members:
+        return msg("Only a pair in the Failed Over state has changes to copy back.")
+    if not all(replicates(context.plan, context.down, member) for member in members):
+        return wording_of(context.plan.design, context.plan.luns[loss.id]).disconnected
+    return None
 
 
 def _update(context: EventContext, loss: Loss) -> None:
-    down = context.down
-    members = tuple(
-        member for member in context.plan.together(loss.id) if context.pair(member).state is PairState.FAILED_OVER
-    )
-    if not members:
-        _record_rejection(context, loss, msg("Only a pair in the Failed Over state has changes to copy back."))
-    elif not all(replicates(context.plan, down, member) for member in members):
-        _record_rejection(context, loss, wording_of(context.plan.design, context.plan.luns[loss.id]).disconnected)
-    else:
-        start_copying(context, members, (_T.UPDATE, _T.SYNCHRONIZED))
+    if (reason := _why_not_updated(context, loss)) is not None:
+        _record_rejection(context, loss, reason)
+        return
+    start_copying(context, _failed_over(context, loss.id), (_T.UPDATE, _T.SYNCHRONIZED))
 
 
 def _request_promotion(context: EventContext, loss: Loss) -> None:
@@ -159,23 +191,28 @@ def promote(context: EventContext, loss: Loss) -> None:
 
 def _promotions(context: EventContext, loss: Loss) -> dict[str, tuple[PairTrigger, ...]]:
     """Return the transitions of each affected pair; if the promotion is impossible, record why and return none."""
+    if (reason := _why_not_promoted(context, loss)) is not None:
+        _record_rejection(context, loss, reason)
+        return {}
+    lun_id, _, array_id = loss.id.partition("/")
+    members = map(context.pair, context.plan.together(lun_id))
+    return {pair.id: way for pair in members if (way := _promotion_triggers(context, pair, array_id))}
+
+
+def _why_not_promoted(context: EventContext, loss: Loss) -> Message | None:
     lun_id, _, array_id = loss.id.partition("/")
     pair, members = context.pair(lun_id), context.plan.together(lun_id)
-    ways = {member: way for member in members if (way := _promotion_triggers(context, context.pair(member), array_id))}
     if pair.copy is CopyAge.NONE:
-        reason = NO_COPY
-    elif array_id in context.down.arrays:
-        reason = msg("The array is down.")
-    elif array_id in context.down.pools:
-        reason = msg("The pool is offline.")
-    elif any(_is_reversing(context, member) for member in members):
-        reason = msg("Replication is being reversed.")
-    elif not ways:
-        reason = msg("The state {state} does not allow it.", state=_state_name(context, pair))
-    else:
-        return ways
-    _record_rejection(context, loss, reason)
-    return {}
+        return NO_COPY
+    if array_id in context.down.arrays:
+        return msg("The array is down.")
+    if array_id in context.down.pools:
+        return msg("The pool is offline.")
+    if any(_is_reversing(context, member) for member in members):
+        return msg("Replication is being reversed.")
+    if not any(_promotion_triggers(context, context.pair(member), array_id) for member in members):
+        return msg("The state {state} does not allow it.", state=_state_name(context, pair))
+    return None
 
 
 def _note_decision(context: EventContext, pair_id: str) -> None:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from designer.base.units import US_PER_DAY, US_PER_H, US_PER_S
 from designer.engine.cluster.membership import CLUSTER
 from designer.engine.kernel.event_context import EventContext
-from designer.engine.kernel.queries import is_up, planned_obstacle, vms_on
+from designer.engine.kernel.queries import is_open, planned_obstacle, vms_on
 from designer.engine.kernel.state import (
     Act,
     GroupState,
@@ -51,6 +51,7 @@ def opens_in_us(rule: ResourceGroup, begins_at_min: int, now_us: int) -> int:
 def _try_failback(context: EventContext, rule: ResourceGroup, group: GroupState) -> None:
     vm, plan, state = context.vm(rule.vm), context.plan, context.state
     busy = context.procedure_of(rule.vm) is not None or context.procedure_of(rule.id) is not None
+    busy = busy or rule.vm in state.queue
     if busy or vm.condition is not VmCondition.RUNNING or group.faults or group.held_by:
         return
     home = _better_owner(context, group)
@@ -69,8 +70,11 @@ def _try_failback(context: EventContext, rule: ResourceGroup, group: GroupState)
         return
     room = can_receive(plan.nodes[home], vms_on(plan, state, home), plan.vms[rule.vm], vm.assigned_mib)
     if room and planned_obstacle(plan, state, rule.vm, home) is None:
+        is_live = plan.is_vm(vm.id) and plan.era_facts.fails_back_live
         context.record(
-            explain_automatic_failback(plan.name(home), plan.name(vm.id)), phase=Phase.RESTART, subject=vm.id
+            explain_automatic_failback(plan.name(home), plan.name(vm.id), is_live=is_live),
+            phase=Phase.RESTART,
+            subject=vm.id,
         )
         fail_back(context, rule.vm, home)
 
@@ -83,6 +87,4 @@ def _better_owner(context: EventContext, group: GroupState) -> str | None:
     vm = plan.vms[group.vm]
     allowed = [owner for owner in plan.possible_owners(vm.id) if not misfit(plan.design, plan.nodes[owner], vm)]
     before = listed[: listed.index(group.owner)] if group.owner in listed else listed
-    return next(
-        (owner for owner in before if owner in allowed and is_up(state, owner) and not state.node(owner).paused), None
-    )
+    return next((owner for owner in before if owner in allowed and is_open(state, owner)), None)

@@ -32,7 +32,8 @@ def fail(context: EventContext, losses: tuple[Loss, ...]) -> None:
     down = newly_down(context.plan.design, context.down, losses)
     for node_id in sorted(down.nodes):
         context.node_does(node_id, NodeTrigger.CRASH)
-    _change_components(context, down, PartTrigger.FAIL)
+    _forget_switched_off(context, down.nodes)
+    change_components(context, down, PartTrigger.FAIL)
     worse = degrade(context, losses)
     _change_adapters(context, down, lost=True)
     change_drives(context, down, lost=True)
@@ -78,6 +79,7 @@ def repair(context: EventContext, losses: tuple[Loss, ...]) -> None:
     awake = frozenset(node.id for node in context.state.nodes if node.condition is not NodeCondition.DOWN)
     for node_id in sorted(down.nodes):
         context.node_does(node_id, NodeTrigger.START)
+    _forget_switched_off(context, down.nodes)
     freed = tuple(node for node in context.state.nodes if node.id in down.nodes and node.joins_only)
     for node in freed:
         context.put_node(replace(node, joins_only=False))
@@ -85,7 +87,7 @@ def repair(context: EventContext, losses: tuple[Loss, ...]) -> None:
     for loss in joining:
         start_to_join(context, loss.id)
     let_in = _clear_quarantine(context, down.nodes & awake)
-    _change_components(context, down, PartTrigger.REPAIR)
+    change_components(context, down, PartTrigger.REPAIR)
     better = restore(context, losses)
     _change_adapters(context, down, lost=False)
     change_drives(context, down, lost=False)
@@ -142,7 +144,15 @@ def _follow_up(context: EventContext, *, contact_changed: bool) -> None:
     context.reevaluate()
 
 
-def _change_components(context: EventContext, down: Down, trigger: PartTrigger) -> None:
+def _forget_switched_off(context: EventContext, node_ids: frozenset[str]) -> None:
+    """A node that was switched off has now failed, or runs again."""
+    for node in context.state.nodes:
+        if node.id in node_ids and node.is_switched_off:
+            context.put_node(replace(node, is_switched_off=False))
+
+
+def change_components(context: EventContext, down: Down, trigger: PartTrigger) -> None:
+    """Take down or restore the arrays, sites, links, switches, mediator and witness in ``down``."""
     context.set(
         arrays=changed_parts(context.state.arrays, down.arrays, trigger),
         sites=changed_parts(context.state.sites, down.sites, trigger),
@@ -157,8 +167,8 @@ def _change_components(context: EventContext, down: Down, trigger: PartTrigger) 
     witness = context.state.witness
     if down.witness and witness is not None:
         health = WITNESS.after(witness.health, trigger)
-        if health is not witness.health:
-            context.set(witness=replace(witness, health=health))
+        if health is not witness.health or witness.is_switched_off:
+            context.set(witness=PartState(witness.id, health))
 
 
 def _change_adapters(context: EventContext, down: Down, *, lost: bool) -> None:
@@ -203,7 +213,7 @@ def _record_race(context: EventContext, site_id: str, *, begins: bool) -> None:
 def changed_parts(parts: tuple[PartState, ...], named: frozenset[str], trigger: PartTrigger) -> tuple[PartState, ...]:
     if not named:
         return parts
-    return tuple(replace(part, health=PART.after(part.health, trigger)) if part.id in named else part for part in parts)
+    return tuple(PartState(part.id, PART.after(part.health, trigger)) if part.id in named else part for part in parts)
 
 
 def _change_fabrics(context: EventContext, down: Down, *, whole: FabricTrigger, path: FabricTrigger) -> None:

@@ -20,6 +20,7 @@ from designer.engine.kernel.queries import (
     is_up,
     lacks_enabler,
     movement_obstacle,
+    pause_obstacle,
     planned_obstacle,
     replicates,
     role_changes,
@@ -86,6 +87,9 @@ def _is_stuck(context: EventContext, procedure: Procedure) -> bool:
         return not is_up(state, context.vm(vm_id).node)
     if not is_up(state, procedure.target) or lacks_enabler(state, vm_id, procedure.target):
         return True
+    is_still_to_move = any(stage.act is Act.OWNER for stage in procedure.stages[procedure.index + 1 :])
+    if is_still_to_move and not state.node(procedure.target).accepts_groups:
+        return True
 
     luns_to_fail_over = role_changes(plan, state, vm_id, procedure.target)
     next_triggers = _next_pair_triggers(procedure)
@@ -126,7 +130,9 @@ def _abort_restart(context: EventContext, procedure: Procedure) -> None:
     narration = explain_stop(
         context.plan.name(vm_id),
         msg("The restart of {vm} on {node} is aborted", vm=context.plan.name(vm_id), node=node),
-        msg("The node or its path to a usable copy has failed."),
+        msg("The node or its path to a usable copy has failed.")
+        if context.state.node(procedure.target).accepts_groups
+        else msg("A paused node accepts no new groups."),
         StepKind.RESTART_ABORTED,
     )
     context.record(
@@ -173,6 +179,8 @@ def _reason_to_stop(context: EventContext, procedure: Procedure, phase: Phase) -
         return broken_resource_text(context, group)
     if not is_up(state, procedure.target):
         return msg("{node} is unavailable", node=plan.name(procedure.target))
+    if (paused := pause_obstacle(plan, state, procedure.target)) is not None:
+        return paused
     copies = procedure.kind is ProcedureKind.LIVE and phase in _USES_NETWORK
     if copies and not _is_connected(plan, state, procedure):
         return msg(

@@ -1,15 +1,17 @@
-"""Requests to migrate a VM, to drain a node or to fail back, and their cancellation.
+"""Moves of single VMs: their queue, their start and their cancellation.
 
-A request to migrate one VM starts a procedure at once. Draining a node and failing back put the VMs into a queue, from
-which :func:`move_next` starts as many migrations as may run at the same time. What a fault does to a migration in
-progress is in :mod:`designer.engine.operations.interruptions`.
+A request to migrate one VM starts a procedure, unless it must wait for its turn. A drain, a failback and the like put
+their VMs into the queue, from which :func:`move_next` starts as many migrations as each node may take part in. What a
+fault does to a migration in progress is in :mod:`designer.engine.operations.interruptions`.
 """
 
+from collections import Counter
 from collections.abc import Iterable
 from dataclasses import replace
 from itertools import chain
 
 from designer.base.texts import Message, msg
+from designer.engine.cluster.acts.checks import host_obstacle, memory_obstacle
 from designer.engine.cluster.movement_endings import cancel
 from designer.engine.cluster.waits import waits_for_update
 from designer.engine.kernel.compile import Plan
@@ -19,8 +21,11 @@ from designer.engine.kernel.link_quality import qualities
 from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.memory_copy import BPS_PER_MBIT, boot_node, migration_way, plan_copy, way_bps
 from designer.engine.kernel.queries import (
-    is_up,
+    absence,
+    is_open,
+    movement_obstacle,
     neighbours_for,
+    pause_obstacle,
     planned_obstacle,
     role_changes,
     vms_on,
@@ -41,29 +46,23 @@ from designer.engine.kernel.state import (
     Phase,
     Procedure,
     ProcedureKind,
+    QueuedMove,
     Stage,
     VmCondition,
 )
 from designer.engine.kernel.timeline import RunOutcome
-from designer.engine.narration.by_architecture import narrator_for
 from designer.engine.narration.movement import (
-    explain_all_home,
     explain_cancellation,
-    explain_drain,
     explain_not_a_vm,
     explain_not_cancelled,
-    explain_not_drained,
-    explain_not_moved_along,
-    explain_nothing_to_drain,
+    explain_queued,
     explain_refusal,
 )
-from designer.engine.narration.pool import explain_drain_refused
 from designer.engine.operations.interruptions import broken_resource_text
-from designer.engine.operations.pool_repair import HEALTHY, enter_maintenance_mode, pool_health
-from designer.engine.operations.volume_move import abort_volume_move, fail_volumes_back, move_volume, volume_moves
+from designer.engine.operations.volume_move import abort_volume_move, volume_moves
 from designer.engine.transfer.resync import drain_us, saved_kib
-from designer.model.scenario import Movement, MovementKind
-from designer.resilience.cluster.admission import can_receive
+from designer.model.scenario import MovementKind
+from designer.resilience.cluster.admission import can_receive, priority_rank
 from designer.resilience.cluster.cpu_compatibility import cpu_obstacle
 from designer.resilience.cluster.host_fit import incompatibility
 from designer.resilience.failover.options import choose_node_apart
@@ -71,41 +70,91 @@ from designer.resilience.network.migration_options import parallel_migrations
 from designer.resilience.network.migration_path import quality_of
 from designer.storage.pair import R2_WRITABLE
 
-_KINDS = {
+MOVE_KINDS = {
     MovementKind.LIVE: ProcedureKind.LIVE,
     MovementKind.QUICK: ProcedureKind.QUICK,
     MovementKind.MOVE: ProcedureKind.MOVE,
-    MovementKind.DRAIN: ProcedureKind.LIVE,
-    MovementKind.FAILBACK: ProcedureKind.LIVE,
 }
 
 
-def request(context: EventContext, movement: Movement) -> None:
-    """Start a migration, node drain, failback or volume move, or refuse an invalid request."""
-    match movement.kind:
-        case MovementKind.DRAIN:
-            _drain_node(context, movement.node or "")
-        case MovementKind.FAILBACK:
-            _failback(context)
-        case MovementKind.MOVE_VOLUME:
-            move_volume(context, movement.lun or "", movement.to or "")
-        case _:
-            _begin(context, movement.vm or "", movement.to or "", _KINDS[movement.kind])
+def move_vm(context: EventContext, vm_id: str, target: str, kind: ProcedureKind) -> None:
+    """Start the move that an administrator requests, or queue it if one of its nodes is at its limit."""
+    busy = _nodes_at_limit(context)
+    if kind is ProcedureKind.LIVE and busy & {context.vm(vm_id).node, target}:
+        enqueue(context, [QueuedMove(vm_id, (target,), kind)])
+        narration = explain_queued(context.plan.name(vm_id), parallel_migrations(context.plan.design))
+        context.record(narration, phase=Phase.PRE_CHECK, subject=vm_id)
+        return
+    unqueue(context, (vm_id,))
+    _begin(context, vm_id, target, kind)
+
+
+def queued_move(
+    context: EventContext,
+    vm_id: str,
+    nodes: Iterable[str],
+    kind: ProcedureKind = ProcedureKind.LIVE,
+    *,
+    leaves: str = "",
+) -> QueuedMove:
+    """Return a move for the queue. A role that is no VM can only move offline."""
+    procedure = context.procedure_of(vm_id)
+    kind = kind if context.plan.is_vm(vm_id) else ProcedureKind.MOVE
+    return QueuedMove(vm_id, tuple(nodes), kind, leaves, procedure.serial if procedure else None)
+
+
+def enqueue(context: EventContext, moves: Iterable[QueuedMove]) -> tuple[str, ...]:
+    """Queue the moves by priority, in the place of their VMs' earlier ones. Return the VMs in that order."""
+    plan = context.plan
+    ordered = sorted(moves, key=lambda move: priority_rank(plan.design, plan.vms[move.vm]))
+    vm_ids = tuple(move.vm for move in ordered)
+    unqueue(context, vm_ids)
+    context.put_queue((*context.state.queued_moves, *ordered))
+    return vm_ids
+
+
+def unqueue(context: EventContext, vm_ids: Iterable[str]) -> None:
+    if context.state.queue:
+        gone = set(vm_ids)
+        context.put_queue(move for move in context.state.queued_moves if move.vm not in gone)
 
 
 def move_next(context: EventContext) -> None:
-    """Start queued migrations, up to the limit of simultaneous migrations. Volumes move first."""
-    if volume_moves(context.state):
+    """Start the queued moves whose nodes are below their limit of simultaneous migrations. Volumes move first."""
+    if not context.state.queue or volume_moves(context.state):
         return
-    limit = parallel_migrations(context.plan.design)
-    while context.state.queue and sum(procedure.kind in MOVEMENTS for procedure in context.state.procedures) < limit:
-        vm_id, *rest = context.state.queue
-        context.set(queue=tuple(rest))
-        if context.vm(vm_id).condition is not VmCondition.RUNNING:
-            _refuse(context, vm_id, msg("it is not running"))
+    blocked = _nodes_at_limit(context)
+    held_up: set[str] = set()  # a node's VMs keep their order
+    for move in context.state.queued_moves:
+        source = context.vm(move.vm).node
+        if source in blocked or source in held_up or _is_still_busy(context, move):
             continue
-        target = _target(context, vm_id)
-        _begin(context, vm_id, target, ProcedureKind.MOVE if vm_id in context.plan.roles else ProcedureKind.LIVE)
+        if (move.leaves and source != move.leaves) or (move.awaits is not None and (source,) == move.nodes):
+            unqueue(context, (move.vm,))
+            continue
+        target = _target(context, move)
+        if target in blocked:
+            held_up.add(source)
+            continue
+        unqueue(context, (move.vm,))
+        if target is None:
+            _refuse(context, move.vm, msg("no other node is among its possible owners"))
+        else:
+            _begin(context, move.vm, target, move.kind)
+        blocked = _nodes_at_limit(context)
+
+
+def _nodes_at_limit(context: EventContext) -> set[str]:
+    """Return the nodes that take part in as many migrations as they may, as source or as target (S71)."""
+    counts: Counter[str] = Counter()
+    for procedure in context.plan.procedures.of_kind(context.state, *MOVEMENTS):
+        counts.update({procedure.source, procedure.target})
+    limit = parallel_migrations(context.plan.design)
+    return {node_id for node_id, count in counts.items() if count >= limit}
+
+
+def _is_still_busy(context: EventContext, move: QueuedMove) -> bool:
+    return move.awaits is not None and context.plan.procedures.numbered(context.state, move.awaits) is not None
 
 
 def cancel_on_request(context: EventContext, vm_id: str | None) -> None:
@@ -120,7 +169,7 @@ def cancel_on_request(context: EventContext, vm_id: str | None) -> None:
         if migration.kind in MOVEMENTS and vm_id in {None, migration.subject}
     ]
     if waiting:
-        context.set(queue=tuple(queued for queued in context.state.queue if queued not in waiting))
+        unqueue(context, waiting)
     volumes = volume_moves(context.state) if vm_id is None else ()
     for procedure in volumes:
         abort_volume_move(context, procedure, msg("an administrator requested it"))
@@ -135,27 +184,45 @@ def cancel_on_request(context: EventContext, vm_id: str | None) -> None:
         context.record(narration, phase=Phase.MANUAL, subject=vm_id or "cluster", before=state)
 
 
-def _cancel_one(context: EventContext, procedure: Procedure) -> None:
-    phase, vm_id = procedure.phase or Phase.PRE_CHECK, procedure.subject
+def why_not_cancelled(context: EventContext, vm_id: str | None) -> Message | None:
+    """Return why no migration of the VM, or none at all, can be cancelled now; None if one can."""
+    if any(vm_id in {None, queued} for queued in context.state.queue):
+        return None
+    if vm_id is None and volume_moves(context.state):
+        return None
+    running = context.plan.procedures.of_kind(context.state, *MOVEMENTS)
+    reasons = [_why_it_goes_on(context, procedure) for procedure in running if vm_id in {None, procedure.subject}]
+    if None in reasons:
+        return None
+    return reasons[0] if reasons else msg("no migration is in progress")
+
+
+def _why_it_goes_on(context: EventContext, procedure: Procedure) -> Message | None:
+    phase, vm = procedure.phase or Phase.PRE_CHECK, context.vm(procedure.subject)
     live = procedure.kind is ProcedureKind.LIVE and not procedure.is_rollback
     if (live and phase in {Phase.SETUP, Phase.MEMORY}) or waits_for_update(procedure):
-        group = context.group(vm_id)
-        if group is not None and group.is_away:
-            context.put_group(replace(group, is_away=False))  # otherwise automatic failback would start again
-        cancel(context, procedure, msg("an administrator requested it"), phase=phase)
-        return
+        return None
     if phase is Phase.PRE_CHECK:
-        reason = msg("the prechecks are still running and nothing has started")
-    elif not live:
-        reason = msg("its storage is already being handed over")
-    elif context.vm(vm_id).node == procedure.target and context.vm(vm_id).condition is VmCondition.RUNNING:
-        reason = msg("it is already running on the target")
+        return msg("the prechecks are still running and nothing has started")
+    if not live:
+        return msg("its storage is already being handed over")
+    if vm.node == procedure.target and vm.condition is VmCondition.RUNNING:
+        return msg("it is already running on the target")
+    return msg("the VM is paused and is being handed over")
+
+
+def _cancel_one(context: EventContext, procedure: Procedure) -> None:
+    phase, vm_id = procedure.phase or Phase.PRE_CHECK, procedure.subject
+    reason = _why_it_goes_on(context, procedure)
+    if reason is None:
+        _end_automatic_failback(context, vm_id)
+        cancel(context, procedure, msg("an administrator requested it"), phase=phase)
     else:
-        reason = msg("the VM is paused and is being handed over")
-    context.record(explain_not_cancelled(context.plan.name(vm_id), reason), phase=phase, subject=vm_id)
+        context.record(explain_not_cancelled(context.plan.name(vm_id), reason), phase=phase, subject=vm_id)
 
 
 def _cancel_waiting(context: EventContext, vm_id: str) -> None:
+    _end_automatic_failback(context, vm_id)
     context.conclude(vm_id, RunOutcome.CANCELLED)
     vm, node = map(context.plan.name, (vm_id, context.vm(vm_id).node))
     reason = msg("an administrator requested it before it started")
@@ -163,55 +230,22 @@ def _cancel_waiting(context: EventContext, vm_id: str) -> None:
     context.record(narration, phase=Phase.PRE_CHECK, subject=vm_id)
 
 
-def _drain_node(context: EventContext, node_id: str) -> None:
-    context.plan.design.node(node_id)
-    if not is_up(context.state, node_id):
-        _refuse_with(context, node_id, explain_not_drained(context.plan.name(node_id)))
-        return
-    pool = context.plan.design.pool_by_node.get(node_id)
-    if pool is not None and (health := pool_health(context.plan.design, context.state, pool.id)) != HEALTHY:
-        _refuse_with(context, node_id, explain_drain_refused(context.plan.name(node_id), pool.name, health))
-        return
-    queue = tuple(vm for vm in _running_groups(context.state) if context.vm(vm).node == node_id)
-    context.put_node(replace(context.state.node(node_id), paused=True))
-    context.set(queue=queue)
-    name = context.plan.name(node_id)
-    narration = explain_drain(name, tuple(map(context.plan.name, queue))) if queue else explain_nothing_to_drain(name)
-    context.record(narration, phase=Phase.PRE_CHECK, subject=node_id, before="up", after="paused")
-    for vm in context.with_same_cause(context.state.vms):
-        if vm.node == node_id and vm.condition is VmCondition.RUNNING and vm.id not in context.plan.group_index:
-            context.record(
-                explain_not_moved_along(context.plan.name(vm.id), name), phase=Phase.PRE_CHECK, subject=vm.id
-            )
-    context.call(MoveNext())
-    enter_maintenance_mode(context, node_id)
-
-
-def _running_groups(state: ClusterState) -> tuple[str, ...]:
-    """Return the running clustered VMs."""
-    clustered = {group.vm for group in state.groups}
-    return tuple(vm.id for vm in state.vms if vm.id in clustered and vm.condition is VmCondition.RUNNING)
-
-
-def _failback(context: EventContext) -> None:
-    away = tuple(vm for vm in _running_groups(context.state) if context.vm(vm).node != context.plan.home(vm))
-    context.set(queue=away)
-    waiting = [pending for pending in context.state.procedures if pending.kind is ProcedureKind.FAILBACK]
-    for procedure in waiting:
-        context.drop(procedure)
-    if away:
-        names = tuple(map(context.plan.name, away))
-        narration = narrator_for(context.plan.design).manual_failback(names, skips_window=bool(waiting))
-    else:
-        narration = explain_all_home()
-    context.record(narration, phase=Phase.PRE_CHECK, subject="cluster", before="–")
-    fail_volumes_back(context)
-    context.call(MoveNext())
+def _end_automatic_failback(context: EventContext, vm_id: str) -> None:
+    """Keep the cluster from starting a failback again that an administrator has cancelled."""
+    group = context.group(vm_id)
+    if group is not None and group.is_away:
+        context.put_group(replace(group, is_away=False))
 
 
 def fail_back(context: EventContext, vm_id: str, target: str) -> None:
-    """Fail a group back as the cluster does: a VM by quick migration (S8), another role by an offline move."""
-    _begin(context, vm_id, target, ProcedureKind.MOVE if vm_id in context.plan.roles else ProcedureKind.QUICK)
+    """Fail a group back as the cluster does: a VM live from 2012 on (S523), and before by quick migration (S8)."""
+    if not context.plan.is_vm(vm_id):
+        _begin(context, vm_id, target, ProcedureKind.MOVE)
+    elif context.plan.era_facts.fails_back_live:
+        enqueue(context, [QueuedMove(vm_id, (target,), ProcedureKind.LIVE)])
+        context.call(MoveNext())
+    else:
+        _begin(context, vm_id, target, ProcedureKind.QUICK)
 
 
 def migrate_after(context: EventContext, vm_id: str, target: str, wait_us: int) -> None:
@@ -221,10 +255,8 @@ def migrate_after(context: EventContext, vm_id: str, target: str, wait_us: int) 
 
 def _begin(context: EventContext, vm_id: str, target: str, kind: ProcedureKind, *first: Stage) -> None:
     plan = context.plan
-    plan.design.vm(vm_id)
-    plan.design.node(target)
     if vm_id in plan.roles and kind is not ProcedureKind.MOVE:
-        _refuse_with(context, vm_id, explain_not_a_vm(plan.vms[vm_id], is_live=kind is ProcedureKind.LIVE))
+        refuse_with(context, vm_id, explain_not_a_vm(plan.vms[vm_id], is_live=kind is ProcedureKind.LIVE))
         return
     problem = _refusal_reason(context, vm_id, target)
     if problem is not None:
@@ -254,6 +286,21 @@ def _unshared_bps(context: EventContext, vm_id: str, source: str, target: str) -
     return way_bps(context.plan, way, quality_of(qualities(context.state), None if way.line is None else way.line.id))
 
 
+def why_not_moved(context: EventContext, vm_id: str, target: str, kind: ProcedureKind) -> Message | None:
+    """Return why a move would be refused, or would fail one of its prechecks; None if it can start."""
+    plan, state, source = context.plan, context.state, context.vm(vm_id).node
+    if not plan.is_vm(vm_id) and kind is not ProcedureKind.MOVE:
+        return msg("it is not a VM, and can only be moved offline")
+    return (
+        _refusal_reason(context, vm_id, target)
+        or absence(plan, state, target)
+        or absence(plan, state, source)
+        or host_obstacle(context, vm_id, target, kind)
+        or memory_obstacle(context, vm_id, target)
+        or movement_obstacle(plan, state, vm_id, source=source, target=target, in_time=True)
+    )
+
+
 def _refusal_reason(context: EventContext, vm_id: str, target: str) -> Message | None:
     vm, plan = context.vm(vm_id), context.plan
     if plan.group(vm_id) is None:
@@ -269,14 +316,14 @@ def _refusal_reason(context: EventContext, vm_id: str, target: str) -> Message |
     group = context.group(vm_id)
     if group is not None and group.faults:
         return broken_resource_text(context, group)
-    return None
+    return pause_obstacle(plan, context.state, target)
 
 
 def _refuse(context: EventContext, vm_id: str, reason: Message) -> None:
-    _refuse_with(context, vm_id, explain_refusal(context.plan.name(vm_id), reason, is_vm=context.plan.is_vm(vm_id)))
+    refuse_with(context, vm_id, explain_refusal(context.plan.name(vm_id), reason, is_vm=context.plan.is_vm(vm_id)))
 
 
-def _refuse_with(context: EventContext, subject: str, narration: Narration) -> None:
+def refuse_with(context: EventContext, subject: str, narration: Narration) -> None:
     context.conclude(subject, RunOutcome.REFUSED)
     context.record(narration, phase=Phase.PRE_CHECK, subject=subject)
 
@@ -309,25 +356,12 @@ def planned_roles(plan: Plan, state: ClusterState, vm_id: str, target: str) -> R
     return tuple(roles)
 
 
-def _target(context: EventContext, vm_id: str) -> str:
-    """Choose a queued VM's target: its home node or, in a node drain, the first suitable owner, same site first.
-
-    A VM that follows its volume goes to the volume's new owner, or else to another node of that site.
-    """
-    plan, state = context.plan, context.state
-    if state.follows:
-        near = [node for node in plan.possible_owners(vm_id) if plan.nodes[node].site == plan.nodes[state.follows].site]
-        near.sort(key=lambda node: node != state.follows)
-        return choose_host(context, vm_id, near) or near[0]
-    source = context.vm(vm_id).node
-    node = state.node(source)
-    if not node.paused:
-        return plan.home(vm_id)
-    owners = [owner for owner in plan.possible_owners(vm_id) if owner != source]
-    owners.sort(key=lambda owner: plan.nodes[owner].site != plan.nodes[source].site)
-    if not owners:
-        return source
-    return choose_host(context, vm_id, owners) or owners[0]
+def _target(context: EventContext, move: QueuedMove) -> str | None:
+    """Return the first of the move's nodes that can take the VM. If none can, the checks of one will say why."""
+    if len(move.nodes) <= 1:
+        return next(iter(move.nodes), None)
+    open_nodes = (node_id for node_id in move.nodes if is_open(context.state, node_id))
+    return choose_host(context, move.vm, move.nodes) or next(open_nodes, move.nodes[0])
 
 
 def choose_host(context: EventContext, vm_id: str, node_ids: Iterable[str]) -> str | None:
@@ -348,7 +382,7 @@ def choose_host(context: EventContext, vm_id: str, node_ids: Iterable[str]) -> s
 
 def can_host(context: EventContext, vm_id: str, node_id: str) -> bool:
     plan, state = context.plan, context.state
-    if not is_up(state, node_id) or state.node(node_id).paused:
+    if not is_open(state, node_id):
         return False
     if vm_id not in plan.roles and cpu_obstacle(boot_node(plan, context.vm(vm_id)), plan.nodes[node_id]) is not None:
         return False

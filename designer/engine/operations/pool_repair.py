@@ -76,6 +76,13 @@ def enter_maintenance_mode(context: EventContext, node_id: str) -> None:
     _record(context, pool, explain_maintenance_mode(pool.name, node.name), Phase.PRE_CHECK, before=before)
 
 
+def leave_maintenance_mode(context: EventContext, node_id: str) -> None:
+    """Let the drives of a resumed node take writes again, and so be repaired."""
+    node = context.state.node(node_id)
+    if node.in_maintenance:
+        context.put_node(replace(node, in_maintenance=False))
+
+
 def evaluate_pool(context: EventContext) -> None:
     """Follow the cluster's membership: take the volumes offline or online, mark absent copies, and repair."""
     for pool in context.with_same_cause(context.plan.design.pools):

@@ -42,6 +42,7 @@ from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.group import explain_failback_window, explain_retry
 from designer.engine.narration.movement import explain_cleanup, explain_completion, explain_rollback_end
 from designer.engine.operations.degradation import await_silence, fall_silent
+from designer.engine.operations.guest_power import end_guest_start, end_guest_stop, start_guest, stop_guest
 from designer.engine.operations.pool_repair import begin_repair, end_repair
 from designer.engine.operations.volume_move import hand_volume_over, hold_volume
 from designer.engine.transfer.bandwidth import begin_transfer
@@ -193,4 +194,8 @@ _ACTS: dict[Act, Callable[[EventContext, Procedure, Stage], None]] = {
     Act.POOL_REPAIRED: end_repair,
     Act.HOLD_VOLUME: hold_volume,
     Act.OWN_VOLUME: hand_volume_over,
+    Act.STOP_GUEST: stop_guest,
+    Act.GUEST_STOPPED: end_guest_stop,
+    Act.START_GUEST: start_guest,
+    Act.GUEST_STARTED: end_guest_start,
 }

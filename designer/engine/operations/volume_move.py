@@ -15,7 +15,14 @@ from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.events import EvaluateStorage, MoveNext
 from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.machines.volume import PairTrigger
-from designer.engine.kernel.queries import case_of, is_up, no_copy_obstacle, planned_decision
+from designer.engine.kernel.queries import (
+    case_of,
+    destination_obstacle,
+    is_open,
+    is_up,
+    no_copy_obstacle,
+    planned_decision,
+)
 from designer.engine.kernel.state import Act, ClusterState, Phase, Procedure, ProcedureKind, Stage, VmCondition
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.volume_move import (
@@ -37,37 +44,65 @@ _SUBJECT = "{}/owner"
 """Subject of the procedure. The LUN's id alone is the subject of its resync."""
 
 
-def move_volume(context: EventContext, lun_id: str, node_id: str) -> None:
-    """Move a volume to a node; if it changes sites, its VMs follow by live migration."""
+def move_volume(context: EventContext, lun_id: str, node_id: str) -> tuple[str, ...]:
+    """Start to move a volume to a node. If it changes sites, return the running VMs that it leaves behind."""
     plan = context.plan
     luns = _reversed(plan, context.state, lun_id, node_id)
     if not _begin(context, lun_id, node_id):
-        return
+        return ()
+    users = map(context.vm, _users(plan, luns))
     site = plan.nodes[node_id].site
-    followers = (
-        vm_id
-        for vm_id in _users(plan, luns)
-        if context.vm(vm_id).condition is VmCondition.RUNNING
-        and plan.nodes[context.vm(vm_id).node].site != site
-        and any(plan.nodes[owner].site == site for owner in plan.possible_owners(vm_id))
-    )
-    context.set(queue=tuple(followers), follows=node_id if luns else "")
+    return tuple(vm.id for vm in users if vm.condition is VmCondition.RUNNING and plan.nodes[vm.node].site != site)
 
 
-def fail_volumes_back(context: EventContext) -> None:
-    """Move each Storage Replica CSV back to its source in the design, before the queued VMs migrate."""
-    plan = context.plan
-    done: set[str] = set()
+def fail_volumes_back(context: EventContext, site_id: str | None = None) -> None:
+    """Move each CSV that belongs at the site, or at any, back to its source in the design."""
+    plan, done = context.plan, set[str]()
     for lun in context.with_same_cause(plan.design.luns):
-        is_away = context.pair(lun.id).writable != lun.writable_array
-        if lun.id in done or not (is_away and plan.kinds[lun.id].stays_behind(lun)):
+        home = lun.writable_array
+        is_away = lun.csv and context.pair(lun.id).writable != home and plan.kinds[lun.id].has_one_source
+        if not is_away or lun.id in done or site_id not in {None, plan.design.site_of(home)}:
             continue
-        case = case_of(plan, context.state)
-        there = plan.design.nodes_in(plan.design.site_of(lun.writable_array))
-        able = [n.id for n in there if is_up(context.state, n.id) and lun.writable_array in case.arrays_reached(n.id)]
-        if able:
-            done.update(_reversed(plan, context.state, lun.id, able[0]))
-            _begin(context, lun.id, able[0])
+        node_id = _node_at(plan, context.state, home)
+        # A pair of arrays that has failed over returns with the groups of its VMs instead.
+        if node_id and (plan.kinds[lun.id].stays_behind(lun) or can_change_sides(plan, context.state, lun.id, node_id)):
+            done.update(_reversed(plan, context.state, lun.id, node_id))
+            _begin(context, lun.id, node_id)
+
+
+def move_volumes_away(context: EventContext, node_ids: Collection[str]) -> None:
+    """Move each CSV to its other copy if only these nodes, and those that are shutting down, reach the writable one."""
+    plan, done = context.plan, set[str]()
+    members = [node for node in context.state.nodes if is_up(context.state, node.id)]
+    staying = [node.id for node in members if node.id not in node_ids and not node.is_stopping]
+    for lun in context.with_same_cause(plan.design.luns):
+        writable = context.pair(lun.id).writable
+        if lun.id in done or not (lun.csv and lun.r2 and writable and plan.kinds[lun.id].has_one_source):
+            continue
+        is_used_here = any(writable in plan.arrays_reached(context.down, node_id) for node_id in node_ids)
+        is_still_reached = any(writable in plan.arrays_reached(context.down, node_id) for node_id in staying)
+        owner = _node_at(plan, context.state, lun.other_store(writable))
+        if is_used_here and not is_still_reached and owner is not None:
+            done.update(_reversed(plan, context.state, lun.id, owner))
+            _begin(context, lun.id, owner)
+
+
+def _node_at(plan: Plan, state: ClusterState, store_id: str) -> str | None:
+    """Return the first node at the site of an array or pool that reaches it and accepts volumes."""
+    case = case_of(plan, state)
+    there = (node.id for node in plan.design.nodes_in(plan.design.site_of(store_id)))
+    return next(
+        (node_id for node_id in there if is_open(state, node_id) and store_id in case.arrays_reached(node_id)), None
+    )
+
+
+def why_volume_stays(plan: Plan, state: ClusterState, lun_id: str, node_id: str) -> Message | None:
+    """Return why a new move of the volume to the node is refused, or None."""
+    wanted = {lun_id, *_reversed(plan, state, lun_id, node_id)}
+    for procedure in volume_moves(state):
+        if not wanted.isdisjoint((procedure.moved_lun, *_luns_of(procedure))):
+            return msg("another operation on it is in progress")
+    return _obstacle(plan, state, lun_id, node_id)
 
 
 def volume_moves(state: ClusterState) -> tuple[Procedure, ...]:
@@ -139,7 +174,7 @@ def _begin(context: EventContext, lun_id: str, node_id: str) -> bool:
     """Start the move, or refuse it; return whether it has started."""
     plan, timings = context.plan, context.plan.timings
     luns = _reversed(plan, context.state, lun_id, node_id)
-    reason = _obstacle(plan, context.state, lun_id, node_id)
+    reason = why_volume_stays(plan, context.state, lun_id, node_id)
     if reason is not None:
         _give_up(context, lun_id, luns, reason, outcome=RunOutcome.REFUSED)
         return False
@@ -190,8 +225,8 @@ def _obstacle(plan: Plan, state: ClusterState, lun_id: str, node_id: str) -> Mes
     plain = next((lun for lun in (lun_id, *luns) if not plan.luns[lun].csv), None)
     if plain is not None:
         return msg("{lun} is not a Cluster Shared Volume and moves only with its VM", lun=plan.name(plain))
-    if not is_up(state, node_id):
-        return msg("{node} is not currently a cluster member", node=plan.name(node_id))
+    if (closed := destination_obstacle(plan, state, node_id)) is not None:
+        return closed
     reasons = (_reversal_obstacle(plan, state, plan.luns[lun], node_id) for lun in luns)
     return next(filter(None, reasons), None) or _stranded_vm(plan, state, luns, node_id)
 
@@ -255,6 +290,6 @@ def _give_up(
     context: EventContext, lun_id: str, luns: tuple[str, ...], reason: Message, *, outcome: RunOutcome
 ) -> None:
     staying = _users(context.plan, luns)
-    context.set(queue=tuple(vm_id for vm_id in context.state.queue if vm_id not in staying))
+    context.put_queue(move for move in context.state.queued_moves if move.vm not in staying)
     context.conclude(lun_id, outcome)
     context.record(explain_not_moved((context.plan.name(lun_id),), reason), phase=Phase.PRE_CHECK, subject=lun_id)

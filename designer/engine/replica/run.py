@@ -1,16 +1,14 @@
 """Run a scenario on two clusters: give each event to the cluster that it concerns."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from heapq import heappop
 
-from designer.base.units import US_PER_MS
 from designer.engine.cluster.recovery import beyond_recovery
 from designer.engine.kernel.compile import Plan, down_of
 from designer.engine.kernel.event_queue import QueuedEvent
 from designer.engine.kernel.events import CancelMovement, Event, Fail, Repair, RequestMovement
 from designer.engine.kernel.machines.link import PartTrigger
 from designer.engine.kernel.safety import Violation
-from designer.engine.kernel.schedule import Schedule
 from designer.engine.kernel.state import ClusterState, Phase
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome, Step
@@ -21,9 +19,12 @@ from designer.engine.operations.faults import changed_parts
 from designer.engine.replica.failover import ReplicaFailovers
 from designer.engine.replica.joined import JoinedRun, Side
 from designer.engine.replica.protection import PROTECTIONS
+from designer.engine.replica.rules import TwoClusterRules
+from designer.engine.sequence.rules import ActionRules
+from designer.engine.sequence.settled import has_settled
 from designer.engine.step import react
 from designer.model.design import Design
-from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.model.scenario import Movement, MovementKind
 from designer.replica.clusters import is_single_host
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, newly_down, newly_up
 from designer.resilience.failover.planned_off import off_as_planned
@@ -34,38 +35,60 @@ from designer.resilience.network.link_quality import NO_DEGRADATION
 class TwoClusters:
     """One run of a design with two clusters. Each cluster's invariants are checked on its own state."""
 
-    def __init__(self, design: Design, scenario: Scenario, step_limit: int) -> None:
-        self._run = run = JoinedRun(design, scenario.begins_at_min)
-        self.plan, self.start, self._step_limit = Plan(design), run.state, step_limit
-        self._schedule = Schedule(self.plan, scenario, run.agenda)
-        last_action_us = max((action.at_ms for action in scenario.actions), default=0) * US_PER_MS
-        self._protection = PROTECTIONS[run.clusters.settings.product](run, last_action_us)
+    def __init__(self, design: Design, begins_at_min: int, last_action_us: int | None) -> None:
+        self._run = run = JoinedRun(design, begins_at_min)
+        self.plan, self.start, self.agenda = Plan(design), run.state, run.agenda
+        self.rules: ActionRules = TwoClusterRules(design)
+        self._protection = PROTECTIONS[run.clusters.settings.product](run, last_action_us or 0)
         self._failovers = ReplicaFailovers(run, self._protection)
         self._followed = self._outline()
+        self._told = 0
 
-    def steps(self) -> Iterator[Step]:
-        run, yielded = self._run, 0
-        while run.next_n <= self._step_limit:
-            if run.agenda.next_us != run.now_us and (outline := self._outline()) != self._followed:
-                self._followed = outline
-                self._protection.follow()
-                self._failovers.follow()
-            self._schedule.enter_due(run.state, run.now_us)
-            next_us = run.agenda.next_us
-            is_over = next_us is None and not run.stories
-            if run.stories and (next_us is None or run.stories[0][0] < next_us):
-                run.now_us, _, story = heappop(run.stories)
-                if (delay_us := next(story, None)) is not None:
-                    run.begin(story, delay_us)
-            elif next_us is not None:
-                run.now_us = next_us
-                self._handle(run.agenda.take())
-            for step in run.steps[yielded:]:
-                yielded += 1
-                self._watch(step)
-                yield self._protection.cited(step)
-            if is_over:
-                return
+    @property
+    def state(self) -> ClusterState:
+        return self._run.state
+
+    @property
+    def now_us(self) -> int:
+        return self._run.now_us
+
+    @property
+    def next_story_us(self) -> int | None:
+        return self._run.stories[0][0] if self._run.stories else None
+
+    def has_settled(self) -> bool:
+        run = self._run
+        return not run.stories and has_settled(run.agenda, run.now_us, run.primary.state, run.standby.state)
+
+    def look_around(self) -> Iterable[Step]:
+        run = self._run
+        if run.agenda.next_us != run.now_us and (outline := self._outline()) != self._followed:
+            self._followed = outline
+            self._protection.follow()
+            self._failovers.follow()
+        return self._new_steps()
+
+    def continue_story(self) -> Iterable[Step]:
+        run = self._run
+        run.now_us, _, story = heappop(run.stories)
+        if (delay_us := next(story, None)) is not None:
+            run.begin(story, delay_us)
+        return self._new_steps()
+
+    def handle(self, entry: QueuedEvent) -> Iterable[Step]:
+        self._run.now_us = entry.time_us
+        self._handle(entry)
+        return self._new_steps()
+
+    def _new_steps(self) -> Iterator[Step]:
+        while self._told < len(self._run.steps):
+            step = self._run.steps[self._told]
+            self._told += 1
+            self._watch(step)
+            yield self._protection.cited(step)
+
+    def forget_moves(self) -> None:
+        """The replicas' arrow reads the moves of a planned failover, so they stay."""
 
     def violations(self, _before: ClusterState, step: Step) -> tuple[Violation, ...]:
         return tuple(violation for violation in self._run.violations if violation.step == step.n)

@@ -28,7 +28,8 @@ from designer.engine.kernel.safety import violations
 from designer.engine.kernel.state import ON_A_NODE, ClusterState, VmCondition, VmState
 from designer.engine.kernel.state_key import StateKeys, expiry_us, pending_events
 from designer.engine.kernel.write_accounting import wholly_stale
-from designer.engine.run import due_at_start, outcome_history, outcome_of
+from designer.engine.one_cluster import due_at_start
+from designer.engine.sequence.older_form import outcome_history, outcome_of
 from designer.engine.step import react
 from designer.model.design import Design
 from designer.model.products import mediator_of

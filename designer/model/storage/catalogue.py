@@ -209,6 +209,7 @@ SNAPMIRROR_ACTIVE_SYNC = StorageProduct(
         in_cloud=True,
         max_mediator_rtt_us=Limit(125_000, ("S84",)),
         mediator_port=31784,
+        prefer_needs_mediator=True,  # S180
     ),
     max_rtt_us=Limit(10_000, ("S84",)),
     resumes=True,

@@ -52,6 +52,7 @@ class Arbitration:
     during the arbitration, and ``mediator_port`` the mediator's TCP port, if known.
 
     Without ``resumes_after_failover``, an administrator must restart replication once the other array has taken over.
+    With ``prefer_needs_mediator``, the preferred array can be changed only through the mediator.
 
     With every product, an array stops if it loses its peer and the mediator at once, because the peer may have taken
     over. No vendor confirms this without contradiction, so it is presented as an assumption. ``without_mediator``
@@ -70,6 +71,7 @@ class Arbitration:
     resumes_after_failover: bool = True
     without_mediator: Limit[WithoutMediator] = _PREFERRED_CONTINUES
     may_lack_preference: bool = False
+    prefer_needs_mediator: bool = False
 
     @property
     def needs_mediator(self) -> bool:

@@ -44,6 +44,12 @@ def in_start_order(design: Design, vms: Iterable[VirtualMachine]) -> list[Virtua
     return ordered
 
 
+def priority_rank(design: Design, vm: VirtualMachine) -> int:
+    """Return 0 for the VMs that a drain moves first. Before Windows Server 2012, all rank equally."""
+    has_ranks = all(facts(era).start_priorities for era in design.eras)
+    return _START_ORDER[start_priority(design, vm)] if has_ranks else 0
+
+
 def floor_mib(memory: VmMemory, era: Era) -> int:
     """Return the least memory of a running VM: startup up to 2008 R2 SP1, minimum from 2012 on (S51, S53)."""
     if memory.minimum_mib is not None and memory.is_dynamic and facts(era).minimum_memory:

@@ -4,7 +4,7 @@ This is the only place that decides which partition keeps quorum, which prevents
 S46).
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
 from designer.base.errors import DesignerError
@@ -150,14 +150,20 @@ def reachable_witness_vote(design: Design) -> int:
     return 0 if is_witness_unreachable(design) else initial_votes(design).witness
 
 
-def settled_votes(design: Design, members: tuple[str, ...], down: Down) -> Votes:
+def settled_votes(
+    design: Design, members: tuple[str, ...], down: Down, weights: Mapping[str, int] | None = None
+) -> Votes:
     """Return the current votes once the cluster of ``members`` has settled after the failures.
 
     Static votes stay as configured. With dynamic quorum (2012), only members vote. From 2012 R2, the witness votes only
     if the number of voting nodes is even and a member reaches it. An even number without the witness triggers the
     tie-break, which removes the vote of a node outside the preferred site (S42, S46).
+
+    ``weights`` holds the NodeWeight of the nodes on which an administrator has changed it.
     """
     configured = _configured(design)
+    if weights:
+        configured = tuple((node_id, weights.get(node_id, vote)) for node_id, vote in configured)
     witness = witness_vote_configured(design)
     if not uses_dynamic_votes(design):
         return Votes(configured, witness, members)

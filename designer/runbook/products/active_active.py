@@ -69,7 +69,7 @@ class ActiveActiveSteps(StorageSteps):
             if not mirrors:
                 continue
             product = product_of(design, luns[0])
-            if _known(mirrors).prefer_needs_mediator and mediator_of(design) is None:
+            if arbitration_of(design, luns[0]).prefer_needs_mediator and mediator_of(design) is None:
                 if to.id != home.id:
                     yield _fixed_preference_step(product.label, home, mirrors)
                 continue

@@ -54,7 +54,6 @@ class ArrayCommands:
     cloud_mediator: tuple[Instruction, ...] = ()
     mirror: Instruction | None = None
     prefer: Instruction | None = None
-    prefer_needs_mediator: bool = False
     show: Instruction | None = None
     survive: Instruction | None = None
     resume: Instruction | None = None
@@ -175,7 +174,6 @@ _NETAPP = ArrayCommands(
         "snapmirror failover start -destination-path <SVM-of-{here}>:/cg/{name}\nsnapmirror failover show",
         references=("S180",),
     ),
-    prefer_needs_mediator=True,
     show=Instruction(command="snapmirror show", on=ArraySide.DESTINATION, references=("S180",)),
     survive=Instruction(
         (msg("After a failover, rescan the storage paths on the nodes."),),

@@ -11,7 +11,7 @@ from designer.engine.kernel.events import MoveNext
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.pending_timeout import is_deadlock, limit_us
-from designer.engine.kernel.queries import has_storage, is_up, planned_obstacle
+from designer.engine.kernel.queries import destination_obstacle, has_storage, is_up, planned_obstacle
 from designer.engine.kernel.restart_limits import with_failover
 from designer.engine.kernel.state import (
     MOVEMENTS,
@@ -175,9 +175,7 @@ def hand_over(context: EventContext, procedure: Procedure, stage: Stage) -> None
     plan, vm_id, state = context.plan, procedure.subject, context.state
     group = context.require_group(vm_id)
     if procedure.kind in MOVEMENTS:
-        problem = planned_obstacle(plan, state, vm_id, stage.node)
-        if not is_up(state, stage.node):
-            problem = msg("{node} is not currently a cluster member", node=plan.name(stage.node))
+        problem = destination_obstacle(plan, state, stage.node) or planned_obstacle(plan, state, vm_id, stage.node)
         if problem is not None:
             roll_back_or_fail(context, procedure, problem)
             return

@@ -11,7 +11,7 @@ from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.memory_copy import migration_way
-from designer.engine.kernel.state import MOVEMENTS, Procedure, ResourceKind, Stage, VmCondition
+from designer.engine.kernel.state import MOVEMENTS, Act, Procedure, ResourceKind, Stage, VmCondition
 from designer.engine.narration.group import explain_boot, explain_running
 from designer.engine.narration.movement import (
     explain_pause,
@@ -167,7 +167,8 @@ def run_on(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     for node in dict.fromkeys((vm.node, procedure.source)):
         _balance(context, node)
     since = context.now_us if vm.down_since_us is None else vm.down_since_us
-    kept_us = None if vm.restarted else context.plan.design.cluster.migration.tcp_tolerance_ms * US_PER_MS
+    has_booted = any(earlier.act in {Act.BOOT, Act.RESTART_GUEST} for earlier in procedure.stages)
+    kept_us = None if has_booted else context.plan.design.cluster.migration.tcp_tolerance_ms * US_PER_MS
     narration = explain_running(
         context.plan.name(vm_id), context.plan.name(vm.node), context.now_us - since, kept_us=kept_us
     )

@@ -1,0 +1,216 @@
+"""Step explanations for planned work: evacuation, resume, shutdown and start, votes and the preferred array."""
+
+from dataclasses import replace
+
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import duration_text
+from designer.engine.kernel.compile import Plan
+from designer.engine.kernel.event_context import Narration
+from designer.engine.kernel.state import ClusterState, QuorumState
+from designer.engine.kernel.step_kind import StepKind
+
+_MANUAL = "docs/model/actions.md"
+
+
+def explain_refused_action(action: Message, reason: Message) -> Narration:
+    return Narration(
+        msg("{action} is refused: {reason}", action=action, reason=reason),
+        msg("The request is invalid in this state, so nothing starts."),
+        msg("The cluster would report an error and change nothing."),
+        _MANUAL,
+        StepKind.ACTION_REFUSED,
+    )
+
+
+def explain_wait(time_us: int) -> Narration:
+    return Narration(
+        msg("The administrator waits {time}", time=duration_text(time_us)),
+        msg("Timers run on, and the VMs go on writing."),
+        msg("The next action would follow at once."),
+        _MANUAL,
+        StepKind.WAITING,
+    )
+
+
+def explain_evacuation(site: str, nodes: tuple[str, ...]) -> Narration:
+    return Narration(
+        msg_n(
+            "{site} is evacuated: {nodes} is paused",
+            "{site} is evacuated: {nodes} are paused",
+            len(nodes),
+            site=site,
+            nodes=nodes,
+        ),
+        msg("All its nodes are paused first. Then the volumes and the VMs move."),
+        msg("A VM could move to another node of the same site."),
+        f"{_MANUAL}; S60",
+        StepKind.SITE_EVACUATED,
+    )
+
+
+def explain_resume(nodes: tuple[str, ...], vm_count: int) -> Narration:
+    returning = msg_n("{n} VM that was drained returns.", "{n} VMs that were drained return.", vm_count)
+    return Narration(
+        msg_n("{nodes} is resumed", "{nodes} are resumed", len(nodes), nodes=nodes),
+        sentences(msg("A resumed node accepts groups again."), returning if vm_count else None),
+        msg("A pause outlasts a restart, and no failover would use the node."),
+        f"{_MANUAL}; S60, S151",
+        StepKind.NODE_RESUMED,
+    )
+
+
+def explain_shutdown_request(what: str, vm_count: int, *, is_live: bool) -> Narration:
+    if not vm_count:
+        why = msg("No clustered VM runs there.")
+    elif is_live:
+        why = msg("From Windows Server 2012 R2 on, a node live-migrates its VMs before it shuts down.")
+    else:
+        why = msg("Before Windows Server 2012 R2, a node is assumed to save its VMs and move them.")
+    return Narration(
+        msg("The shutdown of {what} begins", what=what),
+        why,
+        msg("Cutting the power would crash the VMs."),
+        f"{_MANUAL}; S590" if is_live else f"{_MANUAL}; assumed",
+        StepKind.SHUTDOWN_REQUESTED,
+    )
+
+
+def explain_node_off(node: str) -> Narration:
+    return Narration(
+        msg("{what} is switched off", what=node),
+        msg("A node that shuts down tells the others, so they wait for no heartbeats and count no failure."),
+        msg("After a crash, the cluster would first have to detect the loss."),
+        f"{_MANUAL}; S42",
+        StepKind.SWITCHED_OFF,
+    )
+
+
+def explain_array_off(array: str) -> Narration:
+    return Narration(
+        msg("{what} is switched off", what=array),
+        msg("The site's nodes are off already. A VM elsewhere that still uses this array loses its disk."),
+        msg("Replication would go on."),
+        f"{_MANUAL}; assumed",
+        StepKind.SWITCHED_OFF,
+    )
+
+
+def explain_site_off(site: str) -> Narration:
+    return Narration(
+        msg("{what} is switched off", what=site),
+        msg("Its network goes last, with any witness or mediator, because the earlier steps may need them."),
+        msg("Switched off all at once, the site could cost the cluster its quorum."),
+        f"{_MANUAL}; assumed",
+        StepKind.SWITCHED_OFF,
+    )
+
+
+def explain_site_on(site: str) -> Narration:
+    return Narration(
+        msg("{what} is switched on", what=site),
+        msg("Its network comes first, with any witness or mediator; then the arrays, and then the nodes."),
+        msg("A node that starts first would find neither its peers nor its disks."),
+        f"{_MANUAL}; assumed",
+        StepKind.SWITCHED_ON,
+    )
+
+
+def explain_array_on(array: str) -> Narration:
+    return Narration(
+        msg("{what} is switched on", what=array),
+        msg("Its copies lack the writes that were made meanwhile."),
+        msg("The volumes would stay without a second copy."),
+        f"{_MANUAL}; assumed",
+        StepKind.SWITCHED_ON,
+    )
+
+
+def explain_node_on(node: str, *, is_paused: bool) -> Narration:
+    stays_paused = msg("It stays paused until it is resumed.") if is_paused else None
+    return Narration(
+        msg("{what} is switched on", what=node),
+        sentences(msg("Its Cluster service starts and tries to join."), stays_paused),
+        msg("The cluster would go on without it."),
+        _MANUAL,
+        StepKind.SWITCHED_ON,
+    )
+
+
+def explain_guest_stop(vm: str, node: str, *, is_vm: bool, is_requested: bool) -> Narration:
+    if is_requested:
+        why = msg("It stays off until an administrator starts it.")
+    else:
+        why = msg("It could not leave {node}, which is shutting down.", node=node)
+    return Narration(
+        msg("The guest OS of {vm} shuts down", vm=vm) if is_vm else msg("The service of {vm} stops", vm=vm),
+        why,
+        msg("{vm} would still be running.", vm=vm),
+        f"{_MANUAL}; assumed",
+        StepKind.VM_SHUT_DOWN,
+    )
+
+
+def explain_guest_off(vm: str) -> Narration:
+    return Narration(
+        msg("{vm} is off", vm=vm),
+        msg("Its memory is free for other VMs."),
+        msg("{vm} would still be running.", vm=vm),
+        _MANUAL,
+        StepKind.SWITCHED_OFF,
+    )
+
+
+def explain_start_request(vm: str, node: str) -> Narration:
+    return Narration(
+        msg("An administrator starts {vm} on {node}", vm=vm, node=node),
+        msg("It starts where it last ran, or else on another node that can take it."),
+        msg("It would stay off."),
+        f"{_MANUAL}; S60",
+        StepKind.VM_START_REQUESTED,
+    )
+
+
+def explain_vote(node: str, weight: int, quorum: QuorumState) -> Narration:
+    return Narration(
+        msg("{node} gets a vote", node=node) if weight else msg("The vote of {node} is removed", node=node),
+        msg("Current votes: {total}, of which {need} are needed.", total=quorum.total, need=quorum.need),
+        msg("Dynamic quorum never gives a removed vote back."),
+        "docs/model/quorum.md; S42",
+        StepKind.VOTE_CHANGED,
+    )
+
+
+def explain_preference(array: str, count: int) -> Narration:
+    return Narration(
+        msg_n(
+            "{array} is now the preferred side of {n} volume",
+            "{array} is now the preferred side of {n} volumes",
+            count,
+            array=array,
+        ),
+        msg("It continues if the arrays lose contact. The change is assumed to interrupt nothing."),
+        msg("Without the preferred array, the other one would need the mediator to continue."),
+        "docs/storage/active-active.md; assumed",
+        StepKind.PREFERENCE_CHANGED,
+    )
+
+
+def explain_paused_hosts(vm: str, nodes: tuple[str, ...]) -> Narration:
+    return Narration(
+        msg_n(
+            "{vm} stays off: {nodes} is paused", "{vm} stays off: {nodes} are paused", len(nodes), vm=vm, nodes=nodes
+        ),
+        msg("A paused node accepts no groups, and no other node can start this one."),
+        msg("It would start as soon as such a node is resumed."),
+        f"{_MANUAL}; S60",
+        StepKind.VM_STAYS_OFF,
+    )
+
+
+def with_absent_nodes(narration: Narration, plan: Plan, state: ClusterState) -> Narration:
+    """Add to the reason why a VM stays off which nodes are missing on purpose."""
+    off = tuple(plan.name(node.id) for node in state.nodes if node.is_switched_off or node.is_stopping)
+    if not off:
+        return narration
+    named = msg_n("{nodes} is shut down", "{nodes} are shut down", len(off), nodes=off)
+    return replace(narration, text=msg("{reason} ({aside})", reason=narration.text, aside=named))

@@ -1,0 +1,75 @@
+"""Run a design that is a single cluster: give each event to the reducer, and queue what it schedules."""
+
+from collections.abc import Iterable
+
+from designer.base.record import evolve
+from designer.engine.cluster.recovery import beyond_recovery
+from designer.engine.kernel.compile import compile_design
+from designer.engine.kernel.event_queue import EventQueue, Priority, QueuedEvent
+from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage, Event
+from designer.engine.kernel.safety import Violation, violations
+from designer.engine.kernel.state import ClusterState
+from designer.engine.kernel.timeline import Step
+from designer.engine.sequence.rules import ActionRules
+from designer.engine.sequence.settled import has_settled
+from designer.engine.step import react
+from designer.model.design import Design
+from designer.resilience.failover.planned_off import off_as_planned
+from designer.storage.pair import COPYING
+
+
+def due_at_start(start: ClusterState) -> tuple[QueuedEvent, ...]:
+    """Return the events due at time 0: pairs that start in mid-resync continue to copy."""
+    if not any(pair.state in COPYING for pair in start.pairs):
+        return ()
+    return (QueuedEvent(0, Priority.STORAGE, 1, EvaluateStorage(parts=False)),)
+
+
+class OneCluster:
+    """One run of a single cluster, as :class:`designer.engine.sequence.clusters.Clusters` describes it."""
+
+    next_story_us = None
+
+    def __init__(self, design: Design, begins_at_min: int) -> None:
+        self.plan, self.start = compile_design(design, begins_at_min)
+        self.state, self.now_us = self.start, 0
+        self.agenda = EventQueue(due_at_start(self.start))
+        self.rules = ActionRules(self.plan)
+        self._next_n = 1
+        self._idle: set[tuple[int, Event]] = set()
+        """The evaluations that found nothing to do in this state."""
+
+    def has_settled(self) -> bool:
+        return has_settled(self.agenda, self.now_us, self.state)
+
+    def look_around(self) -> Iterable[Step]:
+        return ()
+
+    def continue_story(self) -> Iterable[Step]:
+        return ()
+
+    def handle(self, entry: QueuedEvent) -> Iterable[Step]:
+        self.now_us = entry.time_us
+        is_evaluation = isinstance(entry.event, EvaluateStorage | EvaluateGroups)
+        if is_evaluation and (self.now_us, entry.event) in self._idle:
+            return ()
+        effect = react(self.plan, self.state, entry, self._next_n)
+        if effect.state is not self.state:
+            self._idle.clear()
+        elif is_evaluation and not (effect.steps or effect.calls):
+            self._idle.add((self.now_us, entry.event))
+        self.state = effect.state
+        for call in effect.calls:
+            self.agenda.enter(call.time_us, call.priority, call.event, call.cause)
+        self._next_n += len(effect.steps)
+        return effect.steps
+
+    def forget_moves(self) -> None:
+        if self.state.moved:
+            self.state = evolve(self.state, moved=())
+
+    def planned_off(self, end: ClusterState) -> set[str]:
+        return off_as_planned(self.plan.design, self.plan.down(end), beyond_recovery(self.plan, end))
+
+    def violations(self, before: ClusterState, step: Step) -> tuple[Violation, ...]:
+        return violations(self.plan, before, step.state, step.n)

@@ -1,0 +1,182 @@
+"""Shut a VM down cleanly, and start it again.
+
+The cluster starts a clustered VM as after a failure, once nothing holds it off. Any other VM boots where it is.
+"""
+
+from dataclasses import replace
+
+from designer.base.texts import Message, msg
+from designer.engine.cluster.placement import failover_options, paused_hosts, with_room
+from designer.engine.cluster.restart_policy import release
+from designer.engine.kernel.event_context import EventContext
+from designer.engine.kernel.machines.resource import ResourceTrigger
+from designer.engine.kernel.machines.vm import VmTrigger
+from designer.engine.kernel.queries import absence, can_start_on, has_storage, pause_obstacle, storage_case
+from designer.engine.kernel.state import (
+    ON_A_NODE,
+    Act,
+    NodeCondition,
+    Phase,
+    Procedure,
+    ProcedureKind,
+    Stage,
+    VmCondition,
+)
+from designer.engine.narration.group import explain_boot, explain_running
+from designer.engine.narration.maintenance import explain_guest_off, explain_guest_stop, explain_start_request
+from designer.resilience.cluster.failover_kind import FailoverKind
+from designer.resilience.failover.durations import stop_us
+
+_BUSY = msg("another operation on it is in progress")
+
+
+def why_vm_stays_on(context: EventContext, vm_id: str) -> Message | None:
+    if context.vm(vm_id).condition is not VmCondition.RUNNING:
+        return msg("it is not running")
+    return _BUSY if context.procedure_of(vm_id) is not None else None
+
+
+def shut_down_vm(context: EventContext, vm_id: str) -> None:
+    """Shut the VM down and keep it off."""
+    context.put_vm(replace(context.vm(vm_id), is_shut_down=True))
+    stop_vm(context, vm_id)
+
+
+def stop_vm(context: EventContext, vm_id: str) -> None:
+    """Shut a running VM down. Unless it is held off, the cluster then starts it wherever it can."""
+    plan, node_id = context.plan, context.vm(vm_id).node
+    stages = (
+        Stage(Phase.OFFLINE, Act.STOP_GUEST, stop_us(plan.design, plan.vms[vm_id])),
+        Stage(Phase.OFFLINE, Act.GUEST_STOPPED),
+    )
+    context.start(Procedure(0, ProcedureKind.GUEST_POWER, vm_id, node_id, node_id, stages))
+
+
+def stop_guest(context: EventContext, procedure: Procedure, stage: Stage) -> None:
+    plan, vm = context.plan, context.vm(procedure.subject)
+    if vm.condition is not VmCondition.RUNNING:
+        context.drop(procedure)  # a failure at this very instant
+        context.reevaluate()
+        return
+    context.vm_does(vm.id, VmTrigger.SHUT_DOWN)
+    narration = explain_guest_stop(
+        plan.name(vm.id), plan.name(vm.node), is_vm=plan.is_vm(vm.id), is_requested=vm.is_shut_down
+    )
+    context.record_stage(narration, stage, subject=vm.id, before="running", after="stopping")
+
+
+def end_guest_stop(context: EventContext, procedure: Procedure, stage: Stage) -> None:
+    vm_id = procedure.subject
+    if context.vm(vm_id).condition is not VmCondition.STOPPING:
+        return  # it has crashed meanwhile
+    context.vm_does(vm_id, VmTrigger.SWITCHED_OFF)
+    context.resources_do(vm_id, ResourceTrigger.TAKE_OFFLINE, ResourceTrigger.REPORT_OFFLINE)
+    if (group := context.group(vm_id)) is not None:
+        release(context, group)
+    narration = explain_guest_off(context.plan.name(vm_id))
+    context.record_stage(narration, stage, subject=vm_id, before="stopping", after="off")
+
+
+def why_vm_stays_off(context: EventContext, vm_id: str) -> Message | None:
+    vm, group = context.vm(vm_id), context.group(vm_id)
+    if context.procedure_of(vm_id) is not None:
+        return _BUSY
+    if vm.condition in ON_A_NODE:
+        return msg("it is already running on {node}", node=context.plan.name(vm.node))
+    if vm.is_held_off:
+        return msg("{node} cannot run it", node=context.plan.name(vm.node))
+    if group is None:
+        return _why_not_booted(context, vm_id)
+    if not context.state.quorum.living:
+        return msg("the cluster has no quorum")
+    if not context.state.quorum.settled:
+        return msg("the nodes are regrouping")
+    if group.faults:
+        return msg("{resource} has failed", resource=context.plan.resource_name(vm_id, group.faults[0]))
+    return None if _host_for(context, vm_id) else _why_without_host(context, vm_id)
+
+
+def _why_not_booted(context: EventContext, vm_id: str) -> Message | None:
+    """A VM outside the cluster needs only its own node, whether that is a member or not."""
+    plan, state, node = context.plan, context.state, context.state.node(context.vm(vm_id).node)
+    if node.condition is NodeCondition.DOWN:
+        return absence(plan, state, node.id)
+    if node.is_stopping:
+        return pause_obstacle(plan, state, node.id)
+    if not has_storage(plan, state, vm_id, node.id):
+        return msg("{node} cannot reach its disks", node=plan.name(node.id))
+    if not can_start_on(plan, state, vm_id, node.id):
+        return msg("{node} has no room for it", node=plan.name(node.id))
+    return None
+
+
+def _why_without_host(context: EventContext, vm_id: str) -> Message:
+    plan, case = context.plan, storage_case(context.plan, context.state)
+    if paused := paused_hosts(context, case, vm_id):
+        return msg("{node} is paused", node=plan.name(paused[0]))
+    ways = [way for way in failover_options(context, case, vm_id) if way.effort < FailoverKind.MANUAL_SWAP]
+    return msg("no node has room for it") if ways else msg("no node can use its disks")
+
+
+def _host_for(context: EventContext, vm_id: str) -> str | None:
+    """Return the VM's own node if that can start it, or else the best other one."""
+    ways = with_room(context, failover_options(context, storage_case(context.plan, context.state), vm_id), vm_id)
+    ready = [way for way in ways if way.effort < FailoverKind.MANUAL_SWAP]
+    ready.sort(key=lambda way: (way.node, way.effort) != (context.vm(vm_id).node, FailoverKind.LOCAL))
+    return ready[0].node if ready else None
+
+
+def start_vm(context: EventContext, vm_id: str) -> None:
+    """Start a VM by hand. A group moves offline first, so that this counts as no failover."""
+    plan, vm, group = context.plan, context.vm(vm_id), context.group(vm_id)
+    since_us = context.now_us if vm.down_since_us is None else vm.down_since_us
+    context.put_vm(replace(vm, is_shut_down=False, waits_for=None, down_since_us=since_us))
+    if group is None:
+        boot_vm(context, vm_id)
+        return
+    release(context, group)
+    node_id = _host_for(context, vm_id) or vm.node
+    context.resources_do(vm_id, ResourceTrigger.TAKE_OFFLINE, ResourceTrigger.REPORT_OFFLINE)
+    context.own(vm_id, node_id)
+    context.record(explain_start_request(plan.name(vm_id), plan.name(node_id)), phase=Phase.MANUAL, subject=vm_id)
+    context.reevaluate(parts=False)
+
+
+def boot_vm(context: EventContext, vm_id: str) -> None:
+    """Boot a VM that has no cluster group."""
+    node_id = context.vm(vm_id).node
+    stages = (
+        Stage(Phase.RESTART, Act.START_GUEST, context.plan.start_us(vm_id)),
+        Stage(Phase.RESTART, Act.GUEST_STARTED),
+    )
+    context.start(Procedure(0, ProcedureKind.GUEST_POWER, vm_id, node_id, node_id, stages))
+
+
+def start_guest(context: EventContext, procedure: Procedure, stage: Stage) -> None:
+    plan, vm = context.plan, context.vm(procedure.subject)
+    if vm.condition in ON_A_NODE or _why_not_booted(context, vm.id) is not None:
+        context.drop(procedure)  # a failure at this very instant
+        return
+    context.vm_does(vm.id, VmTrigger.BOOT)
+    context.put_vm(replace(context.vm(vm.id), restarted=True, assigned_mib=plan.vms[vm.id].memory.startup_mib))
+    narration = explain_boot(plan.name(vm.id), plan.name(vm.node), is_vm=plan.is_vm(vm.id))
+    context.record_stage(narration, stage, subject=vm.id, before=vm.condition.value, after="starting")
+
+
+def end_guest_start(context: EventContext, procedure: Procedure, stage: Stage) -> None:
+    plan, vm = context.plan, context.vm(procedure.subject)
+    if vm.condition is not VmCondition.STARTING:
+        return  # it has crashed meanwhile
+    context.vm_does(vm.id, VmTrigger.RUNNING)
+    outage_us = context.now_us - (vm.down_since_us or 0)
+    narration = explain_running(plan.name(vm.id), plan.name(vm.node), outage_us, kept_us=None)
+    context.record_stage(narration, stage, subject=vm.id, before="starting", after="running")
+    context.reevaluate()  # its storage may have failed during the boot
+
+
+def boot_unclustered(context: EventContext, node_ids: tuple[str, ...]) -> None:
+    """Boot the VMs without a group that went down with these nodes, as Hyper-V's automatic start action does."""
+    for vm in context.with_same_cause(context.state.vms):
+        was_running = vm.node in node_ids and vm.down_since_us is not None and not vm.is_shut_down
+        if was_running and vm.id not in context.plan.group_index and why_vm_stays_off(context, vm.id) is None:
+            boot_vm(context, vm.id)

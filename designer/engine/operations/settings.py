@@ -1,0 +1,67 @@
+"""Settings that an administrator changes during a run: a node's vote, and the preferred one of two active arrays."""
+
+from dataclasses import replace
+
+from designer.base.texts import Message, msg
+from designer.engine.cluster.membership import keeps_quorum_with, set_weight
+from designer.engine.kernel.compile import Plan
+from designer.engine.kernel.event_context import EventContext
+from designer.engine.kernel.state import ClusterState, Phase
+from designer.engine.narration.maintenance import explain_preference, explain_vote
+from designer.engine.operations.maintenance import NO_QUORUM
+from designer.model.array import LunPair, PairState
+from designer.model.policy import QuorumMode
+from designer.model.products import product_of
+from designer.storage.arbitration import arbitration_of, is_mediated, lacks_preference
+
+
+def weight_of(plan: Plan, state: ClusterState, node_id: str) -> int:
+    """Return the node's NodeWeight. Dynamic quorum may leave it without a current vote all the same."""
+    weight = state.node(node_id).weight
+    return plan.nodes[node_id].votes if weight is None else weight
+
+
+def why_vote_stays(context: EventContext, node_id: str, weight: int) -> Message | None:
+    if context.plan.design.cluster.quorum.mode is QuorumMode.DISK_ONLY:
+        return msg("only the witness disk has a vote in this quorum model")
+    if not context.state.quorum.living:
+        return NO_QUORUM
+    if not context.state.quorum.settled:
+        return msg("the nodes are regrouping")
+    return None if keeps_quorum_with(context, node_id, weight) else msg("the cluster would lose quorum")
+
+
+def set_vote(context: EventContext, node_id: str, weight: int) -> None:
+    before = weight_of(context.plan, context.state, node_id)
+    set_weight(context, node_id, weight)
+    narration = explain_vote(context.plan.name(node_id), weight, context.state.quorum)
+    context.record(narration, phase=Phase.MANUAL, subject=node_id, before=str(before), after=str(weight))
+
+
+def volumes_with_preference(plan: Plan, array_id: str) -> list[LunPair]:
+    """Return the active-active volumes on the array that have a preferred side."""
+    return [lun for lun in plan.mediated if array_id in lun.arrays and not lacks_preference(lun)]
+
+
+def why_not_preferred(context: EventContext, array_id: str) -> Message | None:
+    design, luns = context.plan.design, volumes_with_preference(context.plan, array_id)
+    if not luns:
+        return msg("none of its volumes has a preferred side")
+    for lun in luns:
+        pair = context.pair(lun.id)
+        if pair.state is not PairState.SYNCHRONIZED:
+            state = product_of(design, lun).words.state(pair.state)
+            return msg("{lun} is not in sync ({state})", lun=lun.name, state=state)
+        if arbitration_of(design, lun).prefer_needs_mediator and not is_mediated(design, context.down, lun):
+            return msg("{product} needs its mediator for that", product=product_of(design, lun).label)
+    return None
+
+
+def prefer(context: EventContext, array_id: str) -> None:
+    luns = volumes_with_preference(context.plan, array_id)
+    for lun in luns:
+        context.count_writes(lun.id)
+        pair, other = context.pair(lun.id), lun.other_store(array_id)
+        context.put_pair(replace(pair, source=array_id, target=other, writable=array_id, preferred=array_id))
+    narration = explain_preference(context.plan.name(array_id), len(luns))
+    context.record(narration, phase=Phase.MANUAL, subject=array_id, before="–")

@@ -1,0 +1,46 @@
+"""What a simulation needs of the cluster, or the two clusters, that it runs on."""
+
+from collections.abc import Iterable
+from typing import Protocol
+
+from designer.engine.kernel.compile import Plan
+from designer.engine.kernel.event_queue import EventQueue, QueuedEvent
+from designer.engine.kernel.safety import Violation
+from designer.engine.kernel.state import ClusterState
+from designer.engine.kernel.timeline import Step
+from designer.engine.sequence.rules import ActionRules
+
+
+class Clusters(Protocol):
+    """The mutable side of one run. Beside its events, it may have *stories*, which go on at times of their own."""
+
+    plan: Plan
+    start: ClusterState
+    agenda: EventQueue
+    rules: ActionRules
+
+    @property
+    def state(self) -> ClusterState: ...
+
+    @property
+    def now_us(self) -> int: ...
+
+    @property
+    def next_story_us(self) -> int | None: ...
+
+    def has_settled(self) -> bool: ...
+
+    def look_around(self) -> Iterable[Step]:
+        """Tell what follows from the events so far. It is called before the schedule is asked for the next action."""
+
+    def handle(self, entry: QueuedEvent) -> Iterable[Step]: ...
+
+    def continue_story(self) -> Iterable[Step]: ...
+
+    def forget_moves(self) -> None:
+        """Empty the state's ``moved``, so that a long run does not carry every earlier move along."""
+
+    def planned_off(self, end: ClusterState) -> set[str]:
+        """Return the VMs that stay off as their tier plans."""
+
+    def violations(self, before: ClusterState, step: Step) -> tuple[Violation, ...]: ...

@@ -1,0 +1,131 @@
+"""Give each action its own result, in one pass over the steps, and a sequence its outcome."""
+
+from collections.abc import Collection, Sequence
+
+from designer.engine.kernel.state import ClusterState, Moved, VmState
+from designer.engine.kernel.step_kind import StepKind
+from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step
+from designer.engine.kernel.tracking.differences import changed_places
+from designer.engine.sequence.entries import MOVEMENT_KINDS
+from designer.engine.sequence.schedule import Span
+from designer.model.scenario import ActionKind
+
+_SINGLE_MOVES = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE})
+_MOVING = frozenset({*MOVEMENT_KINDS, ActionKind.EVACUATE, ActionKind.RESUME})
+
+
+class _Tally:
+    """What has happened so far during one action."""
+
+    def __init__(self, span: Span, before: ClusterState) -> None:
+        self.span, self.before = span, before
+        self.outages_us: dict[str, int] = {}
+        self.moves: dict[str, RunOutcome] = {}
+        self.booted: dict[str, None] = {}
+        self.io_pause_us = 0
+
+    def note(self, step: Step, outages_us: dict[str, int], moves: Sequence[Moved]) -> None:
+        for vm_id, outage_us in outages_us.items():
+            self.outages_us[vm_id] = max(outage_us, self.outages_us.get(vm_id, 0))
+        action = self.span.action
+        for moved in moves:
+            if action.kind not in _SINGLE_MOVES or moved.vm == action.target:
+                self.moves[moved.vm] = RunOutcome(moved.outcome)
+        if step.kind is StepKind.VM_BOOTING:
+            self.booted[step.subject] = None
+        if step.pauses_io:
+            self.io_pause_us = max(self.io_pause_us, step.duration_us)
+
+    def result(self, end: ClusterState) -> ActionResult:
+        span = self.span
+        down = {vm.id: vm for vm in end.vms if vm.down_since_us is not None}
+        lasting_us = (span.end_us - (vm.down_since_us or 0) for vm in down.values() if not vm.is_shut_down)
+        has_own_moves = span.action.kind in _MOVING or span.action.kind is ActionKind.SHUTDOWN
+        moves = self.moves if has_own_moves else {}
+        return ActionResult(
+            action=span.action,
+            start_us=span.start_us,
+            end_us=span.end_us,
+            steps=range(span.first_step, span.end_step),
+            refusal=span.refusal,
+            outcome=self._outcome(down) if span.action.kind in _MOVING else None,
+            moved=tuple(key for key, outcome in moves.items() if outcome is RunOutcome.COMPLETED),
+            stayed=tuple(key for key, outcome in moves.items() if outcome is not RunOutcome.COMPLETED),
+            restarted=tuple(self.booted),
+            outage_us=max((*self.outages_us.values(), *lasting_us), default=0),
+            io_pause_us=self.io_pause_us,
+            vms_down=tuple(down),
+            lost_us=_lost_us(self.before, end),
+        )
+
+    def _outcome(self, down: Collection[str]) -> RunOutcome:
+        """A move that did not complete has failed if its VM was interrupted, and is otherwise cancelled."""
+        unfinished = {key: outcome for key, outcome in self.moves.items() if outcome is not RunOutcome.COMPLETED}
+        if self.span.refusal is not None:
+            return RunOutcome.REFUSED
+        if not unfinished:
+            return RunOutcome.COMPLETED
+        is_interrupted = any(key in down or key in self.booted for key in unfinished)
+        return RunOutcome.FAILED if is_interrupted or RunOutcome.FAILED in unfinished.values() else RunOutcome.CANCELLED
+
+
+def results_of(spans: Sequence[Span], start: ClusterState, steps: Sequence[Step]) -> list[ActionResult]:
+    """Return the results of closed spans, in their order. ``start`` and ``steps`` are those of the whole run."""
+    if not spans:
+        return []
+    results: dict[int, ActionResult] = {}
+    tallies: dict[int, _Tally] = {}
+    begun = 0
+    first = spans[0].first_step
+    state = steps[first - 1].state if first else start
+    for index in range(first, max(span.end_step for span in spans) + 1):
+        while begun < len(spans) and spans[begun].first_step == index:
+            tallies[begun] = _Tally(spans[begun], state)
+            begun += 1
+        for number in [number for number, tally in tallies.items() if tally.span.end_step == index]:
+            results[number] = tallies.pop(number).result(state)
+        if index < len(steps):
+            step = steps[index]
+            outages_us, moves = _ended_outages_us(state.vms, step), _new_moves(state.moved, step.state.moved)
+            for tally in tallies.values():
+                tally.note(step, outages_us, moves)
+            state = step.state
+    return [results[number] for number in range(len(spans))]
+
+
+def _ended_outages_us(before: Sequence[VmState], step: Step) -> dict[str, int]:
+    """Return the outages that end with the step. A long I/O pause is only added to its VMs afterwards."""
+    ended = {}
+    for place in changed_places(before, step.state.vms):
+        old, new = before[place], step.state.vms[place]
+        if old.down_since_us is not None and new.down_since_us is None:
+            ended[new.id] = step.time_us - old.down_since_us
+        elif new.outage_us > old.outage_us:
+            ended[new.id] = new.outage_us
+    return ended
+
+
+def _new_moves(before: tuple[Moved, ...], after: tuple[Moved, ...]) -> Sequence[Moved]:
+    if after is before or not after:
+        return ()
+    known = set(map(id, before))
+    return [moved for moved in after if id(moved) not in known]
+
+
+def _lost_us(before: ClusterState, after: ClusterState) -> int | None:
+    """Return the longest time whose changes a volume or a replica has lost between two states."""
+    lost_us = [new.lost_us - old.lost_us for old, new in zip(before.writes, after.writes, strict=True)]
+    for _, replica_lost_us in after.replica_losses[len(before.replica_losses) :]:
+        if replica_lost_us is None:
+            return None
+        lost_us.append(replica_lost_us)
+    return max(lost_us, default=0)
+
+
+def sequence_outcome(results: Sequence[ActionResult], *, is_any_vm_left_down: bool) -> RunOutcome:
+    """The final state comes first, then any refusal, and then what became of the last move."""
+    if is_any_vm_left_down:
+        return RunOutcome.STOPPED
+    if any(result.refusal is not None for result in results):
+        return RunOutcome.REFUSED
+    return next((result.outcome for result in reversed(results) if result.outcome is not None), RunOutcome.COMPLETED)

@@ -1,0 +1,176 @@
+"""Feed a scenario's actions into the event queue, and note when each begins and ends.
+
+An entry is *armed* when the one before it begins. It then waits either for its time or for the cluster to settle.
+
+At the same instant, faults and repairs come first, then the cluster's reactions, then administrator actions, and last
+each action injected during playback. An injected action changes nothing that comes before it.
+"""
+
+from collections import deque
+from collections.abc import Iterable
+from dataclasses import dataclass
+from heapq import heappop, heappush
+from itertools import count
+
+from designer.base.texts import Message
+from designer.base.units import US_PER_MS
+from designer.engine.kernel.event_queue import Priority, QueuedEvent
+from designer.engine.kernel.events import Event, Refuse, WaitEnds
+from designer.engine.sequence.clusters import Clusters
+from designer.engine.sequence.entries import Entry, Rank
+from designer.engine.sequence.older_form import is_ready_for
+from designer.model.scenario import Action
+
+
+@dataclass
+class Span:
+    """The time and the steps of one action. It stays open until the cluster has settled, and a wait has passed."""
+
+    action: Action
+    start_us: int
+    first_step: int
+    refusal: Message | None
+    end_us: int
+    end_step: int = 0
+
+
+class Schedule:
+    """The part of a scenario that is not yet in the event queue. Mutable, and owned by a single run."""
+
+    def __init__(self, clusters: Clusters) -> None:
+        self._clusters, self._agenda = clusters, clusters.agenda
+        self.spans: list[Span] = []
+        self._open: list[Span] = []
+        self._unarmed: deque[tuple[int, Entry]] = deque()
+        self._timed: list[tuple[int, Rank, int, Entry]] = []
+        self._once_settled: tuple[int, Entry] | None = None
+        self._following: deque[Event] = deque()
+        self._entered: dict[int, tuple[int, Entry]] = {}
+        """The entries in the event queue, by its sequence number."""
+        self._numbers = count()
+        self._begun = -1
+        """The number of the entry that began last."""
+
+    def add(self, entries: Iterable[Entry]) -> None:
+        for entry in entries:
+            number = next(self._numbers)
+            if entry.at_us is None:
+                self._unarmed.append((number, entry))
+            else:
+                heappush(self._timed, (entry.at_us, entry.rank, number, entry))
+        self._arm()
+
+    def _arm(self) -> None:
+        if not self._unarmed or self._unarmed[0][0] != self._begun + 1:
+            return
+        number, entry = self._unarmed.popleft()
+        if entry.after_us is None:
+            self._once_settled = number, entry
+        else:
+            heappush(self._timed, (self.last_start_us + entry.after_us, entry.rank, number, entry))
+
+    @property
+    def last_start_us(self) -> int:
+        return self.spans[-1].start_us if self.spans else 0
+
+    def enter_due(self, step_count: int) -> None:
+        """Close the actions that are over, and queue those that are due before the next event."""
+        if self._open and not (self._following or self._entered_now) and self._clusters.has_settled():
+            self._close(step_count, until_us=self._clusters.now_us)
+        if self._following:
+            if self._is_ready_for(self._following[0]):
+                self._agenda.enter(self._clusters.now_us, Priority.FAULT, self._following.popleft())
+                return
+        elif self._once_settled is not None and self._may_begin(self._once_settled[1]):
+            self._enter(self._clusters.now_us, *self._once_settled)
+            self._once_settled = None
+        if self._timed and self._is_due(*self._timed[0][:2]):
+            self._enter_timed()
+
+    @property
+    def _entered_now(self) -> bool:
+        return bool(self._entered) and self._agenda.next_us == self._clusters.now_us
+
+    def _is_ready_for(self, event: Event) -> bool:  # noqa: ARG002 - the older form needs it
+        return self._clusters.has_settled()
+
+    def _may_begin(self, entry: Entry) -> bool:
+        return not self._open and self._is_ready_for(entry.event)
+
+    def _is_due(self, time_us: int, rank: Rank) -> bool:
+        next_us, story_us = self._agenda.next_us, self._clusters.next_story_us
+        if story_us is not None and story_us < time_us:
+            return False
+        return next_us is None or time_us < next_us or (time_us == next_us and rank is Rank.BEFORE_REACTIONS)
+
+    def _enter_timed(self) -> None:
+        """Queue actions of equal time and rank together; an injected one waits for reactions to the previous one."""
+        instant = self._timed[0][:2]
+        while self._timed and self._timed[0][:2] == instant:
+            time_us, rank, number, entry = heappop(self._timed)
+            self._enter(time_us, number, entry)
+            if rank is Rank.INJECTED:
+                return
+
+    def _enter(self, time_us: int, number: int, entry: Entry) -> None:
+        self._entered[self._agenda.enter(time_us, entry.priority, entry.event)] = number, entry
+
+    def take(self, step_count: int) -> QueuedEvent:
+        """Remove the next event from the queue. If an action begins with it, that may be refused instead."""
+        queued = self._agenda.take()
+        if queued.sequence not in self._entered:
+            return queued
+        self._begun, entry = self._entered.pop(queued.sequence)
+        action, now_us = entry.action, queued.time_us
+        refusal = self._admit(action)
+        span = Span(action, now_us, step_count, refusal, end_us=now_us + (action.wait_ms or 0) * US_PER_MS)
+        self.spans.append(span)
+        self._open.append(span)
+        self._arm()
+        if refusal is not None:
+            return queued._replace(event=Refuse(action, refusal))
+        if action.wait_ms:
+            self._agenda.enter(span.end_us, Priority.WORKLOAD, WaitEnds())
+        self._following += entry.following
+        return queued
+
+    def _admit(self, action: Action) -> Message | None:
+        """Prepare the clusters for an action, and return why they refuse it."""
+        if not self._open:
+            self._clusters.forget_moves()
+        return self._clusters.rules.refusal(self._clusters.state, action)
+
+    def _close(self, step_count: int, *, until_us: int) -> None:
+        now_us = self._clusters.now_us
+        still_open = [span for span in self._open if span.end_us > until_us]
+        for span in self._open:
+            if span.end_us <= until_us:
+                span.end_us, span.end_step = now_us, step_count
+        self._open = still_open
+
+    @property
+    def is_over(self) -> bool:
+        """Whether the cluster has settled after the last action."""
+        return not (self._open or self._entered or self._timed or self._once_settled or self._following)
+
+    def end(self, step_count: int) -> None:
+        """Close the actions that are still open when the run stops."""
+        self._close(step_count, until_us=max((span.end_us for span in self._open), default=0))
+
+
+class TimedSchedule(Schedule):
+    """The schedule of a scenario in the :mod:`~designer.engine.sequence.older_form`."""
+
+    def _is_ready_for(self, event: Event) -> bool:
+        return is_ready_for(event, self._clusters.state, self._agenda)
+
+    def _may_begin(self, entry: Entry) -> bool:
+        return self._is_ready_for(entry.event)
+
+    def _admit(self, action: Action) -> None:  # noqa: ARG002 - nothing is checked beforehand
+        return None
+
+    @property
+    def is_over(self) -> bool:
+        """Whether every timer has run out."""
+        return not self._agenda and self._clusters.next_story_us is None

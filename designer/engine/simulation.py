@@ -1,0 +1,216 @@
+"""A run that can be continued: play some actions, look at the state, and play more.
+
+::
+
+    simulation = Simulation(design)
+    (result,) = simulation.play(Action(kind=ActionKind.DRAIN, target="p1"))
+    if not result.stayed:
+        simulation.play(Action(kind=ActionKind.SHUTDOWN, target="p1"))
+    timeline = simulation.timeline()
+
+The steps are always those that the whole sequence would give at once. An action whose time has already passed makes the
+simulation start again.
+"""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from designer.base.errors import SimulationRefused
+from designer.base.texts import Message, msg
+from designer.base.units import US_PER_MS
+from designer.engine.kernel.compile import Plan
+from designer.engine.kernel.safety import Violation
+from designer.engine.kernel.state import ClusterState
+from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step, Timeline
+from designer.engine.one_cluster import OneCluster
+from designer.engine.replica.rules import TwoClusterRules
+from designer.engine.replica.run import TwoClusters
+from designer.engine.sequence.clusters import Clusters
+from designer.engine.sequence.entries import Entry, entry_of
+from designer.engine.sequence.older_form import last_start_us, outcome_of, timed_entries
+from designer.engine.sequence.results import results_of, sequence_outcome
+from designer.engine.sequence.rules import ActionRules
+from designer.engine.sequence.schedule import Schedule, TimedSchedule
+from designer.engine.totals import longest_outage_us, memory_sent, shorten_interrupted
+from designer.model.design import Design
+from designer.model.scenario import Action, Scenario
+
+STEP_LIMIT = 1_000_000
+"""A longer sequence is refused. A scenario in the older form is stopped, and evaluated in the state it has reached."""
+
+_NINE_O_CLOCK_MIN = 9 * 60
+
+
+def rules_for(design: Design) -> ActionRules:
+    """Return the rules that say which actions any state of a run of this design allows."""
+    return ActionRules(Plan(design)) if design.replica is None else TwoClusterRules(design)
+
+
+class Simulation:
+    """One run of a design. It raises ``SimulationRefused`` or ``UnknownElement`` for what does not fit the design."""
+
+    def __init__(
+        self, design: Design, begins_at_min: int = _NINE_O_CLOCK_MIN, *, checks_invariants: bool = True
+    ) -> None:
+        self._design, self._begins_at_min, self._checks_invariants = design, begins_at_min, checks_invariants
+        self._begin()
+
+    def _begin(self) -> None:
+        self._clusters = self._new_clusters()
+        self._schedule = self._new_schedule()
+        self._step_count = 0
+        self._steps: list[Step] = []
+        self._violations: list[Violation] = []
+        self.results: list[ActionResult] = []
+
+    def _new_clusters(self, last_action_us: int | None = None) -> Clusters:
+        if self._design.replica is None:
+            return OneCluster(self._design, self._begins_at_min)
+        return TwoClusters(self._design, self._begins_at_min, last_action_us)
+
+    def _new_schedule(self) -> Schedule:
+        return Schedule(self._clusters)
+
+    @property
+    def state(self) -> ClusterState:
+        return self._clusters.state
+
+    @property
+    def now_us(self) -> int:
+        return self._clusters.now_us
+
+    @property
+    def rules(self) -> ActionRules:
+        return self._clusters.rules
+
+    @property
+    def actions(self) -> tuple[Action, ...]:
+        """The sequence that has been played."""
+        return tuple(result.action for result in self.results)
+
+    def refusal(self, action: Action) -> Message | None:
+        """Return why the action would be refused now, or None."""
+        return self.rules.refusal(self.state, action)
+
+    def play(self, *actions: Action) -> list[ActionResult]:
+        """Play further actions until the cluster has settled, and return their results."""
+        played = len(self.results)
+        entries = [entry_of(self._clusters.plan, action) for action in actions]
+        if entries and self._has_passed(entries[0]):
+            entries = [*(entry_of(self._clusters.plan, action) for action in self.actions), *entries]
+            self._begin()
+        self._record(self.steps_of(entries))
+        return self.results[played:]
+
+    def _has_passed(self, entry: Entry) -> bool:
+        if entry.after_us is None or not self.results:
+            return False
+        return self._schedule.last_start_us + entry.after_us <= self.now_us
+
+    def steps_of(self, entries: Iterable[Entry]) -> Iterator[Step]:
+        """Play the entries as the steps are read, and keep nothing."""
+        clusters, schedule = self._clusters, self._schedule
+        schedule.add(entries)
+        while self._step_count < STEP_LIMIT:
+            yield from self._counted(clusters.look_around())
+            schedule.enter_due(self._step_count)
+            if schedule.is_over:
+                return
+            next_us, story_us = clusters.agenda.next_us, clusters.next_story_us
+            if story_us is not None and (next_us is None or story_us < next_us):
+                yield from self._counted(clusters.continue_story())
+            else:
+                yield from self._counted(clusters.handle(schedule.take(self._step_count)))
+        self._reach_limit()
+
+    def _counted(self, steps: Iterable[Step]) -> Iterator[Step]:
+        for step in steps:
+            self._step_count += 1
+            yield step
+
+    def _reach_limit(self) -> None:
+        text = msg("The scenario takes more than {most} steps. Split it, or use fewer VMs.", most=STEP_LIMIT)
+        raise SimulationRefused("run-too-long", text)
+
+    def _record(self, steps: Iterable[Step]) -> None:
+        clusters = self._clusters
+        state = self._steps[-1].state if self._steps else clusters.start
+        for step in steps:
+            shorten_interrupted(self._steps, state, step)
+            if self._checks_invariants:
+                self._violations += clusters.violations(state, step)
+            self._steps.append(step)
+            state = step.state
+        self._schedule.end(self._step_count)
+        self.results += results_of(self._schedule.spans[len(self.results) :], clusters.start, self._steps)
+
+    def timeline(self) -> Timeline:
+        """Return the run so far."""
+        plan, start, steps = self._clusters.plan, self._clusters.start, self._steps
+        end = steps[-1].state if steps else start
+        planned = frozenset(self._clusters.planned_off(end))
+        rounds, sent_kib = memory_sent(plan, steps)
+        total_us = self._total_us()
+        timeline = Timeline(
+            design=self._design.id,
+            start=start,
+            steps=tuple(steps),
+            outcome=RunOutcome.COMPLETED,
+            planned_off=planned,
+            total_us=total_us,
+            blackout_us=longest_outage_us(end, total_us, planned),
+            sent_kib=sent_kib,
+            rounds=rounds,
+            violations=tuple(self._violations),
+            tcp_tolerance_us=plan.design.cluster.migration.tcp_tolerance_ms * US_PER_MS,
+            further=tuple(_further_resources(plan)),
+            actions=tuple(self.results),
+        )
+        return replace(timeline, outcome=self._outcome(timeline))
+
+    def _total_us(self) -> int:
+        return self.now_us
+
+    def _outcome(self, timeline: Timeline) -> RunOutcome:
+        return sequence_outcome(timeline.actions, is_any_vm_left_down=bool(timeline.left_down))
+
+    def entries_of(self, scenario: Scenario) -> list[Entry]:
+        return [entry_of(self._clusters.plan, action) for action in scenario.sequence]
+
+    def run(self, scenario: Scenario) -> Timeline:
+        """Play a whole scenario."""
+        self._record(self.steps_of(self.entries_of(scenario)))
+        return self.timeline()
+
+
+class TimedSimulation(Simulation):
+    """The run of a scenario in the :mod:`~designer.engine.sequence.older_form`. It cannot be continued."""
+
+    def __init__(self, design: Design, scenario: Scenario, *, checks_invariants: bool) -> None:
+        self._scenario = scenario
+        super().__init__(design, scenario.begins_at_min, checks_invariants=checks_invariants)
+
+    def _new_clusters(self, last_action_us: int | None = None) -> Clusters:
+        return super()._new_clusters(last_action_us or last_start_us(self._scenario))
+
+    def _new_schedule(self) -> Schedule:
+        return TimedSchedule(self._clusters)
+
+    def _reach_limit(self) -> None:
+        return None
+
+    def _total_us(self) -> int:
+        return max((step.end_us for step in self._steps), default=0)
+
+    def _outcome(self, timeline: Timeline) -> RunOutcome:
+        return outcome_of(self._scenario, timeline.start, timeline.end, timeline.planned_off)
+
+    def entries_of(self, scenario: Scenario) -> list[Entry]:
+        return timed_entries(self._clusters.plan, scenario)
+
+
+def _further_resources(plan: Plan) -> Iterator[tuple[str, str, str]]:
+    for vm_id in plan.group_index:
+        if vm_id in plan.with_further:
+            chain = plan.chain(vm_id)
+            yield from ((vm_id, key, plan.resource_name(vm_id, key)) for key in (*chain.types, *chain.further))
