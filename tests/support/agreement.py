@@ -9,8 +9,9 @@ from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState, PairCondition, ProcedureKind, VmCondition, VmState, Waiting
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
-from designer.engine.run import outcome_of, run
+from designer.engine.run import run
 from designer.engine.scripted_failover import with_failover
+from designer.engine.sequence.older_form import outcome_of
 from designer.model.array import PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.scenario import Action

@@ -19,7 +19,8 @@ from designer.engine.kernel.state_key import (
     expiry_us,
     pending_events,
 )
-from designer.engine.run import outcome_history, run
+from designer.engine.run import run
+from designer.engine.sequence.older_form import outcome_history
 from tests.support.scripts import design, fails, moves, script, with_share
 
 PLAN, START = compile_design(with_share())
