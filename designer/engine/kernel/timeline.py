@@ -137,9 +137,11 @@ class ActionResult:
 
     ``steps`` are the indices of those steps, and ``refusal`` says why the action changed nothing. ``outcome`` is that
     of its moves, or None if it asked for none; ``moved`` names the VMs and LUNs that arrived, and ``stayed`` the rest.
+    ``why_stayed`` has the text of the step that says why, for each of those.
 
     ``outage_us`` is the longest outage that ended during the action or lasts beyond it, counted from its beginning. A
-    VM that was shut down on purpose counts only once it runs again. ``vms_down`` are down at the end, for any reason.
+    VM that was shut down on purpose counts only once it runs again. ``vms_down`` are down at the end, for any reason,
+    and ``shut_down`` are those of them that an administrator has shut down.
     ``lost_us`` is the longest time of lost changes: 0 without a loss, and None if that has no bound.
     """
 
@@ -156,6 +158,8 @@ class ActionResult:
     io_pause_us: int = 0
     vms_down: tuple[str, ...] = ()
     lost_us: int | None = 0
+    why_stayed: tuple[Message, ...] = ()
+    shut_down: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
+from designer.base.texts import Message
 from designer.engine.kernel.state import ClusterState, Moved, VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step
@@ -21,6 +22,7 @@ class _Tally:
         self.span, self.before = span, before
         self.outages_us: dict[str, int] = {}
         self.moves: dict[str, RunOutcome] = {}
+        self.reasons: dict[str, Message] = {}
         self.booted: dict[str, None] = {}
         self.io_pause_us = 0
 
@@ -31,6 +33,14 @@ class _Tally:
         for moved in moves:
             if action.kind not in _SINGLE_MOVES or moved.vm == action.target:
                 self.moves[moved.vm] = RunOutcome(moved.outcome)
+                if moved.outcome != RunOutcome.COMPLETED:
+                    self.reasons.setdefault(moved.vm, step.text)
+        if step.kind in {StepKind.ROLLBACK_STARTED, StepKind.VM_LEFT_BEHIND}:
+            self.reasons[step.subject] = step.text
+        if step.kind is StepKind.VM_LEFT_BEHIND and action.kind not in _SINGLE_MOVES:
+            self.moves[step.subject] = RunOutcome.REFUSED
+        if step.kind is StepKind.VOLUME_OWNER_CHANGED and action.kind not in _SINGLE_MOVES:
+            self.moves[step.subject] = RunOutcome.COMPLETED
         if step.kind is StepKind.VM_BOOTING:
             self.booted[step.subject] = None
         if step.pauses_io:
@@ -42,6 +52,7 @@ class _Tally:
         lasting_us = (span.end_us - (vm.down_since_us or 0) for vm in down.values() if not vm.is_shut_down)
         has_own_moves = span.action.kind in _MOVING or span.action.kind is ActionKind.SHUTDOWN
         moves = self.moves if has_own_moves else {}
+        stayed = tuple(key for key, outcome in moves.items() if outcome is not RunOutcome.COMPLETED)
         return ActionResult(
             action=span.action,
             start_us=span.start_us,
@@ -50,12 +61,14 @@ class _Tally:
             refusal=span.refusal,
             outcome=self._outcome(down) if span.action.kind in _MOVING else None,
             moved=tuple(key for key, outcome in moves.items() if outcome is RunOutcome.COMPLETED),
-            stayed=tuple(key for key, outcome in moves.items() if outcome is not RunOutcome.COMPLETED),
+            stayed=stayed,
             restarted=tuple(self.booted),
             outage_us=max((*self.outages_us.values(), *lasting_us), default=0),
             io_pause_us=self.io_pause_us,
             vms_down=tuple(down),
             lost_us=_lost_us(self.before, end),
+            why_stayed=tuple(self.reasons[key] for key in stayed),
+            shut_down=tuple(vm.id for vm in down.values() if vm.is_shut_down),
         )
 
     def _outcome(self, down: Collection[str]) -> RunOutcome:
