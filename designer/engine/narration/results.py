@@ -1,0 +1,262 @@
+"""The words for the result of one action, and the headline of a whole run, for the terminal, the film and the window.
+
+The headline's title is always the final state, so that a move which succeeded cannot hide the failure after it. Its
+detail tells the worst on the way, and what is left to put right::
+
+    All VMs are down
+    The outage began during “Failure: node S1”. P1 is still paused. S1 is still down.
+"""
+
+from bisect import bisect_left
+from collections.abc import Collection, Iterator, Sequence
+
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import duration_text
+from designer.engine.kernel.state import ClusterState, NodeCondition, ReplicaStatus, VmCondition
+from designer.engine.kernel.timeline import ActionResult, Timeline
+from designer.engine.narration.actions import action_title
+from designer.engine.narration.replica import lost_text
+from designer.help.role_texts import counted
+from designer.model.array import PairState
+from designer.model.design import Design
+from designer.model.scenario import ActionKind
+from designer.model.workload import VirtualMachine
+from designer.resilience.failover.planned_off import planned_off_text
+from designer.storage.capacity.logs import log_volumes
+
+_MOST_NAMES = 3
+_PROTECTED = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
+
+_Names = tuple[str | Message, ...]
+
+
+def result_text(design: Design, result: ActionResult) -> Message:
+    """Say in a few short sentences what one action did. They do not repeat its title."""
+    if result.refusal is not None:
+        return msg("Refused: {reason}.", reason=result.refusal)
+    return sentences(
+        _time_taken(result),
+        *_moves(design, result),
+        *_stays(design, result),
+        _restarts(design, result),
+        *_interruptions(design, result),
+        None if result.lost_us == 0 else lost_text(result.lost_us),
+    )
+
+
+def headline(design: Design, timeline: Timeline) -> tuple[Message, Message | None]:
+    """Return a title without a full stop, and the detail in sentences, or None if there is nothing to add."""
+    details = (
+        *_worst_interruptions(design, timeline),
+        *_data_loss(timeline.end),
+        *_unfinished_actions(design, timeline.actions),
+        *_off_on_purpose(design, timeline),
+        *_missing_nodes(design, timeline.end),
+        *_missing_protection(design, timeline.end),
+    )
+    return _final_state(design, timeline), sentences(*details) if details else None
+
+
+def _time_taken(result: ActionResult) -> Message | None:
+    if result.action.kind is ActionKind.WAIT or result.end_us == result.start_us:
+        return None
+    time = duration_text(result.end_us - result.start_us)
+    if result.action.kind is ActionKind.FAIL:
+        return msg("Settled after {time}.", time=time)
+    return msg("Took {time}.", time=time)
+
+
+def _moves(design: Design, result: ActionResult) -> Iterator[Message]:
+    vm_ids = _only_vms(design, result.moved)
+    volume_count = len(result.moved) - len(vm_ids)
+    moved = []
+    if volume_count:
+        moved.append(msg_n("{n} volume", "{n} volumes", volume_count))
+    if vm_ids:
+        moved.append(_counted(design, vm_ids))
+    if moved:
+        yield msg("Moved: {what}.", what=tuple(moved))
+
+
+def _stays(design: Design, result: ActionResult) -> Iterator[Message]:
+    """Give the reason of the first that stayed, which names it. The others usually share that reason."""
+    if result.why_stayed:
+        yield msg("{title}.", title=result.why_stayed[0])
+    if len(result.stayed) > 1:
+        yield msg("Not moved either: {names}.", names=_names(design, result.stayed[1:]))
+
+
+def _restarts(design: Design, result: ActionResult) -> Message | None:
+    if not result.restarted:
+        return None
+    what = _counted(design, result.restarted)
+    if result.action.kind is ActionKind.START:
+        return msg("Started: {what}.", what=what)
+    return msg("Restarted: {what}.", what=what)
+
+
+def _interruptions(design: Design, result: ActionResult) -> Iterator[Message]:
+    down = [vm_id for vm_id in result.vms_down if vm_id not in result.shut_down]
+    if down:
+        # The time is left out: an outage that goes on is only as long as the action happens to be.
+        yield msg("Down: {names}.", names=_names(design, down))
+    elif result.outage_us:
+        yield msg("Longest outage: {time}.", time=duration_text(result.outage_us))
+    if result.io_pause_us > result.outage_us:
+        yield msg("Longest I/O pause: {time}.", time=duration_text(result.io_pause_us))
+    if result.shut_down:
+        yield msg("Shut down as planned: {names}.", names=_names(design, result.shut_down))
+    if not (result.vms_down or result.outage_us or result.io_pause_us):
+        yield msg("No outage.")
+
+
+def _final_state(design: Design, timeline: Timeline) -> Message:
+    vms = timeline.end.vms
+    has_roles = _has_roles(design, [vm.id for vm in vms])
+    if timeline.left_down:
+        return _down_title(design, timeline.left_down)
+    running = [vm for vm in vms if vm.condition is VmCondition.RUNNING and vm.down_since_us is None]
+    if not running:
+        return msg("No role is running") if has_roles else msg("No VM is running")
+    if len(running) < len(vms) and has_roles:
+        return msg_n(
+            "{n} of {total} roles is running", "{n} of {total} roles are running", len(running), total=len(vms)
+        )
+    if len(running) < len(vms):
+        return msg_n("{n} of {total} VMs is running", "{n} of {total} VMs are running", len(running), total=len(vms))
+    all_running = msg("All roles are running") if has_roles else msg("All VMs are running")
+    return _with_places(design, timeline, all_running)
+
+
+def _down_title(design: Design, down: Collection[str]) -> Message:
+    has_roles, total = _has_roles(design, [vm.id for vm in design.vms]), len(design.vms)
+    if len(down) == total:
+        return msg("All roles are down") if has_roles else msg("All VMs are down")
+    if has_roles:
+        return msg_n("{n} of {total} roles is down", "{n} of {total} roles are down", len(down), total=total)
+    return msg_n("{n} of {total} VMs is down", "{n} of {total} VMs are down", len(down), total=total)
+
+
+def _with_places(design: Design, timeline: Timeline, running: Message) -> Message:
+    before, after = timeline.start.vms, timeline.end.vms
+    away_count = sum(old.node != new.node for old, new in zip(before, after, strict=True))
+    if not away_count:
+        return msg("{running} on their original nodes", running=running)
+    sites_before = {design.node(vm.node).site for vm in before}
+    sites_after = {design.node(vm.node).site for vm in after}
+    if len(sites_after) == 1 and sites_after != sites_before:
+        return msg("{running} at {site}", running=running, site=design.name_of(sites_after.pop()))
+    return msg_n("{running}, {n} on another node", "{running}, {n} on other nodes", away_count, running=running)
+
+
+def _worst_interruptions(design: Design, timeline: Timeline) -> Iterator[Message]:
+    end, left_down = timeline.end, set(timeline.left_down)
+    starts_us = [vm.down_since_us for vm in end.vms if vm.id in left_down and vm.down_since_us is not None]
+    if starts_us and (cause := _action_at(design, timeline.actions, min(starts_us))):
+        yield msg("The outage began during “{action}”.", action=cause)
+
+    ended_us = max((vm.outage_us for vm in end.vms), default=0)
+    lasting_us = timeline.total_us - min(starts_us, default=timeline.total_us)
+    if ended_us > lasting_us:
+        time = duration_text(ended_us)
+        cause = _action_at(design, timeline.actions, _end_of_outage_us(timeline, ended_us) - ended_us)
+        if cause is None or len(timeline.actions) == 1:
+            yield msg("Longest outage: {time}.", time=time)
+        else:
+            yield msg("Longest outage: {time}, which began during “{action}”.", time=time, action=cause)
+    if timeline.io_pause_us > timeline.blackout_us:
+        yield msg("Longest I/O pause: {time}.", time=duration_text(timeline.io_pause_us))
+
+
+def _end_of_outage_us(timeline: Timeline, outage_us: int) -> int:
+    """Return when the longest outage ended. A VM's ``outage_us`` only grows, so the step can be found by bisection."""
+    place = next(place for place, vm in enumerate(timeline.end.vms) if vm.outage_us == outage_us)
+    index = bisect_left(timeline.steps, outage_us, key=lambda step: step.state.vms[place].outage_us)
+    return timeline.steps[index].time_us
+
+
+def _action_at(design: Design, results: Sequence[ActionResult], time_us: int) -> Message | None:
+    """Name the action that an outage beginning at this time belongs to: the latest one that interrupted a VM."""
+    candidates = [result for result in results if result.start_us <= time_us and (result.outage_us or result.vms_down)]
+    latest = max(candidates, key=lambda result: result.start_us, default=None)
+    return None if latest is None else action_title(design, latest.action)
+
+
+def _data_loss(end: ClusterState) -> Iterator[Message]:
+    losses_us = [account.lost_us for account in end.writes]
+    for _, lost_us in end.replica_losses:
+        if lost_us is None:
+            yield lost_text(None)
+            return
+        losses_us.append(lost_us)
+    if any(losses_us):
+        yield lost_text(max(losses_us))
+
+
+def _unfinished_actions(design: Design, results: Sequence[ActionResult]) -> Iterator[Message]:
+    refused = [result for result in results if result.refusal is not None]
+    if len(refused) == 1 and (reason := refused[0].refusal):
+        yield msg("“{action}” was refused: {reason}.", action=action_title(design, refused[0].action), reason=reason)
+    elif refused:
+        yield msg("Refused: {reason}.", reason=_titles(design, refused))
+    if incomplete := [result for result in results if result.stayed]:
+        yield msg("Not completed: {actions}.", actions=_titles(design, incomplete))
+
+
+def _off_on_purpose(design: Design, timeline: Timeline) -> Iterator[Message]:
+    if timeline.shut_down:
+        yield msg("Shut down as planned: {names}.", names=_names(design, timeline.shut_down))
+    if from_backup := timeline.planned_off.difference(timeline.shut_down):
+        yield planned_off_text(len(from_backup))
+
+
+def _missing_nodes(design: Design, end: ClusterState) -> Iterator[Message]:
+    off = [node.id for node in end.nodes if node.is_switched_off]
+    paused = [node.id for node in end.nodes if node.paused and not node.is_switched_off]
+    failed = [node.id for node in end.nodes if node.condition is NodeCondition.DOWN and not node.is_switched_off]
+    if paused:
+        yield msg_n("{nodes} is still paused.", "{nodes} are still paused.", len(paused), nodes=_names(design, paused))
+    if off:
+        yield msg_n("{nodes} is switched off.", "{nodes} are switched off.", len(off), nodes=_names(design, off))
+    if failed:
+        yield msg_n("{nodes} is still down.", "{nodes} are still down.", len(failed), nodes=_names(design, failed))
+    if end.replica is None and not end.quorum.living:
+        yield msg("The cluster has no quorum.")
+
+
+def _missing_protection(design: Design, end: ClusterState) -> Iterator[Message]:
+    logs = log_volumes(design)
+    replicated = (pair for pair in end.pairs if pair.target is not None and pair.id not in logs)
+    if count := sum(pair.state not in _PROTECTED for pair in replicated):
+        yield msg_n("{n} volume is unprotected.", "{n} volumes are unprotected.", count)
+    if end.replica is not None and end.replica.status is ReplicaStatus.FAILED_OVER:
+        yield msg("The VMs that failed over are unprotected until replication is reversed.")
+
+
+def _only_vms(design: Design, ids: Sequence[str]) -> list[str]:
+    return [element_id for element_id in ids if isinstance(design.find(element_id), VirtualMachine)]
+
+
+def _has_roles(design: Design, vm_ids: Sequence[str]) -> bool:
+    return not all(design.vm(vm_id).is_vm for vm_id in vm_ids)
+
+
+def _counted(design: Design, vm_ids: Sequence[str]) -> Message | str:
+    """Name a single VM, and count several."""
+    if len(vm_ids) == 1:
+        return design.name_of(vm_ids[0])
+    return counted(len(vm_ids), roles=_has_roles(design, vm_ids))
+
+
+def _names(design: Design, ids: Sequence[str]) -> _Names:
+    return _shortened([design.name_of(element_id) for element_id in ids])
+
+
+def _titles(design: Design, results: Sequence[ActionResult]) -> _Names:
+    return _shortened([msg("“{name}”", name=action_title(design, result.action)) for result in results])
+
+
+def _shortened(names: Sequence[str | Message]) -> _Names:
+    if len(names) <= _MOST_NAMES + 1:
+        return tuple(names)
+    return (*names[:_MOST_NAMES], msg_n("{n} more", "{n} more", len(names) - _MOST_NAMES))
