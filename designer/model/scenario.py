@@ -5,7 +5,7 @@ from typing import Literal, Self
 
 from pydantic import Field, model_validator
 
-from designer.base.errors import IntegrityBroken
+from designer.base.errors import IntegrityBroken, UnknownElement
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.base.texts import msg
@@ -74,6 +74,16 @@ KINDS_WITH_DESTINATION = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, Action
 KINDS_WITHOUT_TARGET = frozenset(
     {ActionKind.FAILBACK, ActionKind.PLANNED_FAILOVER, ActionKind.FAILOVER, ActionKind.REVERSE, ActionKind.WAIT}
 )
+MOVEMENT_KINDS = {
+    ActionKind.MIGRATE: MovementKind.LIVE,
+    ActionKind.QUICK: MovementKind.QUICK,
+    ActionKind.MOVE: MovementKind.MOVE,
+    ActionKind.MOVE_VOLUME: MovementKind.MOVE_VOLUME,
+    ActionKind.DRAIN: MovementKind.DRAIN,
+    ActionKind.FAILBACK: MovementKind.FAILBACK,
+    ActionKind.PLANNED_FAILOVER: MovementKind.PLANNED_FAILOVER,
+}
+_ACTION_KINDS = {movement_kind: kind for kind, movement_kind in MOVEMENT_KINDS.items()}
 
 
 class Action(Frozen):
@@ -134,6 +144,21 @@ def _duration_word(time_ms: int) -> str:
     return f"{time_ms}ms"
 
 
+def action_of(movement: Movement) -> Action:
+    """Raises ``UnknownElement`` if the movement lacks an element that its kind needs."""
+    kind = _ACTION_KINDS[movement.kind]
+    match movement.kind:
+        case MovementKind.FAILBACK | MovementKind.PLANNED_FAILOVER:
+            return Action(kind=kind)
+        case MovementKind.DRAIN if movement.node:
+            return Action(kind=kind, target=movement.node)
+        case MovementKind.MOVE_VOLUME if movement.lun and movement.to:
+            return Action(kind=kind, target=movement.lun, to=movement.to)
+        case MovementKind.LIVE | MovementKind.QUICK | MovementKind.MOVE if movement.vm and movement.to:
+            return Action(kind=kind, target=movement.vm, to=movement.to)
+    raise UnknownElement("movement-incomplete", msg("The scenario does not say what moves, or where to."))
+
+
 class Scenario(Frozen):
     """A ``sequence`` of actions in order, for one design or (None) for any.
 
@@ -165,6 +190,11 @@ class Scenario(Frozen):
             )
             raise IntegrityBroken("scenario-two-forms", text)
         return self
+
+    def every_action(self) -> tuple[Action, ...]:
+        """Return the actions of either form, for what they name. In the older form, this is not their order in time."""
+        move = () if self.movement is None else (action_of(self.movement),)
+        return (*move, *self.actions, *self.sequence)
 
 
 def _fits_older_form(action: Action) -> bool:

@@ -11,7 +11,6 @@ from designer.editing.commands.reshape import AddDerivedDesign
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import design_for_label, in_design, shortened
 from designer.editing.support.naming import free_computer_name
-from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
@@ -236,7 +235,7 @@ class UseEverywhere(BaseCommand):
             return _with_swapped(project, differing, self.wordings) if differing else project
         for design in project.designs:
             changed = in_design(changed, design.id, lambda other: self._agreeing(other, source))
-        return without_stale_scenarios(project, changed)
+        return changed
 
     def _agreeing(self, design: Design, source: Design) -> Design:
         fact = FACT_BY_ID.get(self.fact_id)

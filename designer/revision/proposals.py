@@ -13,7 +13,6 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.changes import diff_designs
 from designer.editing.commands.importing import ImportDesign
-from designer.editing.support.stale_scenarios import fits, without_stale_scenarios
 from designer.editing.undo.command import BaseCommand, Command
 from designer.editing.undo.macro import MacroCommand, PrecomputedCommand
 from designer.model.array import ConsistencyGroup, LunPair
@@ -59,7 +58,7 @@ _SETTINGS = ("label", "description", "waivers", "platform", "network_layout", "s
 class ReplaceProposals(BaseCommand):
     """Append the ``added`` designs, and put the ``successors`` in the places of the designs with those ids.
 
-    A design whose successor is None goes. Its scenarios pass to its successor, as far as they fit.
+    A design whose successor is None goes. Its scenarios pass to its successor.
     """
 
     added: tuple[Design, ...] = ()
@@ -83,17 +82,16 @@ class ReplaceProposals(BaseCommand):
             heir = heirs.get(scenario.design or "")
             if scenario.design is None or (heir and heir.id == scenario.design):
                 scenarios.append(scenario)
-            elif heir and fits(scenario, heir):
+            elif heir:
                 scenarios.append(scenario.evolve(design=heir.id))
 
         recommended = heirs.get(project.recommended or "")
-        after = project.evolve(
+        return project.evolve(
             designs=(*filter(None, heirs.values()), *self.added),
             scenarios=tuple(scenarios),
             recommended=recommended.id if recommended else None,
             recommendation_reason=project.recommendation_reason if recommended else "",
         )
-        return without_stale_scenarios(project, after)
 
 
 def with_adopted_proposals(before: Project, after: Project, command: Command) -> Project:

@@ -7,7 +7,6 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.quick_fixes.capacity import overfull_arrays
 from designer.editing.support.lookups import in_design
-from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.undo.command import BaseCommand
 from designer.model.design import Design
 from designer.model.project import Project
@@ -65,10 +64,9 @@ def _labels(project: Project, design_ids: tuple[str, ...]) -> tuple[str, ...]:
 
 
 def _in_each(project: Project, design_ids: tuple[str, ...], change: Callable[[Design], Design]) -> Project:
-    after = project
     for design_id in design_ids:
-        after = in_design(after, design_id, change)
-    return without_stale_scenarios(project, after)
+        project = in_design(project, design_id, change)
+    return project
 
 
 def _released(design: Design) -> Design:

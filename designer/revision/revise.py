@@ -14,7 +14,6 @@ from designer.base.texts import Message, msg
 from designer.costs.listed_sizes import with_listed_sizes
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.layout.spacing import kept_apart
-from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.support.variant_labels import with_distinct_labels
 from designer.editing.undo.command import Command, refusing
 from designer.editing.undo.macro import MacroCommand
@@ -78,17 +77,17 @@ class RevisedProject:
     def unshared(self) -> Project:
         """Return the project for "Only in this variant"."""
         project = with_changed_proposals_adopted(self.before, self.before_sharing)
-        return _finished(self.before, project, follow(self.before, project).project)
+        return _finished(self.before, follow(self.before, project).project)
 
     def with_sizes_kept(self) -> Project:
         """Return the project for "Keep the sizes": it has the edit, and the sizes that would have changed are set."""
         project = follow(self.before, self.before_following, keeps_sizes=True).project
-        return with_changed_proposals_adopted(self.project, _finished(self.before, self.before_following, project))
+        return with_changed_proposals_adopted(self.project, _finished(self.before, project))
 
     def with_stale_values_updated(self) -> Project:
         """Return the project in which the values of the ``kept`` variants have followed too, instead of being set."""
         project = follow(self.before, self.before_following, self.up_to_date).project
-        return _finished(self.before, self.before_following, project)
+        return _finished(self.before, project)
 
 
 @refusing
@@ -141,7 +140,7 @@ def revise(
         before=before,
         before_sharing=with_listed_sizes(_with_updated_votes(start, edited)),
         before_following=shared,
-        project=_finished(before, edited, followed.project),
+        project=_finished(before, followed.project),
         reached=sharing.reached,
         facts=sharing.titles,
         kept=followed.kept,
@@ -158,10 +157,8 @@ def _split_swap(before: Project, after: Project, design_id: str) -> tuple[Projec
     return before_sharing, SharedFacts(after, reached, (msg("Primary site"),) if can_be_unshared else ())
 
 
-def _finished(before: Project, edited: Project, project: Project) -> Project:
-    """Drop stale scenarios, draw the repositories, keep labels apart, and leave each price with its part."""
-    if project is not edited:
-        project = without_stale_scenarios(edited, project)
+def _finished(before: Project, project: Project) -> Project:
+    """Draw the repositories, keep labels apart, and leave each price with its part."""
     project = with_kept_repository_prices(before, with_drawn_repositories(project))
     return with_kept_quotations(before, with_distinct_labels(before, project))
 

@@ -233,6 +233,17 @@ def full_project() -> Project:
                 movement=Movement(kind=MovementKind.MOVE_VOLUME, lun="lun-01", to="s1"),
                 actions=(Action(kind=ActionKind.FAIL, target="node:p1", at_ms=500, injected=True),),
             ),
+            Scenario(
+                id="scenario-3",
+                name="There and back",
+                design="other",
+                sequence=(
+                    Action(kind=ActionKind.VOTE, target="s1", vote=0),
+                    Action(kind=ActionKind.MIGRATE, target="vm-01", to="s1"),
+                    Action(kind=ActionKind.FAIL, target="link:link-lan", after_ms=1500),
+                    Action(kind=ActionKind.WAIT, wait_ms=60_000),
+                ),
+            ),
         ),
         registers=(
             RegisterEntry(id="risk-1", kind=RegisterKind.RISK, text="One line carrier"),

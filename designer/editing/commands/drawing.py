@@ -8,7 +8,6 @@ from designer.editing.support.by_architecture import StretchedEditing, editing_o
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import design_for_label, in_design
 from designer.editing.support.platform_change import with_platform
-from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
@@ -44,7 +43,7 @@ class SetPlatform(BaseCommand):
                 return moved
             return with_following_targets(moved, platform_of(design).product, self.platform.product)
 
-        return without_stale_scenarios(project, in_design(project, self.design_id, changed))
+        return in_design(project, self.design_id, changed)
 
 
 @record
@@ -70,7 +69,7 @@ class WireStorage(BaseCommand):
         return (StretchedEditing if design is None else editing_of(design)).wiring_label
 
     def apply(self, project: Project) -> Project:
-        return without_stale_scenarios(project, in_design(project, self.design_id, self._wired))
+        return in_design(project, self.design_id, self._wired)
 
     def _wired(self, design: Design) -> Design:
         return with_wired_storage(design, self.wording)

@@ -8,7 +8,6 @@ from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.layout_effects import with_carried_scenarios
 from designer.editing.support.lookups import in_design
 from designer.editing.support.replication_carrier import with_carrier
-from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
@@ -85,7 +84,7 @@ class SetReplicationCarrier(DesignCommand):
 def _recabled(project: Project, design_id: str, change: Callable[[Design], Design]) -> Project:
     before = project.design(design_id)
     changed = in_design(project, design_id, lambda design: _with_new_circuits(design, change))
-    return with_carried_scenarios(without_stale_scenarios(project, changed), before)
+    return with_carried_scenarios(changed, before)
 
 
 def _with_new_circuits(design: Design, change: Callable[[Design], Design]) -> Design:

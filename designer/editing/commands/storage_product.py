@@ -3,7 +3,6 @@
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.support.variant_labels import with_following_label
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
@@ -41,4 +40,4 @@ class ChangeStorage(BaseCommand):
         if len(project.designs) == 1:  # variants are compared by the same targets
             changed = with_following_targets(changed, platform_of(design).product, self.choice.product)
         changed = with_following_label(project, design, changed, self.wording)
-        return project if changed == design else without_stale_scenarios(project, project.with_design(changed))
+        return project if changed == design else project.with_design(changed)

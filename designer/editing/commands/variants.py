@@ -200,7 +200,7 @@ class ReorderDesigns(BaseCommand):
 
 @record
 class AddScenario(BaseCommand):
-    """Save a migration with faults and repairs under a unique name, for one design or (None) for any."""
+    """Save a scenario of either form under a unique name, for one design or (None) for any."""
 
     name: str
     design_id: str | None = None
@@ -208,6 +208,7 @@ class AddScenario(BaseCommand):
     actions: tuple[Action, ...] = ()
     note: str = ""
     begins_at_min: int = 9 * 60
+    sequence: tuple[Action, ...] = ()
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add scenario {name}", name=shortened(self.name))
@@ -222,6 +223,7 @@ class AddScenario(BaseCommand):
             actions=self.actions,
             note=self.note,
             begins_at_min=self.begins_at_min,
+            sequence=self.sequence,
         )
         return project.evolve(scenarios=(*project.scenarios, scenario))
 

@@ -1,35 +1,48 @@
-"""Find the saved scenarios that an edit of designs leaves without the elements they name."""
+"""Say what a saved scenario lacks in a design.
 
-from designer.base.errors import DesignerError
+An edit never removes a scenario, even if it deletes an element that the scenario names. Undo, or adding the element
+again, makes it playable again.
+"""
+
+from designer.base.errors import UnknownElement
+from designer.base.texts import Message, msg, msg_n
 from designer.model.design import Design
-from designer.model.project import Project
-from designer.model.scenario import EVERY_MOVEMENT, ActionKind, Scenario
-from designer.resilience.cluster.fault_syntax import parse_target
+from designer.model.scenario import Scenario
+from designer.resilience.cluster.action_targets import check_targets
+
+_MOST_NAMED = 5
+_MISSING_BY_ERROR = {
+    "witness-none": msg("the witness"),
+    "mediator-none": msg("the mediator"),
+    "replica-none": msg("the standby cluster"),
+}
 
 
-def without_stale_scenarios(before: Project, after: Project) -> Project:
-    """Drop the scenarios that could run in some design before the edit and in none after it."""
-    kept = tuple(
-        scenario for scenario in after.scenarios if _is_usable(scenario, after) or not _is_usable(scenario, before)
-    )
-    return after if len(kept) == len(after.scenarios) else after.evolve(scenarios=kept)
-
-
-def fits(scenario: Scenario, design: Design) -> bool:
-    """Whether the design has every element that the scenario names."""
-    movement = scenario.movement
-    named = [] if movement is None else [movement.vm, movement.to, movement.node, movement.lun]
-    named += [action.target for action in scenario.actions if action.kind is ActionKind.CANCEL]
+def why_not_playable(scenario: Scenario, design: Design) -> Message | None:
+    """Return a sentence that says what the scenario needs and the design lacks, or None if it lacks nothing."""
     try:
-        for action in scenario.actions:
-            if action.kind is not ActionKind.CANCEL:
-                parse_target(action.target, design)
-    except DesignerError:
-        return False
-    if any(key not in {None, EVERY_MOVEMENT} and key not in design.by_id for key in named):
-        return False
-    return movement is None or movement.lun is None or getattr(design.by_id[movement.lun], "csv", False)
-
-
-def _is_usable(scenario: Scenario, project: Project) -> bool:
-    return any(fits(scenario, design) for design in project.designs if scenario.design in {None, design.id})
+        actions = dict.fromkeys(scenario.every_action())
+    except UnknownElement as error:
+        return error.message
+    missing: dict[Message, None] = {}
+    for action in actions:
+        try:
+            check_targets(design, action)
+        except UnknownElement as error:
+            if error.code in _MISSING_BY_ERROR:
+                missing[_MISSING_BY_ERROR[error.code]] = None
+            elif error.subjects:
+                missing[msg("“{name}”", name=error.subjects[0])] = None
+            else:  # a target that was mistyped in the file
+                return error.message
+    if not missing:
+        return None
+    named = list(missing)
+    if len(named) > _MOST_NAMED:
+        named[_MOST_NAMED:] = [msg_n("{n} more", "{n} more", len(named) - _MOST_NAMED)]
+    return msg(
+        "The scenario “{name}” needs what the design {design} does not have: {missing}.",
+        name=scenario.name,
+        design=design.label,
+        missing=tuple(named),
+    )

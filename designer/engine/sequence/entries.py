@@ -10,7 +10,15 @@ from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_queue import Priority
 from designer.engine.kernel.events import CancelMovement, Event, Fail, Operate, Repair, RequestMovement
 from designer.engine.operations.power import later_steps
-from designer.model.scenario import EVERY_MOVEMENT, FAULT_KINDS, Action, ActionKind, Movement, MovementKind
+from designer.model.scenario import (
+    EVERY_MOVEMENT,
+    FAULT_KINDS,
+    MOVEMENT_KINDS,
+    Action,
+    ActionKind,
+    Movement,
+    MovementKind,
+)
 from designer.resilience.cluster.action_targets import check_targets
 from designer.resilience.cluster.fault_syntax import (
     ONLY_FAULTS,
@@ -21,15 +29,6 @@ from designer.resilience.cluster.fault_syntax import (
     parse_target,
 )
 
-MOVEMENT_KINDS = {
-    ActionKind.MIGRATE: MovementKind.LIVE,
-    ActionKind.QUICK: MovementKind.QUICK,
-    ActionKind.MOVE: MovementKind.MOVE,
-    ActionKind.MOVE_VOLUME: MovementKind.MOVE_VOLUME,
-    ActionKind.DRAIN: MovementKind.DRAIN,
-    ActionKind.FAILBACK: MovementKind.FAILBACK,
-    ActionKind.PLANNED_FAILOVER: MovementKind.PLANNED_FAILOVER,
-}
 _MANUAL_REPAIRS = ONLY_REPAIRS | {LossKind.PAIR}
 
 

@@ -8,8 +8,6 @@ that, and the run goes on until every timer has run out.
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 
-from designer.base.errors import UnknownElement
-from designer.base.texts import msg
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_queue import EventQueue, Priority
@@ -17,10 +15,8 @@ from designer.engine.kernel.events import Advance, Event, RequestMovement
 from designer.engine.kernel.state import ClusterState, Procedure, ProcedureKind, VmCondition, VmState
 from designer.engine.kernel.state_key import pending_events
 from designer.engine.kernel.timeline import ActionResult, RunOutcome
-from designer.engine.sequence.entries import MOVEMENT_KINDS, Entry, Rank, entry_of, is_manual
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
-
-_ACTION_KINDS = {movement_kind: kind for kind, movement_kind in MOVEMENT_KINDS.items()}
+from designer.engine.sequence.entries import Entry, Rank, entry_of, is_manual
+from designer.model.scenario import Action, ActionKind, MovementKind, Scenario, action_of
 
 
 def timed_entries(plan: Plan, scenario: Scenario) -> list[Entry]:
@@ -39,21 +35,6 @@ def timed_entries(plan: Plan, scenario: Scenario) -> list[Entry]:
 
 def last_start_us(scenario: Scenario) -> int:
     return max((action.at_ms for action in scenario.actions), default=0) * US_PER_MS
-
-
-def action_of(movement: Movement) -> Action:
-    """Raises ``UnknownElement`` if the movement lacks an element that its kind needs."""
-    kind = _ACTION_KINDS[movement.kind]
-    match movement.kind:
-        case MovementKind.FAILBACK | MovementKind.PLANNED_FAILOVER:
-            return Action(kind=kind)
-        case MovementKind.DRAIN if movement.node:
-            return Action(kind=kind, target=movement.node)
-        case MovementKind.MOVE_VOLUME if movement.lun and movement.to:
-            return Action(kind=kind, target=movement.lun, to=movement.to)
-        case MovementKind.LIVE | MovementKind.QUICK | MovementKind.MOVE if movement.vm and movement.to:
-            return Action(kind=kind, target=movement.vm, to=movement.to)
-    raise UnknownElement("movement-incomplete", msg("The scenario does not say what moves, or where to."))
 
 
 def _timed(plan: Plan, actions: Iterable[Action], *, is_moving_first: bool) -> Iterator[Entry]:

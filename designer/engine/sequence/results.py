@@ -7,9 +7,8 @@ from designer.engine.kernel.state import ClusterState, Moved, VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step
 from designer.engine.kernel.tracking.differences import changed_places
-from designer.engine.sequence.entries import MOVEMENT_KINDS
 from designer.engine.sequence.schedule import Span
-from designer.model.scenario import ActionKind
+from designer.model.scenario import MOVEMENT_KINDS, ActionKind
 
 _SINGLE_MOVES = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE})
 _MOVING = frozenset({*MOVEMENT_KINDS, ActionKind.EVACUATE, ActionKind.RESUME})

@@ -24,11 +24,10 @@ from designer.engine.operations.movement import MOVE_KINDS, why_not_cancelled, w
 from designer.engine.operations.power import why_not_shut_down, why_not_started
 from designer.engine.operations.settings import volumes_with_preference, weight_of, why_not_preferred, why_vote_stays
 from designer.engine.operations.volume_move import why_volume_stays
-from designer.engine.sequence.entries import MOVEMENT_KINDS
 from designer.model.array import Array, LunPair
 from designer.model.design import Element
 from designer.model.node import Node
-from designer.model.scenario import EVERY_MOVEMENT, Action, ActionKind
+from designer.model.scenario import EVERY_MOVEMENT, MOVEMENT_KINDS, Action, ActionKind
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by, failing, parse_target

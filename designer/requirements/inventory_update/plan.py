@@ -9,7 +9,6 @@ from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, Translator, msg
 from designer.editing.support.lookups import in_design
-from designer.editing.support.stale_scenarios import without_stale_scenarios
 from designer.editing.undo.command import BaseCommand
 from designer.inventory.column_mapping import ColumnChoices
 from designer.inventory.current_state import listed_in, summarise
@@ -62,7 +61,7 @@ class UpdateFromInventory(BaseCommand):
     def apply(self, project: Project) -> Project:
         if (estate := self.update.estate) is None:
             return project
-        changed = without_stale_scenarios(project, project.evolve(designs=self.update.designs))
+        changed = project.evolve(designs=self.update.designs)
         return with_reading_notes(changed, self.update.notes, estate.source, self.languages).evolve(estate=estate)
 
 

@@ -152,6 +152,15 @@ def test_a_saved_fault_of_the_lan_strikes_both_routes_of_a_new_layout(old: str, 
     assert [(scenario.design, scenario.actions[0].target) for scenario in project.scenarios] == [(None, new)]
 
 
+def test_a_cut_of_the_lan_in_a_sequence_strikes_both_routes_too() -> None:
+    drain, cut = Action(kind=ActionKind.DRAIN, target="p1"), Action(kind=ActionKind.FAIL, target="link:link-lan")
+    project = Project(designs=(build(Blueprint(2, 2)),), scenarios=(Scenario(id="s", name="S", sequence=(drain, cut)),))
+
+    (scenario,) = SetNetworkLayout(ID, NetworkLayout.CONVERGED).apply(project).scenarios
+
+    assert [action.command for action in scenario.sequence] == ["drain p1", "fail link:link-lan+link:link-lan-b"]
+
+
 def test_a_variant_without_the_layout_keeps_its_own_copy_of_a_shared_lan_cut() -> None:
     other = build(Blueprint(1, 1))
     project = with_scenario("link:link-lan", build(Blueprint(2, 2)), other)

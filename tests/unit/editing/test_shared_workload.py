@@ -8,6 +8,7 @@ from designer.analysis.run import analyse
 from designer.base.errors import EditRefused
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.storage_product import ChangeStorage
+from designer.editing.support.stale_scenarios import why_not_playable
 from designer.model.project import Project
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.storage.catalogue import S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
@@ -22,7 +23,7 @@ from designer.storage.capacity.usage import volume_usage
 TODAY = build(todays_blueprint())
 
 
-def test_change_of_product_drops_only_the_scenarios_that_cannot_run():
+def test_change_of_product_keeps_the_scenario_that_cannot_run_and_says_why():
     scenarios = tuple(
         Scenario(id=key, name=key, actions=(Action(kind=ActionKind.FAIL, target=target),))
         for key, target in (("array", "array:array-p"), ("node", "node:p1"))
@@ -33,7 +34,10 @@ def test_change_of_product_drops_only_the_scenarios_that_cannot_run():
     )
 
     assert project.designs[0].pool.copies == 4
-    assert [scenario.id for scenario in project.scenarios] == ["node"]
+    assert project.scenarios == scenarios
+    of_array, of_node = (why_not_playable(scenario, project.designs[0]) for scenario in scenarios)
+    assert str(of_array).endswith("does not have: “array-p”.")
+    assert of_node is None
 
 
 def test_product_for_a_later_version_is_refused():

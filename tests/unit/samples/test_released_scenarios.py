@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from designer.editing.commands.variants import AddScenario
-from designer.editing.support.stale_scenarios import fits
+from designer.editing.support.stale_scenarios import why_not_playable
 from designer.model.scenario import Action, ActionKind
 from designer.persistence.files import save
 from tests.support.commands import in_process
@@ -27,7 +27,7 @@ def test_a_released_scenario_is_there_for_its_design(row):
 
     assert (by_id.movement, by_id.actions) == (by_name.movement, by_name.actions)
     assert by_id.design in {None, design.id}
-    assert fits(by_id, design)
+    assert why_not_playable(by_id, design) is None
 
 
 @pytest.mark.every_case
