@@ -52,7 +52,7 @@ class Simulation:
     def __init__(
         self, design: Design, begins_at_min: int = _NINE_O_CLOCK_MIN, *, checks_invariants: bool = True
     ) -> None:
-        self._design, self._begins_at_min, self._checks_invariants = design, begins_at_min, checks_invariants
+        self.design, self._begins_at_min, self._checks_invariants = design, begins_at_min, checks_invariants
         self._begin()
 
     def _begin(self) -> None:
@@ -64,9 +64,9 @@ class Simulation:
         self.results: list[ActionResult] = []
 
     def _new_clusters(self, last_action_us: int | None = None) -> Clusters:
-        if self._design.replica is None:
-            return OneCluster(self._design, self._begins_at_min)
-        return TwoClusters(self._design, self._begins_at_min, last_action_us)
+        if self.design.replica is None:
+            return OneCluster(self.design, self._begins_at_min)
+        return TwoClusters(self.design, self._begins_at_min, last_action_us)
 
     def _new_schedule(self) -> Schedule:
         return Schedule(self._clusters)
@@ -152,7 +152,7 @@ class Simulation:
         rounds, sent_kib = memory_sent(plan, steps)
         total_us = self._total_us()
         timeline = Timeline(
-            design=self._design.id,
+            design=self.design.id,
             start=start,
             steps=tuple(steps),
             outcome=RunOutcome.COMPLETED,

@@ -49,6 +49,8 @@ def begin_io_pauses(context: EventContext, before: ClusterState) -> None:
         old, serving = before.pairs[plan.pair_index[lun.id]], context.pair(lun.id).arrays_writable
         if old.state is not PairState.SYNCHRONIZED or len(serving) != 1 or serving[0] in down.arrays:
             continue
+        if old.target is not None and context.state.array(old.target).is_switched_off:
+            continue  # replication was suspended before, so there is nothing to arbitrate
         is_used = any(context.vm(vm_id).condition is VmCondition.RUNNING for vm_id in plan.vms_of_lun[lun.id])
         if is_used and not arrays_connected(plan.design, down, lun):
             pauses.setdefault(kind_of(plan.design, lun).io_pause_us(plan.design, lun), []).append(lun.id)
@@ -64,7 +66,8 @@ def end_io_pause(context: EventContext, lun_ids: tuple[str, ...], time_us: int) 
     context.set(io_pauses=tuple(lun_id for lun_id in context.state.io_pauses if lun_id not in lun_ids))
     is_long = exceeds_disk_timeout(plan.design, time_us)
     users = dict.fromkeys(vm_id for lun_id in lun_ids for vm_id in plan.vms_of_lun[lun_id]) if is_long else ()
-    waited = [vm for vm in map(context.vm, users) if vm.condition is VmCondition.RUNNING and not vm.restarted]
+    running = (vm for vm in map(context.vm, users) if vm.condition is VmCondition.RUNNING)
+    waited = [vm for vm in running if not _has_restarted_since(context, vm.id, context.now_us - time_us)]
     for vm in waited:
         context.put_vm(replace(vm, outage_us=max(vm.outage_us, time_us)))
     narration = explain_arbitration_pause_end(tuple(map(plan.name, lun_ids)), is_long=is_long)
@@ -75,6 +78,12 @@ def end_io_pause(context: EventContext, lun_ids: tuple[str, ...], time_us: int) 
         for vm_id in failed:
             context.put_vm(replace(context.vm(vm_id), down_since_us=context.now_us - time_us))
         context.call(EvaluateGroups())
+
+
+def _has_restarted_since(context: EventContext, vm_id: str, since_us: int) -> bool:
+    group = context.group(vm_id)
+    times_us = () if group is None else (*group.failovers, *(time_us for _, time_us in group.restarts))
+    return any(time_us >= since_us for time_us in times_us)
 
 
 def _end_deadlock(context: EventContext, pair_id: str) -> None:

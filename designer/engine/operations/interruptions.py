@@ -14,7 +14,7 @@ from designer.engine.cluster.waits import continue_if_connected
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.vm import VmTrigger
-from designer.engine.kernel.machines.volume import UNILATERAL_TRIGGERS
+from designer.engine.kernel.machines.volume import UNILATERAL_TRIGGERS, PairTrigger
 from designer.engine.kernel.queries import (
     has_storage,
     is_up,
@@ -43,6 +43,7 @@ from designer.engine.kernel.state import (
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.group import explain_stop
 from designer.engine.narration.storage import wording_for_move
+from designer.model.array import PairState
 from designer.resilience.network.migration_path import path_over
 from designer.storage.access import reachable_arrays
 
@@ -116,6 +117,8 @@ def _can_fail_over(context: EventContext, lun_id: str, planned_trigger: str | No
     arrays = reachable_arrays(plan.design, context.down, plan.nodes[node_id])
     if not any(copy.array in arrays for copy in plan.luns[lun_id].copies):
         return False
+    if planned_trigger == PairTrigger.FAIL_OVER and context.pair(lun_id).state is PairState.SUSPENDED:
+        return False  # an administrator has suspended the pair since the restart was planned
     # A takeover needs one array; any other transition needs both, and the link between them.
     return planned_trigger in UNILATERAL_TRIGGERS or replicates(plan, context.down, lun_id)
 

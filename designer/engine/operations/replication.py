@@ -16,7 +16,7 @@ from designer.engine.kernel.machines.vm import VmTrigger
 from designer.engine.kernel.machines.volume import UNILATERAL_TRIGGERS, PairTrigger
 from designer.engine.kernel.queries import (
     has_storage,
-    is_up,
+    is_open,
     lacks_enabler,
     replicates,
     storage_case,
@@ -354,7 +354,7 @@ def disk_restart_stages(context: EventContext, vm_id: str, node_id: str) -> tupl
     # A CSV is not a resource of the group; it gets the default number of restart attempts.
     restarts = restarts_left(context.plan, group, ResourceKind.DISK, context.now_us)
     plan, case = context.plan, storage_case(context.plan, context.state)
-    up = [node.id for node in context.state.nodes if is_up(context.state, node.id)]
+    up = [node.id for node in context.state.nodes if is_open(context.state, node.id)]
     neighbour = neighbour_of(case, plan.vms[vm_id], node_id, up)
     if not is_tried_in_vain(case, plan.vms[vm_id], neighbour):
         return disk_lost(plan, vm_id, node_id, None, restarts=restarts, is_vain=False)

@@ -123,6 +123,8 @@ def try_again(context: EventContext, procedure: Procedure, stage: Stage) -> None
         return
     if stage.node is None or not is_up(context.state, stage.node):
         return
+    if stage.node != group.owner and not context.state.node(stage.node).accepts_groups:
+        return
     _fail_pending_attempt(context, vm_id, kind)
     if stage.node != group.owner:
         _take_down(context, vm_id, failed=None)

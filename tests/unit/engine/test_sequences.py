@@ -1,0 +1,202 @@
+"""A scenario as one list of actions: when each begins, its own result, and the outcome of the whole."""
+
+import pytest
+from pydantic import ValidationError
+
+from designer.base.errors import IntegrityBroken, UnknownElement
+from designer.engine.kernel.state import ProcedureKind
+from designer.engine.kernel.step_kind import StepKind
+from designer.engine.kernel.timeline import RunOutcome
+from designer.engine.run import run
+from designer.engine.sequence.older_form import as_sequence
+from designer.engine.simulation import Simulation, rules_for
+from designer.model.era import Era
+from designer.model.scenario import MOST_ACTIONS, Action, ActionKind, Movement, MovementKind, Scenario
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from tests.support.blueprints import built
+from tests.support.designs import changed_all, with_settings
+from tests.support.operating import do, played, sequence
+
+S = 1_000_000
+OUT = Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")
+
+
+def cluster(**options):
+    return built(Blueprint(2, 2, WitnessPlace.THIRD, **{"vms": 2, **options}))
+
+
+def gist(timeline):
+    return [(step.time_us, step.duration_us, step.kind, step.subject) for step in timeline.steps]
+
+
+def test_a_single_migration_has_the_same_steps_in_both_forms():
+    older = run(cluster(), Scenario(id="old", name="old", movement=OUT))
+
+    timeline = played(cluster(), "migrate vm-01 s1")
+
+    assert (gist(timeline), timeline.total_us) == (gist(older), older.total_us)
+    assert timeline.actions == older.actions
+
+
+def test_each_action_begins_when_the_one_before_has_settled_and_has_its_own_outage():
+    # Across sites the arrays swap roles; within a site they do not.
+    across, within, back = played(cluster(), "migrate vm-01 s1", "migrate vm-01 s2", "migrate vm-01 p1").actions
+
+    assert (across.start_us, within.start_us, back.start_us) == (0, across.end_us, within.end_us)
+    assert within.outage_us < across.outage_us == back.outage_us
+    assert [result.moved for result in (across, within, back)] == [("vm-01",)] * 3
+
+
+def test_a_stated_time_counts_from_the_start_of_the_action_before():
+    timeline = played(cluster(), "wait 100", "migrate vm-01 s1", "fail link:link-lan@20", "repair link:link-lan@1")
+
+    assert [result.start_us for result in timeline.actions] == [0, 100 * S, 120 * S, 121 * S]
+    assert (timeline.actions[1].stayed, timeline.outcome) == (("vm-01",), RunOutcome.CANCELLED)
+
+
+def test_a_second_try_makes_the_run_completed():
+    lines = "migrate vm-01 s1", "fail link:link-lan@20", "repair link:link-lan", "migrate vm-01 s1"
+
+    timeline = played(cluster(), *lines)
+
+    assert (timeline.end.vm("vm-01").node, timeline.outcome) == ("s1", RunOutcome.COMPLETED)
+
+
+def test_a_refused_action_changes_nothing_and_the_scenario_goes_on():
+    timeline = played(cluster(), "resume p1", "migrate vm-01 p2")
+
+    refused, migrated = timeline.actions
+    assert str(timeline.steps[0].text) == "Resume P1 is refused: it is not paused"
+    assert (timeline.steps[0].state, refused.end_us, migrated.moved) == (timeline.start, 0, ("vm-01",))
+    assert timeline.outcome is RunOutcome.REFUSED
+
+
+def test_a_vm_that_is_down_at_the_end_outweighs_a_completed_move_and_a_refusal():
+    timeline = played(cluster(), "migrate vm-01 p2", "resume p1", "fail site:site-p+site:site-s")
+
+    assert timeline.outcome is RunOutcome.STOPPED
+    assert [result.vms_down for result in timeline.actions] == [(), (), ("vm-01", "vm-02")]
+
+
+def test_a_vm_that_was_shut_down_is_down_as_planned():
+    timeline = played(cluster(), "shutdown vm-01", "wait 600")
+
+    assert (timeline.outcome, timeline.shut_down, timeline.blackout_us) == (RunOutcome.COMPLETED, ("vm-01",), 0)
+
+
+def test_a_quarantine_holds_nothing_up_and_runs_on_during_a_wait():
+    crashes = ["fail node:s2", "repair node:s2"] * 3
+
+    before, after = (played(cluster(era=Era.W2022), *crashes, *more) for more in ((), ("wait 7200",)))
+
+    assert before.total_us < 600 * S
+    assert [procedure.kind for procedure in before.end.procedures] == [ProcedureKind.QUARANTINE]
+    assert "s2" not in before.end.quorum.living
+    assert "s2" in after.end.quorum.living
+
+
+def test_a_failback_window_holds_nothing_up():
+    design = with_settings(cluster(), "enabler", delay_failback=False)
+    design = changed_all(design, "groups", auto_failback=True, failback_start_h=22, failback_end_h=23)
+
+    waiting = played(design, "fail node:p1", "repair node:p1")
+    at_night = played(design, "fail node:p1", "repair node:p1", f"wait {14 * 3600}")
+
+    assert (waiting.end.vm("vm-01").node, at_night.end.vm("vm-01").node) == ("p2", "p1")
+    assert waiting.total_us < 600 * S
+
+
+def test_data_loss_belongs_to_the_action_that_causes_it():
+    lines = "fail link:link-replication", "wait 600", "fail site:site-p", "repair promote:lun-01/array-s"
+
+    results = played(cluster(vms=1), *lines).actions
+
+    assert [result.lost_us for result in results[:3]] == [0, 0, 0]
+    assert results[3].lost_us == results[2].start_us  # all that was written since the link failed
+
+
+@pytest.mark.parametrize("later", ["repair node:p1", "repair node:p1@3600", "repair node:p1@2", "drain p2@0"])
+def test_continuing_equals_replaying(later):
+    simulation = Simulation(cluster())
+    simulation.play(do("fail node:p1"))
+
+    simulation.play(do(later))
+
+    assert simulation.timeline() == played(cluster(), "fail node:p1", later)
+
+
+def test_a_settled_run_is_continued_and_not_played_again():
+    simulation = Simulation(cluster())
+    simulation.play(do("drain p1"))
+    first = simulation.timeline().steps[0]
+
+    simulation.play(do("resume p1"))
+
+    assert simulation.timeline().steps[0] is first
+
+
+def test_an_older_scenario_becomes_a_sequence_with_the_same_steps():
+    actions = (
+        Action(kind=ActionKind.REPAIR, target="site:site-p", at_ms=900_000),
+        Action(kind=ActionKind.FAIL, target="site:site-p", at_ms=10_000),
+    )
+    older = Scenario(id="old", name="old", movement=Movement(kind=MovementKind.FAILBACK), actions=actions)
+    timeline = run(cluster(), older)
+
+    converted = as_sequence(older, timeline.actions)
+
+    assert converted.sequence == tuple(map(do, ("fail site:site-p@10", "repair site:site-p@890", "failback")))
+    assert gist(run(cluster(), converted)) == gist(timeline)
+
+
+def test_the_offers_of_a_node_follow_its_state():
+    rules, timeline = rules_for(cluster()), played(cluster(), "drain p1", "shutdown p1")
+
+    def allowed(state):
+        return [offer.action.command for offer in rules.offers(state, "p1") if offer.refusal is None]
+
+    assert allowed(timeline.start) == ["drain p1", "shutdown p1", "vote p1 0", "fail node:p1"]
+    assert allowed(timeline.end) == ["start p1", "vote p1 0"]
+
+
+def test_a_node_that_cannot_take_a_vm_says_why():
+    design = cluster(secondary_memory_mib=4096)
+    end = played(design, "drain p2").end
+
+    offers = rules_for(design).offers(end, "vm-01")
+
+    assert {it.action.to: str(it.refusal) for it in offers if it.action.kind is ActionKind.MIGRATE} == {
+        "p1": "it is already running on P1",
+        "p2": "P2 is paused",
+        "s1": "S1 does not have 4\u00a0GiB available for it",
+        "s2": "S2 does not have 4\u00a0GiB available for it",
+    }
+
+
+def test_a_migration_that_would_fail_its_checks_is_refused_at_once():
+    timeline = played(cluster(secondary_memory_mib=4096), "migrate vm-01 s1")
+
+    assert [step.kind for step in timeline.steps] == [StepKind.ACTION_REFUSED]
+
+
+@pytest.mark.parametrize("line", ["drain vm-01", "migrate vm-01 site-s", "start nothing", "reverse", "prefer p1"])
+def test_an_action_that_names_nothing_suitable_is_an_error(line):
+    with pytest.raises(UnknownElement):
+        run(cluster(), sequence("drain p1", line))
+
+
+@pytest.mark.parametrize("fields", [{"kind": ActionKind.DRAIN}, {"kind": ActionKind.FAILBACK, "target": "p1"}])
+def test_an_action_has_exactly_its_arguments(fields):
+    with pytest.raises(ValidationError, match="target"):
+        Action(**fields)
+
+
+@pytest.mark.parametrize("fields", [{"actions": (do("drain p1"),)}, {"movement": OUT, "sequence": (do("drain p1"),)}])
+def test_the_two_forms_do_not_mix(fields):
+    with pytest.raises(IntegrityBroken, match="sequence"):
+        Scenario(id="mixed", name="mixed", **fields)
+
+
+def test_the_number_of_actions_is_limited():
+    with pytest.raises(ValidationError, match="2000"):
+        Scenario(id="long", name="long", sequence=(do("failback"),) * (MOST_ACTIONS + 1))
