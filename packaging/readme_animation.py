@@ -18,7 +18,7 @@ from designer.film.film import Film
 from designer.film.joint.courses import joint_courses
 from designer.film.joint.events import joint_events
 from designer.film.joint.film import JointFilm
-from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind, Scenario
 from designer.persistence.files import load
 from designer.report.animation.gif import gif
 
@@ -41,8 +41,8 @@ def main() -> int:
 def _migration() -> Film:
     project = load(ROOT / "samples" / "article.geocluster")
     design = next(design for design in project.designs if design.id == "two-plus-one")
-    movement = Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")
-    timeline = run(design, Scenario(id="migration", name="migration", movement=movement))
+    migration = Action(kind=ActionKind.MIGRATE, target="vm-01", to="s1")
+    timeline = run(design, Scenario(id="migration", name="migration", sequence=(migration,)))
     return Film(design, timeline, BundledRuler(), translator("en"))
 
 

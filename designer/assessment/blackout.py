@@ -13,7 +13,7 @@ from designer.base.units import seconds
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
 from designer.model.design import Design
-from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.workload import VirtualMachine
 from designer.resilience.failover.options import choose_node_apart, designed_neighbours
 
@@ -32,13 +32,13 @@ def simulated_blackout(design: Design) -> Blackout:
     vm, node_id = _worst_migration(design)
     if vm is None or node_id is None:
         return Blackout(None, msg("No VM can be moved to the other site."))
-    movement = Movement(kind=MovementKind.LIVE, vm=vm.id, to=node_id)
+    migration = Action(kind=ActionKind.MIGRATE, target=vm.id, to=node_id)
     try:
-        timeline = run(design, Scenario(id="blackout", name="blackout", movement=movement))
+        timeline = run(design, Scenario(id="blackout", name="blackout", sequence=(migration,)))
     except SimulationRefused as refused:
         return Blackout(None, refused.message)
     if timeline.outcome is not RunOutcome.COMPLETED or timeline.is_lasting:
-        last = timeline.steps[-1].text if timeline.steps else msg("nothing happened")
+        last = timeline.actions[0].refusal or timeline.steps[-1].text
         return Blackout(None, msg("The live migration of {vm} does not complete: {why}", vm=vm.name, why=last))
     value = seconds(timeline.blackout_us)
     pause = msg(

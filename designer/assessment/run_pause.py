@@ -1,6 +1,7 @@
 """The I/O pause of a simulated run, in the words that Compare has for the same failure."""
 
 from designer.assessment.outcome_words import pause_length
+from designer.assessment.run_kind import told_outcome
 from designer.base.texts import Message, msg, sentences
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 
@@ -18,4 +19,4 @@ def paused_outcome(timeline: Timeline) -> Message | None:
     pause = pause_ending(timeline)
     if pause and timeline.outcome is RunOutcome.CANCELLED:
         return sentences(msg("The move is cancelled."), pause)
-    return pause if timeline.outcome is RunOutcome.UNAFFECTED else None
+    return pause if told_outcome(timeline) is RunOutcome.UNAFFECTED else None

@@ -3,8 +3,9 @@
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 
+from designer.assessment.run_kind import needs_headline, told_outcome
 from designer.assessment.run_pause import pause_ending
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentences, sentences_in
 from designer.base.units import duration_text, exact_duration_text, memory_text
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import (
@@ -19,7 +20,10 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome, Timeline
+from designer.engine.narration.results import headline
 from designer.engine.operations.volume_move import volume_moves
+from designer.film.closeup_layout import has_one_move_at_most
+from designer.film.planned_captions import PLANNED_TELLERS
 from designer.film.replica_captions import REPLICA_TELLERS, failover_ending, protection_texts
 from designer.film.storage_captions import STORAGE_TELLERS, new_source_text, redirection_text, separation_caption
 from designer.film.topics import Caption, Passage, Topic, movement_of, moving_vms
@@ -37,7 +41,7 @@ _NAMES_LISTED = 4
 def opening_caption(design: Design, timeline: Timeline) -> Caption:
     """Describe the state before the first step."""
     moving = moving_vms(timeline.steps)
-    if len(moving) == 1:
+    if len(moving) == 1 and has_one_move_at_most(timeline):
         (movement,) = moving.values()
         vm = timeline.start.vm(movement.subject)
         if vm.condition is VmCondition.RUNNING and timeline.steps[0].subject == vm.id:
@@ -55,7 +59,8 @@ def opening_caption(design: Design, timeline: Timeline) -> Caption:
 
 def closing_caption(design: Design, timeline: Timeline) -> Caption:
     """Tell the outcome, and whether it was only one ending of a race."""
-    title, detail = _outcome_caption(design, timeline)
+    tell = _headline_caption if needs_headline(timeline) else _outcome_caption
+    title, detail = tell(design, timeline)
     race = _race_text(design, timeline)
     return title, sentences(detail, race) if race else detail
 
@@ -68,8 +73,15 @@ def _race_text(design: Design, timeline: Timeline) -> Message | None:
     return msg("The race for the witness can also end the other way, with {nodes} out of the cluster.", nodes=winners)
 
 
+def _headline_caption(design: Design, timeline: Timeline) -> Caption:
+    title, detail = headline(design, timeline)
+    told = dict.fromkeys(() if detail is None else sentences_in(detail))
+    told.update(dict.fromkeys(protection_texts(timeline.end)))
+    return title, sentences(*told) if told else None
+
+
 def _outcome_caption(design: Design, timeline: Timeline) -> Caption:
-    """Tell of roles if one that was moved or interrupted is not a VM."""
+    """End a single move or failure. Tell of roles if one that was moved or interrupted is not a VM."""
     end = timeline.end
     subjects = {end.moved[0].vm} if len(end.moved) == 1 else set()
     subjects |= {vm.id for vm in end.vms if vm.outage_us or vm.down_since_us is not None}
@@ -177,7 +189,7 @@ def _outcome(timeline: Timeline, *, roles: bool) -> Message:
             if roles
             else msg("The VMs are back after manual intervention")
         )
-    if timeline.outcome is RunOutcome.RECOVERED:
+    if told_outcome(timeline) is RunOutcome.RECOVERED:
         return msg("The roles recovered automatically") if roles else msg("The VMs recovered automatically")
     return _running(timeline.end, roles=roles)
 
@@ -220,6 +232,16 @@ def _vms(passage: Passage, *kinds: StepKind) -> tuple[str, ...]:
 def _hosts(design: Design, state: ClusterState, vms: Iterable[str]) -> tuple[str | Message, ...]:
     wanted = set(vms)
     return _names(design, (vm.node for vm in state.vms if vm.id in wanted))
+
+
+def _outage_us(passage: Passage, vm_id: str) -> int:
+    """Return the VM's outage that ends in the passage. The state has only its longest so far."""
+    before, after = passage.before.vm(vm_id), passage.after.vm(vm_id)
+    if after.outage_us > before.outage_us or before.down_since_us is None:
+        return after.outage_us
+    own_steps = (step for step in passage.steps if step.subject == vm_id)
+    back_us = (step.time_us for step in own_steps if step.state.vm(vm_id).down_since_us is None)
+    return next(back_us, passage.steps[-1].time_us) - before.down_since_us
 
 
 def _movement(design: Design, passage: Passage) -> Caption:
@@ -294,7 +316,7 @@ def _movement(design: Design, passage: Passage) -> Caption:
         ),
         Topic.RESUME: (
             msg("{vm} runs again, now on {node}", vm=vm, node=target),
-            msg("It was unavailable for {time}.", time=duration_text(passage.after.vm(movement.subject).outage_us))
+            msg("It was unavailable for {time}.", time=duration_text(_outage_us(passage, movement.subject)))
             if is_running
             else None,
         ),
@@ -349,7 +371,7 @@ def _moves(design: Design, passage: Passage) -> Caption:
         "{who} moves to {nodes}",
         "{who} move to {nodes}",
         count,
-        who=counted(count, roles=passage.has_roles),
+        who=counted(count, roles=passage.has_roles) if count > 1 else design.name_of(next(iter(moving))),
         nodes=targets,
     )
     if all(movement.kind is ProcedureKind.LIVE for movement in moving.values()):
@@ -555,7 +577,7 @@ def _running_again(design: Design, passage: Passage) -> Caption:
     vms = _vms(passage, StepKind.VM_RUNNING, StepKind.VM_CONTINUED, StepKind.DISK_RESPONDS)
     if not vms:
         return _own_words(passage)
-    longest = duration_text(max(passage.after.vm(vm).outage_us for vm in vms))
+    longest = duration_text(max(_outage_us(passage, vm) for vm in vms))
     who, hosts = counted(len(vms), roles=passage.has_roles), _hosts(design, passage.after, vms)
     if len(passage.steps) > 1:  # the caption is already shown while most of them are down
         title = msg_n("{who} is coming back", "{who} are coming back", len(vms), who=who)
@@ -567,6 +589,7 @@ def _running_again(design: Design, passage: Passage) -> Caption:
 _TELLERS: dict[Topic, Callable[[Design, Passage], Caption]] = {
     **STORAGE_TELLERS,
     **REPLICA_TELLERS,
+    **PLANNED_TELLERS,
     Topic.MOVE_ENDS: _move_ends,
     Topic.MOVES: _moves,
     Topic.NODE_DRAIN: _node_drain,

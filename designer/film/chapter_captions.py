@@ -15,6 +15,7 @@ _LEADS = (
     Topic.FORCED_QUORUM,
     Topic.PROMOTION,
     Topic.RESUMPTION,
+    Topic.OPERATION,
     Topic.BOOT,
     Topic.QUORUM,
     Topic.NODES_AWAITED,

@@ -24,6 +24,9 @@ class FilmChapter(StrEnum):
     HARMLESS = "no-interruption"
     FAILURE = "failure"
     REPAIR = "repair"
+    POWER_OFF = "power-off"
+    POWER_ON = "power-on"
+    WAIT = "wait"
     IO_PAUSE = "io-pause"
     DETECTION = "detection"
     QUORUM = "quorum"
@@ -72,13 +75,32 @@ _OF_REPLICA: dict[Topic | StepKind, FilmChapter | Phase] = {
 """What Hyper-V Replica does is told outside the order of a cluster's recovery."""
 _ENDED_BY_REPLICA = frozenset({FilmChapter.FAILURE, FilmChapter.REPAIR, FilmChapter.QUORUM})
 """Once a step of Hyper-V Replica has interrupted one of these chapters, the film does not return to it."""
-_EVENTS = frozenset({Topic.FAILOVER, Topic.FAULT, Topic.REPAIR, Topic.FORCED_QUORUM, Topic.PROMOTION, Topic.RESUMPTION})
+_OWN_CHAPTERS = {
+    Topic.REPAIR: FilmChapter.REPAIR,
+    Topic.POWER_OFF: FilmChapter.POWER_OFF,
+    Topic.POWER_ON: FilmChapter.POWER_ON,
+    Topic.WAIT: FilmChapter.WAIT,
+}
+"""The events that name their chapter. The regroup that follows one stays part of it."""
+_EVENTS = frozenset(
+    {
+        *_OWN_CHAPTERS,
+        Topic.FAILOVER,
+        Topic.FAULT,
+        Topic.FORCED_QUORUM,
+        Topic.PROMOTION,
+        Topic.RESUMPTION,
+        Topic.OPERATION,
+    }
+)
 """What the scenario does to the cluster, as opposed to how the cluster reacts."""
 _OF_A_RECOVERY = frozenset({Phase.DETECT, Phase.REGROUP, Phase.ARBITRATE, Phase.RESTART, Phase.RETRY, Phase.MANUAL})
 _ONE_BEAT = frozenset(
     {FilmChapter.DETECTION, FilmChapter.QUORUM, FilmChapter.WAITING, FilmChapter.ADMINISTRATOR, FilmChapter.START}
 )
-_OF_A_REQUEST = frozenset({Topic.MOVE_ENDS, Topic.NODE_DRAIN, Topic.FAILBACK, Topic.VOLUME_PAUSE, Topic.VOLUME_SWITCH})
+_OF_A_REQUEST = frozenset(
+    {Topic.REQUEST, Topic.MOVE_ENDS, Topic.NODE_DRAIN, Topic.FAILBACK, Topic.VOLUME_PAUSE, Topic.VOLUME_SWITCH}
+)
 
 
 def told_phases(timeline: Timeline) -> tuple[FilmChapter | Phase, ...]:
@@ -124,13 +146,17 @@ def _joined(parts: tuple[Passage, ...]) -> Passage:
 
 
 def _episodes(passages: Sequence[Passage]) -> list[list[Passage]]:
-    """Split the run at each event of the scenario. Failures at the same instant are one event."""
+    """Split the run at each action and each event of the scenario. Failures at the same instant are one event."""
     episodes: list[list[Passage]] = []
     for passage in passages:
         first = episodes[-1][0] if episodes else None
-        if first is None or (
-            passage.topic in _EVENTS
-            and (passage.topic, passage.steps[0].time_us) != (first.topic, first.steps[0].time_us)
+        if (
+            first is None
+            or passage.follows_rest
+            or (
+                passage.topic in _EVENTS
+                and (passage.topic, passage.steps[0].time_us) != (first.topic, first.steps[0].time_us)
+            )
         ):
             episodes.append([])
         episodes[-1].append(passage)
@@ -151,6 +177,8 @@ def _chapters(episode: Sequence[Passage]) -> Iterator[FilmChapter | None]:
             yield current
         elif passage.topic in _EVENTS:
             yield current
+        elif passage.topic is Topic.GUESTS_STOP and current is None:
+            yield FilmChapter.SHUTDOWN
         elif phase is Phase.RESYNC:
             # A resync is an aside while the cluster still reacts, and a phase of its own afterwards.
             yield current if index < last_reaction else None
@@ -166,10 +194,10 @@ def _last_reaction(episode: Sequence[Passage]) -> int:
 
 
 def _next_chapter(current: FilmChapter | None, begun: FilmChapter) -> FilmChapter:
-    """Return the later of the two chapters. The regroup that follows a repair stays part of the repair."""
+    """Return the later of the two chapters."""
     if current is None:
         return begun
-    if current is FilmChapter.REPAIR and begun is FilmChapter.QUORUM:
+    if current in _OWN_CHAPTERS.values() and begun is FilmChapter.QUORUM:
         return current
     return max(current, begun, key=_ORDER.index)
 
@@ -186,8 +214,8 @@ def _chapter_begun_by(passage: Passage, *, has_boots: bool) -> FilmChapter | Non
 
 def _first_chapter(episode: Sequence[Passage]) -> FilmChapter | None:
     first, topics = episode[0], {passage.topic for passage in episode}
-    if first.topic is Topic.REPAIR:
-        return FilmChapter.REPAIR
+    if first.topic in _OWN_CHAPTERS:
+        return _OWN_CHAPTERS[first.topic]
     if first.topic is not Topic.FAULT:
         return FilmChapter.ADMINISTRATOR if first.topic in _EVENTS else None
     if topics & {Topic.HEARTBEATS, Topic.REGROUP}:

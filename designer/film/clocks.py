@@ -40,6 +40,6 @@ def blackout_so_far_us(state: ClusterState, time_us: int, planned_off: frozenset
     longest_us = 0
     for vm in state.vms:
         longest_us = max(longest_us, vm.outage_us)
-        if vm.down_since_us is not None and vm.id not in planned_off:
+        if vm.down_since_us is not None and vm.id not in planned_off and not vm.is_shut_down:
             longest_us = max(longest_us, time_us - vm.down_since_us)
     return longest_us

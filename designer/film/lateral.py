@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterator
 from itertools import count
 
+from designer.assessment.run_kind import is_single_move
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.engine.kernel.state import Phase, ProcedureKind
@@ -13,7 +14,7 @@ from designer.engine.run import run
 from designer.film.topics import moving_vms
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind, Scenario
 
 _DISTURBANCES = frozenset({Phase.DETECT, Phase.REGROUP, Phase.ARBITRATE, Phase.RESTART, Phase.RETRY, Phase.MANUAL})
 
@@ -36,7 +37,9 @@ def compare_with_lateral(design: Design, timeline: Timeline) -> MigrationCompari
     A run with faults or a volume move has none, because their delays would be blamed on the distance. Nor has a
     VM that leaves its volume behind: its time says nothing about a move of the storage.
     """
-    if timeline.outcome is not RunOutcome.COMPLETED or any(step.phase in _DISTURBANCES for step in timeline.steps):
+    if not is_single_move(timeline) or timeline.outcome is not RunOutcome.COMPLETED:
+        return None
+    if any(step.phase in _DISTURBANCES for step in timeline.steps):
         return None
     movements = list(moving_vms(timeline.steps).values())
     if any(volume_moves(step.state) for step in timeline.steps):
@@ -47,9 +50,9 @@ def compare_with_lateral(design: Design, timeline: Timeline) -> MigrationCompari
     if source.site == target.site or timeline.end.vm(vm).through:
         return None
     for variant, node in _candidates(design, source):
-        movement = Movement(kind=MovementKind.LIVE, vm=vm, to=node.id)
+        migration = Action(kind=ActionKind.MIGRATE, target=vm, to=node.id)
         try:
-            within = run(variant, Scenario(id="lateral", name="Lateral", movement=movement))
+            within = run(variant, Scenario(id="lateral", name="Lateral", sequence=(migration,)))
         except DesignerError:
             continue
         if within.outcome is RunOutcome.COMPLETED:

@@ -7,7 +7,7 @@ from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.lettering import Lettering, Style
 from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import FLOW_Z, SceneItem
-from designer.drawing.overlays.overlay import off_among, vm_statuses
+from designer.drawing.overlays.overlay import off_as_planned_in, vm_statuses
 from designer.drawing.symbols.display_state import STATUS_ROLE
 from designer.drawing.symbols.vm_tally import StatusCount, tally
 from designer.engine.kernel.state import ClusterState
@@ -23,7 +23,7 @@ _FIGURE, _NAME = 21.0, 13.0
 def counts_in(state: ClusterState, planned_off: frozenset[str] = frozenset()) -> tuple[StatusCount, ...]:
     """Return the counters, which add up to the number of VMs."""
     statuses = vm_statuses(state)
-    return tally(statuses.values(), len(off_among(planned_off, statuses)))
+    return tally(statuses.values(), len(off_as_planned_in(state, planned_off, statuses)))
 
 
 class CountStrip:

@@ -3,15 +3,16 @@
 A run has too many steps to caption each. The four prechecks of a migration, for example, all have the topic ``CHECKS``
 and become one passage. A step's topic follows from its kind and from whether it belongs to a migration. When many VMs
 move or restart at once, their steps interleave and the topic would change at almost every step, so these steps get a
-common topic first.
+common topic first. Each action that finds the cluster settled is told apart from the one before.
 """
 
 from collections.abc import Sequence
 from enum import Enum, auto
+from itertools import pairwise
 
 from designer.base.record import record
 from designer.base.texts import Message
-from designer.engine.kernel.state import MOVEMENTS, REPLICA, ClusterState, Phase, Procedure, VmCondition
+from designer.engine.kernel.state import MOVEMENTS, REPLICA, ClusterState, Phase, Procedure, ProcedureKind, VmCondition
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.kernel.tracking.differences import exchanged
@@ -79,6 +80,12 @@ class Topic(Enum):
     REVERSAL = auto()
     REPLICAS_BOOT = auto()
     NEW_ADDRESSES = auto()
+    REQUEST = auto()
+    OPERATION = auto()
+    WAIT = auto()
+    POWER_OFF = auto()
+    POWER_ON = auto()
+    GUESTS_STOP = auto()
     OTHER = auto()
 
 
@@ -87,7 +94,7 @@ class Passage:
     """Consecutive steps on one topic. ``before`` is the state before the first of them.
 
     ``has_roles`` is set for its caption if it concerns a role that is not a VM. ``parts`` are the passages
-    that were joined into this one, if any.
+    that were joined into this one, if any. It ``follows_rest`` if it begins an action that found the cluster settled.
     """
 
     topic: Topic
@@ -96,6 +103,7 @@ class Passage:
     before: ClusterState
     has_roles: bool = False
     parts: tuple["Passage", ...] = ()
+    follows_rest: bool = False
 
     @property
     def after(self) -> ClusterState:
@@ -159,6 +167,16 @@ _TOPICS = {
     StepKind.POOL_REPAIR_BLOCKED: Topic.POOL,
     StepKind.POOL_REPAIRED: Topic.POOL,
     StepKind.FAILOVER_STARTED: Topic.FAILOVER,
+    StepKind.ACTION_REFUSED: Topic.REQUEST,
+    StepKind.SITE_EVACUATED: Topic.REQUEST,
+    StepKind.NODE_RESUMED: Topic.REQUEST,
+    StepKind.SHUTDOWN_REQUESTED: Topic.REQUEST,
+    StepKind.VM_START_REQUESTED: Topic.OPERATION,
+    StepKind.VOTE_CHANGED: Topic.OPERATION,
+    StepKind.PREFERENCE_CHANGED: Topic.OPERATION,
+    StepKind.WAITING: Topic.WAIT,
+    StepKind.SWITCHED_OFF: Topic.POWER_OFF,
+    StepKind.SWITCHED_ON: Topic.POWER_ON,
 }
 _TOPICS_IN_A_FAILOVER = {
     (StepKind.VM_SHUT_DOWN, Phase.OFFLINE): Topic.SHUTDOWNS,
@@ -240,8 +258,10 @@ _ASIDES = frozenset(
     }
 )
 """A step on one of these topics about a VM or a LUN does not interrupt the recovery or the migration of many VMs."""
-_INSTANT_TOPICS = frozenset({Topic.FAULT, Topic.REPAIR, Topic.QUORUM})
+_INSTANT_TOPICS = frozenset({Topic.FAULT, Topic.REPAIR, Topic.QUORUM, Topic.POWER_OFF, Topic.POWER_ON})
 """Steps on these topics share a passage only if they happen at the same instant."""
+_TOLD_SINGLY = frozenset({Topic.POOL, Topic.REQUEST, Topic.OPERATION, Topic.WAIT})
+"""Each step on these topics has its own caption."""
 
 
 def passages_of(timeline: Timeline) -> tuple[Passage, ...]:
@@ -250,21 +270,34 @@ def passages_of(timeline: Timeline) -> tuple[Passage, ...]:
     vms = {vm.id for vm in timeline.start.vms}
     pairs = {pair.id for pair in timeline.start.pairs}
     vms_and_pairs = vms | pairs
-    topics = _step_topics(timeline, vms, pairs)
+    spans = _spans_between_rests(timeline)
+    rests = {span.start for span in spans}
+    topics = _step_topics(timeline, spans, vms, pairs)
 
     passages = []
     start = 0
     before = timeline.start
     for end in range(1, len(steps) + 1):
         topic = topics[start]
-        has_same_topic = end < len(steps) and topics[end] is topic
+        has_same_topic = end < len(steps) and end not in rests and topics[end] is topic
         if has_same_topic and _share_passage(topic, steps[start], steps[end], vms_and_pairs):
             continue
-        passage = Passage(topic, range(start, end), steps[start:end], before)
+        passage = Passage(topic, range(start, end), steps[start:end], before, follows_rest=start in rests)
         passages.append(passage)
         start = end
         before = passage.after
     return tuple(passages)
+
+
+def _spans_between_rests(timeline: Timeline) -> list[range]:
+    """Split the steps' indices before each action that overlaps no earlier one."""
+    cuts = {0, len(timeline.steps)}
+    busy_until = 0
+    for result in timeline.actions:
+        if result.steps.start >= busy_until:
+            cuts.add(result.steps.start)
+        busy_until = max(busy_until, result.steps.stop)
+    return [range(start, stop) for start, stop in pairwise(sorted(cuts))]
 
 
 def moving_vms(steps: tuple[Step, ...]) -> dict[str, Procedure]:
@@ -300,32 +333,36 @@ def _share_passage(topic: Topic, first: Step, later: Step, vms_and_pairs: set[st
         is_same_change = first.kind is later.kind and first.before == later.before and first.after == later.after
         has_like_subject = first.subject == later.subject or {first.subject, later.subject} <= vms_and_pairs
         return is_same_instant and is_same_change and has_like_subject
-    return topic is not Topic.POOL  # each step of a pool has its own caption
+    return topic not in _TOLD_SINGLY
 
 
-def _step_topics(timeline: Timeline, vms: set[str], pairs: set[str]) -> list[Topic]:
-    """Return the topic of each step."""
-    steps = timeline.steps
-    moving_count = len(moving_vms(steps))
-    volume_switch_times = {step.end_us for step in steps if step.kind is StepKind.VOLUME_PAUSED}
-
-    # First, each step by itself.
-    topics = []
-    before = timeline.start
-    for step in steps:
-        topic = None
-        if step.time_us in volume_switch_times and step.subject in pairs and _is_swap(step):
-            topic = Topic.VOLUME_SWITCH
-        elif moving_count:
-            topic = _topic_in_move(step, before, several=moving_count > 1)
-        topics.append(topic or _topic(step, before, vms))
-        before = step.state
-
-    # Then common topics for the interleaved steps of many VMs.
+def _step_topics(timeline: Timeline, spans: list[range], vms: set[str], pairs: set[str]) -> list[Topic]:
+    """Return the topic of each step. The parts of a migration are told only if it is the run's only one."""
+    steps_by_span = [timeline.steps[span.start : span.stop] for span in spans]
+    moving_counts = [len(moving_vms(steps)) for steps in steps_by_span]
+    has_several_moves = sum(moving_counts) > 1
+    volume_switch_times = {step.end_us for step in timeline.steps if step.kind is StepKind.VOLUME_PAUSED}
     failover_starts = {StepKind.FAILOVER_STARTED, StepKind.PLANNED_FAILOVER_STARTED}
-    if not moving_count and any(step.kind in failover_starts for step in steps):
-        topics = _join_failover(topics, steps)
-    return _join_bulk(topics, steps, vms, pairs)
+
+    all_topics = []
+    before = timeline.start
+    for steps, moving_count in zip(steps_by_span, moving_counts, strict=True):
+        # First, each step by itself.
+        topics = []
+        for step in steps:
+            topic = None
+            if step.time_us in volume_switch_times and step.subject in pairs and _is_swap(step):
+                topic = Topic.VOLUME_SWITCH
+            elif moving_count:
+                topic = _topic_in_move(step, before, several=has_several_moves)
+            topics.append(topic or _topic(step, before, vms))
+            before = step.state
+
+        # Then common topics for the interleaved steps of many VMs.
+        if not moving_count and any(step.kind in failover_starts for step in steps):
+            topics = _join_failover(topics, steps)
+        all_topics += _join_bulk(topics, steps, vms, pairs)
+    return all_topics
 
 
 def _is_swap(step: Step) -> bool:
@@ -350,6 +387,8 @@ def _topic(step: Step, before: ClusterState, vms: set[str]) -> Topic:
         return Topic.TAKEOVER
     if step.phase is Phase.RESYNC and step.kind in _COPY_KINDS:
         return Topic.RESYNC
+    if step.subject in vms and _stops_guest(step):
+        return Topic.GUESTS_STOP
     topic = _TOPICS.get(step.kind, Topic.OTHER)
     if topic is Topic.MOVE_ENDS and step.subject == REPLICA:
         return Topic.OTHER
@@ -358,6 +397,14 @@ def _topic(step: Step, before: ClusterState, vms: set[str]) -> Topic:
     if topic is Topic.TAKEOVER and step.subject in vms and before.vm(step.subject).condition is VmCondition.RUNNING:
         return Topic.OTHER
     return topic
+
+
+def _stops_guest(step: Step) -> bool:
+    """Whether the step of a VM belongs to a clean shutdown that is no part of a move or a failover."""
+    if step.kind is not StepKind.VM_SHUT_DOWN:
+        return step.kind is StepKind.SWITCHED_OFF
+    procedure = step.state.procedure_of(step.subject)
+    return procedure is not None and procedure.kind is ProcedureKind.GUEST_POWER
 
 
 def _join_failover(topics: list[Topic], steps: tuple[Step, ...]) -> list[Topic]:
@@ -369,7 +416,7 @@ def _join_failover(topics: list[Topic], steps: tuple[Step, ...]) -> list[Topic]:
     last_boot = 0
     for index, step in enumerate(steps):
         topic = _TOPICS_IN_A_FAILOVER.get((step.kind, step.phase))
-        if topic is not None:
+        if topic is not None and topics[index] is not Topic.GUESTS_STOP:
             failover_topics[index] = topic
         if topic is Topic.REPLICAS_BOOT:
             last_boot = index

@@ -101,7 +101,7 @@ def condition_in(
 ) -> DisplayState:
     """Convert a simulated state, and what is in progress in it, to display state."""
     statuses = vm_statuses(state)
-    off = off_among(planned_off, statuses)
+    off = off_as_planned_in(state, planned_off, statuses)
     statuses |= dict.fromkeys(off, VmStatus.OFFLINE)
     shown = DisplayState(
         vms={vm.id: VmDisplayState(vm.node, statuses[vm.id]) for vm in state.vms},
@@ -119,7 +119,11 @@ def condition_in(
     return with_replica(shown, design, state, intervals)
 
 
-def off_among(vm_ids: Iterable[str], statuses: dict[str, VmStatus]) -> frozenset[str]:
+def off_as_planned_in(
+    state: ClusterState, planned_off: frozenset[str], statuses: dict[str, VmStatus]
+) -> frozenset[str]:
+    """Return the VMs that are off, of those whose tier plans that and those that an administrator has shut down."""
+    vm_ids = planned_off.union(vm.id for vm in state.vms if vm.is_shut_down)
     return frozenset(vm_id for vm_id in vm_ids if statuses[vm_id] in {VmStatus.FAILED, VmStatus.OFFLINE})
 
 

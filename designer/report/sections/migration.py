@@ -41,7 +41,6 @@ from designer.report.sections.hld.storyboard import storyboard_blocks
 from designer.report.terms import PHASE
 from designer.resilience.failover.options import has_enabler
 from designer.resilience.network.migration_options import saving_note, saving_percent
-from designer.runbook.acceptance.migration import typical_migration
 
 MOVEMENT_PHASES = (
     Phase.PRE_CHECK,
@@ -164,11 +163,10 @@ def timing_table(design: Design, timeline: Timeline, spans: tuple[PhaseSpan, ...
 
 def _intro(variant: AnalysedDesign, timeline: Timeline) -> Message:
     design = variant.design
-    scenario = typical_migration(design)
-    movement = scenario.movement if scenario is not None else None
+    migration = timeline.actions[0].action
     figures: dict[str, Param] = {
-        "vm": design.name_of(movement.vm or "") if movement is not None else "–",
-        "target": design.name_of(movement.to or "") if movement is not None else "–",
+        "vm": design.name_of(migration.target),
+        "target": design.name_of(migration.to or ""),
         "total": duration_text(timeline.total_us),
         "sent": Decimal(timeline.data_sent_mib, 0),
         "rounds": msg_n("{n} round", "{n} rounds", len(timeline.rounds)),

@@ -8,7 +8,7 @@ from designer.film.beat import BeatKind
 from designer.film.film import Film
 from designer.film.joint.courses import recovery_run
 from designer.model.design import Design
-from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind, Scenario
 from designer.report.content import Text
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.advice import ClientAdvice
@@ -21,7 +21,7 @@ from designer.report.slides.wording import SlideWording
 from designer.runbook.acceptance.migration import try_migration
 
 _CAPTION_ROOM = 70.0
-_PLANNED_FAILOVER = Scenario(id="planned", name="planned", movement=Movement(kind=MovementKind.PLANNED_FAILOVER))
+_PLANNED_FAILOVER = Scenario(id="planned", name="planned", sequence=(Action(kind=ActionKind.PLANNED_FAILOVER),))
 
 
 def migration_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTypesetter) -> Slide | None:

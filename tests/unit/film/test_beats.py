@@ -63,8 +63,12 @@ def migration() -> Film:
         (move(MovementKind.MOVE), (), "sql-01 is now on S1"),
         (Movement(kind=MovementKind.DRAIN, node="p1"), (), "3 VMs have moved"),
         (Movement(kind=MovementKind.FAILBACK), (), "All VMs are running"),
-        (move(), (Action(kind=ActionKind.CANCEL, target="movement", at_ms=5000),), "The migration is cancelled"),
-        (move(), (fail("node:p1", 5000),), "The migration fails"),
+        (
+            move(),
+            (Action(kind=ActionKind.CANCEL, target="movement", at_ms=5000),),
+            "All VMs are running on their original nodes",
+        ),
+        (move(), (fail("node:p1", 5000),), "All VMs are running, 3 on other nodes"),
         (None, (fail("node:p1"),), "The VMs recovered automatically"),
         (None, (fail("site:site-p"),), "6 VMs stay down"),
         (None, (), "All VMs are running"),
@@ -131,7 +135,11 @@ def test_the_runbook_of_a_site_loss_is_told_in_one_beat_for_each_action() -> Non
         "An administrator promotes the storage on CLARiiON S",
         "An administrator resumes replication",
     ]
-    assert told[-3:] == ["The failback begins", "6 VMs move to P1 and P2", "All VMs are back on their original nodes"]
+    assert told[-3:] == [
+        "The failback begins",
+        "6 VMs move to P1 and P2",
+        "All VMs are running on their original nodes",
+    ]
     assert film.length_s < 95
 
 

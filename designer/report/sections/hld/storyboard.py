@@ -18,7 +18,6 @@ from designer.report.content import Paragraph, Storyboard, StoryFrame
 from designer.report.evidence import AnalysedDesign
 from designer.report.sections.story.headlines import as_sentence, migration_headline
 from designer.report.terms import PHASE
-from designer.runbook.acceptance.migration import typical_migration
 from designer.storage.lookup import kind_of
 
 _ABREAST = 3
@@ -74,11 +73,9 @@ def storyboard_blocks(
 ) -> tuple[Paragraph, Storyboard]:
     """Tell the typical migration, which has completed. ``times_us`` holds the duration of each of its phases."""
     design = variant.design
-    scenario = typical_migration(design)
-    assert scenario is not None
-    assert scenario.movement is not None
-    vm = design.vm(scenario.movement.vm or "")
-    nodes = design.node(vm.node), design.node(scenario.movement.to or "")
+    migration = timeline.actions[0].action
+    vm = design.vm(migration.target)
+    nodes = design.node(vm.node), design.node(migration.to or "")
     moment = _storage_at_start(design, vm, nodes)
     frames: list[StoryFrame] = []
     for stage in _STAGES:

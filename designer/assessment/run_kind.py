@@ -1,0 +1,50 @@
+"""Tell a single move and a single failure from a longer scenario.
+
+Each of the two has its own words for how it ends, such as "The migration is cancelled" or "The VMs recovered
+automatically". Any other run is summed up by the headline of :mod:`designer.engine.narration.results`.
+"""
+
+from designer.engine.kernel.timeline import RunOutcome, Timeline
+from designer.model.scenario import MOVEMENT_KINDS, Action, ActionKind
+from designer.resilience.cluster.fault_syntax import LossKind
+
+_RECOVERY_STEPS = frozenset({LossKind.QUORUM, LossKind.PROMOTE, LossKind.FAILOVER, LossKind.VM})
+
+
+def is_single_move(timeline: Timeline) -> bool:
+    """Whether the run is one request to move, such as a migration or a drain, which was not refused beforehand."""
+    if len(timeline.actions) != 1:
+        return False
+    (result,) = timeline.actions
+    return result.action.kind in MOVEMENT_KINDS and result.refusal is None
+
+
+def is_single_failure(timeline: Timeline) -> bool:
+    """Whether the run is one failure, with at most what an administrator does for the VMs short of a repair."""
+    if not timeline.actions or any(result.refusal is not None for result in timeline.actions):
+        return False
+    first, *later = (result.action for result in timeline.actions)
+    return first.kind is ActionKind.FAIL and all(recovery_step(action) for action in later)
+
+
+def needs_headline(timeline: Timeline) -> bool:
+    return bool(timeline.actions) and not is_single_move(timeline) and not is_single_failure(timeline)
+
+
+def recovery_step(action: Action) -> LossKind | None:
+    """Return what the action does, if it forces quorum, promotes copies, fails over, or starts waiting VMs."""
+    if action.kind is ActionKind.FAILOVER:
+        return LossKind.FAILOVER
+    word = action.target.partition(":")[0]
+    return LossKind(word) if action.kind is ActionKind.REPAIR and word in _RECOVERY_STEPS else None
+
+
+def told_outcome(timeline: Timeline) -> RunOutcome:
+    """Return the outcome; for a single failure, what became of the VMs, where a sequence only says "completed"."""
+    if timeline.outcome is not RunOutcome.COMPLETED or not is_single_failure(timeline):
+        return timeline.outcome
+    if len(timeline.actions) > 1:
+        return RunOutcome.STOPPED
+    if timeline.blackout_us:
+        return RunOutcome.RECOVERED
+    return RunOutcome.STOPPED if timeline.planned_off else RunOutcome.UNAFFECTED
