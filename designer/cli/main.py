@@ -39,7 +39,7 @@ COMMANDS: dict[str, Message] = {
     "configure": msg("install and configure the Cluster Enabler with the wizard's defaults"),
     "samples": msg("list or copy the sample projects"),
     "check": msg("check a design against the design rules"),
-    "simulate": msg("simulate a migration or failures step by step"),
+    "simulate": msg("play migrations, planned work and failures step by step"),
     "failures": msg("show the impact of each failure on the VMs"),
     "availability": msg("calculate annual downtime per VM, by cause"),
     "compare": msg("compare the designs of a project side by side"),

@@ -1,18 +1,21 @@
-"""Scenario options: at most one migration plus any number of failures and repairs, or a saved scenario."""
+"""Scenario options: a sequence of ``--do``, a saved or generated ``--scenario``, or the older flags.
+
+The older flags give at most one move, and failures and repairs at absolute times.
+"""
 
 import re
 from argparse import Namespace
-from fractions import Fraction
-from math import ceil
 
 from designer.base.errors import UnknownElement
 from designer.base.texts import msg
+from designer.cli.actions import action_forms, typed_action
 from designer.cli.projects import find_lun, find_node, find_vm
-from designer.cli.targets import typed_target
+from designer.cli.targets import LONGEST_TARGET, milliseconds_after, split_time, typed_target
 from designer.cli.usage import Options, UsageError, shortened
+from designer.editing.support.stale_scenarios import why_not_playable
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.model.scenario import EVERY_MOVEMENT, Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.scenario import EVERY_MOVEMENT, MOST_ACTIONS, Action, ActionKind, Movement, MovementKind, Scenario
 from designer.resilience.cluster.fault_syntax import format_target
 
 _MOVEMENTS = {
@@ -21,11 +24,15 @@ _MOVEMENTS = {
     "move": MovementKind.MOVE,
     "move-volume": MovementKind.MOVE_VOLUME,
 }
-_LATEST_S = 31_536_000
-_LONGEST_TARGET = 400
 
 
 def add_scenario_options(options: Options) -> None:
+    about_do = msg(
+        "the next action; repeatable; it starts once the cluster has settled, or SECONDS after the one before began: "
+        "{forms}",
+        forms=", ".join(action_forms()),
+    )
+    options.repeatable("--do", metavar="ACTION[@SECONDS]", about=about_do, most=MOST_ACTIONS)
     options.once("--migrate", metavar="VM", about=msg("live-migrate a VM; requires --to"))
     options.once("--quick", metavar="VM", about=msg("quick-migrate a VM; requires --to"))
     options.once("--move", metavar="VM", about=msg("planned move of a VM or another role; requires --to"))
@@ -60,10 +67,10 @@ def add_scenario_options(options: Options) -> None:
 
 def has_scenario_options(arguments: Namespace) -> bool:
     """Return whether any scenario option was given."""
-    return arguments.scenario is not None or _has_events(arguments)
+    return arguments.scenario is not None or bool(arguments.do) or _has_older_flags(arguments)
 
 
-def _has_events(arguments: Namespace) -> bool:
+def _has_older_flags(arguments: Namespace) -> bool:
     """Return whether a migration, failure, repair or cancellation was given."""
     events = (*arguments.fail, *arguments.repair, *arguments.cancel)
     return bool(_chosen_movements(arguments) or events) or arguments.to is not None
@@ -77,8 +84,26 @@ def _chosen_movements(arguments: Namespace) -> list[str]:
 
 def scenario_from(arguments: Namespace, project: Project, design: Design) -> Scenario:
     """Build the scenario from the options. Raises ``UsageError`` and ``UnknownElement``."""
+    _refuse_mixed_options(arguments)
     if arguments.scenario is not None:
-        return _saved_scenario(arguments, project, design)
+        scenario = _saved_scenario(arguments.scenario, project, design)
+    elif arguments.do:
+        sequence = tuple(typed_action(text, design) for text in arguments.do)
+        scenario = Scenario(id="command-line", name="command line", sequence=sequence)
+    else:
+        scenario = _older_scenario(arguments, design)
+    return scenario if arguments.clock is None else scenario.evolve(begins_at_min=arguments.clock)
+
+
+def _refuse_mixed_options(arguments: Namespace) -> None:
+    if arguments.scenario is not None and (arguments.do or _has_older_flags(arguments)):
+        raise UsageError("scenario-mixed", msg("--scenario cannot be combined with --do, migrations or failures."))
+    if arguments.do and _has_older_flags(arguments):
+        message = msg("--do cannot be combined with options such as --migrate or --fail; give each action with --do.")
+        raise UsageError("do-mixed", message)
+
+
+def _older_scenario(arguments: Namespace, design: Design) -> Scenario:
     movement = _movement(arguments, design)
     actions = tuple(
         _action(kind, text, design)
@@ -88,14 +113,9 @@ def scenario_from(arguments: Namespace, project: Project, design: Design) -> Sce
     if movement is None and not actions:
         raise UsageError(
             "scenario-empty",
-            msg("Nothing to simulate: specify a migration (--migrate VM --to NODE), --fail TARGET or --scenario."),
+            msg("Nothing to simulate: specify actions, such as --do 'migrate VM NODE', or --scenario NAME."),
         )
-    scenario = Scenario(id="command-line", name="command line", movement=movement, actions=actions)
-    return _with_start_time(scenario, arguments)
-
-
-def _with_start_time(scenario: Scenario, arguments: Namespace) -> Scenario:
-    return scenario if arguments.clock is None else scenario.evolve(begins_at_min=arguments.clock)
+    return Scenario(id="command-line", name="command line", movement=movement, actions=actions)
 
 
 def _parse_clock(text: str) -> int:
@@ -107,10 +127,7 @@ def _parse_clock(text: str) -> int:
     return int(match[1]) * 60 + int(match[2])
 
 
-def _saved_scenario(arguments: Namespace, project: Project, design: Design) -> Scenario:
-    if _has_events(arguments):
-        raise UsageError("scenario-mixed", msg("--scenario cannot be combined with other migrations or failures."))
-    name = arguments.scenario
+def _saved_scenario(name: str, project: Project, design: Design) -> Scenario:
     listed_first = sorted(project.scenarios, key=lambda scenario: not scenario.is_listed)
     named = (scenario for scenario in listed_first if name in {scenario.id, scenario.name})
     saved = min(named, key=lambda scenario: scenario.design not in {None, design.id}, default=None)
@@ -129,7 +146,9 @@ def _saved_scenario(arguments: Namespace, project: Project, design: Design) -> S
             wanted=saved.design,
         )
         raise UsageError("scenario-other-design", message)
-    return _with_start_time(saved, arguments)
+    if reason := why_not_playable(saved, design):
+        raise UnknownElement("scenario-stale", reason)
+    return saved
 
 
 def _movement(arguments: Namespace, design: Design) -> Movement | None:
@@ -137,7 +156,8 @@ def _movement(arguments: Namespace, design: Design) -> Movement | None:
     if len(chosen) > 1:
         names = tuple(f"--{name}" for name in chosen)
         raise UsageError(
-            "movements-many", msg("{names} cannot be combined: a scenario has only one migration.", names=names)
+            "movements-many",
+            msg("{names} cannot be combined; give several moves with --do, one after the other.", names=names),
         )
     name = chosen[0] if chosen else None
     if arguments.to is not None and name not in _MOVEMENTS:
@@ -160,31 +180,18 @@ def _movement(arguments: Namespace, design: Design) -> Movement | None:
 
 
 def _action(kind: ActionKind, text: str, design: Design) -> Action:
-    target, after = _split_time(text)
-    if len(target) > _LONGEST_TARGET:
+    target, seconds = split_time(text)
+    if len(target) > LONGEST_TARGET:
         raise UsageError("target-long", msg("The target “{target}” is too long.", target=shortened(target)))
     instants = format_target(typed_target(target, design))
-    return Action(kind=kind, target=instants, at_ms=_milliseconds(text, after))
+    return Action(kind=kind, target=instants, at_ms=_start_ms(text, seconds))
 
 
 def _cancel(text: str, design: Design) -> Action:
-    vm, after = _split_time(text)
+    vm, seconds = split_time(text)
     target = find_vm(design, vm).id if vm else EVERY_MOVEMENT
-    return Action(kind=ActionKind.CANCEL, target=target, at_ms=_milliseconds(text, after))
+    return Action(kind=ActionKind.CANCEL, target=target, at_ms=_start_ms(text, seconds))
 
 
-def _split_time(text: str) -> tuple[str, str]:
-    """Split ``TARGET[@SECONDS]`` into the target and the unparsed time."""
-    what, mark, after = text.rpartition("@")
-    return (what.strip(), after) if mark else (text.strip(), "0")
-
-
-def _milliseconds(text: str, after: str) -> int:
-    if not re.fullmatch(r"\d{1,9}(\.\d{1,6})?", after, re.ASCII) or float(after) > _LATEST_S:
-        message = msg(
-            "“{text}”: @ must be followed by a number of seconds from 0 to {most}.",
-            text=shortened(text),
-            most=_LATEST_S,
-        )
-        raise UsageError("target-time", message)
-    return ceil(Fraction(after) * 1000)  # round up, so that it is never earlier than requested
+def _start_ms(text: str, seconds: str | None) -> int:
+    return 0 if seconds is None else milliseconds_after(text, seconds)

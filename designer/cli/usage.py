@@ -39,6 +39,7 @@ class Options(argparse.ArgumentParser):
         self.command = command
         self.translator = translator
         self._takes_value: set[str] = set()
+        self._most_repeats: dict[str, int] = {}
         self._positionals.title = translator.render(msg_in("help", "arguments"))
         self._optionals.title = translator.render(msg_in("help", "options"))
         self.option("-h", "--help", action="help", about=msg("show this help and exit"))
@@ -77,10 +78,18 @@ class Options(argparse.ArgumentParser):
         self.option(name, metavar=metavar, read=read, about=about)
 
     def repeatable(
-        self, name: str, *, about: Message, read: Callable[[str], object] | None = None, **more: object
+        self,
+        name: str,
+        *,
+        about: Message,
+        read: Callable[[str], object] | None = None,
+        most: int | None = None,
+        **more: object,
     ) -> None:
-        """Add an option whose values are collected in a list."""
+        """Add an option whose values are collected in a list, of at ``most`` so many."""
         self.option(name, action="append", default=[], read=read, about=about, **more)
+        if most is not None:
+            self._most_repeats[name] = most
 
     def once(self, name: str, *, metavar: str, about: Message) -> None:
         """Add a scenario option that is an error if repeated (argparse would keep the last value)."""
@@ -89,7 +98,18 @@ class Options(argparse.ArgumentParser):
 
     def understood(self, words: Sequence[str]) -> argparse.Namespace:
         """Parse the arguments. Raises ``UsageError``."""
+        self._check_repeats(words)
         return self.parse_args(self._with_values_joined(words))
+
+    def _check_repeats(self, words: Sequence[str]) -> None:
+        """Count before argparse begins, since its time grows with the square of the number of options."""
+        for name, most in self._most_repeats.items():
+            count = sum(word.partition("=")[0] == name for word in words)
+            if count > most:
+                message = msg(
+                    "{option} is given {count} times; the limit is {most}.", option=name, count=count, most=most
+                )
+                raise UsageError("option-too-often", message)
 
     def _with_values_joined(self, words: Sequence[str]) -> list[str]:
         """Join negative numbers to their option.
@@ -126,8 +146,7 @@ class _Once(argparse.Action):
     ) -> None:
         if getattr(namespace, self.dest) is not None:
             message = msg(
-                "{option} is given more than once, but a scenario has only one migration. Run the command once for "
-                "each.",
+                "{option} is given more than once; give several actions with --do, one after the other.",
                 option=option_string or self.dest,
             )
             raise UsageError("option-twice", message)

@@ -4,16 +4,19 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from designer.base.texts import Translator, msg
-from designer.base.units import KIB_PER_MIB, US_PER_S
+from designer.base.texts import Translator, msg, sentence_of, sentences
+from designer.base.units import KIB_PER_MIB, US_PER_MS, US_PER_S
 from designer.engine.kernel.fingerprint import state_digests
 from designer.engine.kernel.state import ClusterState, PairCondition, PairWrites
-from designer.engine.kernel.timeline import Step, Timeline
+from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step, Timeline
 from designer.engine.narration.replica import replica_warnings
+from designer.engine.narration.results import headline, result_text
 from designer.engine.operations.pool_repair import HEALTHY, pool_health
+from designer.engine.sequence.older_form import as_sequence
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import words_of
+from designer.model.scenario import Scenario
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.lookup import pool_of
 
@@ -28,12 +31,13 @@ def run_json(timeline: Timeline, translator: Translator, design: Design | None =
 
     With ``design``, a volume's steps also give its states by their names in its product, if it has its own.
     """
+    is_outage_open = not set(timeline.still_down) <= set(timeline.shut_down)
     return {
         "format": FORMAT,
         "design": timeline.design,
         "outcome": timeline.outcome.value,
         "total_s": _seconds(timeline.total_us),
-        "blackout_s": None if timeline.is_lasting else _seconds(timeline.blackout_us),
+        "blackout_s": None if is_outage_open else _seconds(timeline.blackout_us),
         "io_pause_s": _seconds(timeline.io_pause_us),
         "data_sent_mib": round(timeline.data_sent_mib, 6),
         "fingerprint": timeline.fingerprint,
@@ -50,6 +54,46 @@ def run_json(timeline: Timeline, translator: Translator, design: Design | None =
                 for violation in timeline.violations
             ]
         },
+    }
+
+
+def actions_json(design: Design, scenario: Scenario, timeline: Timeline, translator: Translator) -> dict[str, Any]:
+    """Serialize the headline of the scenario's run, each action with its result, and the nodes' final state."""
+    title, detail = headline(design, timeline)
+    # In the older form, the engine refuses a move only after it has begun, so only the run's outcome tells.
+    is_move_refused = not scenario.sequence and timeline.outcome is RunOutcome.REFUSED
+    actions = []
+    for action, result in zip(as_sequence(scenario, timeline.actions).sequence, timeline.actions, strict=True):
+        actions.append(
+            {
+                "action": action.command,
+                "after_s": None if action.after_ms is None else _seconds(action.after_ms * US_PER_MS),
+                "refused": result.refusal is not None or (is_move_refused and result.outcome is not None),
+                **_result_json(result),
+                "text": translator.render(result_text(design, result)),
+            }
+        )
+    return {
+        "headline": translator.render(sentences(sentence_of(title), detail)),
+        "actions": actions,
+        "nodes": {
+            node.id: {"state": node.condition.value, "paused": node.paused, "switched_off": node.is_switched_off}
+            for node in timeline.end.nodes
+        },
+    }
+
+
+def _result_json(result: ActionResult) -> dict[str, Any]:
+    return {
+        "start_s": _seconds(result.start_us),
+        "end_s": _seconds(result.end_us),
+        "outage_s": _seconds(result.outage_us),
+        "io_pause_s": _seconds(result.io_pause_us),
+        "lost_s": None if result.lost_us is None else _seconds(result.lost_us),
+        "moved": list(result.moved),
+        "stayed": list(result.stayed),
+        "restarted": list(result.restarted),
+        "vms_down": list(result.vms_down),
     }
 
 
@@ -105,7 +149,8 @@ def _end_json(timeline: Timeline, design: Design | None) -> dict[str, Any]:
                 "restarted": vm.restarted,
                 "outage_s": _seconds(vm.outage_us) if vm.down_since_us is None else None,
                 "sessions_dropped": vm.id in dropped,
-                **({"off_as_planned": True} if vm.id in timeline.planned_off else {}),
+                **({"shut_down": True} if vm.is_shut_down else {}),
+                **({"off_as_planned": True} if vm.id in timeline.planned_off and not vm.is_shut_down else {}),
             }
             for vm in end.vms
         },

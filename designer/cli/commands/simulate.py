@@ -1,24 +1,27 @@
-"""``geocluster simulate``: simulate a migration or failures step by step."""
+"""``geocluster simulate``: play a scenario step by step, and tell each action's result."""
 
 import json
 from argparse import Namespace
+from collections.abc import Iterator
 
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
 from designer.assessment.run_pause import paused_outcome
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences
-from designer.base.units import seconds_text
+from designer.base.texts import Decimal, Message, msg, msg_n, sentences, sentences_in
+from designer.base.units import duration_text, seconds_text
 from designer.cli.console import Console
 from designer.cli.projects import PreparedOutput, add_project_options, open_design, refuse_onto_input
 from designer.cli.scenario import add_scenario_options, scenario_from
 from designer.cli.usage import Options
 from designer.engine.kernel.state import REPLICA, VmCondition
 from designer.engine.kernel.timeline import RunOutcome, Timeline
+from designer.engine.narration.actions import action_title
+from designer.engine.narration.results import headline, result_text
 from designer.engine.run import run as run_scenario
-from designer.engine.serialize import run_json, trace_lines
+from designer.engine.serialize import actions_json, run_json, trace_lines
 from designer.film.replica_captions import protection_texts
 from designer.model.design import Design
-from designer.model.scenario import Movement, MovementKind
+from designer.model.scenario import ActionKind, Scenario
 from designer.replica.clusters import clusters_of
 from designer.report.terms import PHASE, RUN_OUTCOME
 from designer.resilience.failover.planned_off import planned_off_text
@@ -44,14 +47,21 @@ def run(arguments: Namespace, console: Console) -> int:
         lines = [json.dumps(line, ensure_ascii=False) for line in trace_lines(timeline, console.translator)]
         console.put_after_answer(PreparedOutput("".join(f"{line}\n" for line in lines).encode(), arguments.trace))
     if arguments.json:
-        console.json(run_json(timeline, console.translator, design))
+        document = run_json(timeline, console.translator, design)
+        console.json(document | actions_json(design, scenario, timeline, console.translator))
     else:
-        _print_timeline(design, timeline, console)
-        _suggest_move(design, scenario.movement, console)
+        _print_steps(timeline, console)
+        if scenario.sequence or len(timeline.actions) > 1:
+            _print_actions(design, timeline, console)
+            texts = _ending_of_actions(design, timeline)
+        else:
+            texts = _ending_of_one_action(design, timeline)
+        for text in (*texts, *_final_notes(design, timeline), *_move_hints(design, scenario)):
+            console.say(text)
     return 0 if timeline.outcome.is_favourable else 1
 
 
-def _print_timeline(design: Design, timeline: Timeline, console: Console) -> None:
+def _print_steps(timeline: Timeline, console: Console) -> None:
     console.table(
         (msg("step"), msg("time"), msg("duration"), msg("phase"), msg("description")),
         [
@@ -67,34 +77,60 @@ def _print_timeline(design: Design, timeline: Timeline, console: Console) -> Non
         right=(0, 1, 2),
     )
     console.line("")
-    roles = {vm.id for vm in design.vms if not vm.is_vm}
-    has_roles = any(step.subject in roles for step in timeline.steps)
-    console.say(_outcome(design, timeline))
+
+
+def _print_actions(design: Design, timeline: Timeline, console: Console) -> None:
+    rows = [
+        (_time(result.start_us), action_title(design, result.action), result_text(design, result))
+        for result in timeline.actions
+    ]
+    console.table((msg("time"), msg("action"), msg("result")), rows, right=(0,))
+    console.line("")
+
+
+def _ending_of_actions(design: Design, timeline: Timeline) -> list[Message]:
+    """Tell the final state first, however well the actions before it went."""
+    title, detail = headline(design, timeline)
+    texts = [msg("{design}: {outcome}.", design=design.label, outcome=title)]
+    if detail is not None:
+        texts.append(detail)
+    total = msg("Total time {total}.", total=duration_text(timeline.total_us))
+    texts.append(sentences(total, _transfer(timeline)))
+    told = () if detail is None else sentences_in(detail)
+    texts += (text for text in protection_texts(timeline.end) if text not in told)
+    return [*texts, *_notes(design, timeline)]
+
+
+def _ending_of_one_action(design: Design, timeline: Timeline) -> list[Message]:
+    """Tell the outcome of a single move or failure in the older form."""
+    texts = [_outcome(design, timeline)]
     if not timeline.is_idle:
-        console.say(_totals(timeline, has_roles=has_roles))
-    for note in (*protection_texts(timeline.end), *_notes(design, timeline)):
-        console.say(note)
-    if timeline.outcome is RunOutcome.COMPLETED and timeline.is_lasting:
-        console.say(
-            msg("The move completed, but a later failure took roles down.")
-            if has_roles
-            else msg("The migration completed, but a later failure took VMs down.")
-        )
+        texts.append(_totals(timeline, has_roles=_involves_roles(design, timeline)))
+    texts += (*protection_texts(timeline.end), *_notes(design, timeline))
     if timeline.planned_off:
-        console.say(planned_off_text(len(timeline.planned_off)))
+        texts.append(planned_off_text(len(timeline.planned_off)))
+    return texts
+
+
+def _involves_roles(design: Design, timeline: Timeline) -> bool:
+    roles = {vm.id for vm in design.vms if not vm.is_vm}
+    return any(step.subject in roles for step in timeline.steps)
+
+
+def _final_notes(design: Design, timeline: Timeline) -> Iterator[Message]:
+    """Name the VMs that should run and do not, those whose sessions were dropped, and any bug of the engine."""
+    has_roles = _involves_roles(design, timeline)
+    as_planned = timeline.planned_off.union(timeline.shut_down)
     stopped = (vm.id for vm in timeline.end.vms if vm.condition is not VmCondition.RUNNING)
-    off = tuple(design.name_of(vm_id) for vm_id in stopped if vm_id not in timeline.planned_off)
-    if off:
-        console.say(_not_running(off, has_roles=has_roles))
+    if off := tuple(design.name_of(vm_id) for vm_id in stopped if vm_id not in as_planned):
+        yield _not_running(off, has_roles=has_roles)
     if timeline.dropped_sessions:
-        console.say(_dropped(tuple(map(design.name_of, timeline.dropped_sessions)), has_roles=has_roles))
+        yield _dropped(tuple(map(design.name_of, timeline.dropped_sessions)), has_roles=has_roles)
     for violation in timeline.violations:
-        console.say(
-            msg(
-                "Invariant “{promise}” violated at step {step}: a bug in the program.",
-                promise=violation.promise,
-                step=violation.step,
-            )
+        yield msg(
+            "Invariant “{promise}” violated at step {step}: a bug in the program.",
+            promise=violation.promise,
+            step=violation.step,
         )
 
 
@@ -104,12 +140,14 @@ def _outcome(design: Design, timeline: Timeline) -> Message:
     return msg("{design}: {outcome}.", design=design.label, outcome=RUN_OUTCOME[timeline.outcome])
 
 
-def _suggest_move(design: Design, movement: Movement | None, console: Console) -> None:
-    """Name the option that moves a role whose live or quick migration was refused."""
-    if movement is not None and movement.vm and movement.kind in {MovementKind.LIVE, MovementKind.QUICK}:
-        role = design.vm(movement.vm)
-        if not role.is_vm:
-            console.say(msg("To move {role}, use --move instead.", role=role.name))
+def _move_hints(design: Design, scenario: Scenario) -> Iterator[Message]:
+    """Say how to move the roles whose live or quick migration was refused."""
+    migrations = (action for action in scenario.every_action() if action.kind in {ActionKind.MIGRATE, ActionKind.QUICK})
+    for role in map(design.vm, dict.fromkeys(action.target for action in migrations)):
+        if not role.is_vm and scenario.sequence:
+            yield msg("To move {role}, use the action move instead.", role=role.name)
+        elif not role.is_vm:
+            yield msg("To move {role}, use --move instead.", role=role.name)
 
 
 def _notes(design: Design, timeline: Timeline) -> list[Message]:
@@ -130,14 +168,21 @@ def _notes(design: Design, timeline: Timeline) -> list[Message]:
         )
     if timeline.rounds:
         notes += [saving_note(design), caveats_note(design, Result.MIGRATION)]
-    if timeline.outcome is RunOutcome.RECOVERED:
+    if timeline.outcome is RunOutcome.RECOVERED or _has_recovery_among_actions(timeline):
         notes.append(caveats_note(design, Result.RECOVERY))
     elif not timeline.rounds:
         notes.append(caveats_note(design, Result.SURVIVAL))
     if timeline.has_resync:
         luns = [lun.id for lun in design.luns]
-        notes += [caveats_note(design, Result.RESYNC), *resync_time(design, luns, timeline.total_us).notes]
+        notes += [caveats_note(design, Result.RESYNC), *resync_time(design, luns, simulated_us=0).notes]
     return [note for note in notes if note is not None]
+
+
+def _has_recovery_among_actions(timeline: Timeline) -> bool:
+    """Whether VMs restarted after a failure in a run whose outcome does not say so."""
+    has_failure = any(result.action.kind is ActionKind.FAIL for result in timeline.actions)
+    has_restart = any(result.restarted for result in timeline.actions)
+    return has_failure and has_restart and timeline.outcome is RunOutcome.COMPLETED
 
 
 def _not_running(names: tuple[str, ...], *, has_roles: bool) -> Message:
@@ -187,9 +232,14 @@ def _totals(timeline: Timeline, *, has_roles: bool) -> Message:
         times = msg(
             "Total time {total}; longest VM downtime {blackout}.", total=total, blackout=_time(timeline.blackout_us)
         )
+    return sentences(times, _transfer(timeline))
+
+
+def _transfer(timeline: Timeline) -> Message | None:
+    if not timeline.data_sent_mib:
+        return None
     sent, rounds = Decimal(timeline.data_sent_mib, 0), msg_n("{n} round", "{n} rounds", len(timeline.rounds))
-    transfer = msg("{sent}\u00a0MiB transferred in {rounds}.", sent=sent, rounds=rounds)
-    return sentences(times, transfer if timeline.data_sent_mib else None)
+    return msg("{sent}\u00a0MiB transferred in {rounds}.", sent=sent, rounds=rounds)
 
 
 def _time(time_us: int) -> Message:

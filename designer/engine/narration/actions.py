@@ -1,7 +1,7 @@
 """The name of an action, as a line of a scenario or an entry of a menu."""
 
 from designer.base.texts import Message, msg
-from designer.base.units import US_PER_MS, duration_text
+from designer.base.units import US_PER_MS, exact_duration_text
 from designer.model.design import Design
 from designer.model.scenario import EVERY_MOVEMENT, FAULT_KINDS, Action, ActionKind
 from designer.resilience.cluster.fault_syntax import LossKind, describe, parse_target
@@ -14,7 +14,7 @@ def action_title(design: Design, action: Action) -> Message:
     if action.kind is ActionKind.CANCEL and action.target == EVERY_MOVEMENT:
         return msg("Cancel all migrations")
     name, node = design.name_of(action.target), design.name_of(action.to or "")
-    time = duration_text((action.wait_ms or 0) * US_PER_MS)
+    time = exact_duration_text((action.wait_ms or 0) * US_PER_MS)
     vote = msg("Give {name} a vote", name=name) if action.vote else msg("Remove the vote of {name}", name=name)
     return {
         ActionKind.CANCEL: msg("Cancel the migration of {name}", name=name),

@@ -17,7 +17,7 @@ from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.narration.replica import lost_text
 from designer.help.role_texts import counted
-from designer.model.array import PairState
+from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.scenario import ActionKind
 from designer.model.workload import VirtualMachine
@@ -67,11 +67,13 @@ def _time_taken(result: ActionResult) -> Message | None:
 
 
 def _moves(design: Design, result: ActionResult) -> Iterator[Message]:
-    vm_ids = _only_vms(design, result.moved)
-    volume_count = len(result.moved) - len(vm_ids)
-    moved = []
-    if volume_count:
-        moved.append(msg_n("{n} volume", "{n} volumes", volume_count))
+    vm_ids = [element_id for element_id in result.moved if isinstance(design.find(element_id), VirtualMachine)]
+    volume_ids = [element_id for element_id in result.moved if isinstance(design.find(element_id), LunPair)]
+    moved: list[Message | str] = []
+    if len(volume_ids) == 1:
+        moved.append(design.name_of(volume_ids[0]))
+    elif volume_ids:
+        moved.append(msg_n("{n} volume", "{n} volumes", len(volume_ids)))
     if vm_ids:
         moved.append(_counted(design, vm_ids))
     if moved:
@@ -231,10 +233,6 @@ def _missing_protection(design: Design, end: ClusterState) -> Iterator[Message]:
         yield msg_n("{n} volume is unprotected.", "{n} volumes are unprotected.", count)
     if end.replica is not None and end.replica.status is ReplicaStatus.FAILED_OVER:
         yield msg("The VMs that failed over are unprotected until replication is reversed.")
-
-
-def _only_vms(design: Design, ids: Sequence[str]) -> list[str]:
-    return [element_id for element_id in ids if isinstance(design.find(element_id), VirtualMachine)]
 
 
 def _has_roles(design: Design, vm_ids: Sequence[str]) -> bool:

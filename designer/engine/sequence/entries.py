@@ -102,13 +102,17 @@ def _check_kind(kind: ActionKind, instants: tuple[Instant, ...]) -> None:
         if kind is ActionKind.FAIL and loss.kind in ONLY_REPAIRS:
             raise SimulationRefused(
                 f"{loss.kind.value}-is-no-fault",
-                msg("{target} is an administrator action, not a fault. Pass it to --repair.", target=str(loss)),
+                msg(
+                    "{target} is an administrator action, not a fault. Pass it to --repair or the action repair.",
+                    target=str(loss),
+                ),
             )
         if kind is ActionKind.REPAIR and loss.kind in ONLY_FAULTS:
             raise SimulationRefused(
                 f"{loss.kind.value}-is-no-repair",
                 msg(
-                    "{target} cannot be repaired directly. Promote one side: --repair promote:LUN/ARRAY.",
+                    "{target} cannot be repaired directly. Promote one side: pass promote:LUN/ARRAY to --repair or the "
+                    "action repair.",
                     target=str(loss),
                 ),
             )

@@ -234,6 +234,17 @@ def _known_ids(design: Design, kind: LossKind) -> tuple[tuple[str, ...], Message
     return tuple(ids), msg("“{target}”: the design {design} has no such element; it has {known}.")
 
 
+def valid_targets(design: Design) -> tuple[Loss, ...]:
+    """Return every single target that the design has, for a failure or a repair."""
+    targets = [Loss(kind, known) for kind in LossKind for known in _known_ids(design, kind)[0]]
+    parts = {
+        LossKind.WITNESS: design.witness,
+        LossKind.MEDIATOR: mediator_of(design),
+        LossKind.FAILOVER: design.replica,
+    }
+    return (*targets, *(Loss(kind) for kind, part in parts.items() if part is not None))
+
+
 def _parse_without_id(kind: LossKind, design: Design) -> Loss:
     if kind is LossKind.WITNESS and design.witness is None:
         raise UnknownElement("witness-none", msg("The design {design} has no witness.", design=design.label))

@@ -56,8 +56,8 @@ def test_the_command_says_what_came_after_a_completed_movement(tmp_path, capsys:
 
     assert main(words) == 0
     told = " ".join(capsys.readouterr().out.split())
-    assert "; VMs are still down." in told
-    assert "a later failure took VMs down" in told
+    assert ": All VMs are down." in told
+    assert "completed" not in told
 
     assert main([*words, "--json"]) == 0
     answer = json.loads(capsys.readouterr().out)
