@@ -117,9 +117,11 @@ class Action(Frozen):
         }
         for name, (is_wanted, is_given) in is_wanted_and_given.items():
             if is_wanted and not is_given:
-                raise ValueError(f"the action {self.kind.value} needs {name}")
+                text = msg("The action {kind} in a scenario needs “{field}”.", kind=self.kind.value, field=name)
+                raise IntegrityBroken("action-incomplete", text)
             if is_given and not is_wanted:
-                raise ValueError(f"the action {self.kind.value} takes no {name}")
+                text = msg("The action {kind} in a scenario takes no “{field}”.", kind=self.kind.value, field=name)
+                raise IntegrityBroken("action-overspecified", text)
         return self
 
     @property
