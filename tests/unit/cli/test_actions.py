@@ -172,7 +172,7 @@ def test_the_older_flags_have_actions_too(file):
 @pytest.mark.every_case
 @pytest.mark.parametrize(
     "words",
-    [("draw", "--at", "60", "-o", "out.svg"), ("draw", "--step", "3", "-o", "out.svg"), ("animate", "-o", "out.html")],
+    [("draw", "--at", "60", "-o", "out.svg"), ("draw", "--step", "2", "-o", "out.svg"), ("animate", "-o", "out.html")],
 )
 def test_diagrams_and_films_take_actions(file, words, tmp_path):
     result = in_process(words[0], file, *words[1:], "--do", "drain s1", "--do", "wait 2min", cwd=tmp_path)
