@@ -821,7 +821,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "come_back": "simulate_failback",
         "leave": "simulate_evacuation",
         "lose": "simulate_failure",
-        "one_by_one": "with_serial_migrations",
+        "one_by_one": "compat.runbook_commands:with_serial_migrations",
     },
     "runbook.products.replica": {"turn_by_hand": "reverse_manually"},
     "runbook.steps": {

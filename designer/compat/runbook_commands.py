@@ -1,4 +1,4 @@
-"""Released runbook commands that the Build procedure no longer uses; reached only through the table of old names."""
+"""Released functions that the runbook no longer uses; reached only through the table of old names."""
 
 from designer.base.texts import Message
 from designer.model.design import Design
@@ -11,6 +11,11 @@ from designer.runbook.loops import MOST_LINES, repeated
 from designer.runbook.provisioning.disks import BY_SIGNATURE
 from designer.runbook.quoting import listed, quoted
 from designer.runbook.steps import RunbookCommand
+
+
+def with_serial_migrations(design: Design) -> Design:
+    cluster = design.cluster
+    return design.evolve(cluster=cluster.evolve(migration=cluster.migration.evolve(parallel=1)))
 
 
 def add_roles(design: Design) -> RunbookCommand:

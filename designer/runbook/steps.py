@@ -7,6 +7,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text
 from designer.model.design import Design
 from designer.model.reference.limits import Standing
+from designer.model.scenario import Action
 from designer.replica.clusters import each_cluster, is_single_host
 from designer.runbook.dialect import Dialect
 
@@ -97,6 +98,10 @@ class Wait:
         return sentences(limit, self.otherwise)
 
 
+NodeActions = tuple[tuple[str, tuple[Action, ...]], ...]
+"""The actions of a step of Maintain, by the id of the node that is maintained."""
+
+
 @record
 class RunbookStep:
     """One step: ``commands`` that make changes, read-only ``looks``, and the exit criteria in ``seen``.
@@ -106,6 +111,9 @@ class RunbookStep:
     ``series`` may share a heading. ``runs_on`` names the machine or array, such as "Array S"; None means any node of
     the cluster. A step with a ``wait`` waits for the state in ``seen``. ``scheduled`` are the points that
     only repeat the ``schedule``.
+
+    ``actions`` are what the step does in a simulation, and ``node_actions`` those that depend on the maintained node.
+    Several steps can stand for one action, as the moves of all VMs do for a failback.
     """
 
     title: Message
@@ -124,6 +132,12 @@ class RunbookStep:
     schedule: DesignSchedule | None = None
     scheduled: tuple[Message, ...] = ()
     key_step: KeyStep | None = None
+    actions: tuple[Action, ...] = ()
+    node_actions: NodeActions = ()
+
+    def actions_for(self, node_id: str) -> tuple[Action, ...]:
+        """Return all actions of the step while this node is maintained."""
+        return *dict(self.node_actions).get(node_id, ()), *self.actions
 
     def place_of(self, command: RunbookCommand) -> Message:
         """Return the machine or array on which one of the step's commands runs."""

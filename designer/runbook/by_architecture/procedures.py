@@ -13,6 +13,7 @@ from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.products import products_of
+from designer.model.site import Site
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.building import build
 from designer.runbook.provisioning.backup import with_backup_step
@@ -62,6 +63,27 @@ class DesignProcedures(ABC):
     def partition_title(self) -> Message | None:
         """Name the procedure for a cluster that failed links have split, if the design has one."""
         return None
+
+    def replaceable_sites(self) -> tuple[Site, ...]:
+        """Return the sites without which the VMs can run, the primary first. This needs no simulation."""
+        return ()
+
+    def before_outage(self, site: Site) -> tuple[RunbookProcedure, ...]:  # noqa: ARG002 - a single site has none
+        """Return the procedures that empty one of the replaceable sites, so that it can be switched off."""
+        return ()
+
+    def after_outage(self, site: Site) -> tuple[RunbookProcedure, ...]:  # noqa: ARG002 - a single site has none
+        return ()
+
+    def outage_notes(self) -> tuple[Message, ...]:
+        return ()
+
+    def after_disaster(self, site: Site) -> tuple[RunbookProcedure, ...]:  # noqa: ARG002 - a single site has none
+        """Return the procedures from the loss of one of the replaceable sites up to its return."""
+        return ()
+
+    @abstractmethod
+    def maintenance(self) -> RunbookProcedure: ...
 
     @abstractmethod
     def trials(self) -> tuple[AcceptanceTest, ...]: ...

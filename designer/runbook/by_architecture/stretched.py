@@ -1,6 +1,6 @@
 """The procedures of one cluster over two sites or racks."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import replace
 
 from designer.analysis.single_verdicts import verdicts_of
@@ -23,16 +23,15 @@ from designer.runbook.procedures.incident import (
     secondary_loss_procedure,
     take_over,
 )
-from designer.runbook.procedures.moving import failback_procedure, planned_migration_procedure
+from designer.runbook.procedures.moving import failback_procedure, planned_migration_procedure, steps_after_outage
 from designer.runbook.procedures.restoring import WHEN_RESTORE, plans_restores, restore_procedure
-from designer.runbook.procedures.votes import give_votes_back, remove_votes_again
+from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.steps import (
     FORCE_QUORUM,
     FORCE_STORAGE,
     RESTORE,
     AcceptanceTest,
     RunbookProcedure,
-    RunbookStep,
     ScriptParameter,
 )
 from designer.runbook.timing.rehearsal import (
@@ -44,14 +43,15 @@ from designer.runbook.timing.rehearsal import (
     simulate_evacuation,
     simulate_failure,
     simulate_failure_and_failback,
-    with_serial_migrations,
 )
 from designer.storage.racks import SiteText, worded_for
+
+_AFTER_WORK = msg("After the planned maintenance.")
 
 
 class StretchedProcedures(DesignProcedures):
     def trials(self) -> tuple[AcceptanceTest, ...]:
-        return trials_of(self.design, self._ends, self._moves) if self._ends else ()
+        return trials_of(self.design, self._ends, self._primary_evacuation) if self._ends else ()
 
     def parameters(self) -> tuple[ScriptParameter, ...]:
         return (maintenance.NODE,)
@@ -60,7 +60,7 @@ class StretchedProcedures(DesignProcedures):
         yield from self._failovers()
         yield from restore_procedure(self.design)
         if self._is_operated:
-            yield maintenance.stretched_maintenance(self.design, self.dialect)
+            yield self.maintenance()
             yield power.shutdown_procedure(self.design, self.dialect)
             yield power.cold_start_procedure(self.design, self.dialect)
 
@@ -73,6 +73,37 @@ class StretchedProcedures(DesignProcedures):
             yield ProcedureOutline(power.SHUTDOWN, power.WHEN_SHUTDOWN)
             yield ProcedureOutline(power.COLD_START, power.WHEN_COLD_START)
 
+    def maintenance(self) -> RunbookProcedure:
+        if len(self.design.nodes) == 1:
+            return maintenance.host_maintenance(self.design)
+        return maintenance.stretched_maintenance(self.design, self.dialect)
+
+    def replaceable_sites(self) -> tuple[Site, ...]:
+        return (self._ends.home, self._ends.other) if self._ends and copies_any_data(self.design) else ()
+
+    def before_outage(self, site: Site) -> tuple[RunbookProcedure, ...]:
+        design, ends = self.design, self._leaving(site)
+        if ends == self._ends:
+            return (planned_migration_procedure(design, ends, self.dialect, self._primary_evacuation),)
+        procedure = planned_migration_procedure(design, ends, self.dialect, simulate_evacuation(design, ends))
+        return (replace(procedure, word="MoveSecondary", title=_emptying_title(site)),)
+
+    def after_outage(self, site: Site) -> tuple[RunbookProcedure, ...]:
+        design, ends = self.design, self._leaving(site)
+        if ends == self._ends:
+            return (failback_procedure(design, ends, self.dialect, self._return_to(site)),)
+        steps, time_us = steps_after_outage(design, ends, self.dialect, self._return_to(site))
+        return (RunbookProcedure("ReturnSecondary", _refilling_title(site), (_AFTER_WORK,), steps, time_us or None),)
+
+    def outage_notes(self) -> tuple[Message, ...]:
+        return tuple(note for kind in storage_steps(self.design) for note in kind.outage_notes)
+
+    def after_disaster(self, site: Site) -> tuple[RunbookProcedure, ...]:
+        design, ends, back = self.design, self._leaving(site), self._return_to(site)
+        if ends == self._ends:
+            return take_over(design, ends, self.dialect, back.loss), *self.after_outage(site)
+        return (secondary_loss_procedure(design, ends, self.dialect, back),)
+
     def partition_title(self) -> Message | None:
         if self._ends and copies_any_data(self.design) and cut_of(self.design):
             return link_failure_title(self._ends)
@@ -83,23 +114,21 @@ class StretchedProcedures(DesignProcedures):
         if ends is None:
             yield _nothing_to_move(design)
             return
-        home_lost = f"site:{ends.home.id}"
         if not copies_any_data(design):
-            loss = simulate_failure(self._serial, home_lost, ends.other)
+            loss = simulate_failure(design, f"site:{ends.home.id}", ends.other)
             yield from (NO_FAILOVER, take_over(design, ends, dialect, loss), quorum_procedure(design, dialect))
             return
-        back_home = self._failback(home_lost, ends.other)
-        more_votes = tuple(give_votes_back(design, ends.home))
-        yield _followed_by(planned_migration_procedure(design, ends, dialect, self._moves), more_votes)
-        yield _followed_by(take_over(design, ends, dialect, back_home.loss), more_votes)
-        back = self._failback(f"site:{ends.other.id}", ends.home)
-        yield secondary_loss_procedure(design, SitePair(ends.other, ends.home), dialect, back)
+        takeover, failback = self.after_disaster(ends.home)
+        yield from self.before_outage(ends.home)
+        yield takeover
+        yield from self.after_disaster(ends.other)
         if cut := cut_of(design):
-            yield link_failure_procedure(design, ends, dialect, self._failback(cut, ends.home))
+            yield link_failure_procedure(design, ends, dialect, simulate_failure_and_failback(design, cut, ends.home))
         yield quorum_procedure(design, dialect)
         yield storage_procedure(design, ends, dialect)
-        failback = failback_procedure(design, ends, dialect, back_home)
-        yield _followed_by(failback, remove_votes_again(design, ends.home))
+        yield failback
+        yield from self.before_outage(ends.other)
+        yield from self.after_outage(ends.other)
 
     def _failover_outline(self) -> Iterator[ProcedureOutline]:
         design, ends = self.design, self._ends
@@ -138,6 +167,8 @@ class StretchedProcedures(DesignProcedures):
             msg("After the maintenance or the repair."),
             msg("about {time}, after any resync", time=moving) if moving_us else None,
         )
+        yield ProcedureOutline(_emptying_title(ends.other), msg("Before planned maintenance at {site}.", site=other))
+        yield ProcedureOutline(_refilling_title(ends.other), _AFTER_WORK)
 
     @property
     def _is_operated(self) -> bool:
@@ -147,21 +178,32 @@ class StretchedProcedures(DesignProcedures):
     def _ends(self) -> SitePair | None:
         return ends_of(self.design) if self.design.vms else None
 
-    @cached_property
-    def _serial(self) -> Design:
-        return with_serial_migrations(self.design)
+    def _leaving(self, site: Site) -> SitePair:
+        (other,) = (it for it in self.replaceable_sites() if it != site)
+        return SitePair(site, other)
 
     @cached_property
-    def _moves(self) -> RehearsedMoves:
-        return simulate_evacuation(self._serial, self._ends) if self._ends else RehearsedMoves()
+    def _primary_evacuation(self) -> RehearsedMoves:
+        return simulate_evacuation(self.design, self._ends) if self._ends else RehearsedMoves()
 
-    def _failback(self, event: str, surviving: Site) -> Return:
-        return simulate_failure_and_failback(self._serial, event, surviving)
+    @cached_property
+    def _returns(self) -> dict[str, Return]:
+        return {}
+
+    def _return_to(self, site: Site) -> Return:
+        """Rehearse the loss of the site and its return, once."""
+        if site.id not in self._returns:
+            surviving = self._leaving(site).other
+            self._returns[site.id] = simulate_failure_and_failback(self.design, f"site:{site.id}", surviving)
+        return self._returns[site.id]
 
 
-def _followed_by(procedure: RunbookProcedure, steps: Iterable[RunbookStep]) -> RunbookProcedure:
-    """Append steps, unless the procedure does not apply."""
-    return replace(procedure, steps=(*procedure.steps, *steps)) if procedure.steps else procedure
+def _emptying_title(site: Site) -> Message:
+    return msg("Take {site} out of service", site=site.name)
+
+
+def _refilling_title(site: Site) -> Message:
+    return msg("Return {site} to service", site=site.name)
 
 
 def _nothing_to_move(design: Design) -> RunbookProcedure:

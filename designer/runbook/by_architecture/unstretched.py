@@ -9,7 +9,7 @@ from designer.replica.clusters import Clusters, clusters_of
 from designer.runbook.by_architecture.procedures import NO_FAILOVER, DesignProcedures, KeyFact, ProcedureOutline
 from designer.runbook.procedures.building import trials_of
 from designer.runbook.procedures.maintenance import NODE
-from designer.runbook.procedures.within_site import StandbyCautions, local_procedures
+from designer.runbook.procedures.within_site import StandbyCautions, local_procedures, maintenance_within_site
 from designer.runbook.provisioning.single_host import FOLDER
 from designer.runbook.steps import PARTIAL, AcceptanceTest, RunbookProcedure, ScriptParameter, name_of, own_clusters
 from designer.runbook.timing.rehearsal import RehearsedMoves
@@ -31,6 +31,9 @@ class OneSiteProcedures(DesignProcedures):
 
     def operating(self) -> Iterator[RunbookProcedure]:
         return local_procedures(self.design, self.dialect, StandbyCautions())
+
+    def maintenance(self) -> RunbookProcedure:
+        return maintenance_within_site(self.design, self.dialect)
 
     def outline(self) -> Iterator[ProcedureOutline]:
         return map(_outlined, self.operating())

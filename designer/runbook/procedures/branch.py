@@ -9,14 +9,23 @@ from designer.runbook.steps import RunbookCommand, RunbookStep
 
 @record
 class Branch(RunbookStep):
-    """If the answer to ``question`` is no, the next ``length`` steps are skipped."""
+    """If the answer to ``question`` is no, the next ``length`` steps are skipped.
+
+    With ``follows_failure``, the answer is yes after the loss of a site. A generated scenario enters no other branch.
+    """
 
     question: Message | None = None
     length: int = 0
+    follows_failure: bool = False
 
 
 def only_if(
-    title: Message, look: RunbookCommand, question: Message, steps: Iterable[RunbookStep]
+    title: Message,
+    look: RunbookCommand,
+    question: Message,
+    steps: Iterable[RunbookStep],
+    *,
+    follows_failure: bool = False,
 ) -> tuple[RunbookStep, ...]:
     """Put a question before the steps, if there are any."""
     inside = tuple(steps)
@@ -25,6 +34,8 @@ def only_if(
     skip = msg_n("If not, skip the next {n} step.", "If not, skip the next {n} steps.", len(inside))
     if len(inside) == 1:
         skip = msg("If not, skip the next step.")
-    return Branch(
-        title, looks=(look,), notes=(sentences(question, skip),), question=question, length=len(inside)
-    ), *inside
+    notes = (sentences(question, skip),)
+    branch = Branch(
+        title, looks=(look,), notes=notes, question=question, length=len(inside), follows_failure=follows_failure
+    )
+    return branch, *inside

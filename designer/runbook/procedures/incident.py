@@ -12,7 +12,7 @@ from designer.model.policy import FailureCase
 from designer.model.tiers import tier_groups, tier_targets
 from designer.model.workload import ResourceGroup
 from designer.resilience.cluster.fault_syntax import parse_target
-from designer.runbook import cmdlets
+from designer.runbook import cmdlets, step_actions
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.procedures.forcing import (
@@ -30,7 +30,7 @@ from designer.runbook.products.replica import shared_volumes
 from designer.runbook.restores import restore_step
 from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, RunbookCommand, RunbookProcedure, RunbookStep, StaffRole
 from designer.runbook.tiers import in_tier_order, order_note
-from designer.runbook.timing.rehearsal import RehearsedFailure, Return, SitePair, copies_at
+from designer.runbook.timing.rehearsal import RehearsedFailure, Return, SitePair, copies_at, promotion_of
 from designer.runbook.timing.waits import groups_wait, nodes_wait
 from designer.storage.failover_table import LOSS_RANK, DataLoss
 from designer.topology.carriers import is_on_routes
@@ -56,6 +56,7 @@ def take_over(design: Design, ends: SitePair, dialect: Dialect, loss: RehearsedF
             *_stale_copies(design, ends, dialect, loss),
             *_storage_checks(design, loss),
             _verify_running(design, loss),
+            *(() if _is_unrecoverable(design, loss) else give_votes_back(design, ends.home)),
             *restore_step(design, ends.home.id, loss.planned_off),
         ),
         loss.verdict.outage_us or None,
@@ -67,7 +68,6 @@ def secondary_loss_procedure(design: Design, ends: SitePair, dialect: Dialect, b
     procedure, kinds = take_over(design, ends, dialect, back.loss), storage_steps(design)
     moved = [lun for move in back.moves.each for lun in shared_volumes(design, move.vm)]
     returning = (
-        *give_votes_back(design, ends.home),
         *repair_steps(design, ends, dialect, back),
         *remove_votes_again(design, ends.home),
         *(step for kind in kinds for step in kind.before_return(design, moved, ends.home)),
@@ -244,6 +244,7 @@ def _force(design: Design, dialect: Dialect, loss: RehearsedFailure) -> Iterator
             msg("If its Cluster service is already running and waiting for quorum, stop the service first."),
         ),
         runs_on=msg("{node}", node=node.name),
+        actions=(step_actions.force_quorum(design, node.id),),
         is_condition=True,
     )
     others = [other for other in design.nodes_in(loss.site.id) if other.id != node.id]
@@ -275,7 +276,9 @@ def _promote(design: Design, dialect: Dialect, loss: RehearsedFailure) -> Iterat
         owner=StaffRole.STORAGE,
         is_condition=True,
     )
-    yield from _fail_over(design, dialect, loss, loss.promoted)
+    promotion, starting = _fail_over(design, dialect, loss, loss.promoted)
+    yield replace(promotion, actions=promotion_of(design, loss.promoted, loss.site, loss.forced_on))
+    yield starting
 
 
 def _fail_over(

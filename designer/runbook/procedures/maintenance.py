@@ -1,13 +1,17 @@
 """The maintenance of one node: drain it, do the work and resume it (S151).
 
-A stretched cluster also waits for replication, lends the node's vote, and takes care of a site's only node.
+The node's vote is lent where quorum needs that. A stretched cluster also waits for replication, and
+takes care of a site's only node.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from designer.base.texts import Message, msg, sentences
 from designer.model.design import Design
+from designer.model.node import Node
+from designer.model.scenario import Action, ActionKind
+from designer.replica.clusters import each_cluster
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import when
@@ -16,7 +20,15 @@ from designer.runbook.products import storage
 from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.maintenance_mode import enter_maintenance_mode, leave_maintenance_mode
 from designer.runbook.quoting import quoted
-from designer.runbook.steps import RunbookCommand, RunbookProcedure, RunbookStep, ScriptParameter, StaffRole
+from designer.runbook.step_actions import FAILBACK
+from designer.runbook.steps import (
+    NodeActions,
+    RunbookCommand,
+    RunbookProcedure,
+    RunbookStep,
+    ScriptParameter,
+    StaffRole,
+)
 from designer.runbook.timing.waits import resync_wait
 from designer.storage.lookup import kind_of
 from designer.storage.selection import protected_volumes
@@ -30,8 +42,35 @@ _GROUPS = RunbookCommand("Get-ClusterGroup")
 
 def local_maintenance(design: Design, dialect: Dialect, repair: Sequence[RunbookStep]) -> RunbookProcedure:
     """Build the procedure for clusters that have one site each. ``repair`` waits for their pools."""
-    steps = (health_step(design), *repair, _drain(design, dialect), *_work_and_resume(design, dialect), *repair)
+    clusters = [cluster for cluster in each_cluster(design) if len(cluster.nodes) > 1]
+    if not clusters:
+        return host_maintenance(design)
+    nodes = [node for cluster in clusters for node in cluster.nodes]
+    steps = (
+        replace(health_step(design), notes=tuple(note for cluster in clusters for note in quorum_warning(cluster))),
+        *repair,
+        _drain(design, dialect, nodes),
+        *(step for cluster in clusters for step in lend_vote(cluster, _NAME)),
+        *_work_and_resume(design, dialect),
+        *(step for cluster in clusters for step in return_vote(cluster, _NAME)),
+        *repair,
+    )
     return RunbookProcedure("Maintain", MAINTAIN, (WHEN_MAINTAIN,), steps)
+
+
+def host_maintenance(design: Design) -> RunbookProcedure:
+    """Build the procedure for a site's single host, whose VMs have nowhere to go."""
+    step = RunbookStep(
+        msg("Maintain the node"),
+        seen=msg("Every VM is running."),
+        points=(
+            msg("The users have agreed to the downtime."),
+            msg("Shut down the VMs before the host, and start them after it."),
+        ),
+        runs_on=msg("the host"),
+        node_actions=_on_each(design.nodes, ActionKind.SHUTDOWN),
+    )
+    return RunbookProcedure("Maintain", MAINTAIN, (WHEN_MAINTAIN,), (step,))
 
 
 def stretched_maintenance(design: Design, dialect: Dialect) -> RunbookProcedure:
@@ -40,7 +79,7 @@ def stretched_maintenance(design: Design, dialect: Dialect) -> RunbookProcedure:
         replace(health_step(design), notes=tuple(quorum_warning(design))),
         *copies,
         *(step for kind in storage_steps(design) for step in kind.before_drain(design, only_nodes(design), _NAME)),
-        replace(_drain(design, dialect), notes=tuple(_drain_notes(design)), is_condition=True),
+        replace(_drain(design, dialect, design.nodes), notes=tuple(_drain_notes(design)), is_condition=True),
         *lend_vote(design, _NAME),
         *_work_and_resume(design, dialect),
         *return_vote(design, _NAME),
@@ -83,7 +122,11 @@ def wait_for_copies(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
     )
 
 
-def _drain(design: Design, dialect: Dialect) -> RunbookStep:
+def _on_each(nodes: Iterable[Node], kind: ActionKind) -> NodeActions:
+    return tuple((node.id, (Action(kind=kind, target=node.id),)) for node in nodes)
+
+
+def _drain(design: Design, dialect: Dialect, nodes: Iterable[Node]) -> RunbookStep:
     drain = " -Drain -Wait" if dialect.knows_hyper_v_cmdlets else ""
     looks = [_GROUPS]
     seen = msg("The node is Paused and runs no VM.")
@@ -96,6 +139,7 @@ def _drain(design: Design, dialect: Dialect) -> RunbookStep:
         tuple(looks),
         seen,
         points=() if drain else (msg("First live migrate its VMs in Failover Cluster Manager."),),
+        node_actions=_on_each(nodes, ActionKind.DRAIN),
     )
 
 
@@ -122,6 +166,7 @@ def _work_and_resume(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
         seen=msg("The work is done, and the node has rejoined the cluster."),
         points=starting,
         runs_on=msg("the drained node"),
+        node_actions=_on_each(design.nodes, ActionKind.SHUTDOWN),
     )
     yield from leave_maintenance_mode(design, design.nodes, _NAME)
     yield RunbookStep(
@@ -129,6 +174,8 @@ def _work_and_resume(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
         (RunbookCommand(f"Resume-ClusterNode -Name {_NAME}{back}"),),
         (cmdlets.show_nodes(),),
         msg("Every node is Up."),
+        points=() if back else (msg("Then live migrate its VMs back in Failover Cluster Manager."),),
+        node_actions=_on_each(design.nodes, ActionKind.RESUME),
     )
 
 
@@ -146,4 +193,5 @@ def _return_roles(design: Design) -> RunbookStep:
         (_GROUPS,),
         msg("Every role is Online at its usual site."),
         points=(msg("Move back any role that has not returned, and start the VMs that you shut down."),),
+        actions=(FAILBACK,),
     )

@@ -1,4 +1,4 @@
-"""Procedures for a planned migration to the other site and for failback."""
+"""Procedures that empty a site for planned work, and that bring its VMs back."""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
@@ -8,10 +8,10 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text
 from designer.model.array import PairState
 from designer.model.design import Design
+from designer.model.scenario import Action, ActionKind
 from designer.model.site import Site
 from designer.model.tiers import is_from_backup
 from designer.model.workload import VirtualMachine
-from designer.resilience.evaluation.matrix import row
 from designer.resilience.failover.durations import AWAY_MS
 from designer.resilience.network.migration_options import saving_note
 from designer.runbook import cmdlets
@@ -20,11 +20,13 @@ from designer.runbook.procedures.branch import only_if
 from designer.runbook.procedures.offline_return import offline_return, switched_manually
 from designer.runbook.procedures.preferred_sites import prefer_other_site, prefer_usual_site
 from designer.runbook.procedures.volume_owners import evacuate_volumes, return_volumes
+from designer.runbook.procedures.votes import restore_votes, shift_votes, survives_node_shutdowns, survives_outage
 from designer.runbook.products import storage
 from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.replica import reverse_manually
 from designer.runbook.products.storage import Mirrors
 from designer.runbook.provisioning.groups import failback_text
+from designer.runbook.step_actions import FAILBACK, promote, resynchronize
 from designer.runbook.steps import RunbookProcedure, RunbookStep, StaffRole
 from designer.runbook.tiers import backup_names, originals_note, restart_step, staying_note
 from designer.runbook.timing.rehearsal import RehearsedMove, RehearsedMoves, Return, SitePair
@@ -35,29 +37,36 @@ from designer.runbook.timing.waits import nodes_wait, resync_wait
 def planned_migration_procedure(
     design: Design, ends: SitePair, dialect: Dialect, moves: RehearsedMoves
 ) -> RunbookProcedure:
-    """Build the procedure that live-migrates every VM of the primary site to the other site."""
+    """Build the procedure that live-migrates every VM of ``ends.home`` to the other site."""
     title = msg("Move the VMs to {site}", site=ends.other.name)
-    if not moves.each:
-        why = msg("No clustered VM of {site} can run at {other}.", site=ends.home.name, other=ends.other.name)
-        return RunbookProcedure("Move", title, (why,))
     about = msg("For planned maintenance at {site}. No VM is restarted.", site=ends.home.name)
-    if backup_names(design, _staying(design, ends.home, moves.each)):
+    if _staying(design, ends.home, moves.each) or not survives_outage(design, ends.home):
         about = msg("Before planned maintenance at {site}.", site=ends.home.name)
+    if not moves.each and _staying(design, ends.home, ()):
+        about = msg("No clustered VM of {site} can run at {other}.", site=ends.home.name, other=ends.other.name)
     if roles := tuple(move.vm.name for move in moves.each if not move.vm.is_vm):
         about = sentences(about, msg("These roles are offline while they move: {roles}.", roles=roles))
     kinds = storage_steps(design)
     before = [step for kind in kinds for step in kind.before_move(design, ends.home, ends.other)]
+    evacuation = Action(kind=ActionKind.EVACUATE, target=ends.home.id)
     steps = (
         _check(design, dialect),
         *before,
         *prefer_other_site(design, dialect, ends, moves.each),
-        *evacuate_volumes(design, dialect, moves.each, ends.other),
-        *move_steps(design, dialect, moves.each),
+        *_standing_for(evacuation, evacuate_volumes(design, dialect, moves.each, ends.other)),
+        *_standing_for(evacuation, move_steps(design, dialect, moves.each)),
         *(step for kind in kinds for step in kind.change_preference(design, dialect, ends.home, ends.other)),
+        *shift_votes(design, ends.home),
         *_maintenance(design, ends, dialect, moves.each),
     )
     time_us = _total_us(before) + moves.time_us
-    return RunbookProcedure("Move", title, (sentences(about, saving_note(design)),), steps, time_us or None)
+    about = sentences(about, saving_note(design) if moves.each else None)
+    return RunbookProcedure("Move", title, (about,), steps, time_us or None)
+
+
+def _standing_for(action: Action, steps: Iterable[RunbookStep]) -> Iterator[RunbookStep]:
+    actions = (action,)
+    return (replace(step, actions=actions) for step in steps)
 
 
 def _total_us(steps: Iterable[RunbookStep]) -> int:
@@ -150,29 +159,37 @@ def _maintenance(
     """Pause the nodes of the emptied site: all at once, unless the storage has its own way."""
     steps = [step for kind in storage_steps(design) for step in kind.maintenance(design, dialect, ends.home)]
     if not steps:
-        return (_pause(design, ends, dialect, moves),)
+        steps = [_pause(design, ends, dialect, moves)]
+    elif not survives_outage(design, ends.home):
+        steps[0] = replace(steps[0], notes=(*steps[0].notes, _quorum_note(design, ends.home)))
     first, *others = steps
-    return (replace(first, notes=(*_left_behind(design, ends, moves), *first.notes)), *others)
+    notes = (*_left_behind(design, ends, moves), *first.notes)
+    return replace(first, notes=notes, actions=(Action(kind=ActionKind.EVACUATE, target=ends.home.id),)), *others
+
+
+def _quorum_note(design: Design, site: Site) -> Message:
+    """Say whether the site can be switched off, once the votes have been adjusted."""
+    if survives_outage(design, site):
+        return msg(
+            "The site can be switched off, and the cluster retains quorum. Shut down the nodes one at a time, then "
+            "the storage, and last the network with any witness or mediator. Start them in the reverse order."
+        )
+    if survives_node_shutdowns(design, site):
+        return msg(
+            "The nodes can be shut down one at a time, but the witness must stay on: without it, the cluster would "
+            "lose quorum and every VM would stop. To switch the whole site off, first move the witness elsewhere."
+        )
+    return msg("Do not shut down all of these nodes: the cluster would lose quorum and every VM would stop.")
 
 
 def _pause(design: Design, ends: SitePair, dialect: Dialect, moves: tuple[RehearsedMove, ...]) -> RunbookStep:
-    """Pause the nodes, and check whether quorum survives their sequential shutdown (static votes may not)."""
     nodes = design.nodes_in(ends.home.id)
-    verdict = row(design, ">".join(f"node:{node.id}" for node in nodes)).verdict
-    if verdict.quorum.winners:
-        note = msg("The nodes can be shut down one at a time; the cluster retains quorum.")
-    else:
-        note = msg("Do not shut down all of these nodes: the cluster would lose quorum and every VM would stop.")
     return RunbookStep(
         msg("Pause the nodes of {site}", site=ends.home.name),
         (cmdlets.pause(nodes, dialect, may_drain=not backup_names(design, _staying(design, ends.home, moves))),),
         (cmdlets.show_nodes(),),
         msg_n("{nodes} is Paused.", "{nodes} are Paused.", len(nodes), nodes=tuple(node.name for node in nodes)),
-        notes=(
-            *_left_behind(design, ends, moves),
-            note,
-            *(text for kind in storage_steps(design) for text in kind.pause_notes),
-        ),
+        notes=(_quorum_note(design, ends.home), *(text for kind in storage_steps(design) for text in kind.pause_notes)),
     )
 
 
@@ -191,27 +208,46 @@ def _left_behind(design: Design, ends: SitePair, moves: tuple[RehearsedMove, ...
 
 def failback_procedure(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> RunbookProcedure:
     """Build the failback procedure. After a planned migration, the steps that repair a failure are skipped."""
-    about, kinds = failback_text(design, ends.home), storage_steps(design)
-    before = [step for kind in kinds for step in kind.before_return(design, design.luns, ends.home)]
-    steps = (
-        *only_if(
-            msg("Check why the VMs left {site}", site=ends.home.name),
-            cmdlets.show_nodes(),
-            msg("Did the site or its storage fail, as opposed to a planned move?"),
-            repair_steps(design, ends, dialect, back),
-        ),
-        RunbookStep(msg("Resume paused nodes"), (cmdlets.resume(),), (cmdlets.show_nodes(),), msg("Every node is Up.")),
-        *before,
-        *(step for kind in kinds for step in kind.change_preference(design, dialect, ends.home, ends.home)),
-        *return_steps(design, dialect, ends.home, back),
-        health_check_step(design),
+    repair = only_if(
+        msg("Check why the VMs left {site}", site=ends.home.name),
+        cmdlets.show_nodes(),
+        msg("Did the site or its storage fail, as opposed to a planned move?"),
+        repair_steps(design, ends, dialect, back),
+        follows_failure=True,
     )
+    planned, moving_us = steps_after_outage(design, ends, dialect, back)
+    steps = (*repair, *planned)
+    about = failback_text(design, ends.home)
     about = sentences(about, saving_note(design) if back.moves.time_us else None)
     is_unknown = (
         back.resync_us and resync_time(design, [pair.lun for pair in back.pairs], back.resync_us).time_us is None
     )
-    time_us = 0 if is_unknown else back.resync_us + _total_us(before) + back.moves.time_us
+    time_us = 0 if is_unknown else back.resync_us + moving_us
     return RunbookProcedure("Return", msg("Failback to {site}", site=ends.home.name), (about,), steps, time_us or None)
+
+
+def steps_after_outage(
+    design: Design, ends: SitePair, dialect: Dialect, back: Return
+) -> tuple[tuple[RunbookStep, ...], int]:
+    """Return the steps that follow once the site's nodes are members again, and the time of their moves."""
+    kinds = storage_steps(design)
+    before = [step for kind in kinds for step in kind.before_return(design, design.luns, ends.home)]
+    resume = RunbookStep(
+        msg("Resume paused nodes"),
+        (cmdlets.resume(),),
+        (cmdlets.show_nodes(),),
+        msg("Every node is Up."),
+        actions=(Action(kind=ActionKind.RESUME, target=ends.home.id),),
+    )
+    steps = (
+        resume,
+        *before,
+        *(step for kind in kinds for step in kind.change_preference(design, dialect, ends.home, ends.home)),
+        *return_steps(design, dialect, ends.home, back),
+        *restore_votes(design, ends.home),
+        health_check_step(design),
+    )
+    return steps, _total_us(before) + back.moves.time_us
 
 
 def repair_steps(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> Iterator[RunbookStep]:
@@ -235,8 +271,9 @@ def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> 
         if design.node(node_id).site == home.id and switched_manually(design, design.vm(vm_id))
     }
     yield from prefer_usual_site(design, dialect, home)
-    yield from return_volumes(design, dialect, home)
-    yield from move_steps(design, dialect, tuple(move for move in back.moves.each if move.vm.id not in offline))
+    yield from _standing_for(FAILBACK, return_volumes(design, dialect, home))
+    live = tuple(move for move in back.moves.each if move.vm.id not in offline)
+    yield from _standing_for(FAILBACK, move_steps(design, dialect, live))
     yield from offline_return(design, dialect, home, offline)
     yield from restart_step(design, back.loss.planned_off)
     if updated := _updated(design, back):
@@ -304,6 +341,7 @@ def _join_again(design: Design, ends: SitePair, dialect: Dialect) -> RunbookStep
             *cmdlets.joining_notes(dialect),
         ),
         wait=nodes_wait(nodes),
+        actions=(Action(kind=ActionKind.REPAIR, target=f"site:{ends.home.id}"),),
         is_condition=True,
     )
 
@@ -326,7 +364,7 @@ def catch_up(design: Design, dialect: Dialect, back: Return) -> Iterator[Runbook
     if expected.time_us is not None:
         notes.append(msg("The time assumes an outage of {hours}\u00a0hours.", hours=AWAY_MS // 3_600_000))
     notes += expected.notes
-    if any(pair.state is PairState.SPLIT for pair in pairs):
+    if kept := {pair.lun: pair.writable for pair in pairs if pair.state is PairState.SPLIT}:
         notes.append(
             msg("Both copies have been written to. First decide which one to keep; the other will be overwritten.")
         )
@@ -342,6 +380,7 @@ def catch_up(design: Design, dialect: Dialect, back: Return) -> Iterator[Runbook
         owner=StaffRole.STORAGE,
         is_condition=True,
         runs_on=storage.consoles_of(behind),
+        actions=(*promote(design, kept), *resynchronize(design, written)),
     )
 
 

@@ -1,10 +1,12 @@
 """Failback of VMs whose storage does not follow its group, so that they must be offline while it is switched."""
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 
 from designer.base.texts import msg
 from designer.model.array import LunPair
 from designer.model.design import Design
+from designer.model.scenario import Action, ActionKind
 from designer.model.site import Site
 from designer.model.tiers import is_from_backup
 from designer.model.workload import ResourceGroup, VirtualMachine
@@ -15,6 +17,7 @@ from designer.runbook.procedures.branch import only_if
 from designer.runbook.procedures.forcing import writable_step
 from designer.runbook.products import storage
 from designer.runbook.quoting import listed, quoted
+from designer.runbook.step_actions import FAILBACK, promote, together
 from designer.runbook.steps import RunbookCommand, RunbookStep
 from designer.runbook.tiers import in_tier_order, restart_note
 from designer.runbook.timing.rehearsal import copies_at
@@ -61,6 +64,7 @@ def offline_return(design: Design, dialect: Dialect, home: Site, targets: Mappin
             (cmdlets.show_groups(groups),),
             msg("Every VM is Online."),
             points=tuple(restart_note(design, (design.vm(group.vm) for group in groups))),
+            actions=(*_on_each(groups, ActionKind.START), FAILBACK),
         ),
     )
     return only_if(
@@ -68,7 +72,12 @@ def offline_return(design: Design, dialect: Dialect, home: Site, targets: Mappin
         cmdlets.show_groups(groups),
         msg("Do these VMs have to return to {site}?", site=home.name),
         steps,
+        follows_failure=True,
     )
+
+
+def _on_each(groups: Iterable[ResourceGroup], kind: ActionKind) -> tuple[Action, ...]:
+    return together(Action(kind=kind, target=group.vm) for group in groups)
 
 
 def _stop(groups: list[ResourceGroup], volumes: list[str]) -> RunbookStep:
@@ -82,13 +91,15 @@ def _stop(groups: list[ResourceGroup], volumes: list[str]) -> RunbookStep:
         msg("These VMs are Offline."),
         notes=(msg("Their storage cannot be switched while they run. Agree on the downtime with their users first."),),
         is_condition=True,
+        actions=_on_each(groups, ActionKind.SHUTDOWN),
     )
 
 
 def _switch(design: Design, dialect: Dialect, home: Site, luns: Iterable[str]) -> RunbookStep:
     arrays = copies_at(design, luns, home)
     mirrors = storage.mirrors_of(design, arrays, arrays)
-    return writable_step(home, mirrors, storage.fail_back(mirrors, dialect, design.cluster.name))
+    step = writable_step(home, mirrors, storage.fail_back(mirrors, dialect, design.cluster.name))
+    return replace(step, actions=promote(design, arrays))
 
 
 def _moves(design: Design, home: Site, luns: Iterable[LunPair], places: dict[str, str]) -> Iterator[str]:

@@ -44,13 +44,18 @@ def local_procedures(design: Design, dialect: Dialect, cautions: StandbyCautions
     """Yield what applies to each of the design's clusters; the first one runs the VMs."""
     clusters = each_cluster(design)
     if any(len(cluster.nodes) > 1 for cluster in clusters):
-        repair = _repair(clusters)
-        yield local_maintenance(design, dialect, repair)
-        yield _node_failure(design, clusters[0], cautions, repair)
+        yield maintenance_within_site(design, dialect)
+        yield _node_failure(design, clusters[0], cautions, _repair(clusters))
         yield _quorum(design, dialect, cautions)
+    elif design.vms:
+        yield maintenance_within_site(design, dialect)
     if clusters[0].vms:
         yield _storage(design, clusters[0], cautions)
     yield from restore_procedure(design)
+
+
+def maintenance_within_site(design: Design, dialect: Dialect) -> RunbookProcedure:
+    return local_maintenance(design, dialect, _repair(each_cluster(design)))
 
 
 def _repair(clusters: Sequence[Design]) -> tuple[RunbookStep, ...]:

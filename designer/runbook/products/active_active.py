@@ -11,6 +11,7 @@ from designer.model.design import Design
 from designer.model.link import PLAIN_IP_PROTOCOLS
 from designer.model.mediator import Mediator
 from designer.model.products import mediator_of, product_of
+from designer.model.scenario import Action, ActionKind
 from designer.model.site import Site
 from designer.runbook.dialect import Dialect, is_site_aware
 from designer.runbook.products import storage
@@ -19,6 +20,7 @@ from designer.runbook.products.storage_steps import StorageSteps
 from designer.runbook.products.vendor_commands import ArrayCommands, ArraySide, Instruction, commands_of
 from designer.runbook.provisioning.addressing import address_points
 from designer.runbook.quoting import quoted
+from designer.runbook.step_actions import resynchronize
 from designer.runbook.steps import EVERY_ARRAY, FORCE_STORAGE, KeyStep, RunbookCommand, RunbookStep, StaffRole
 from designer.runbook.timing.rehearsal import RehearsedFailure, copies_at
 from designer.runbook.timing.waits import resync_wait
@@ -82,7 +84,8 @@ class ActiveActiveSteps(StorageSteps):
             title = msg("Make {site} the preferred side of the volumes", site=to.name)
             step = _until_in_sync(_step(title, mirrors, _known(mirrors).prefer or _PREFER), design, luns, mirrors)
             preferred = msg("{array} is the preferred side of these volumes.", array=mirrors[0].here)
-            yield replace(step, notes=(why, *step.notes), seen=sentences(preferred, step.seen))
+            actions = tuple(Action(kind=ActionKind.PREFER, target=key) for key in dict.fromkeys(arrays.values()))
+            yield replace(step, notes=(why, *step.notes), seen=sentences(preferred, step.seen), actions=actions)
             has_changed = True
         if has_changed and design.cluster.quorum.preferred_site == home.id and is_site_aware(design, dialect):
             command = RunbookCommand(f"(Get-Cluster).PreferredSite = {quoted(to.name)}", ("S60", "S46"))
@@ -122,7 +125,7 @@ class ActiveActiveSteps(StorageSteps):
             ):
                 if instruction is not None:
                     step = _until_in_sync(_step(title, mirrors, instruction), design, luns, mirrors)
-                    yield replace(step, is_condition=True)
+                    yield replace(step, is_condition=True, actions=resynchronize(design, (lun.id for lun in luns)))
 
     def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterator[RunbookStep]:
         """Yield the wait for active-active volumes, whose returning array serves no I/O until it has caught up."""
@@ -135,6 +138,7 @@ class ActiveActiveSteps(StorageSteps):
                 is_condition=True,
                 runs_on=ArraySide.BOTH.named(mirrors[0].here, mirrors[0].there),
             )
+            step = replace(step, actions=resynchronize(design, (lun.id for lun in mirrored)))
             yield _until_in_sync(step, design, mirrored, mirrors)
 
 

@@ -106,6 +106,7 @@ class PoolSteps(StorageSteps):
 
 class CampusSteps(PoolSteps):
     maintenance_notes = (_ONE_AT_A_TIME, _NO_WHOLE_RACK)
+    outage_notes = (_NO_WHOLE_RACK,)
 
     def prerequisites(self, design: Design) -> Iterator[Message]:
         if any(pool.platform is PoolPlatform.AZURE_LOCAL for pool in design.pools):

@@ -14,6 +14,7 @@ from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Node
 from designer.model.reference.limits import REPLICA_LOG_GIB
+from designer.model.scenario import Action, ActionKind
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
 from designer.resilience.failover.resync import full_copies
@@ -25,6 +26,7 @@ from designer.runbook.products.storage_steps import StorageSteps
 from designer.runbook.provisioning.disks import TAKE_AVAILABLE_STORAGE
 from designer.runbook.provisioning.networks import replication_networks
 from designer.runbook.quoting import quoted
+from designer.runbook.step_actions import FAILBACK
 from designer.runbook.steps import ANY_NODE, KeyStep, RunbookCommand, RunbookStep, ScriptParameter, StaffRole, Wait
 from designer.storage.capacity.logs import logs_by_volume, uses_enhanced_log
 from designer.storage.lookup import kind_of
@@ -99,9 +101,13 @@ class ReplicaSteps(StorageSteps):
         movable = [lun for lun in shared if kind_of(design, lun).reverses_automatically(design, lun)]
         lines: list[str] = []
         points = []
+        node_actions = []
         for node in alone:
             if movable:
                 lines += when(f"{name} -eq {quoted(node.name)}", *_hand_over(design, movable, node).split("\n"))
+                moves = _new_owners(design, movable, node)
+                actions = (Action(kind=ActionKind.MOVE_VOLUME, target=lun.id, to=owner.id) for lun, owner in moves)
+                node_actions.append((node.id, tuple(actions)))
             at_site = [lun for lun in shared if design.site_of(lun.writable_array) == node.site]
             if staying := tuple(lun.name for lun in at_site if lun not in movable):
                 points.append(
@@ -122,6 +128,7 @@ class ReplicaSteps(StorageSteps):
             notes=(_reversal_note(design),) if lines else (),
             wait=_replication_wait(design),
             is_condition=True,
+            node_actions=tuple(node_actions),
         )
 
     def before_return(self, design: Design, luns: Iterable[LunPair], home: Site) -> Iterator[RunbookStep]:
@@ -237,15 +244,19 @@ def _volume_steps(design: Design, luns: Iterable[LunPair], home: Site, to: Site)
             wait=_replication_wait(design),
             time_us=len(volumes) * (timings.pre_check_ms + timings.role_change_ms) * US_PER_MS,
             notes=(_reversal_note(design),),
+            actions=(FAILBACK if to == home else Action(kind=ActionKind.EVACUATE, target=home.id),),
         )
+
+
+def _new_owners(design: Design, luns: Iterable[LunPair], owner: Node) -> Iterator[tuple[LunPair, Node]]:
+    return zip(luns, cycle(node for node in design.nodes if node.id != owner.id))
 
 
 def _hand_over(design: Design, luns: Iterable[LunPair], owner: Node) -> str:
     """Return the commands that deal those CSVs that the node owns at the time round the other nodes."""
-    others = [node for node in design.nodes if node.id != owner.id]
     rows = [
         {"Disk": quoted(lun.name), "Node": quoted(node.name), "Owner": quoted(owner.name)}
-        for lun, node in zip(luns, cycle(others))
+        for lun, node in _new_owners(design, luns, owner)
     ]
     is_owned = "(Get-ClusterSharedVolume -Name $Disk).OwnerNode.Name -eq $Owner"
     return repeated(rows, *when(is_owned, "Move-ClusterSharedVolume -Name $Disk -Node $Node"))

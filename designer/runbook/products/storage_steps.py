@@ -18,6 +18,8 @@ class StorageSteps:
 
     pause_notes: ClassVar[tuple[Message, ...]] = ()
     """Warnings for the time in which all nodes of a site are paused."""
+    outage_notes: ClassVar[tuple[Message, ...]] = ()
+    """What the vendor says about switching a whole site off."""
     quorum_notes: ClassVar[tuple[Message, ...]] = ()
     restart_points: ClassVar[tuple[Message, ...]] = ()
     """Within one site: what forced quorum cannot do, and what must hold before stopped volumes are started."""

@@ -1,31 +1,30 @@
 """Simulate the runbook's procedures to find their targets, durations and manual steps.
 
-Verdicts come from ``resilience``; times and end states come from engine runs.
+Verdicts come from ``resilience``; times and end states come from simulations. These move one VM at a time, as the
+procedures do.
 """
 
 from collections.abc import Iterable, Mapping
 
 from designer.base.record import record
 from designer.base.texts import Message
-from designer.base.units import US_PER_MS
-from designer.engine.continued_run import ContinuedRun
-from designer.engine.kernel.state import Waiting
-from designer.engine.kernel.timeline import RunOutcome
-from designer.engine.run import iterate
+from designer.engine.kernel.state import VmCondition, Waiting
+from designer.engine.narration.movement import explain_refusal
+from designer.engine.simulation import Simulation
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.products import product_of
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind
 from designer.model.site import Site, SiteRole
-from designer.model.tiers import is_from_backup, tier_groups
+from designer.model.tiers import is_from_backup
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.cluster.admission import Loads, in_start_order, needed_mib
 from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.verdict import Verdict
 from designer.resilience.failover.durations import AWAY_MS
 from designer.resilience.failover.options import choose_node_apart, owners_of
-from designer.runbook.timing.stopwatch import Stopwatch
+from designer.runbook.step_actions import force_quorum, promote, resynchronize
 from designer.storage.lookup import kind_of
 
 
@@ -50,7 +49,7 @@ class RehearsedMove:
 
 @record
 class RehearsedMoves:
-    """Migrations in order of completion, and their total duration."""
+    """Migrations in start order, and their total duration."""
 
     each: tuple[RehearsedMove, ...] = ()
     time_us: int = 0
@@ -108,26 +107,10 @@ def ends_of(design: Design) -> SitePair | None:
     return SitePair(home, other)
 
 
-def with_serial_migrations(design: Design) -> Design:
-    """Return the design with migrations serialised, as an administrator or the script runs them."""
-    cluster = design.cluster
-    return design.evolve(cluster=cluster.evolve(migration=cluster.migration.evolve(parallel=1)))
-
-
 def simulate_evacuation(design: Design, ends: SitePair) -> RehearsedMoves:
     """Simulate migrating every clustered VM of the home site to the other site, in start order."""
     targets = _targets(design, ends)
-    if not targets:
-        return RehearsedMoves()
-    groups = tuple(
-        group.evolve(preferred_owners=(targets.get(group.vm, design.vm(group.vm).node),), auto_failback=False)
-        for group in design.groups
-    )
-    vms = tuple(in_start_order(design, design.vms))
-    # Failback is the only request that moves many VMs to individual targets, so the targets become preferred owners.
-    failback = Scenario(id="runbook", name="runbook", movement=Movement(kind=MovementKind.FAILBACK))
-    steps = iterate(design.evolve(groups=groups, vms=vms), failback)
-    return _moves(design, Stopwatch(steps), targets)
+    return _move_each(design, _simulation(design), targets) if targets else RehearsedMoves()
 
 
 def cut_of(design: Design) -> str:
@@ -140,57 +123,25 @@ def cut_of(design: Design) -> str:
 
 def simulate_failure_and_failback(design: Design, event: str, site: Site) -> Return:
     """Simulate a failure, its recovery at ``site`` and the failback, all in one run."""
-    run = ContinuedRun(design)
-    loss = simulate_failure(design, event, site, run)
-    return simulate_failback(design, loss, run)
+    simulation = _simulation(design)
+    return _come_back(design, simulation, _fail(design, simulation, event, site))
 
 
-def simulate_failure(design: Design, event: str, site: Site, run: ContinuedRun | None = None) -> RehearsedFailure:
+def simulate_failure(design: Design, event: str, site: Site) -> RehearsedFailure:
     """Simulate a failure and the manual recovery; if quorum is lost, it is forced at ``site``."""
-    verdict = row(design, event).verdict
-    living = verdict.quorum.living
-    site = design.site(design.node(living[0]).site) if living else site
-    forced = None if living else _first_start(design, site, verdict)
-    run = run or ContinuedRun(design)
-    run.play(_failure_actions(design, event, site, forced=forced, promoted=()))
-    waiting = [vm.id for vm in run.end.vms if vm.waits_for is Waiting.PERSON]
-    needed = dict.fromkeys(lun_id for vm_id in waiting for lun_id in design.vm(vm_id).luns)
-    usable = {pair.id: pair.arrays_writable for pair in run.end.pairs}
-    promoted = tuple(
-        lun_id for lun_id in needed if (copy := _array_at(design, lun_id, site)) and copy not in usable[lun_id]
-    )
-    if promoted:
-        run.play(_failure_actions(design, event, site, forced=forced, promoted=promoted))
-    down = tuple(design.vm(vm.id) for vm in run.end.vms if vm.down_since_us is not None)
-    acted_us = _last_action_ms(design, forced, promoted) * US_PER_MS
-    return RehearsedFailure(event, site, verdict, forced, promoted, max(0, run.total_us - acted_us), down)
+    return _fail(design, _simulation(design), event, site)
 
 
-def simulate_failback(design: Design, loss: RehearsedFailure, run: ContinuedRun | None = None) -> Return:
+def simulate_failback(design: Design, loss: RehearsedFailure) -> Return:
     """Simulate the repair after :data:`AWAY_MS`, the resync, and the failback of every VM."""
-    repaired_ms = _last_action_ms(design, loss.forced_on, loss.promoted) + AWAY_MS
-    actions = (
-        *_failure_actions(design, loss.event, loss.site, forced=loss.forced_on, promoted=loss.promoted),
-        Action(kind=ActionKind.REPAIR, target=loss.event, at_ms=repaired_ms),
-    )
-    run = run or ContinuedRun(design)
-    run.play(actions)
-    behind = tuple(
-        _stale_pair(design, design.lun(pair.id), pair.state, pair.writable or pair.source)
-        for pair in run.end.pairs
-        if design.lun(pair.id).r2 is not None and pair.state not in {PairState.SYNCHRONIZED, PairState.CONSISTENT}
-    )
-    resumed_ms = max(repaired_ms, run.total_us // US_PER_MS) + 1
-    # Diverged copies resync only after one has been chosen: the runbook keeps the one that the VMs write to.
-    if kept := [f"promote:{pair.lun}/{pair.writable}" for pair in behind if pair.state is PairState.SPLIT]:
-        actions += tuple(Action(kind=ActionKind.REPAIR, target=target, at_ms=resumed_ms) for target in kept)
-        run.play(actions)
-        resumed_ms = max(resumed_ms, run.total_us // US_PER_MS) + 1
-    actions += tuple(Action(kind=ActionKind.REPAIR, target=f"pair:{pair.lun}", at_ms=resumed_ms) for pair in behind)
-    steps = run.finish_with_failback(actions)
-    watch = Stopwatch(steps, frozenset(pair.lun for pair in behind), resumed_ms * US_PER_MS)
-    homes = {group.vm: home_node(design, group) for group in design.groups}
-    return Return(loss, behind, watch.resync_us, _moves(design, watch, homes))
+    return simulate_failure_and_failback(design, loss.event, loss.site)
+
+
+def promotion_of(design: Design, lun_ids: Iterable[str], site: Site, forced_on: Node | None) -> tuple[Action, ...]:
+    """Return the actions that promote the site's copies: after the decision, or a check's time after forced quorum."""
+    timings = design.cluster.timings
+    after_ms = timings.manual_decision_ms if forced_on is None else timings.manual_storage_ms
+    return promote(design, copies_at(design, lun_ids, site), after_ms)
 
 
 def home_node(design: Design, group: ResourceGroup) -> str:
@@ -204,26 +155,52 @@ def _stale_pair(design: Design, lun: LunPair, state: PairState, writable: str) -
     return StalePair(lun.id, state, writable, has_failed_over and not (rules is None or rules.resumes_after_failover))
 
 
-def _failure_actions(
-    design: Design, event: str, site: Site, *, forced: Node | None, promoted: tuple[str, ...]
-) -> tuple[Action, ...]:
-    """Return the failure and the manual actions: force quorum first, then promote the storage."""
-    actions = [Action(kind=ActionKind.FAIL, target=event)]
-    if forced is not None:
-        at_ms = design.cluster.timings.manual_decision_ms
-        actions.append(Action(kind=ActionKind.REPAIR, target=f"quorum:{forced.id}", at_ms=at_ms))
-    at_ms = _last_action_ms(design, forced, promoted)
-    for lun_id in promoted:
-        target = f"promote:{lun_id}/{_array_at(design, lun_id, site)}"
-        actions.append(Action(kind=ActionKind.REPAIR, target=target, at_ms=at_ms))
-    return tuple(actions)
+def _simulation(design: Design) -> Simulation:
+    """No group fails back by itself here. None does after a planned move, so the procedures need the move of each."""
+    if any(group.auto_failback for group in design.groups):
+        design = design.evolve(groups=tuple(group.evolve(auto_failback=False) for group in design.groups))
+    return Simulation(design, checks_invariants=False)
 
 
-def _last_action_ms(design: Design, forced: Node | None, promoted: tuple[str, ...]) -> int:
-    """Return the time of the last manual action after the failure; 0 if none is needed."""
-    timings = design.cluster.timings
-    storage_ms = timings.manual_storage_ms if promoted and forced is not None else 0
-    return timings.manual_decision_ms + storage_ms if promoted or forced is not None else 0
+def _fail(design: Design, simulation: Simulation, event: str, site: Site) -> RehearsedFailure:
+    verdict = row(design, event).verdict
+    living = verdict.quorum.living
+    site = design.site(design.node(living[0]).site) if living else site
+    forced = None if living else _first_start(design, site, verdict)
+    forcing = () if forced is None else (force_quorum(design, forced.id),)
+    simulation.play(Action(kind=ActionKind.FAIL, target=event), *forcing)
+
+    waiting = [vm.id for vm in simulation.state.vms if vm.waits_for is Waiting.PERSON]
+    needed = dict.fromkeys(lun_id for vm_id in waiting for lun_id in design.vm(vm_id).luns)
+    usable = {pair.id: pair.arrays_writable for pair in simulation.state.pairs}
+    promoted = tuple(lun_id for lun_id, copy in copies_at(design, needed, site).items() if copy not in usable[lun_id])
+    if promoted:
+        simulation.play(*promotion_of(design, promoted, site, forced))
+
+    down = tuple(design.vm(vm.id) for vm in simulation.state.vms if vm.down_since_us is not None)
+    last = simulation.results[-1]
+    return RehearsedFailure(event, site, verdict, forced, promoted, last.end_us - last.start_us, down)
+
+
+def _come_back(design: Design, simulation: Simulation, loss: RehearsedFailure) -> Return:
+    # The outage counts from the last manual action.
+    simulation.play(Action(kind=ActionKind.REPAIR, target=loss.event, after_ms=AWAY_MS))
+    behind = tuple(
+        _stale_pair(design, design.lun(pair.id), pair.state, pair.writable or pair.source)
+        for pair in simulation.state.pairs
+        if design.lun(pair.id).r2 is not None and pair.state not in {PairState.SYNCHRONIZED, PairState.CONSISTENT}
+    )
+
+    # Diverged copies resync only after one has been chosen: the runbook keeps the one that the VMs write to.
+    simulation.play(*promote(design, {pair.lun: pair.writable for pair in behind if pair.state is PairState.SPLIT}))
+    resumed_us = simulation.now_us
+    simulation.play(*resynchronize(design, (pair.lun for pair in behind)))
+    resync_us = simulation.now_us - resumed_us
+
+    homes = {group.vm: home_node(design, group) for group in design.groups}
+    running = (vm for vm in simulation.state.vms if vm.id in homes and vm.condition is VmCondition.RUNNING)
+    targets = {vm.id: homes[vm.id] for vm in running if vm.node != homes[vm.id]}
+    return Return(loss, behind, resync_us, _move_each(design, simulation, targets))
 
 
 def _first_start(design: Design, site: Site, verdict: Verdict) -> Node:
@@ -254,23 +231,21 @@ def _targets(design: Design, ends: SitePair) -> dict[str, str]:
     return targets
 
 
-def _moves(design: Design, watch: Stopwatch, targets: Mapping[str, str]) -> RehearsedMoves:
-    """Return each VM's migration result, in order of completion, or with tiers in start order."""
-    moves: list[RehearsedMove] = []
-    ended_us = 0
-    for moved, time_us, text in watch.ended:
-        if moved.vm not in targets:  # a Cluster Shared Volume
-            continue
-        vm, to = design.vm(moved.vm), design.node(targets[moved.vm])
-        if moved.outcome == RunOutcome.COMPLETED:
-            moves.append(RehearsedMove(vm, to, time_us - watch.begun_us[vm.id], watch.blackout_us.get(vm.id, 0)))
-            ended_us = time_us
+def _move_each(design: Design, simulation: Simulation, targets: Mapping[str, str]) -> RehearsedMoves:
+    """Move the VMs to their targets, which are node ids by VM id, one after the other."""
+    vms = in_start_order(design, map(design.vm, targets))
+    kinds = {True: ActionKind.MIGRATE, False: ActionKind.MOVE}
+    results = simulation.play(*(Action(kind=kinds[vm.is_vm], target=vm.id, to=targets[vm.id]) for vm in vms))
+    moves = []
+    for vm, result in zip(vms, results, strict=True):
+        to = design.node(targets[vm.id])
+        if result.refusal is not None:
+            moves.append(RehearsedMove(vm, to, refused=explain_refusal(vm.name, result.refusal, is_vm=vm.is_vm).text))
+        elif result.stayed:
+            moves.append(RehearsedMove(vm, to, refused=result.why_stayed[0]))
         else:
-            moves.append(RehearsedMove(vm, to, refused=text))
-    if tier_groups(design):
-        by_vm = {move.vm.id: move for move in moves}
-        moves = [by_vm[vm.id] for vm in in_start_order(design, map(design.vm, by_vm))]
-    return RehearsedMoves(tuple(moves), max(0, ended_us - min(watch.begun_us.values(), default=0)))
+            moves.append(RehearsedMove(vm, to, result.end_us - result.start_us, result.outage_us))
+    return RehearsedMoves(tuple(moves), sum(move.time_us for move in moves))
 
 
 def copies_at(design: Design, lun_ids: Iterable[str], site: Site) -> dict[str, str]:

@@ -6,7 +6,7 @@ from designer.assessment.site_link import evacuation_s
 from designer.base.texts import ENGLISH
 from designer.planning.blueprint import Blueprint, build
 from designer.runbook.outline import outline
-from designer.runbook.timing.rehearsal import ends_of, simulate_evacuation, with_serial_migrations
+from designer.runbook.timing.rehearsal import ends_of, simulate_evacuation
 
 
 def test_the_estimated_evacuation_takes_as_long_as_the_simulated_one() -> None:
@@ -14,7 +14,7 @@ def test_the_estimated_evacuation_takes_as_long_as_the_simulated_one() -> None:
     ends = ends_of(design)
     assert ends is not None
 
-    simulated = simulate_evacuation(with_serial_migrations(design), ends)
+    simulated = simulate_evacuation(design, ends)
 
     assert evacuation_s(design, ends.home.id) * 1e6 == pytest.approx(simulated.time_us, rel=0.05)
 

@@ -1,0 +1,145 @@
+"""Generate a scenario from the design's procedures, and play it."""
+
+from collections.abc import Iterable
+from enum import StrEnum
+
+from designer.base.errors import SimulationRefused
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.engine.kernel.timeline import Timeline
+from designer.model.design import Design
+from designer.model.scenario import Action, ActionKind, Scenario
+from designer.model.site import Site
+from designer.resilience.failover.durations import AWAY_MS
+from designer.runbook.by_architecture.choice import procedures_of
+from designer.runbook.by_architecture.procedures import DesignProcedures
+from designer.runbook.dialect import dialect_of
+from designer.runbook.procedures.branch import Branch
+from designer.runbook.scenarios.administrator import Administrator
+from designer.runbook.steps import RunbookProcedure
+
+NODE_OFF_MS = 10 * 60_000
+"""How long a node stays off for its updates (assumed)."""
+
+
+class ScenarioName(StrEnum):
+    """The values are the names that ``--scenario`` takes."""
+
+    PATCH_NIGHT = "patch-night"
+    SITE_OUTAGE = "site-outage"
+    DISASTER_AND_RETURN = "disaster-and-return"
+
+    @property
+    def title(self) -> Message:  # type: ignore[override]  # a name is never wanted in title case
+        return _TITLES[self]
+
+
+_TITLES = {
+    ScenarioName.PATCH_NIGHT: msg("Patch night"),
+    ScenarioName.SITE_OUTAGE: msg("Planned site outage"),
+    ScenarioName.DISASTER_AND_RETURN: msg("Disaster and return"),
+}
+
+
+@record
+class GeneratedScenario:
+    """A scenario with its run. ``notes`` say why an outage remains, why it turned back, and what is undocumented."""
+
+    scenario: Scenario
+    timeline: Timeline
+    notes: tuple[Message, ...]
+
+
+def names_for(design: Design) -> tuple[ScenarioName, ...]:
+    """Return the scenarios that the design has, without a simulation."""
+    if not design.vms:
+        return ()
+    has_second_site = bool(procedures_of(design, dialect_of(design)).replaceable_sites())
+    return tuple(ScenarioName) if has_second_site else (ScenarioName.PATCH_NIGHT,)
+
+
+def generate(
+    design: Design, name: ScenarioName, *, begins_at_min: int = 9 * 60, site: str | None = None
+) -> GeneratedScenario:
+    """Play a scenario. ``site`` is the id of the site that is emptied or lost, by default the primary.
+
+    Raises :class:`SimulationRefused` if the design lacks the scenario, or if that would have too many actions.
+    """
+    name = ScenarioName(name)
+    _check_name(design, name)
+    procedures = procedures_of(design, dialect_of(design))
+    administrator = Administrator(design, begins_at_min)
+    if name is ScenarioName.PATCH_NIGHT:
+        _patch_night(procedures, administrator)
+    elif name is ScenarioName.SITE_OUTAGE:
+        _site_outage(procedures, administrator, _chosen_site(procedures, site))
+    else:
+        _disaster_and_return(procedures, administrator, _chosen_site(procedures, site))
+    timeline, notes = administrator.finish()
+    sequence = tuple(result.action for result in timeline.actions)
+    scenario = Scenario(
+        id=name.value, name=str(name.title), design=design.id, begins_at_min=begins_at_min, sequence=sequence
+    )
+    return GeneratedScenario(scenario, timeline, notes)
+
+
+def _check_name(design: Design, name: ScenarioName) -> None:
+    if name in names_for(design):
+        return
+    if design.vms:
+        text = msg(
+            "“{scenario}” needs nodes and a copy of the VMs at a second site, which {design} does not have.",
+            scenario=name.title,
+            design=design.label,
+        )
+    else:
+        text = msg("“{scenario}” needs VMs, and {design} has none.", scenario=name.title, design=design.label)
+    raise SimulationRefused("scenario-not-generated", text)
+
+
+def _chosen_site(procedures: DesignProcedures, site_id: str | None) -> Site:
+    sites = procedures.replaceable_sites()
+    for site in sites:
+        if site_id in {None, site.id}:
+            return site
+    known = tuple(site.id for site in sites)
+    text = msg("“{id}” is not a site that can be emptied or lost. Use one of {known}.", id=site_id or "", known=known)
+    raise SimulationRefused("scenario-site-unknown", text)
+
+
+def _patch_night(procedures: DesignProcedures, administrator: Administrator) -> None:
+    """Follow Maintain for each node. After a refusal, the remaining nodes are left alone."""
+    maintain = procedures.maintenance()
+    for node in procedures.design.nodes:
+        actions = [action for step in maintain.steps for action in step.actions_for(node.id)]
+        shutdown = actions.index(Action(kind=ActionKind.SHUTDOWN, target=node.id))
+        if not administrator.switch_off_and_on(node.id, NODE_OFF_MS, actions[:shutdown], actions[shutdown + 1 :]):
+            return
+
+
+def _site_outage(procedures: DesignProcedures, administrator: Administrator, site: Site) -> None:
+    administrator.notes += procedures.outage_notes()
+    before = _actions(procedures.before_outage(site), is_after_failure=False)
+    after = _actions(procedures.after_outage(site), is_after_failure=False)
+    administrator.switch_off_and_on(site.id, AWAY_MS, before, after)
+
+
+def _disaster_and_return(procedures: DesignProcedures, administrator: Administrator, site: Site) -> None:
+    """The site stays lost from the end of the recovery until the step that repairs it."""
+    actions = _actions(procedures.after_disaster(site), is_after_failure=True)
+    repair = actions.index(Action(kind=ActionKind.REPAIR, target=f"site:{site.id}"))
+    administrator.lose_and_repair(site, AWAY_MS, actions[:repair], actions[repair:])
+
+
+def _actions(procedures: Iterable[RunbookProcedure], *, is_after_failure: bool) -> list[Action]:
+    """Return the actions of the steps in their order, without those of the branches that do not apply."""
+    actions: list[Action] = []
+    to_skip = 0
+    for step in (step for procedure in procedures for step in procedure.steps):
+        if to_skip:
+            to_skip -= 1
+        elif isinstance(step, Branch) and not (is_after_failure and step.follows_failure):
+            to_skip = step.length
+        else:
+            actions += step.actions
+    return actions

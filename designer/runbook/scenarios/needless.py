@@ -1,0 +1,88 @@
+"""Which actions of a procedure have nothing to do in a state. A generated scenario leaves them out."""
+
+from collections.abc import Callable
+
+from designer.engine.kernel.state import ClusterState, VmCondition
+from designer.model.design import Design
+from designer.model.scenario import Action, ActionKind
+from designer.resilience.cluster.fault_syntax import LossKind, parse_target
+from designer.runbook.timing.rehearsal import home_node
+from designer.storage.arbitration import lacks_preference
+from designer.storage.lookup import kind_of
+from designer.storage.pair import REPLICATING_STATES
+from designer.storage.selection import mirrored_volumes
+
+
+def is_needless(design: Design, state: ClusterState, action: Action) -> bool:
+    is_done = _IS_DONE.get(action.kind)
+    return is_done is not None and is_done(design, state, action)
+
+
+def node_ids_of(design: Design, element_id: str) -> tuple[str, ...]:
+    """Return the node with this id, or the nodes of the site."""
+    return tuple(node.id for node in design.nodes if element_id in {node.id, node.site})
+
+
+def vms_away(design: Design, state: ClusterState) -> list[str]:
+    """Return the clustered VMs that run elsewhere than on their own node."""
+    homes = {group.vm: home_node(design, group) for group in design.groups}
+    return [vm.id for vm in state.vms if vm.condition is VmCondition.RUNNING and vm.node != homes.get(vm.id, vm.node)]
+
+
+def _is_evacuated(design: Design, state: ClusterState, action: Action) -> bool:
+    return all(state.node(node_id).paused for node_id in node_ids_of(design, action.target))
+
+
+def _is_resumed(design: Design, state: ClusterState, action: Action) -> bool:
+    return not any(state.node(node_id).paused for node_id in node_ids_of(design, action.target))
+
+
+def _has_weight(design: Design, state: ClusterState, action: Action) -> bool:
+    weight = state.node(action.target).weight
+    return action.vote == (design.node(action.target).votes if weight is None else weight)
+
+
+def _is_volume_there(design: Design, state: ClusterState, action: Action) -> bool:
+    writable = state.pair(action.target).writable
+    return writable is not None and design.site_of(writable) == design.node(action.to or "").site
+
+
+def _is_preferred(design: Design, state: ClusterState, action: Action) -> bool:
+    """A site that is emptied hands over all volumes, and one that returns wants only its own back."""
+    array_id = action.target
+    luns = [lun for lun in mirrored_volumes(design) if array_id in lun.arrays and not lacks_preference(lun)]
+    if not any(node.paused for node in state.nodes):
+        luns = [lun for lun in luns if lun.writable_array == array_id]
+    return all(state.pair(lun.id).writable == array_id for lun in luns)
+
+
+def _is_all_home(design: Design, state: ClusterState, _: Action) -> bool:
+    shared = (lun for lun in design.luns if lun.csv and kind_of(design, lun).has_one_source)
+    return not vms_away(design, state) and all(state.pair(lun.id).writable == lun.writable_array for lun in shared)
+
+
+def _is_off(_: Design, state: ClusterState, action: Action) -> bool:
+    return state.vm(action.target).condition is not VmCondition.RUNNING
+
+
+def _is_running(_: Design, state: ClusterState, action: Action) -> bool:
+    return state.vm(action.target).condition is VmCondition.RUNNING
+
+
+def _is_replicating(design: Design, state: ClusterState, action: Action) -> bool:
+    (losses,) = parse_target(action.target, design)
+    return all(loss.kind is LossKind.PAIR and state.pair(loss.id).state in REPLICATING_STATES for loss in losses)
+
+
+_IS_DONE: dict[ActionKind, Callable[[Design, ClusterState, Action], bool]] = {
+    ActionKind.EVACUATE: _is_evacuated,
+    ActionKind.RESUME: _is_resumed,
+    ActionKind.VOTE: _has_weight,
+    ActionKind.MOVE_VOLUME: _is_volume_there,
+    ActionKind.PREFER: _is_preferred,
+    ActionKind.FAILBACK: _is_all_home,
+    ActionKind.SHUTDOWN: _is_off,
+    ActionKind.START: _is_running,
+    ActionKind.REPAIR: _is_replicating,
+}
+"""The steps shut down and start only VMs. Nodes and sites are switched off without asking here."""

@@ -1,0 +1,55 @@
+"""The actions of a simulation for which the steps of several procedures stand."""
+
+from collections.abc import Iterable, Mapping
+
+from designer.model.design import Design
+from designer.model.scenario import Action, ActionKind
+
+FAILBACK = Action(kind=ActionKind.FAILBACK)
+
+_LONGEST_TARGET = 400
+
+
+def together(actions: Iterable[Action], after_ms: int | None = None) -> tuple[Action, ...]:
+    """Let the actions start at one instant: ``after_ms`` after the one before them, or once the cluster has settled."""
+    return tuple(action.evolve(after_ms=0 if index else after_ms) for index, action in enumerate(actions))
+
+
+def set_votes(weights: Mapping[str, int]) -> tuple[Action, ...]:
+    return tuple(
+        Action(kind=ActionKind.VOTE, target=node_id, vote=1 if weight else 0) for node_id, weight in weights.items()
+    )
+
+
+def force_quorum(design: Design, node_id: str) -> Action:
+    """Force quorum once the design's time for the decision has passed since the failure."""
+    decision_ms = design.cluster.timings.manual_decision_ms
+    return Action(kind=ActionKind.REPAIR, target=f"quorum:{node_id}", after_ms=decision_ms)
+
+
+def promote(design: Design, arrays: Mapping[str, str], after_ms: int | None = None) -> tuple[Action, ...]:
+    """Make each LUN writable on the array that is given for it."""
+    return together(_repairs(f"promote:{lun_id}/{arrays[lun_id]}" for lun_id in _units(design, arrays)), after_ms)
+
+
+def resynchronize(design: Design, lun_ids: Iterable[str]) -> tuple[Action, ...]:
+    return together(_repairs(f"pair:{lun_id}" for lun_id in _units(design, lun_ids)))
+
+
+def _units(design: Design, lun_ids: Iterable[str]) -> list[str]:
+    """Keep one LUN of each consistency group, since an operation takes the others along."""
+    units: dict[str, str] = {}
+    for lun in map(design.lun, lun_ids):
+        units.setdefault(lun.consistency_group or lun.id, lun.id)
+    return list(units.values())
+
+
+def _repairs(targets: Iterable[str]) -> list[Action]:
+    """Join the targets into as few actions as will hold them."""
+    joined: list[str] = []
+    for target in targets:
+        if joined and len(joined[-1]) + 1 + len(target) <= _LONGEST_TARGET:
+            joined[-1] += f"+{target}"
+        else:
+            joined.append(target)
+    return [Action(kind=ActionKind.REPAIR, target=target) for target in joined]
