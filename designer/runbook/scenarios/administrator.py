@@ -75,7 +75,7 @@ class Administrator:
         for batch in _batches(actions):
             if (refused := self._carry_out(batch)) is not None:
                 name = self._design.name_of(element_id)
-                turning = msg("So {name} stays on, and everything returns to its place.", name=name)
+                turning = msg("So {element} stays on, and everything returns to its place.", element=name)
                 self.notes.append(sentences(refused, turning))
                 return False
         return True
@@ -113,11 +113,11 @@ class Administrator:
         staying = self._running_on(element_id)
         names = named(design, staying)
         stopped = msg_n(
-            "{vms} cannot leave {name}, and is shut down until that is back.",
-            "{vms} cannot leave {name}, and are shut down until that is back.",
+            "{vms} cannot leave {element}, and is shut down until that is back.",
+            "{vms} cannot leave {element}, and are shut down until that is back.",
             len(staying),
             vms=names,
-            name=name,
+            element=name,
         )
         self._note_vms(staying, sentences(stopped, self._why_stayed(staying)))
         # A host stops and starts the VMs outside the cluster by itself.
@@ -134,16 +134,19 @@ class Administrator:
             return
         if not self._simulation.state.quorum.living:
             self.notes.append(
-                msg("Without {name}, the cluster loses quorum whichever nodes vote, and every VM stops.", name=name)
+                msg(
+                    "Without {element}, the cluster loses quorum whichever nodes vote, and every VM stops.",
+                    element=name,
+                )
             )
             return
         self.notes.append(
             msg_n(
-                "{vms} has no storage without {name}, and is shut down until that is back.",
-                "{vms} have no storage without {name}, and are shut down until that is back.",
+                "{vms} has no storage without {element}, and is shut down until that is back.",
+                "{vms} have no storage without {element}, and are shut down until that is back.",
                 len(dependent),
                 vms=named(design, dependent),
-                name=name,
+                element=name,
             )
         )
         self._simulation = Simulation(design, self._begins_at_min)
