@@ -4,7 +4,7 @@ The headline's title is always the final state, so that a move which succeeded c
 detail tells the worst on the way, and what is left to put right::
 
     All VMs are down
-    The outage began during “Failure: node S1”. P1 is still paused. S1 is still down.
+    The outage began during “Failure: node S1”. VM-01 stays off: P1 is paused. P1 is still paused. S1 is still down.
 """
 
 from bisect import bisect_left
@@ -12,7 +12,8 @@ from collections.abc import Collection, Iterator, Sequence
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text
-from designer.engine.kernel.state import ClusterState, NodeCondition, ReplicaStatus, VmCondition
+from designer.engine.kernel.state import ClusterState, NodeCondition, ReplicaStatus, VmCondition, VmState
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.narration.replica import lost_text
@@ -26,6 +27,8 @@ from designer.storage.capacity.logs import log_volumes
 
 _MOST_NAMES = 3
 _PROTECTED = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
+_WHY_DOWN = frozenset({StepKind.VM_STAYS_OFF, StepKind.DECISION_NEEDED, StepKind.VM_AWAITS_RESYNC})
+_MOVING_ALL = frozenset({ActionKind.DRAIN, ActionKind.EVACUATE, ActionKind.FAILBACK})
 
 _Names = tuple[str | Message, ...]
 
@@ -47,6 +50,7 @@ def result_text(design: Design, result: ActionResult) -> Message:
 def headline(design: Design, timeline: Timeline) -> tuple[Message, Message | None]:
     """Return a title without a full stop, and the detail in sentences, or None if there is nothing to add."""
     details = (
+        *_lasting_outage(design, timeline),
         *_worst_interruptions(design, timeline),
         *_data_loss(timeline.end),
         *_unfinished_actions(design, timeline.actions),
@@ -78,6 +82,8 @@ def _moves(design: Design, result: ActionResult) -> Iterator[Message]:
         moved.append(_counted(design, vm_ids))
     if moved:
         yield msg("Moved: {what}.", what=tuple(moved))
+    elif result.action.kind in _MOVING_ALL and not result.stayed:
+        yield msg("There was nothing to move.")
 
 
 def _stays(design: Design, result: ActionResult) -> Iterator[Message]:
@@ -151,14 +157,32 @@ def _with_places(design: Design, timeline: Timeline, running: Message) -> Messag
     return msg_n("{running}, {n} on another node", "{running}, {n} on other nodes", away_count, running=running)
 
 
-def _worst_interruptions(design: Design, timeline: Timeline) -> Iterator[Message]:
-    end, left_down = timeline.end, set(timeline.left_down)
-    starts_us = [vm.down_since_us for vm in end.vms if vm.id in left_down and vm.down_since_us is not None]
-    if starts_us and (cause := _action_at(design, timeline.actions, min(starts_us))):
+def _lasting_outage(design: Design, timeline: Timeline) -> Iterator[Message]:
+    """Say when the VM that has been down longest went down, and what it waits for."""
+    if (vm := _down_longest(timeline)) is None:
+        return
+    since_us = vm.down_since_us or 0
+    if cause := _action_at(design, timeline.actions, since_us):
         yield msg("The outage began during “{action}”.", action=cause)
+    if vm.waits_for is None:
+        return
+    for step in reversed(timeline.steps):
+        if step.subject == vm.id and step.kind in _WHY_DOWN and step.time_us >= since_us:
+            yield msg("{title}.", title=step.text)
+            return
 
-    ended_us = max((vm.outage_us for vm in end.vms), default=0)
-    lasting_us = timeline.total_us - min(starts_us, default=timeline.total_us)
+
+def _down_longest(timeline: Timeline) -> VmState | None:
+    left_down = set(timeline.left_down)
+    vms = (vm for vm in timeline.end.vms if vm.id in left_down)
+    return min(vms, key=lambda vm: vm.down_since_us or 0, default=None)
+
+
+def _worst_interruptions(design: Design, timeline: Timeline) -> Iterator[Message]:
+    """Give the longest outage that has ended, unless a longer one still lasts."""
+    down_longest = _down_longest(timeline)
+    lasting_us = 0 if down_longest is None else timeline.total_us - (down_longest.down_since_us or 0)
+    ended_us = max((vm.outage_us for vm in timeline.end.vms), default=0)
     if ended_us > lasting_us:
         time = duration_text(ended_us)
         cause = _action_at(design, timeline.actions, _end_of_outage_us(timeline, ended_us) - ended_us)
@@ -201,7 +225,9 @@ def _unfinished_actions(design: Design, results: Sequence[ActionResult]) -> Iter
         yield msg("“{action}” was refused: {reason}.", action=action_title(design, refused[0].action), reason=reason)
     elif refused:
         yield msg("Refused: {reason}.", reason=_titles(design, refused))
-    if incomplete := [result for result in results if result.stayed]:
+    # An action that was tried again counts with its last result.
+    last_results = {result.action.command: result for result in results if result.refusal is None}
+    if incomplete := [result for result in last_results.values() if result.stayed]:
         yield msg("Not completed: {actions}.", actions=_titles(design, incomplete))
 
 
