@@ -210,9 +210,11 @@ def _why_not_promoted(context: EventContext, loss: Loss) -> Message | None:
         return msg("The pool is offline.")
     if any(_is_reversing(context, member) for member in members):
         return msg("Replication is being reversed.")
-    if not any(_promotion_triggers(context, context.pair(member), array_id) for member in members):
-        return msg("The state {state} does not allow it.", state=_state_name(context, pair))
-    return None
+    if any(_promotion_triggers(context, context.pair(member), array_id) for member in members):
+        return None
+    if pair.copy is CopyAge.PARTIAL and array_id != pair.writable:
+        return msg("The copy is incomplete, because its resync has not finished.")
+    return msg("The state {state} does not allow it.", state=_state_name(context, pair))
 
 
 def _note_decision(context: EventContext, pair_id: str) -> None:
