@@ -24,6 +24,8 @@ _MOVEMENTS = {
     "move": MovementKind.MOVE,
     "move-volume": MovementKind.MOVE_VOLUME,
 }
+GENERATED_NAMES = ("patch-night", "site-outage", "disaster-and-return")
+"""The values of the runbook's ``ScenarioName``, which takes too long to import for every command."""
 
 
 def add_scenario_options(options: Options) -> None:
@@ -56,7 +58,10 @@ def add_scenario_options(options: Options) -> None:
     options.repeatable("--repair", metavar="TARGET[@SECONDS]", about=about_repair)
     about_cancel = msg("cancel the migration of a VM, or all migrations; repeatable")
     options.repeatable("--cancel", metavar="[VM]@SECONDS", about=about_cancel)
-    options.once("--scenario", metavar="NAME", about=msg("run a scenario saved in the project"))
+    about_scenario = msg(
+        "a scenario that is saved in the project, or one from the runbook: {names}", names=GENERATED_NAMES
+    )
+    options.once("--scenario", metavar="NAME", about=about_scenario)
     options.option(
         "--clock",
         metavar="HH:MM",
@@ -82,8 +87,20 @@ def _chosen_movements(arguments: Namespace) -> list[str]:
     return chosen + [name for name in ("failback", "planned-failover") if values.get(name.replace("-", "_"))]
 
 
+def generated_name(arguments: Namespace, project: Project, design: Design) -> str | None:
+    """Return the name of the generated scenario that the options ask for, if any. A saved one comes first."""
+    _refuse_mixed_options(arguments)
+    name: str | None = arguments.scenario
+    if name not in GENERATED_NAMES:
+        return None
+    saved = _find_saved(name, project, design)
+    # One that is saved for another design does not stand in the way of the design that was asked for.
+    is_for_another = saved is not None and arguments.design is not None and saved.design not in {None, design.id}
+    return name if saved is None or is_for_another else None
+
+
 def scenario_from(arguments: Namespace, project: Project, design: Design) -> Scenario:
-    """Build the scenario from the options. Raises ``UsageError`` and ``UnknownElement``."""
+    """Build the scenario from the options, or find the saved one. Raises ``UsageError`` and ``UnknownElement``."""
     _refuse_mixed_options(arguments)
     if arguments.scenario is not None:
         scenario = _saved_scenario(arguments.scenario, project, design)
@@ -113,7 +130,10 @@ def _older_scenario(arguments: Namespace, design: Design) -> Scenario:
     if movement is None and not actions:
         raise UsageError(
             "scenario-empty",
-            msg("Nothing to simulate: specify actions, such as --do 'migrate VM NODE', or --scenario NAME."),
+            msg(
+                "Nothing to simulate: specify --do ACTION, --scenario NAME, a migration (--migrate VM --to NODE) "
+                "or --fail TARGET."
+            ),
         )
     return Scenario(id="command-line", name="command line", movement=movement, actions=actions)
 
@@ -127,17 +147,17 @@ def _parse_clock(text: str) -> int:
     return int(match[1]) * 60 + int(match[2])
 
 
-def _saved_scenario(name: str, project: Project, design: Design) -> Scenario:
+def _find_saved(name: str, project: Project, design: Design) -> Scenario | None:
     listed_first = sorted(project.scenarios, key=lambda scenario: not scenario.is_listed)
     named = (scenario for scenario in listed_first if name in {scenario.id, scenario.name})
-    saved = min(named, key=lambda scenario: scenario.design not in {None, design.id}, default=None)
+    return min(named, key=lambda scenario: scenario.design not in {None, design.id}, default=None)
+
+
+def _saved_scenario(name: str, project: Project, design: Design) -> Scenario:
+    saved = _find_saved(name, project, design)
     if saved is None:
-        known = tuple(scenario.id for scenario in project.scenarios)
-        message = (
-            msg("The project has no scenario “{name}”. Available: {known}.", name=shortened(name), known=known)
-            if known
-            else msg("Scenario “{name}” not found: the project has no scenarios.", name=shortened(name))
-        )
+        known = tuple(dict.fromkeys((*(scenario.id for scenario in project.scenarios), *GENERATED_NAMES)))
+        message = msg("The project has no scenario “{name}”. Available: {known}.", name=shortened(name), known=known)
         raise UnknownElement("scenario-unknown", message)
     if saved.design is not None and saved.design != design.id:
         message = msg(

@@ -11,6 +11,7 @@ from designer.base.ids import IdText
 from designer.base.texts import msg
 
 MOST_ACTIONS = 2000
+USUAL_START_MIN = 9 * 60
 LONGEST_MS = 31_536_000_000
 """A year: the longest wait, and the latest start of an action after the one before."""
 
@@ -177,7 +178,7 @@ class Scenario(Frozen):
     movement: Movement | None = None
     actions: tuple[Action, ...] = ()
     note: str = Field(default="", max_length=4000)
-    begins_at_min: int = Field(default=9 * 60, ge=0, le=24 * 60 - 1)
+    begins_at_min: int = Field(default=USUAL_START_MIN, ge=0, le=24 * 60 - 1)
     is_listed: bool = True
     sequence: tuple[Action, ...] = Field(default=(), max_length=MOST_ACTIONS, fail_fast=True)
 

@@ -1,7 +1,7 @@
 """Twelve stories that clients ask for, played from the command line.
 
 The expected times are sums of the defaults in docs/model/timings.md. Unless a story says otherwise, the design is a 2+2
-on Windows Server 2008 R2 with MirrorView and a witness at a third site. P1 runs the odd of its six VMs, and P2 the even.
+on Windows Server 2008 R2 with MirrorView and a witness at a third site. Its six VMs alternate between P1 and P2.
 """
 
 import json

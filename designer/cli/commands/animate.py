@@ -7,13 +7,13 @@ from designer.base.errors import DesignerError
 from designer.base.texts import msg
 from designer.cli.console import Console
 from designer.cli.pictures import add_theme_option, unknown_format
+from designer.cli.playing import play, play_generated
 from designer.cli.projects import PreparedOutput, add_project_options, open_design, refuse_onto_input, write_deliverable
-from designer.cli.scenario import add_scenario_options, has_scenario_options, scenario_from
+from designer.cli.scenario import add_scenario_options, generated_name, has_scenario_options, scenario_from
 from designer.cli.usage import Options, UsageError
 from designer.drawing.graphics.ink import PALETTES
-from designer.engine.run import run as run_scenario
 from designer.film.film import Film
-from designer.film.joint.courses import joint_courses
+from designer.film.joint.courses import JointCourses, VariantCourse, joint_courses
 from designer.film.joint.events import JointEvent, joint_events, joint_scenario
 from designer.film.joint.film import JointFilm
 from designer.film.playable import Playable
@@ -64,22 +64,40 @@ def run(arguments: Namespace, console: Console) -> int:
 
 def _film_of_one(arguments: Namespace, console: Console, ruler: FallbackRuler) -> tuple[Playable, str]:
     project, design = open_design(arguments.file, arguments.design, console)
-    scenario = scenario_from(arguments, project, design)
-    title = design.label if arguments.scenario is None else f"{design.label}: {console.text(scenario.name)}"
-    return Film(design, run_scenario(design, scenario), ruler, console.translator), title
+    played = play(arguments, project, design)
+    title = design.label if arguments.scenario is None else f"{design.label}: {console.text(played.title)}"
+    return Film(design, played.timeline, ruler, console.translator), title
 
 
 def _film_of_all(arguments: Namespace, console: Console, ruler: FallbackRuler) -> tuple[Playable, str]:
     if arguments.design is not None:
         raise UsageError("designs-mixed", msg("--all-designs cannot be combined with --design."))
     project, _ = open_design(arguments.file, None)
-    courses = joint_courses(
-        project.designs, _event(arguments, project), lambda share: console.progress(msg("Simulating"), share)
-    )
+    working = msg("Simulating")
+    if all(generated_name(arguments, project, design) for design in project.designs):
+        courses = _generated_courses(arguments, project)
+    else:
+        courses = joint_courses(
+            project.designs, _event(arguments, project), lambda share: console.progress(working, share)
+        )
     if not courses.is_playable:
         message = msg("No variant can play this scenario. {reason}", reason=courses.courses[0].ending)
         raise UsageError("scenario-no-design", message)
     return JointFilm(courses, ruler, console.translator), " · ".join(design.label for design in project.designs)
+
+
+def _generated_courses(arguments: Namespace, project: Project) -> JointCourses:
+    """Let each variant play the scenario of its own runbook."""
+    title, courses = msg("{value}", value=arguments.scenario), []
+    for design in project.designs:
+        try:
+            played = play_generated(arguments.scenario, design, arguments.clock)
+        except DesignerError as error:
+            courses.append(VariantCourse(design, error.message))
+        else:
+            title = msg("{value}", value=played.title)
+            courses += joint_courses((design,), JointEvent(played.scenario.id, title, played.scenario)).courses
+    return JointCourses(title, tuple(courses))
 
 
 def _event(arguments: Namespace, project: Project) -> JointEvent:

@@ -8,15 +8,15 @@ from designer.base.texts import msg, msg_n
 from designer.base.units import microseconds
 from designer.cli.console import Console
 from designer.cli.pictures import add_theme_option, unknown_format
+from designer.cli.playing import play
 from designer.cli.projects import add_project_options, open_design, refuse_onto_input, write_deliverable
-from designer.cli.scenario import add_scenario_options, has_scenario_options, scenario_from
+from designer.cli.scenario import add_scenario_options, has_scenario_options
 from designer.cli.usage import Options, UsageError
 from designer.drawing.graphics.ink import PALETTES
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.overlay import moment_scene
 from designer.drawing.views.view import View, exported_view, for_slide
-from designer.engine.run import run as run_scenario
 from designer.film.film import Film
 from designer.model.design import Design
 from designer.model.project import Project
@@ -87,7 +87,7 @@ def _frame(arguments: Namespace, console: Console, ruler: TextRuler, kind: Pictu
     if arguments.at is not None:
         raise UsageError("step-and-at", msg("--step and --at cannot be combined; use one of them."))
     project, design = open_design(arguments.file, arguments.design, console)
-    timeline = run_scenario(design, scenario_from(arguments, project, design))
+    timeline = play(arguments, project, design).timeline
     if arguments.step > len(timeline.steps):
         message = msg_n(
             "There is no step {step}: the simulation has {n} step.",
@@ -111,7 +111,7 @@ def _scene(arguments: Namespace, project: Project, design: Design, console: Cons
         )
     if not wanted:
         return exported_view(design, View(arguments.view), ruler, console.translator)
-    timeline = run_scenario(design, scenario_from(arguments, project, design))
+    timeline = play(arguments, project, design).timeline
     time_us = microseconds(arguments.at)
     draw = partial(moment_scene, design, timeline, time_us, ruler=ruler, translator=console.translator)
     return for_slide(lambda options: draw(options=options))

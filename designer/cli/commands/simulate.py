@@ -2,7 +2,7 @@
 
 import json
 from argparse import Namespace
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
@@ -10,14 +10,14 @@ from designer.assessment.run_pause import paused_outcome
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences, sentences_in
 from designer.base.units import duration_text, seconds_text
 from designer.cli.console import Console
+from designer.cli.playing import play
 from designer.cli.projects import PreparedOutput, add_project_options, open_design, refuse_onto_input
-from designer.cli.scenario import add_scenario_options, scenario_from
+from designer.cli.scenario import add_scenario_options
 from designer.cli.usage import Options
 from designer.engine.kernel.state import REPLICA, VmCondition
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.narration.results import headline, result_text
-from designer.engine.run import run as run_scenario
 from designer.engine.serialize import actions_json, run_json, trace_lines
 from designer.film.replica_captions import protection_texts
 from designer.model.design import Design
@@ -41,19 +41,20 @@ def run(arguments: Namespace, console: Console) -> int:
     """Run the scenario. Return 1 if the outcome is unfavourable."""
     refuse_onto_input(arguments.trace, arguments.file)
     project, design = open_design(arguments.file, arguments.design, console)
-    scenario = scenario_from(arguments, project, design)
-    timeline = run_scenario(design, scenario)
+    played = play(arguments, project, design)
+    scenario, timeline = played.scenario, played.timeline
     if arguments.trace is not None:
         lines = [json.dumps(line, ensure_ascii=False) for line in trace_lines(timeline, console.translator)]
         console.put_after_answer(PreparedOutput("".join(f"{line}\n" for line in lines).encode(), arguments.trace))
     if arguments.json:
         document = run_json(timeline, console.translator, design)
+        document["warnings"] += map(console.text, played.notes)
         console.json(document | actions_json(design, scenario, timeline, console.translator))
     else:
         _print_steps(timeline, console)
         if scenario.sequence or len(timeline.actions) > 1:
             _print_actions(design, timeline, console)
-            texts = _ending_of_actions(design, timeline)
+            texts = _ending_of_actions(design, timeline, played.notes)
         else:
             texts = _ending_of_one_action(design, timeline)
         for text in (*texts, *_final_notes(design, timeline), *_move_hints(design, scenario)):
@@ -88,12 +89,13 @@ def _print_actions(design: Design, timeline: Timeline, console: Console) -> None
     console.line("")
 
 
-def _ending_of_actions(design: Design, timeline: Timeline) -> list[Message]:
+def _ending_of_actions(design: Design, timeline: Timeline, scenario_notes: Iterable[Message]) -> list[Message]:
     """Tell the final state first, however well the actions before it went."""
     title, detail = headline(design, timeline)
     texts = [msg("{design}: {outcome}.", design=design.label, outcome=title)]
     if detail is not None:
         texts.append(detail)
+    texts += scenario_notes
     total = msg("Total time {total}.", total=duration_text(timeline.total_us))
     texts.append(sentences(total, _transfer(timeline)))
     told = () if detail is None else sentences_in(detail)

@@ -5,11 +5,13 @@ import json
 import pytest
 
 from designer.cli.actions import typed_action
+from designer.cli.scenario import GENERATED_NAMES
 from designer.editing.commands.elements import renamed
 from designer.model.project import Project
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint
+from designer.runbook.scenarios.generate import ScenarioName
 from tests.support.blueprints import built
 from tests.support.commands import in_process
 from tests.support.shipped import sample_project
@@ -199,3 +201,52 @@ def test_a_bad_action_in_the_file_is_explained(file, action, words, tmp_path):
 
     assert (result.returncode, result.stdout) == (2, b"")
     assert words in result.stderr.decode()
+
+
+def test_the_generated_names_are_the_runbooks():
+    assert tuple(ScenarioName) == GENERATED_NAMES
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize("name", GENERATED_NAMES)
+def test_a_generated_scenario_can_be_typed_as_its_actions(name, tmp_path):
+    in_process("new", tmp_path / "a.geocluster", "--nodes", "1+1", "--witness", "third", "--vms", "2")
+
+    generated = json.loads(simulate(tmp_path / "a.geocluster", options=["--scenario", name, "--json"]).stdout)
+
+    typed = [it["action"] + ("" if it["after_s"] is None else f"@{it['after_s']}") for it in generated["actions"]]
+    replayed = json.loads(simulate(tmp_path / "a.geocluster", *typed, options=["--json"]).stdout)
+    assert generated["headline"].startswith("All VMs are running on their original nodes.")
+    assert replayed["fingerprint"] == generated["fingerprint"]
+
+
+def test_a_saved_scenario_comes_before_the_generated_one(design, tmp_path):
+    own = Scenario(id="own", name="patch-night", sequence=(Action(kind=ActionKind.DRAIN, target="s1"),))
+    save(Project(designs=(design,), scenarios=(own,)), tmp_path / "a.geocluster")
+
+    answer = json.loads(simulate(tmp_path / "a.geocluster", options=["--scenario", "patch-night", "--json"]).stdout)
+
+    assert [action["action"] for action in answer["actions"]] == ["drain s1"]
+
+
+@pytest.mark.every_case
+def test_a_generated_scenario_says_why_an_outage_remains(tmp_path):
+    in_process(
+        "new", tmp_path / "a.geocluster", "--nodes", "1+1", "--witness", "third", "--secondary-memory-mib", "16384"
+    )
+    options = ["--scenario", "patch-night"]
+
+    warnings = json.loads(simulate(tmp_path / "a.geocluster", options=[*options, "--json"]).stdout)["warnings"]
+
+    assert warnings
+    assert " ".join(warnings[0].split()) in printed(simulate(tmp_path / "a.geocluster", options=options))
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize("options", [("--scenario", "patch-night"), ("--do", "drain p1", "--do", "resume p1")])
+def test_all_variants_play_a_sequence_side_by_side(options, tmp_path):
+    save(Project(designs=(built(Blueprint(2, 1, vms=1)), built(Blueprint(1, 0, vms=1)))), tmp_path / "a.geocluster")
+
+    result = in_process("animate", "a.geocluster", "--all-designs", *options, "-o", "out.html", cwd=tmp_path)
+
+    assert result.returncode == 0, result.stderr
