@@ -129,4 +129,4 @@ def _serialize(value: Any) -> Any:  # noqa: ANN401 - any part of a state, made o
 
 
 def _is_omitted(value: object, field: Field[Any]) -> bool:
-    return SILENT in field.metadata and getattr(value, field.name) == field.default
+    return not field.compare or (SILENT in field.metadata and getattr(value, field.name) == field.default)
