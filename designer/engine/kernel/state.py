@@ -596,7 +596,11 @@ class Degraded:
 
 
 class ReplicaStatus(StrEnum):
-    """What Hyper-V Replica does. It is ``STOPPED`` while every replicated VM is down."""
+    """What Hyper-V Replica does. It is ``STOPPED`` while every replicated VM is down.
+
+    It is ``FAILED_OVER`` from an unplanned failover until replication is reversed, and ``RESYNCHRONIZING`` during the
+    initial replication that follows. ``REVERSED`` is ``REPLICATING`` while a VM replicates from the standby site.
+    """
 
     REPLICATING = "replicating"
     STOPPED = "stopped"
@@ -618,6 +622,12 @@ class ReplicaState:
 
     ``full_volumes`` names the LUNs that the logs have filled, and ``never_resynchronized`` the VMs that were failed
     over while a resynchronization was due. With ``is_outrun``, the latest backlog grows although changes are sent.
+
+    ``unreversed`` names the VMs that have no replica since their unplanned failover, and ``copying`` those whose
+    initial replication has not ended. The VMs ``at_standby`` have the copy that counts there, and replicate to the
+    primary site. Those ``awaiting_turn`` are queued for a planned failover, and those ``switching`` are in the middle
+    of a failover. ``clusters`` are the two states from which this one was joined. The last four are for those who ask
+    what the state allows: neither equality nor the fingerprint covers them.
     """
 
     standby: QuorumState
@@ -630,11 +640,28 @@ class ReplicaState:
     full_volumes: tuple[str, ...] = ()
     never_resynchronized: tuple[str, ...] = ()
     is_outrun: bool = silent(default=False)
+    unreversed: tuple[str, ...] = silent(())
+    copying: tuple[str, ...] = silent(())
+    at_standby: tuple[str, ...] = field(default=(), compare=False)
+    awaiting_turn: tuple[str, ...] = field(default=(), compare=False)
+    switching: tuple[str, ...] = field(default=(), compare=False)
+    clusters: tuple["ClusterState", ...] = field(default=(), compare=False, repr=False)
 
     @property
     def most_lost_us(self) -> int | None:
-        times = [time_us for _, time_us in self.lost if time_us is not None]
-        return max(times, default=0) if len(times) == len(self.lost) else None
+        """The worst loss of the whole run."""
+        return _longest_us([time_us for _, time_us in self.lost])
+
+    @property
+    def latest_lost_us(self) -> int | None:
+        """The worst loss among the VMs that are ``unreversed``."""
+        latest_us = dict(self.lost)
+        return _longest_us([latest_us[vm_id] for vm_id in self.unreversed])
+
+
+def _longest_us(times_us: Sequence[int | None]) -> int | None:
+    bounded_us = [time_us for time_us in times_us if time_us is not None]
+    return max(bounded_us, default=0) if len(bounded_us) == len(times_us) else None
 
 
 @record

@@ -189,6 +189,8 @@ class StepKind(StrEnum):
     REPLICA_CAUGHT_UP = "replica-caught-up"
     REPLICA_RESYNC_DUE = "replica-resync-due"
     REPLICA_RESYNC_STARTED = "replica-resync-started"
+    REPLICA_REVERSE_REQUESTED = "replica-reverse-requested"
+    REPLICA_COPY_STARTED = "replica-copy-started"
     FAILOVER_NEEDED = "failover-needed"
     FAILOVER_STARTED = "failover-started"
     PLANNED_FAILOVER_STARTED = "planned-failover-started"

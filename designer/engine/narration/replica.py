@@ -1,5 +1,6 @@
 """Step explanations for two clusters. A step about many VMs is told once for all of them."""
 
+from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, two_digits
 from designer.engine.kernel.event_context import Narration
@@ -10,14 +11,9 @@ from designer.resilience.cluster.host_fit import Misfit
 REPLICA_SOURCES = _OVERVIEW, _FAILOVER, _RESYNC = "S270", "S271", "S274"
 
 CANCELLED = msg("an administrator requested it")
-LINK_DOWN = msg("the link to the standby site is down")
 LINK_TOO_SLOW = msg("the link cannot keep up with the changes")
-NO_FAILBACK = msg("the way back is simulated only within a cluster")
-MISFITS = {
-    Misfit.MEMORY: msg("the standby site has no memory for them"),
-    Misfit.PROCESSORS: msg("the standby nodes have too few logical processors"),
-    Misfit.VERSION: msg("the standby nodes do not accept the VM configuration version"),
-}
+NO_FAILBACK = msg("a failback stays within a cluster; only a planned failover moves VMs between the sites")
+NO_EVACUATION = msg("each site is a cluster of its own; only a planned failover moves VMs between the sites")
 ALL_FROM_BACKUP = msg("all replicated VMs are in tiers that are restored from backup")
 NOT_CURRENT = msg("a failure has interrupted replication")
 NO_PATH = msg("no link carries replication, so the standby site has no replicas")
@@ -26,7 +22,55 @@ NOTHING_REPLICATED = msg("no running VM is replicated")
 RESYNC_DUE = msg("VMs have gone down and must be resynchronized first")
 SUBNET_IN_USE = msg("moving the subnet would cut off the VMs that still run")
 VMS_DOWN = msg("some replicated VMs are down")
-STANDBY_DOWN = msg("the standby site cannot start the replicas")
+BUSY = msg("another operation is in progress")
+CATCHING_UP = msg("the replicas have not caught up yet")
+FAILOVER_RUNS = msg("a failover is in progress")
+FAILOVER_BEGUN = msg("a failover that has begun is not cancelled")
+ONLY_BACKUP_DOWN = msg("the VMs that are down are in tiers that are restored from backup")
+NO_REPLICA = msg("the VMs that failed over have no replica until replication is reversed")
+NOT_COPIED = msg("the initial replication has not finished")
+NOTHING_TO_REVERSE = msg("no VM has had an unplanned failover; a planned one reverses replication itself")
+RESYNC_AWAITED = msg("restarted VMs must be resynchronized first, which starts between 18:30 and 06:00")
+SHUT_DOWN = msg("an administrator has shut them down")
+
+
+@record
+class Direction:
+    """The reasons that name the site which receives the changes."""
+
+    is_return: bool
+    link_down: Message
+    cannot_start: Message
+    cannot_receive: Message
+    misfits: dict[Misfit, Message]
+
+
+TO_STANDBY = Direction(
+    is_return=False,
+    link_down=msg("the link to the standby site is down"),
+    cannot_start=msg("the standby site cannot start the replicas"),
+    cannot_receive=msg("the standby site cannot receive the replicas"),
+    misfits={
+        Misfit.MEMORY: msg("the standby site has no memory for them"),
+        Misfit.PROCESSORS: msg("the standby nodes have too few logical processors"),
+        Misfit.VERSION: msg("the standby nodes do not accept the VM configuration version"),
+    },
+)
+TO_PRIMARY = Direction(
+    is_return=True,
+    link_down=msg("the link to the primary site is down"),
+    cannot_start=msg("the primary site cannot start the replicas"),
+    cannot_receive=msg("the primary site cannot receive the replicas"),
+    misfits={
+        Misfit.MEMORY: msg("the primary site has no memory for them"),
+        Misfit.PROCESSORS: msg("the primary nodes have too few logical processors"),
+        Misfit.VERSION: msg("the primary nodes do not accept the VM configuration version"),
+    },
+)
+
+
+def single_host(node: str) -> Message:
+    return msg("{node} is a single host, without a cluster", node=node)
 
 
 def other_cluster(node: str) -> Message:
@@ -109,7 +153,7 @@ def explain_backlog(passed_us: int, gb: float) -> Narration:
             time=duration_text(passed_us),
             size=backlog_text(gb),
         ),
-        msg("If the primary site were lost now, these changes would be lost too."),
+        msg("If the site of these VMs were lost now, these changes would be lost too."),
         msg("The replicas would stay within one interval of the VMs."),
         f"{_OVERVIEW}; assumed",
         StepKind.REPLICA_BACKLOG,
@@ -122,7 +166,7 @@ def explain_log_limit(passed_us: int, gb: float, filling: Message | None) -> Nar
             "After {time}, the logs are at their limit of {size}", time=duration_text(passed_us), size=backlog_text(gb)
         ),
         sentences(msg("Beyond half the size of its disks, a VM stops logging and must be resynchronized."), filling),
-        msg("The logs would fill the primary's volumes."),
+        msg("The logs would fill the VMs' volumes."),
         _RESYNC,
         StepKind.REPLICA_LOG_FULL,
     )
@@ -149,6 +193,78 @@ def explain_resync(gb: float, time_us: int) -> Narration:
         msg("The resynchronization would wait for its off-peak window."),
         f"{_RESYNC}; assumed",
         StepKind.REPLICA_RESYNC_STARTED,
+    )
+
+
+def explain_off_peak_resync(gb: float, time_us: int) -> Narration:
+    return Narration(
+        msg("The replicas are resynchronized in the off-peak window"),
+        msg(
+            "The disks are compared block by block. Sending the {size} that differ takes at least {time}.",
+            size=backlog_text(gb),
+            time=duration_text(time_us),
+        ),
+        msg("The restarted VMs would stay unprotected."),
+        f"{_RESYNC}; assumed",
+        StepKind.REPLICA_RESYNC_STARTED,
+    )
+
+
+def explain_backlog_stands(gb: float) -> Narration:
+    return Narration(
+        msg("The backlog stays at {size}", size=backlog_text(gb)),
+        msg("Its VMs are not running, so they neither write nor send changes."),
+        msg("The replicas would stay within one interval of the VMs."),
+        "assumed",
+        StepKind.REPLICA_BACKLOG,
+    )
+
+
+def explain_reverse_request(count: int, site: str) -> Narration:
+    return Narration(
+        msg_n("Replication of {n} VM is reversed", "Replication of {n} VMs is reversed", count),
+        msg("The old copies at {site} are marked as replicas, and will be overwritten.", site=site),
+        msg("The VM would run without a replica."),
+        _FAILOVER,
+        StepKind.REPLICA_REVERSE_REQUESTED,
+    )
+
+
+def explain_initial_copy(count: int, gb: float, time_us: int) -> Narration:
+    return Narration(
+        msg_n(
+            "The initial replication of {n} VM sends {size}",
+            "The initial replication of {n} VMs sends {size}",
+            count,
+            size=backlog_text(gb),
+        ),
+        msg(
+            "The whole disks are assumed to be sent. This takes at least {time}, while the VMs go on writing.",
+            time=duration_text(time_us),
+        ),
+        msg("The VMs would stay unprotected."),
+        f"{_FAILOVER}; assumed",
+        StepKind.REPLICA_COPY_STARTED,
+    )
+
+
+def explain_initial_copy_pauses(gb: float) -> Narration:
+    return Narration(
+        msg("The initial replication stops with {size} left", size=backlog_text(gb)),
+        msg("It is assumed to go on from there once the VMs reach their replicas again."),
+        msg("The VMs would stay unprotected."),
+        "assumed",
+        StepKind.REPLICA_BEHIND,
+    )
+
+
+def explain_initial_copy_done(count: int) -> Narration:
+    return Narration(
+        msg_n("{n} VM is protected again", "{n} VMs are protected again", count),
+        msg("Changes are sent at every interval again."),
+        msg("The VMs would stay unprotected."),
+        _OVERVIEW,
+        StepKind.REPLICA_CAUGHT_UP,
     )
 
 
@@ -201,7 +317,7 @@ def explain_failover(count: int, site: str, lost_us: int | None) -> Narration:
             site=site,
         ),
         lost_text(lost_us),
-        msg("The VMs would stay down until the primary is repaired."),
+        msg("The VMs would stay down until their site is repaired."),
         f"{_FAILOVER}; assumed",
         StepKind.FAILOVER_STARTED,
     )
@@ -210,21 +326,21 @@ def explain_failover(count: int, site: str, lost_us: int | None) -> Narration:
 def explain_failover_rejected(reason: Message) -> Narration:
     return Narration(
         msg("Nothing is failed over: {reason}", reason=reason),
-        msg("A failover needs a VM that is down, and a standby with quorum and storage."),
+        msg("A failover needs a VM that is down, and its replica at a site with quorum and storage."),
         msg("The same VM could run at both sites."),
         _FAILOVER,
         StepKind.OPERATION_REJECTED,
     )
 
 
-def explain_misfit(misfit: Misfit, count: int, site: str) -> Narration:
+def explain_misfit(misfit: Misfit, count: int, site: str, direction: Direction) -> Narration:
     if misfit is not Misfit.MEMORY:
         return Narration(
             msg_n(
                 "{n} replica cannot start: {reason}",
                 "{n} replicas cannot start: {reason}",
                 count,
-                reason=MISFITS[misfit],
+                reason=direction.misfits[misfit],
             ),
             msg("A host needs a logical processor for each vCPU of a VM, and must accept its configuration version."),
             msg("Hyper-V would refuse the start."),
@@ -240,9 +356,16 @@ def explain_misfit(misfit: Misfit, count: int, site: str) -> Narration:
     )
 
 
-def explain_old_copies(count: int) -> Narration:
+def explain_old_copies(count: int, direction: Direction) -> Narration:
+    text = msg_n(
+        "{n} old copy is kept off at the primary site", "{n} old copies are kept off at the primary site", count
+    )
+    if direction.is_return:
+        text = msg_n(
+            "{n} old copy is kept off at the standby site", "{n} old copies are kept off at the standby site", count
+        )
     return Narration(
-        msg_n("{n} old copy is kept off at the primary site", "{n} old copies are kept off at the primary site", count),
+        text,
         msg("An administrator must keep them off, and then reverse replication to protect the VMs again."),
         msg("The same VM could run at both sites."),
         _FAILOVER,
@@ -259,7 +382,7 @@ def explain_planned_failover(count: int, site: str, pace: Message) -> Narration:
             site=site,
         ),
         sentences(pace, msg("Each is down from its shutdown until clients reach it again.")),
-        msg("The VMs would stay at the primary site."),
+        msg("The VMs would stay where they are."),
         _FAILOVER,
         StepKind.PLANNED_FAILOVER_STARTED,
     )
@@ -275,14 +398,19 @@ def explain_planned_refusal(reason: Message) -> Narration:
     )
 
 
-def explain_left_at_primary(count: int, reason: Message) -> Narration:
-    return Narration(
-        msg_n(
-            "{n} VM stays at the primary site: {reason}",
-            "{n} VMs stay at the primary site: {reason}",
+def explain_left_behind(count: int, reason: Message, direction: Direction) -> Narration:
+    text = msg_n(
+        "{n} VM stays at the primary site: {reason}", "{n} VMs stay at the primary site: {reason}", count, reason=reason
+    )
+    if direction.is_return:
+        text = msg_n(
+            "{n} VM stays at the standby site: {reason}",
+            "{n} VMs stay at the standby site: {reason}",
             count,
             reason=reason,
-        ),
+        )
+    return Narration(
+        text,
         msg("The planned failover had not begun for them."),
         msg("They would be shut down needlessly."),
         _FAILOVER,
@@ -320,10 +448,12 @@ def explain_last_changes(vm: str) -> Narration:
     )
 
 
-def explain_reversal(vm: str) -> Narration:
+def explain_reversal(vm: str, direction: Direction) -> Narration:
     return Narration(
         msg("Replication of {vm} is reversed", vm=vm),
-        msg("The copy at the primary site becomes the replica, and cannot be started."),
+        msg("The copy at the standby site becomes the replica again, and cannot be started.")
+        if direction.is_return
+        else msg("The copy at the primary site becomes the replica, and cannot be started."),
         msg("The VM would run without a replica."),
         f"{_FAILOVER}; assumed",
         StepKind.REPLICATION_REVERSED,
@@ -333,7 +463,7 @@ def explain_reversal(vm: str) -> Narration:
 def explain_host_unusable(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} cannot start on {node}", vm=vm, node=node),
-        msg("The node is down, or lacks storage or memory."),
+        msg("The node is down or paused, or lacks storage or memory."),
         msg("It would boot there."),
         "assumed",
         StepKind.RESTART_ABORTED,

@@ -2,5 +2,9 @@
 
 The rest of the engine knows one cluster, so each of the two has its own plan and state. ``run.py``, the module to read
 first, gives each event to the cluster that it concerns, and ``joined.py`` shows both as one state on one clock.
-``protection.py`` follows how far the replicas are behind, and ``failover.py`` starts them on the standby cluster.
+Each replicated VM has a copy in both clusters. One of them counts, and replicates to the other, so the way back is the
+way out with the sides exchanged.
+
+``protection.py`` follows how far the replicas are behind, ``initial_copy.py`` makes them anew after a reversal, and
+``failover.py`` starts them. ``situation.py`` says what one state allows, for those modules and for ``rules.py``.
 """

@@ -1,12 +1,13 @@
 """Two clusters on one clock: each has its own plan and state, and their steps are told over the whole design."""
 
 from bisect import bisect_left
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from heapq import heappush
+from heapq import heapify, heappop, heappush
 from itertools import chain, count
 from operator import attrgetter
+from typing import Any
 
 from designer.base.errors import SimulationRefused
 from designer.base.record import evolve
@@ -39,6 +40,7 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
 from designer.engine.kernel.tracking.differences import GroupIndex, changed_places
 from designer.engine.kernel.tracking.rope import spliced
+from designer.engine.narration.replica import TO_PRIMARY, TO_STANDBY, Direction
 from designer.model.design import Design
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
 from designer.resilience.network.link_quality import NO_DEGRADATION, Quality
@@ -49,6 +51,7 @@ Story = Iterator[int]
 _STANDBY_SERIALS = 1_000_000_000
 """The standby numbers its procedures from here, so that a serial number names one procedure of the run."""
 _OF_THE_SCENARIO = frozenset({StepKind.FAULT, StepKind.REPAIR})
+_NORMAL = frozenset({ReplicaStatus.REPLICATING, ReplicaStatus.REVERSED})
 
 
 @dataclass(eq=False)
@@ -61,6 +64,16 @@ class Side:
 
     def vm(self, vm_id: str) -> VmState:
         return self.state.vms[self.plan.vm_index[vm_id]]
+
+    @property
+    def direction(self) -> Direction:
+        """The direction in which this cluster's VMs replicate and fail over."""
+        return TO_STANDBY if self.subject == CLUSTER else TO_PRIMARY
+
+    @property
+    def site_name(self) -> str:
+        design = self.plan.design
+        return design.name_of(design.nodes[0].site)
 
     @property
     def running_nodes(self) -> tuple[str, ...]:
@@ -96,6 +109,13 @@ class Side:
         return evolve(self.state.quorum, living=nodes, partitions=partitions, votes_held=len(nodes), settled=True)
 
 
+def is_at_standby(clusters: Clusters, element_id: str) -> bool:
+    """Whether an element is the standby cluster's in the design. A third site and the witness are the primary's."""
+    standby = clusters.standby
+    is_only_there = element_id in standby.by_id and element_id not in clusters.primary.by_id
+    return is_only_there or element_id == standby.nodes[0].site
+
+
 class _Collection:
     """One collection of the joined state, in design order. It follows only the parts that change."""
 
@@ -106,7 +126,7 @@ class _Collection:
         self._ranks: list[int] = []
         self._joined: Sequence[object] = ()
 
-    def joined(self) -> Sequence[object]:
+    def joined(self) -> Sequence[Any]:
         for side, seen in self._seen.items():
             if (parts := self._read(side.state)) is not seen:
                 for part in map(parts.__getitem__, changed_places(seen, parts)):
@@ -129,21 +149,22 @@ class JoinedRun:
     """
 
     def __init__(self, design: Design, begins_at_min: int) -> None:
-        self.design, self.clusters = design, clusters_of(design)
+        self.design, self.clusters, self.plan = design, clusters_of(design), Plan(design)
         self.primary, self.standby = self.sides = _sides(self.clusters, begins_at_min)
         self.failed_over: set[str] = set()
         self.replicated = replicated = {vm.id: rank for rank, vm in enumerate(self.clusters.replicated)}
         self._replicated_by_condition: GroupIndex[VmState] = GroupIndex(lambda vm: vm.id in replicated and vm.condition)
-        standby = self.clusters.standby
-        self._at_standby = standby.by_id.keys() - self.clusters.primary.by_id.keys() | {standby.nodes[0].site}
+        self._at_standby = {key for key in self.clusters.standby.by_id if is_at_standby(self.clusters, key)}
         self.replica = ReplicaState(self.standby.quorum, self.standby.state.witness)
         self.transfer: tuple[Procedure, ...] = ()
+        self.initial_copy: tuple[Procedure, ...] = ()
         self.sites = tuple(PartState(site.id) for site in design.sites)
         self.links = tuple(PartState(link.id) for link in design.links())
         self.qualities: dict[str, Quality] = {}
         self.agenda = EventQueue()
         self.side_of_entry: dict[int, Side] = {}
-        self.stories: list[tuple[int, int, Story]] = []
+        self._stories: list[tuple[int, int, Story]] = []
+        self._timers: set[Story] = set()
         self.now_us = 0
         self.steps: list[Step] = []
         self.violations: list[Violation] = []
@@ -169,8 +190,53 @@ class JoinedRun:
         """Return the cluster that has an element, or that runs a VM."""
         return self.standby if element_id in self._at_standby or element_id in self.failed_over else self.primary
 
-    def begin(self, story: Story, delay_us: int = 0) -> None:
-        heappush(self.stories, (self.now_us + delay_us, next(self._order), story))
+    def other(self, side: Side) -> Side:
+        return self.standby if side is self.primary else self.primary
+
+    def vm(self, vm_id: str) -> VmState:
+        """Return the copy that counts."""
+        return self.side_of(vm_id).vm(vm_id)
+
+    def in_order(self, vm_ids: Iterable[str]) -> tuple[str, ...]:
+        """Return replicated VMs in design order."""
+        return tuple(sorted(vm_ids, key=self.replicated.__getitem__))
+
+    def begin(self, story: Story, delay_us: int = 0, *, is_timer: bool = False) -> None:
+        """Go on with a story after the delay. The clusters can settle while a timer runs."""
+        heappush(self._stories, (self.now_us + delay_us, next(self._order), story))
+        if is_timer:
+            self._timers.add(story)
+
+    def start(self, story: Story, *, is_timer: bool = False) -> None:
+        """Play the first part of a story at once."""
+        if (delay_us := next(story, None)) is not None:
+            self.begin(story, delay_us, is_timer=is_timer)
+
+    def cancel(self, stories: Collection[Story]) -> None:
+        self._stories = [entry for entry in self._stories if entry[2] not in stories]
+        heapify(self._stories)
+        self._timers.difference_update(stories)
+
+    def continue_story(self) -> None:
+        self.now_us, _, story = heappop(self._stories)
+        is_timer = story in self._timers
+        self._timers.discard(story)
+        self.start(story, is_timer=is_timer)
+
+    @property
+    def next_story_us(self) -> int | None:
+        return self._stories[0][0] if self._stories else None
+
+    @property
+    def has_story_at_work(self) -> bool:
+        return len(self._stories) > len(self._timers)
+
+    def forget_moves(self) -> None:
+        """Begin an action that follows from no earlier step."""
+        self._causes = {}
+        for side in self.sides:
+            if side.state.moved:
+                side.state = evolve(side.state, moved=())
 
     @contextmanager
     def acting(self, side: Side) -> Iterator[EventContext]:
@@ -197,6 +263,8 @@ class JoinedRun:
         """Adopt what one cluster has done."""
         for step in steps:
             self.violations += violations(side.plan, side.state, step.state, len(self.steps) + 1)
+            if step.state.sites is not side.state.sites:
+                self._take_sites(side, step.state.sites)
             side.state, cause = step.state, self._numbers[step.cause]
             if self._is_left_out(side, step):
                 self._numbers[step.n] = cause
@@ -211,10 +279,18 @@ class JoinedRun:
         for call in calls:
             self.side_of_entry[self.agenda.enter(call.time_us, call.priority, call.event, call.cause)] = side
 
+    def _take_sites(self, side: Side, sites: Iterable[PartState]) -> None:
+        own = {site.id: site for site in sites if self.side_of(site.id) is side}
+        self.sites = tuple(own.get(site.id, site) for site in self.sites)
+
     def _is_left_out(self, side: Side, step: Step) -> bool:
         """Whether the step is about a copy that is off, about votes that nobody counts, or has been told already."""
         if step.kind in _OF_THE_SCENARIO:
             return side is self.standby and self._has_told(step.kind, step.subject)
+        if step.kind in {StepKind.WAITING, StepKind.ACTION_REFUSED}:
+            return False
+        if any(site.id == step.subject for site in self.sites):  # a cluster also follows the site of its witness
+            return self.side_of(step.subject) is not side
         if step.subject == CLUSTER:
             return step.phase in {Phase.DETECT, Phase.REGROUP, Phase.MANUAL} and not side.counts_votes
         return step.subject in side.plan.vms and self.side_of(step.subject) is not side
@@ -232,7 +308,7 @@ class JoinedRun:
     def state(self) -> ClusterState:
         """The state of the whole design. Its quorum and its witness are the primary's."""
         first, other = self.primary.state, self.standby.state
-        nodes = first.nodes, other.nodes
+        nodes, copies = (first.nodes, other.nodes), (self.transfer, self.initial_copy)
         return evolve(
             first,
             **{name: parts.joined() for name, parts in self._collections.items()},
@@ -240,8 +316,9 @@ class JoinedRun:
             sites=self.sites,
             links=self.links,
             quorum=self._kept("quorum", self._quorum, first.quorum, other.quorum, first.nodes, self.replica.lost),
-            procedures=self._kept("work", self._procedures, first.procedures, other.procedures, self.transfer, *nodes),
+            procedures=self._kept("work", self._procedures, first.procedures, other.procedures, *copies, *nodes),
             queue=first.queue + other.queue,
+            queued_moves=first.queued_moves + other.queued_moves,
             moved=first.moved + other.moved,
             degraded=tuple(
                 Degraded(link_id, quality.loss_ppm, quality.latency_us)
@@ -268,7 +345,9 @@ class JoinedRun:
         return tuple(nodes[node.id] for node in self.design.nodes)
 
     def _procedures(self) -> Sequence[Procedure]:
-        sources = list(filter(None, (self.transfer, self.primary.procedures, self.standby.procedures)))
+        sources = list(
+            filter(None, (self.transfer, self.initial_copy, self.primary.procedures, self.standby.procedures))
+        )
         return sources[0] if len(sources) == 1 else tuple(chain(*sources))
 
     def _quorum(self) -> QuorumState:
@@ -277,10 +356,15 @@ class JoinedRun:
 
     def _replica(self) -> ReplicaState:
         replica, standby = self.replica, self.standby
-        failed = self._replicated_by_condition.count(self.primary.state.vms, VmCondition.FAILED)
-        is_idle = replica.status is ReplicaStatus.REPLICATING and failed == len(self.replicated)
-        status = ReplicaStatus.STOPPED if is_idle else replica.status
-        return evolve(replica, standby=standby.quorum, standby_witness=standby.state.witness, status=status)
+        failed = self._replicated_by_condition.count(self._collections["vms"].joined(), VmCondition.FAILED)
+        is_idle = replica.status in _NORMAL and failed == len(self.replicated)
+        return evolve(
+            replica,
+            standby=standby.quorum,
+            standby_witness=standby.state.witness,
+            status=ReplicaStatus.STOPPED if is_idle else replica.status,
+            clusters=(self.primary.state, standby.state),
+        )
 
 
 def _sides(clusters: Clusters, begins_at_min: int) -> tuple[Side, Side]:

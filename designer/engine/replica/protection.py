@@ -1,18 +1,21 @@
-"""Which replicas are current: a backlog while the link is down or too slow, catching up, and resynchronization."""
+"""Which replicas are current: a backlog while the link is down or too slow, catching up, and resynchronization.
+
+Each VM is followed from the cluster that runs it, so nothing here knows a direction.
+
+A sequence is told as its time passes: a backlog grows for as long as the run lasts, and a crashed VM is resynchronized
+when the off-peak window opens. A scenario in the older form has no waits. So its backlog is told ahead, until its last
+action or for the usual time of an outage, and its crashed VMs stay unprotected.
+"""
 
 from collections.abc import Collection
-from dataclasses import replace
-from functools import partial
 from math import inf, isfinite
 
-from designer.base.record import evolve
+from designer.base.record import evolve, record
 from designer.base.texts import Message
-from designer.base.units import US_PER_H, US_PER_MS, US_PER_S, microseconds, seconds
+from designer.base.units import US_PER_DAY, US_PER_H, US_PER_MS, US_PER_S, microseconds, seconds
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.event_context import Narration
-from designer.engine.kernel.queries import case_of
 from designer.engine.kernel.state import (
-    ON_A_NODE,
     REPLICA,
     Act,
     Phase,
@@ -25,63 +28,70 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.timeline import Step
 from designer.engine.narration import replica as narration
-from designer.engine.replica.joined import JoinedRun, Story
+from designer.engine.replica.initial_copy import InitialCopy
+from designer.engine.replica.joined import JoinedRun, Side, Story
 from designer.engine.replica.lag import Lag, backlog_growth
+from designer.engine.replica.situation import Situation, is_serving
 from designer.model.replica import ReplicaProduct
 from designer.model.workload import VirtualMachine
-from designer.replica.links import replica_mbit
 from designer.replica.sizing import ReplicaLoad, replica_load
-from designer.resilience.cluster.condition import joined_condition
 from designer.resilience.failover.durations import AWAY_MS
-from designer.resilience.failover.replica_failover import protected_vms, sends_last_changes
+from designer.resilience.failover.replica_failover import sends_last_changes
 from designer.resilience.failover.replica_logs import filling_text, seconds_until_full
-from designer.resilience.network.link_quality import degraded_mbit
 
 _MB_PER_GB = 1000
 _SENDING = frozenset({ReplicaStatus.CATCHING_UP, ReplicaStatus.RESYNCHRONIZING})
 
+_WINDOW_OPENS_US = 37 * US_PER_H // 2
+_WINDOW_LASTS_US = 23 * US_PER_H // 2
+"""The off-peak window for a resynchronization, from 18:30 to 06:00, as the runbook sets it."""
 
-def is_serving(vm: VmState) -> bool:
-    return vm.condition in ON_A_NODE and vm.down_since_us is None
+
+@record
+class _Growth:
+    """A backlog of ``backlog_s`` at ``at_us``. It grows by ``rate`` seconds a second, on a link of ``link_mbit``."""
+
+    load: ReplicaLoad
+    link_mbit: float
+    at_us: int
+    backlog_s: float
+    rate: float
+
+    @property
+    def full_at_us(self) -> float:
+        """When the logs reach their limit; infinite if they never do."""
+        return self.at_us + (self.load.log_limit_s - self.backlog_s) * US_PER_S / self.rate if self.rate > 0 else inf
+
+    def gb_at(self, time_us: int) -> float:
+        backlog_s = min(self.backlog_s + self.rate * seconds(time_us - self.at_us), self.load.log_limit_s)
+        return min(self.load.backlog_gb(backlog_s), self.load.data_gb)
 
 
 class Protection:
-    """Follows replication from the primary. An outage is told until ``last_action_us``, or for the usual time.
+    """Follows replication. ``last_action_us`` is that of a scenario in the older form, and None in a sequence.
 
     Nothing is known of the product's change tracking, so it is assumed to survive a crash and an outage of any length.
     """
 
-    while_vms_are_down = narration.VMS_DOWN
-    """Why a planned failover is refused."""
-
-    def __init__(self, run: JoinedRun, last_action_us: int) -> None:
+    def __init__(self, run: JoinedRun, last_action_us: int | None) -> None:
         self._run, self._load, self._last_action_us = run, replica_load(run.design), last_action_us
+        self._is_sequence = last_action_us is None
         self._sending = self._load
-        """:meth:`current_load` as of the last change."""
+        """The load on the links as of the last change."""
         self._lags = dict.fromkeys(run.replicated, Lag(0, 0, microseconds(self._load.peak_lag_s)))
         self._logging: dict[str, int] = {}
         """Since when each VM logs more changes than it sends."""
         self._broken: set[str] = set()
         self._full_after_s: dict[str, float] = {}
-        self._growing_at_mbit: float | None = None
-        """The rate that is left while a backlog grows."""
+        self._growth: _Growth | None = None
         self._spared: set[str] = set()
         self._status: ReplicaStatus | None = None
+        self._stories: list[Story] = []
+        """The story of the backlog, if it has one."""
+        self._awaits_window = False
+        self._initial_copy = InitialCopy(run, self._protect)
         self.reachable = frozenset(vm.id for vm in run.clusters.copied)
-        """:meth:`reaching` as of the last change."""
-
-    def reaching(self) -> frozenset[str]:
-        """Return the VMs whose host reaches a node of the standby that can write their replica."""
-        run = self._run
-        primary, standby = (case_of(side.plan, side.state).before for side in run.sides)
-        primary = replace(primary, vms=tuple((vm.id, vm.node) for vm in run.primary.state.vms))
-        return protected_vms(run.clusters, joined_condition(run.design, down_of(run.state), (primary, standby)))
-
-    def current_load(self) -> ReplicaLoad:
-        """Return the load on the links as they are now."""
-        run = self._run
-        rate_of = partial(degraded_mbit, qualities=run.qualities)
-        return evolve(self._load, link_mbit=replica_mbit(run.design, down_of(run.state), rate_of))
+        """The VMs that reached their replica at the last change."""
 
     def is_current(self, vm_id: str) -> bool:
         return vm_id not in self._logging and vm_id not in self._broken
@@ -97,46 +107,95 @@ class Protection:
         self._spared.add(vm_id)
 
     def note_restart(self, vm: VmState) -> None:
+        """A VM that was off without a crash has written nothing meanwhile."""
+        if vm.id in self._spared and self._is_sequence:
+            self._lags[vm.id] = evolve(self._lag_of(vm), at_us=self._run.now_us)
         self._spared.discard(vm.id)
 
     def cited(self, step: Step) -> Step:
         """Return the step with the sources that hold for the product."""
         return evolve(step, source="assumed") if step.source.startswith(narration.REPLICA_SOURCES) else step
 
-    def write_off(self, lost_us: dict[str, int | None]) -> int | None:
-        """Record an unplanned failover: note the VMs' data loss, stop following them, and set ``FAILED_OVER``.
+    def write_off(self, lost_us: dict[str, int | None], sender: Side) -> None:
+        """Record an unplanned failover, after which the VMs have no replica.
 
-        ``lost_us`` gives for each VM the time span whose changes it loses. Return the longest such span of this and all
-        earlier failovers. In both, None means that the loss has no bound, because the link never kept up.
+        ``lost_us`` gives for each VM the time span whose changes it loses, or None if the link never kept up.
         """
-        run = self._run
-        run.replica = evolve(run.replica, lost=(*run.replica.lost, *lost_us.items()))
-        self.hand_over(lost_us, ReplicaStatus.FAILED_OVER)
-        return run.replica.most_lost_us
+        run, replica = self._run, self._run.replica
+        stale = set(replica.never_resynchronized)
+        if not self._is_sequence:
+            stale.update(self._broken.intersection(lost_us))
+        run.replica = evolve(
+            replica,
+            lost=(*replica.lost, *lost_us.items()),
+            unreversed=run.in_order({*replica.unreversed, *lost_us}),
+            never_resynchronized=run.in_order(stale),
+        )
+        self.hand_over(lost_us, sender)
 
-    def hand_over(self, vm_ids: Collection[str], status: ReplicaStatus) -> None:
-        """Stop following VMs that go to the standby."""
-        replica = self._run.replica
-        stale = self._in_order(self._broken.intersection(vm_ids).union(replica.never_resynchronized))
+    def hand_over(self, vm_ids: Collection[str], sender: Side) -> None:
+        """Turn the replication of VMs round that leave this cluster. Their two copies begin as equals."""
+        run = self._run
         for vm_id in vm_ids:
             self._logging.pop(vm_id, None)
             self._broken.discard(vm_id)
-        self._run.replica = evolve(replica, status=status, never_resynchronized=stale)
+            self._spared.discard(vm_id)
+            self._lags[vm_id] = Lag(run.now_us, 0, 0)
+        if sender is run.primary:
+            at_standby = (*run.replica.at_standby, *vm_ids)
+        else:
+            at_standby = tuple(vm_id for vm_id in run.replica.at_standby if vm_id not in vm_ids)
+        run.replica = evolve(run.replica, at_standby=at_standby)
         self._publish()
+
+    def reverse(self) -> None:
+        """Give the VMs of an unplanned failover a replica again, at the site that they left."""
+        run, situation = self._run, Situation.of(self._run)
+        for sender in situation.sides:
+            if vm_ids := situation.reversible_vms(sender):
+                unreversed = run.in_order(set(run.replica.unreversed).difference(vm_ids))
+                run.replica = evolve(run.replica, unreversed=unreversed)
+                if not self._logging:
+                    run.replica = evolve(run.replica, backlog_mb=(0, 0))
+                self._initial_copy.add(vm_ids)
+                self._publish()
+                site = situation.other(sender).site_name
+                run.tell(narration.explain_reverse_request(len(vm_ids), site), Phase.REPLICATION)
+        self.follow()
+
+    def _protect(self, vm_ids: Collection[str]) -> None:
+        """Follow the VMs whose initial replication has ended."""
+        self._lags |= dict.fromkeys(vm_ids, Lag(self._run.now_us, 0, microseconds(self._sending.peak_lag_s)))
+        self._publish()
+
+    def pass_time(self) -> None:
+        """Bring the size of a growing backlog up to now. The older form has told it ahead."""
+        if self._growth is not None and self._is_sequence:
+            now_mb = round(self._growth.gb_at(self._run.now_us) * _MB_PER_GB)
+            self._run.replica = evolve(self._run.replica, backlog_mb=(now_mb, now_mb))
+
+    def end_wait(self) -> None:
+        """Tell how far a backlog has grown."""
+        growth, now_us = self._growth, self._run.now_us
+        if growth is not None and self._logging and growth.at_us < now_us < growth.full_at_us:
+            self._advance()
+            gb = growth.gb_at(now_us)
+            self._tell(narration.explain_backlog(now_us - min(self._logging.values()), gb), 0, gb, gb)
 
     def follow(self) -> None:
         """Tell what has changed for the replicas."""
         self._advance()
-        run, before = self._run, self._sending
-        self.reachable, self._sending = self.reaching(), self.current_load()
+        run, before, situation = self._run, self._sending, Situation.of(self._run)
+        self.reachable, self._sending = situation.reaching, evolve(self._load, link_mbit=situation.link_mbit)
         is_new_rate = self._sending != before
         is_outrun = self._sending.link_mbit < self._load.link_mbit and not self._sending.keeps_up
-        vms = map(run.primary.vm, (vm.id for vm in run.clusters.copied))
+        vms = (run.vm(vm.id) for vm in run.clusters.copied if vm.id not in situation.without_replica)
         serving = [vm.id for vm in vms if is_serving(vm) and not vm.is_held_off]
         tracked = [vm_id for vm_id in serving if vm_id not in self._broken or vm_id in self._logging]
         cut = [vm_id for vm_id in tracked if is_outrun or vm_id not in self.reachable]
         link_mbit = self._sending.link_mbit if self.reachable.issuperset(cut) else 0
-        if any(vm_id not in self._logging for vm_id in cut) or (cut and link_mbit != self._growing_at_mbit):
+        is_told = self._growth is not None and self._growth.link_mbit == link_mbit
+        if any(vm_id not in self._logging for vm_id in cut) or (cut and not is_told):
             self._logging = dict.fromkeys(cut, run.now_us) | self._logging
             self._begin(ReplicaStatus.BEHIND, self._fall_behind(link_mbit))
         elif not cut and not self._logging.keys().isdisjoint(serving):
@@ -144,17 +203,42 @@ class Protection:
                 self._begin(ReplicaStatus.CATCHING_UP, self._catch_up())
         elif not cut:
             self._freeze()
-            self._publish()
+        self._tell_resync_due()
+        if self._is_sequence and not cut:
+            self._resynchronize(self.reachable.intersection(serving, run.replica.resync_due))
+        self._initial_copy.follow(self.reachable, self._sending.link_mbit)
+
+    def _tell_resync_due(self) -> None:
+        """Tell it once for all the VMs of a crash, when the last has booted."""
+        run = self._run
         fresh = self._broken.difference(run.replica.resync_due)
-        is_restarting = any(task.kind is ProcedureKind.RESTART for task in run.primary.state.procedures)
-        if (
-            fresh
-            and not is_restarting
-            and all(run.primary.vm(vm_id).condition is not VmCondition.STARTING for vm_id in fresh)
-        ):
-            run.replica = evolve(run.replica, resync_due=self._in_order(self._broken))
+        tasks = (task for side in set(map(run.side_of, fresh)) for task in side.state.procedures)
+        if not fresh or any(task.kind is ProcedureKind.RESTART for task in tasks):
+            return
+        if all(run.vm(vm_id).condition is not VmCondition.STARTING for vm_id in fresh):
+            run.replica = evolve(run.replica, resync_due=run.in_order(self._broken))
             self._publish()
             run.tell(narration.explain_resync_due(len(fresh)), Phase.RESTART)
+
+    def _resynchronize(self, vm_ids: Collection[str]) -> None:
+        """Send what the VMs have written since their crash, now or when the off-peak window opens."""
+        run = self._run
+        if not vm_ids or not self._sending.keeps_up:
+            return
+        clock_us = run.primary.plan.begins_at_min * 60 * US_PER_S + run.now_us
+        open_for_us = (clock_us - _WINDOW_OPENS_US) % US_PER_DAY
+        if open_for_us < _WINDOW_LASTS_US:
+            self._broken.difference_update(vm_ids)
+            self._logging = dict.fromkeys(run.in_order(vm_ids), run.now_us) | self._logging
+            self._begin(ReplicaStatus.RESYNCHRONIZING, self._catch_up())
+        elif not self._awaits_window:
+            run.start(self._await_window(US_PER_DAY - open_for_us), is_timer=True)
+
+    def _await_window(self, delay_us: int) -> Story:
+        self._awaits_window = True
+        yield delay_us
+        self._awaits_window = False
+        self.follow()
 
     def _lag_of(self, vm: VmState) -> Lag:
         """Return the lag now, or when the VM went down."""
@@ -165,7 +249,7 @@ class Protection:
     def _advance(self) -> None:
         """Bring the lags up to now, and note the volumes that the logs have filled."""
         run = self._run
-        self._lags = {vm_id: self._lag_of(run.primary.vm(vm_id)) for vm_id in self._lags}
+        self._lags = {vm_id: self._lag_of(run.vm(vm_id)) for vm_id in self._lags}
         backlog_s = seconds(self._backlog_us())
         full = {lun_id for lun_id, time_s in self._full_after_s.items() if time_s < backlog_s}
         run.replica = evolve(run.replica, full_volumes=tuple(sorted(full.union(run.replica.full_volumes))))
@@ -176,48 +260,60 @@ class Protection:
 
     def _freeze(self) -> None:
         """Stop the backlog where it is, because no VM logs or sends any more."""
-        run, self._growing_at_mbit = self._run, None
+        run, was_sent = self._run, self._status in _SENDING
         for transfer in run.transfer:
             (first_mb, last_mb), time_us = run.replica.backlog_mb, transfer.stages[0].duration_us
             now_mb = first_mb + (last_mb - first_mb) * (run.now_us - transfer.since_us) // time_us
             run.replica = evolve(run.replica, backlog_mb=(now_mb, now_mb))
+        self._end_story()
         self._status, run.transfer = ReplicaStatus.BEHIND if self._logging else None, ()
+        self._publish()
+        if was_sent and self._is_sequence:
+            run.tell(narration.explain_backlog_stands(run.replica.backlog_mb[1] / _MB_PER_GB), Phase.REPLICATION)
 
     def _begin(self, status: ReplicaStatus, story: Story) -> None:
-        self._status, self._growing_at_mbit = status, None
-        delay_us = next(story, 0)
-        self._run.begin(self._guarded(story, self._run.transfer), delay_us)
+        self._end_story()
+        self._status, self._stories = status, [story]
+        self._run.start(story, is_timer=status is ReplicaStatus.BEHIND)
 
-    def _guarded(self, story: Story, transfer: tuple[Procedure, ...]) -> Story:
-        """Go on with the story for as long as no other has taken its place."""
-        while self._run.transfer is transfer and (delay_us := next(story, None)) is not None:
-            transfer = self._run.transfer
-            yield delay_us
+    def _end_story(self) -> None:
+        if self._stories:
+            self._run.cancel(self._stories)
+        self._stories, self._growth = [], None
 
     def _fall_behind(self, link_mbit: float) -> Story:
         """Tell the growing backlog. Times count from when the first VM fell behind."""
         run, load, since_us = self._run, self._logged_load(), min(self._logging.values())
-        vms, growth = run.design.vms_by_id(self._logging), backlog_growth(evolve(self._load, link_mbit=link_mbit))
-        self._growing_at_mbit = link_mbit
-        passed_us, backlog_s = run.now_us - since_us, min(seconds(self._backlog_us()), load.log_limit_s)
-        end_us = max(run.now_us + AWAY_MS * US_PER_MS, self._last_action_us + 1) - since_us
-        room_us = (load.log_limit_s - backlog_s) * US_PER_S / growth if growth > 0 else inf
-        limit_us = round(min(passed_us + room_us, end_us + 1))
+        vms, rate = run.design.vms_by_id(self._logging), backlog_growth(evolve(self._load, link_mbit=link_mbit))
+        backlog_s = min(seconds(self._backlog_us()), load.log_limit_s)
+        self._growth = growth = _Growth(load, link_mbit, run.now_us, backlog_s, rate)
         words, filling = self._start_backlog(vms)
         if link_mbit:
             words, filling = narration.explain_slow_link(len(vms), link_mbit), None
-        for mark_us in sorted({mark for mark in (US_PER_H, limit_us, end_us) if passed_us < mark <= end_us}):
-            before_gb = min(load.backlog_gb(backlog_s), load.data_gb)
-            backlog_s = min(backlog_s + growth * seconds(mark_us - passed_us), load.log_limit_s)
-            after_gb = min(load.backlog_gb(backlog_s), load.data_gb)
-            run.replica = evolve(run.replica, is_outrun=link_mbit > 0 and passed_us < limit_us)
-            yield self._tell(words, mark_us - passed_us, before_gb, after_gb)
+        gb = growth.gb_at(run.now_us)
+        for mark_us in self._marks_us(since_us, growth):
+            before_gb, gb = gb, growth.gb_at(mark_us)
+            run.replica = evolve(run.replica, is_outrun=link_mbit > 0 and run.now_us < growth.full_at_us)
+            if self._is_sequence:
+                self._tell(words, 0, before_gb, before_gb)
+            else:
+                self._tell(words, mark_us - run.now_us, before_gb, gb)
+            yield mark_us - run.now_us
             self._advance()
-            passed_us = mark_us
-            words = narration.explain_backlog(mark_us, after_gb)
-            if mark_us >= limit_us:
-                words = narration.explain_log_limit(mark_us, after_gb, filling)
-        self._tell(words, 0, after_gb, after_gb)
+            words = narration.explain_backlog(mark_us - since_us, gb)
+            if mark_us + 1 > growth.full_at_us:
+                words = narration.explain_log_limit(mark_us - since_us, gb, filling)
+        run.replica = evolve(run.replica, is_outrun=link_mbit > 0 and run.now_us + 1 <= growth.full_at_us)
+        self._tell(words, 0, gb, gb)
+
+    def _marks_us(self, since_us: int, growth: _Growth) -> list[int]:
+        """Return the times at which a growing backlog is told again. In a sequence, each wait tells it too."""
+        now_us = self._run.now_us
+        marks_us = {round(growth.full_at_us)} if isfinite(growth.full_at_us) else set()
+        if self._last_action_us is None:
+            return [mark_us for mark_us in marks_us if mark_us > now_us]
+        end_us = max(now_us + AWAY_MS * US_PER_MS, self._last_action_us + 1)
+        return sorted(mark_us for mark_us in {*marks_us, since_us + US_PER_H, end_us} if now_us < mark_us <= end_us)
 
     def _start_backlog(self, vms: Collection[VirtualMachine]) -> tuple[Narration, Message | None]:
         """Return the words for the stop of replication, and for a volume that the backlog will fill."""
@@ -231,7 +327,9 @@ class Protection:
             self._tell(narration.explain_never_catching_up(), 0, backlog_gb, backlog_gb)
             return
         time_us, explain = microseconds(min(time_s, load.first_copy_s)), narration.explain_catching_up
-        if outage_s > load.log_limit_s:
+        if self._status is ReplicaStatus.RESYNCHRONIZING:
+            explain = narration.explain_off_peak_resync
+        elif outage_s > load.log_limit_s:
             self._status, explain = ReplicaStatus.RESYNCHRONIZING, narration.explain_resync
         yield self._tell(explain(backlog_gb, time_us), time_us, backlog_gb, 0)
         current = Lag(self._run.now_us, 0, microseconds(self._sending.peak_lag_s))
@@ -255,22 +353,26 @@ class Protection:
     def _publish(self) -> None:
         replica = self._run.replica
         due = tuple(vm_id for vm_id in replica.resync_due if vm_id in self._broken)
-        status = self._status or (ReplicaStatus.RESYNC_DUE if due else ReplicaStatus.REPLICATING)
-        if replica.status in {ReplicaStatus.FAILED_OVER, ReplicaStatus.REVERSED}:
-            status = replica.status
-        self._run.replica = evolve(replica, status=status, behind=self._in_order(self._logging), resync_due=due)
-
-    def _in_order(self, vm_ids: Collection[str]) -> tuple[str, ...]:
-        return tuple(sorted(vm_ids, key=self._run.replicated.__getitem__))
+        if replica.unreversed:
+            status = ReplicaStatus.FAILED_OVER
+        elif replica.copying:
+            status = ReplicaStatus.RESYNCHRONIZING
+        elif self._status is not None:
+            status = self._status
+        elif due:
+            status = ReplicaStatus.RESYNC_DUE
+        else:
+            status = ReplicaStatus.REVERSED if replica.at_standby else ReplicaStatus.REPLICATING
+        self._run.replica = evolve(replica, status=status, behind=self._run.in_order(self._logging), resync_due=due)
 
 
 class _LoggedProtection(Protection):
     """Hyper-V Replica, whose logs lie beside the disks, have a limit, and do not survive a host's crash (S274)."""
 
-    while_vms_are_down = narration.RESYNC_DUE
-
     def note_restart(self, vm: VmState) -> None:
-        if vm.id not in self._spared:
+        replica = self._run.replica
+        has_replica = vm.id not in replica.unreversed and vm.id not in replica.copying
+        if has_replica and vm.id not in self._spared:
             self._lags[vm.id] = self._lag_of(vm)
             self._broken.add(vm.id)
         super().note_restart(vm)
@@ -280,7 +382,8 @@ class _LoggedProtection(Protection):
 
     def _start_backlog(self, vms: Collection[VirtualMachine]) -> tuple[Narration, Message | None]:
         design, limit_us = self._run.design, microseconds(self._logged_load().log_limit_s)
-        self._full_after_s, filling = seconds_until_full(design, vms), filling_text(design, vms)
+        at_primary = [vm for vm in vms if vm.id not in self._run.failed_over]  # the standby's volumes are derived
+        self._full_after_s, filling = seconds_until_full(design, at_primary), filling_text(design, at_primary)
         return narration.explain_backlog_begins(len(vms), limit_us, filling), filling
 
 

@@ -1,30 +1,44 @@
 """Run a scenario on two clusters: give each event to the cluster that it concerns."""
 
 from collections.abc import Iterable, Iterator
-from heapq import heappop
 
+from designer.base.texts import Message
 from designer.engine.cluster.recovery import beyond_recovery
-from designer.engine.kernel.compile import Plan, down_of
+from designer.engine.kernel.compile import down_of
+from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.event_queue import QueuedEvent
-from designer.engine.kernel.events import CancelMovement, Event, Fail, Repair, RequestMovement
+from designer.engine.kernel.events import (
+    CancelMovement,
+    Event,
+    Fail,
+    Operate,
+    Power,
+    Refuse,
+    Repair,
+    RequestMovement,
+    WaitEnds,
+)
 from designer.engine.kernel.machines.link import PartTrigger
 from designer.engine.kernel.safety import Violation
-from designer.engine.kernel.state import ClusterState, Phase
+from designer.engine.kernel.state import CLUSTER, ClusterState, NodeCondition, Phase, VmCondition
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome, Step
 from designer.engine.narration import replica as narration
+from designer.engine.narration.actions import action_title
 from designer.engine.narration.faults import explain_fault, explain_repair
+from designer.engine.narration.maintenance import explain_refused_action
 from designer.engine.narration.movement import explain_refusal
 from designer.engine.operations.faults import changed_parts
 from designer.engine.replica.failover import ReplicaFailovers
 from designer.engine.replica.joined import JoinedRun, Side
 from designer.engine.replica.protection import PROTECTIONS
-from designer.engine.replica.rules import TwoClusterRules
+from designer.engine.replica.rules import TwoClusterRules, cancelling_sides, failback_sides
+from designer.engine.replica.situation import Situation
 from designer.engine.sequence.rules import ActionRules
 from designer.engine.sequence.settled import has_settled
 from designer.engine.step import react
 from designer.model.design import Design
-from designer.model.scenario import Movement, MovementKind
+from designer.model.scenario import Action, ActionKind, Movement, MovementKind
 from designer.replica.clusters import is_single_host
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, newly_down, newly_up
 from designer.resilience.failover.planned_off import off_as_planned
@@ -37,12 +51,14 @@ class TwoClusters:
 
     def __init__(self, design: Design, begins_at_min: int, last_action_us: int | None) -> None:
         self._run = run = JoinedRun(design, begins_at_min)
-        self.plan, self.start, self.agenda = Plan(design), run.state, run.agenda
+        self.plan, self.start, self.agenda = run.plan, run.state, run.agenda
         self.rules: ActionRules = TwoClusterRules(design)
-        self._protection = PROTECTIONS[run.clusters.settings.product](run, last_action_us or 0)
+        self._is_sequence = last_action_us is None
+        self._protection = PROTECTIONS[run.clusters.settings.product](run, last_action_us)
         self._failovers = ReplicaFailovers(run, self._protection)
         self._followed = self._outline()
         self._told = 0
+        self._is_lent_witness_off = False
 
     @property
     def state(self) -> ClusterState:
@@ -54,11 +70,14 @@ class TwoClusters:
 
     @property
     def next_story_us(self) -> int | None:
-        return self._run.stories[0][0] if self._run.stories else None
+        return self._run.next_story_us
 
     def has_settled(self) -> bool:
+        return not self._run.has_story_at_work and self._have_clusters_settled()
+
+    def _have_clusters_settled(self) -> bool:
         run = self._run
-        return not run.stories and has_settled(run.agenda, run.now_us, run.primary.state, run.standby.state)
+        return has_settled(run.agenda, run.now_us, run.primary.state, run.standby.state)
 
     def look_around(self) -> Iterable[Step]:
         run = self._run
@@ -69,15 +88,15 @@ class TwoClusters:
         return self._new_steps()
 
     def continue_story(self) -> Iterable[Step]:
-        run = self._run
-        run.now_us, _, story = heappop(run.stories)
-        if (delay_us := next(story, None)) is not None:
-            run.begin(story, delay_us)
+        self._run.continue_story()
+        self._protection.pass_time()
         return self._new_steps()
 
     def handle(self, entry: QueuedEvent) -> Iterable[Step]:
         self._run.now_us = entry.time_us
+        self._protection.pass_time()
         self._handle(entry)
+        self._follow_lent_witness(entry)
         return self._new_steps()
 
     def _new_steps(self) -> Iterator[Step]:
@@ -88,7 +107,7 @@ class TwoClusters:
             yield self._protection.cited(step)
 
     def forget_moves(self) -> None:
-        """The replicas' arrow reads the moves of a planned failover, so they stay."""
+        self._run.forget_moves()
 
     def violations(self, _before: ClusterState, step: Step) -> tuple[Violation, ...]:
         return tuple(violation for violation in self._run.violations if violation.step == step.n)
@@ -98,26 +117,32 @@ class TwoClusters:
         off = {vm_id for side in run.sides for vm_id in beyond_recovery(side.plan, side.state)}
         planned = off_as_planned(run.design, down_of(end), off)
         if run.failed_over or run.primary.quorum.living or off:  # or else forcing quorum could bring them back
-            planned |= self._failovers.planned_off()
+            planned |= Situation.of(run).planned_off
         return planned - run.failed_over
 
     def _outline(self) -> tuple[object, ...]:
         """Return what the replicas' protection depends on, leaving out the progress of single VMs."""
         run = self._run
         sides = ((side.plan.down(side.state), side.state.quorum, any(side.work)) for side in run.sides)
-        return *sides, run.links, run.sites, *run.qualities.items()
+        is_failing_over = bool(run.replica.awaiting_turn or run.replica.switching)
+        is_settled = self._is_sequence and self._have_clusters_settled()
+        return *sides, run.links, run.sites, is_failing_over, is_settled, *run.qualities.items()
 
     def _watch(self, step: Step) -> None:
-        """Pass on which replicated VMs restart, and whether only their guest had crashed."""
+        """Pass on which replicated VMs restart, and whether they went down without a crash of their host."""
         if step.kind is StepKind.POOL_ONLINE:  # a pool returns only with its cluster's quorum, not with the repair
             self._failovers.keep_old_copies_off()
-        if step.subject not in self._run.replicated or step.subject in self._run.failed_over:
+        if step.subject not in self._run.replicated:
             return
-        if step.kind is StepKind.GUEST_CRASHED:
+        if step.kind in {StepKind.GUEST_CRASHED, StepKind.SWITCHED_OFF}:
             self._protection.spare_log(step.subject)
         elif step.kind is StepKind.VM_BOOTING and step.phase is Phase.RESTART:
             self._protection.note_restart(step.state.vms[self.plan.vm_index[step.subject]])
-        elif step.kind is StepKind.VM_RUNNING and not self._run.primary.counts_votes:
+        elif (
+            step.kind is StepKind.VM_RUNNING
+            and step.phase is Phase.RESTART
+            and not self._run.side_of(step.subject).counts_votes
+        ):
             self._followed = ()  # a single host has no procedures whose end would show
 
     def _handle(self, entry: QueuedEvent) -> None:
@@ -131,15 +156,81 @@ class TwoClusters:
                 )
                 self._failovers.keep_old_copies_off()
                 if Loss(LossKind.FAILOVER) in losses:
-                    run.begin(self._failovers.unplanned())
+                    # In the older form, what else happens at this instant comes first.
+                    (run.start if self._is_sequence else run.begin)(self._failovers.unplanned())
             case RequestMovement(movement):
                 self._request(entry, movement)
             case CancelMovement(vm_id):
-                if not self._failovers.cancel(vm_id):
-                    moving = run.standby if any(run.standby.work) else run.primary
-                    self._react(run.side_of(vm_id) if vm_id else moving, entry, event)
+                self._cancel(entry, vm_id)
+            case Operate(action):
+                self._operate(entry, action)
+            case Power(_, element_id):
+                self._react_to_power(entry, element_id)
+            case Refuse(action, reason):
+                self._refuse(action, reason)
+            case WaitEnds():
+                self._protection.end_wait()
             case _:
                 self._react(run.side_of_entry.pop(entry.sequence), entry, event)
+
+    def _cancel(self, entry: QueuedEvent, vm_id: str | None) -> None:
+        run = self._run
+        sides = cancelling_sides(Situation.of(run), vm_id)
+        if not self._failovers.cancel(vm_id) and not sides:
+            moving = run.standby if any(run.standby.work) else run.primary
+            sides = [run.side_of(vm_id) if vm_id else moving]
+        for side in sides:
+            self._react(side, entry, entry.event)
+
+    def _operate(self, entry: QueuedEvent, action: Action) -> None:
+        run, target = self._run, action.target
+        if action.kind is ActionKind.REVERSE:
+            self._protection.reverse()
+        elif action.kind in {ActionKind.SHUTDOWN, ActionKind.START}:
+            if target in run.replicated and run.vm(target).condition is VmCondition.OFF:
+                self._protection.spare_log(target)
+            self._react_to_power(entry, target)
+        else:
+            self._react(run.side_of(target), entry, entry.event)
+
+    def _react_to_power(self, entry: QueuedEvent, element_id: str) -> None:
+        """A site's power also concerns the other cluster, if that has its witness there."""
+        run = self._run
+        own = run.side_of(element_id)
+        self._react(own, entry, entry.event)
+        if any(site.id == element_id for site in run.other(own).state.sites):
+            self._react(run.other(own), entry, entry.event)
+        self._failovers.keep_old_copies_off()
+
+    def _follow_lent_witness(self, entry: QueuedEvent) -> None:
+        """Take the primary's share down while its host at the standby site is switched off."""
+        run, host = self._run, self._run.design.witness_host
+        witness = run.primary.state.witness
+        if host is None or witness is None or run.primary.plan.design.witness_host is not None:
+            return
+        if host.id in run.standby.plan.nodes:
+            node = run.standby.state.node(host.id)
+            is_off, runs = node.is_switched_off, node.condition is not NodeCondition.DOWN
+        else:
+            vm = run.standby.vm(host.id)
+            is_off = vm.condition is VmCondition.OFF and vm.down_since_us is not None
+            runs = vm.condition is VmCondition.RUNNING
+        if is_off and not self._is_lent_witness_off:
+            self._is_lent_witness_off = True
+            self._react(run.primary, entry, Fail((Loss(LossKind.WITNESS),)))
+        elif runs and self._is_lent_witness_off:
+            self._is_lent_witness_off = False
+            if down_of(run.primary.state).witness:
+                self._react(run.primary, entry, Repair((Loss(LossKind.WITNESS),)))
+
+    def _refuse(self, action: Action, reason: Message) -> None:
+        """Only the whole design can name every element of an action."""
+        run, side = self._run, self._run.primary
+        subject = action.target if action.target in run.design.by_id else CLUSTER
+        context = EventContext(side.plan, side.state, now_us=run.now_us, next_n=run.next_n, cause=None)
+        words = explain_refused_action(action_title(run.design, action), reason)
+        context.record(words, phase=Phase.PRE_CHECK, subject=subject, before="–")
+        run.take(side, context.state, tuple(context.steps), ())
 
     def _react(self, side: Side, entry: QueuedEvent, event: Event) -> None:
         effect = react(side.plan, side.state, entry._replace(event=event), self._run.next_n)
@@ -183,6 +274,10 @@ class TwoClusters:
         run = self._run
         if movement.kind is MovementKind.PLANNED_FAILOVER:
             self._failovers.planned()
+            return
+        if movement.kind is MovementKind.FAILBACK and self._is_sequence:
+            for side in failback_sides(Situation.of(run)):
+                self._react(side, entry, entry.event)
             return
         if movement.kind is MovementKind.FAILBACK and run.failed_over:
             self._failovers.refuse(narration.NO_FAILBACK)

@@ -90,15 +90,19 @@ def lent_witness_loss(clusters: Clusters, instant: Instant) -> Instant:
     return (Loss(LossKind.WITNESS),) if is_witness_host_down(design, down_by(design, lasting)) else ()
 
 
-def replica_hosts(clusters: Clusters, standby: Condition, quorum: Quorum) -> dict[str, tuple[str, ...]]:
+def replica_hosts(
+    clusters: Clusters, standby: Condition, quorum: Quorum, receiver: Design | None = None
+) -> dict[str, tuple[str, ...]]:
     """Return, by replicated VM, the standby's nodes that could start it, its own first. Memory is not considered.
 
-    Without quorum they are those of the partition on which an administrator would force it.
+    Without quorum they are those of the partition on which an administrator would force it. After a reversal, the
+    ``receiver`` is the primary cluster, and the condition and the quorum are its own.
     """
-    design, strongest = clusters.with_replicas, quorum.strongest
+    design, strongest = receiver or clusters.with_replicas, quorum.strongest
     if strongest is None:
         return {}
-    case, connected = standby.as_case(clusters.standby), reach_in(clusters.standby, standby.down).connected
+    cluster = receiver or clusters.standby
+    case, connected = standby.as_case(cluster), reach_in(cluster, standby.down).connected
     nodes = sorted(filter(connected.__getitem__, strongest.nodes), key=natural_key)
     class_of = pair_classes(case).of
     by_class: dict[Hashable, tuple[str, ...]] = {}
@@ -121,10 +125,15 @@ def _can_use(case: Case, luns: Collection[LunPair], node_id: str) -> bool:
 
 
 def failover_starts(
-    clusters: Clusters, vm_ids: Iterable[str], hosts: Mapping[str, tuple[str, ...]], standby: Condition
+    clusters: Clusters,
+    vm_ids: Iterable[str],
+    hosts: Mapping[str, tuple[str, ...]],
+    standby: Condition,
+    *,
+    receiver: Design | None = None,
 ) -> tuple[ReplicaStart, ...]:
     """Fail over the VMs that have ``hosts`` in start order, singly or in waves; each boots while the next follow."""
-    design, settings = clusters.with_replicas, clusters.settings
+    design, settings = receiver or clusters.with_replicas, clusters.settings
     loads = Loads(design, ((node_id, (vm_id,)) for vm_id, node_id in standby.vms if node_id is not None))
     starts, placed = [], 0
     for vm in in_start_order(design, design.vms_by_id(vm_id for vm_id in vm_ids if hosts.get(vm_id))):
@@ -152,21 +161,29 @@ def load_after(design: Design, condition: Condition) -> ReplicaLoad:
 
 def protected_vms(clusters: Clusters, condition: Condition) -> frozenset[str]:
     """Return the VMs that run at the primary and whose changes reach their replica."""
-    design, down, (primary, standby) = clusters.design, condition.down, condition.clusters
+    primary, standby = condition.clusters
+    senders = {vm.id: node_id for vm in clusters.copied if (node_id := primary.node_of(vm.id))}
+    return reaching_vms(clusters, condition.down, senders, standby)
+
+
+def reaching_vms(
+    clusters: Clusters, down: Down, senders: Mapping[str, str], standby: Condition, *, receiver: Design | None = None
+) -> frozenset[str]:
+    """Return the VMs whose node, given by ``senders``, reaches one that can write their replica."""
+    design = clusters.design
     if not replica_mbit(design, down):
         return frozenset()
     if clusters.copies_volumes:
-        running = (vm.id for vm in clusters.copied if primary.node_of(vm.id))
-        return frozenset(running if _arrays_reach_each_other(design, down) else ())
+        return frozenset(senders if _arrays_reach_each_other(design, down) else ())
     network, reach = management_network(design), reach_in(design, down)
     managed = {node.id for node in design.nodes if network is None or reach.adapter_works(node, network.id)}
-    quorum = count_votes(clusters.standby, standby.votes, standby.down)
-    hosts = replica_hosts(clusters, standby, quorum) if quorum.living else {}
+    quorum = count_votes(receiver or clusters.standby, standby.votes, standby.down)
+    hosts = replica_hosts(clusters, standby, quorum, receiver) if quorum.living else {}
     partition = {node: at for at, nodes in enumerate(partitions(design, down)) for node in nodes if node in managed}
     return frozenset(
         vm_id
         for vm_id, receivers in hosts.items()
-        if (sender := primary.node_of(vm_id)) in partition
+        if (sender := senders.get(vm_id)) in partition
         and any(partition.get(node_id) == partition[sender] for node_id in receivers)
     )
 

@@ -1,0 +1,238 @@
+"""What one joined state means for the replicas: which are reached, where they could start, and what forbids that.
+
+The engine and the rules both ask here, so a failover or a reversal that is offered is not refused.
+"""
+
+from collections.abc import Iterable, Sequence
+from functools import partial
+
+from designer.base.lazy import cached_property
+from designer.base.record import evolve
+from designer.base.texts import Message, msg
+from designer.engine.kernel.compile import Plan, down_of
+from designer.engine.kernel.queries import case_of, pause_obstacle, votes_of
+from designer.engine.kernel.state import CLUSTER, MOVEMENTS, ON_A_NODE, ClusterState, VmCondition, VmState
+from designer.engine.narration import replica as narration
+from designer.engine.replica.joined import JoinedRun, Side, is_at_standby
+from designer.replica.clusters import clusters_of
+from designer.replica.links import replica_mbit
+from designer.replica.sizing import ReplicaLoad, replica_load
+from designer.resilience.failover.planned_off import not_failed_over
+from designer.resilience.failover.replica_failover import ReplicaStart, failover_starts, reaching_vms, replica_hosts
+from designer.resilience.network.link_quality import Quality, degraded_mbit
+
+
+def is_serving(vm: VmState) -> bool:
+    return vm.condition in ON_A_NODE and vm.down_since_us is None
+
+
+class Situation:
+    """Two clusters at one instant. ``plan`` is that of the whole design, and the state was joined from the sides."""
+
+    def __init__(self, plan: Plan, state: ClusterState, sides: tuple[Side, Side]) -> None:
+        assert state.replica is not None
+        self._plan, self._state, self._clusters = plan, state, clusters_of(plan.design)
+        self.replica = state.replica
+        self.primary, self.standby = self.sides = sides
+
+    @classmethod
+    def of(cls, run: JoinedRun) -> "Situation":
+        return cls(run.plan, run.state, run.sides)
+
+    def side_of(self, element_id: str) -> Side:
+        """Return the cluster that has an element, or that runs a VM."""
+        if element_id in self._plan.vms:
+            element_id = self._state.vms[self._plan.vm_index[element_id]].node
+        return self.standby if is_at_standby(self._clusters, element_id) else self.primary
+
+    def other(self, side: Side) -> Side:
+        return self.standby if side is self.primary else self.primary
+
+    def vms_at(self, sender: Side) -> list[VmState]:
+        """Return the VMs that the cluster runs, or should run, and that have a copy in the other one."""
+        vms = (self._state.vms[self._plan.vm_index[vm.id]] for vm in self._clusters.copied)
+        return [vm for vm in vms if vm.node in sender.plan.nodes]
+
+    # --- replication ---
+
+    @cached_property
+    def link_mbit(self) -> float:
+        qualities = {link.link: Quality(link.loss_ppm, link.latency_us) for link in self._state.degraded}
+        return replica_mbit(self._plan.design, down_of(self._state), partial(degraded_mbit, qualities=qualities))
+
+    @cached_property
+    def load(self) -> ReplicaLoad:
+        """The load on the links as they are now."""
+        return evolve(replica_load(self._plan.design), link_mbit=self.link_mbit)
+
+    @cached_property
+    def reaching(self) -> frozenset[str]:
+        """The VMs whose host reaches a node of the other cluster that can write their replica."""
+        reaching: set[str] = set()
+        for sender in self.sides:
+            if nodes := {vm.id: vm.node for vm in self.vms_at(sender)}:
+                plan, state = self.other(sender).plan, self.other(sender).state
+                condition = case_of(plan, state).before
+                reaching |= reaching_vms(self._clusters, down_of(self._state), nodes, condition, receiver=plan.design)
+        return frozenset(reaching)
+
+    @cached_property
+    def without_replica(self) -> frozenset[str]:
+        return frozenset((*self.replica.unreversed, *self.replica.copying))
+
+    def starts(self, sender: Side, vm_ids: Iterable[str]) -> tuple[ReplicaStart, ...]:
+        """Return where and when the replicas would start. A VM is left out if no open node reaches its replica."""
+        plan, state = self.other(sender).plan, self.other(sender).state
+        condition, quorum = case_of(plan, state).before, plan.count(votes_of(state), plan.down(state))
+        hosts = replica_hosts(self._clusters, condition, quorum, plan.design)
+        open_nodes = [node.id for node in state.nodes if node.accepts_groups]
+        allowed = {}
+        for vm_id in vm_ids:
+            group = plan.group(vm_id)
+            owners = open_nodes if group is None else group.hosts_among(tuple(open_nodes))
+            allowed[vm_id] = tuple(node_id for node_id in hosts.get(vm_id, ()) if node_id in owners)
+        return failover_starts(self._clusters, allowed, allowed, condition, receiver=plan.design)
+
+    def _why_without_hosts(self, sender: Side) -> Message:
+        """Name the nodes if an administrator has closed all that run."""
+        receiver = self.other(sender)
+        closed = [pause_obstacle(receiver.plan, receiver.state, node_id) for node_id in receiver.quorum.living]
+        if closed and None not in closed:
+            return msg("{items}", items=tuple(filter(None, closed)))
+        return sender.direction.cannot_start
+
+    def why_all_misfit(self, sender: Side, starts: Sequence[ReplicaStart]) -> Message | None:
+        misfits = [sender.direction.misfits[start.misfit] for start in starts if start.misfit]
+        return msg("{items}", items=tuple(dict.fromkeys(misfits))) if len(misfits) == len(starts) else None
+
+    # --- unplanned failover ---
+
+    @cached_property
+    def planned_off(self) -> set[str]:
+        """The primary's VMs that a failover would now leave off as planned."""
+        primary = self.primary
+        off = {vm.id for vm in primary.state.vms if not is_serving(vm)}
+        planned = not_failed_over(self._clusters, primary.plan.down(primary.state), off)
+        at_primary = (vm_id for vm_id in planned if self.side_of(vm_id) is primary)
+        return {vm_id for vm_id in at_primary if primary.vm(vm_id).down_since_us is not None}
+
+    def down_vms(self, sender: Side) -> list[VmState]:
+        """Return the VMs of a cluster that a failover is for."""
+        return [vm for vm in self._down_at(sender) if vm.id not in self.without_replica]
+
+    def _down_at(self, sender: Side) -> list[VmState]:
+        moving = {move.subject for move in sender.state.procedures if move.kind in MOVEMENTS}
+        spared = moving.union(self.planned_off, self.replica.switching)
+        down = (vm for vm in self.vms_at(sender) if vm.down_since_us is not None and vm.id not in spared)
+        return [vm for vm in down if not (vm.is_held_off or vm.is_shut_down or vm.condition is VmCondition.STOPPING)]
+
+    def subnet_stays(self, sender: Side) -> bool:
+        return self._clusters.moves_subnet and any(map(is_serving, self.vms_at(sender)))
+
+    def failover_starts(self, sender: Side) -> tuple[ReplicaStart, ...]:
+        down = self.down_vms(sender)
+        if not down or self.subnet_stays(sender) or not _will_have_quorum(self.other(sender)):
+            return ()
+        return self.starts(sender, (vm.id for vm in down))
+
+    def why_not_failed_over(self) -> Message | None:
+        """Return why an unplanned failover finds no replica that it could try to start, or None."""
+        if not self._clusters.has_path:
+            return narration.NO_PATH
+        senders = [side for side in self.sides if self.down_vms(side)]
+        if any(map(self.failover_starts, senders)):
+            return None
+        if senders:
+            return narration.SUBNET_IN_USE if self.subnet_stays(senders[0]) else self._why_without_hosts(senders[0])
+        down = {vm.id for side in self.sides for vm in self._down_at(side)}
+        if down:
+            return narration.NOT_COPIED if down.isdisjoint(self.replica.unreversed) else narration.NO_REPLICA
+        return narration.FAILOVER_RUNS if self.replica.switching else narration.NOTHING_DOWN
+
+    # --- reversal ---
+
+    def reversible_vms(self, sender: Side) -> list[str]:
+        """Return the VMs of an unplanned failover that can begin to replicate to their old copy."""
+        ready = self.reaching.intersection(self.replica.unreversed).difference(self.replica.switching)
+        return [vm.id for vm in self.vms_at(sender) if vm.id in ready and (is_serving(vm) or vm.is_shut_down)]
+
+    def why_not_reversed(self) -> Message | None:
+        unreversed = self.replica.unreversed
+        if not unreversed:
+            return narration.NOTHING_TO_REVERSE
+        if self.replica.switching:
+            return narration.FAILOVER_RUNS
+        if any(map(self.reversible_vms, self.sides)):
+            return None if self.load.keeps_up else narration.LINK_TOO_SLOW
+        sender = self.side_of(unreversed[0])
+        if not is_serving(sender.vm(unreversed[0])):
+            return narration.VMS_DOWN
+        is_only_link_down = self.other(sender).quorum.living and not self.link_mbit
+        return sender.direction.link_down if is_only_link_down else sender.direction.cannot_receive
+
+    # --- planned failover ---
+
+    @cached_property
+    def leaving_side(self) -> Side:
+        """The sender of a planned failover. It completes a return before it goes out again."""
+        is_any_away = any(not vm.is_shut_down for vm in self.vms_at(self.standby))
+        return self.standby if is_any_away else self.primary
+
+    @cached_property
+    def leaving_vms(self) -> list[VmState]:
+        """The VMs of a planned failover. Those that are restored from backup do not go out, but do return."""
+        recovered = {vm.id for vm in self._clusters.recovered}
+        vms = self.vms_at(self.leaving_side)
+        return vms if self.leaving_side is self.standby else [vm for vm in vms if vm.id in recovered]
+
+    @cached_property
+    def planned_starts(self) -> tuple[ReplicaStart, ...]:
+        return self.starts(self.leaving_side, (vm.id for vm in self.leaving_vms if is_serving(vm)))
+
+    def why_not_switched(self) -> Message | None:
+        """Return why a planned failover is refused, or None."""
+        return self._why_vms_stay() or self._why_replicas_cannot_start() or self._why_replicas_are_old()
+
+    def _why_vms_stay(self) -> Message | None:
+        clusters, replica, vms = self._clusters, self.replica, self.leaving_vms
+        down = [vm for vm in vms if vm.down_since_us is not None and not vm.is_shut_down]
+        has_crashed = any(vm.condition is not VmCondition.OFF for vm in down)
+        moving = {move.subject for move in self.leaving_side.state.procedures if move.kind in MOVEMENTS}
+        return _first_reason(
+            (not clusters.has_path, narration.NO_PATH),
+            (bool(replica.awaiting_turn or replica.switching), narration.FAILOVER_RUNS),
+            (any(vm.id in moving for vm in vms), narration.BUSY),
+            (has_crashed and bool(self.load.log_limit_percent), narration.RESYNC_DUE),
+            (bool(down), narration.VMS_DOWN),
+            (not vms and bool(clusters.replicated) and not clusters.recovered, narration.ALL_FROM_BACKUP),
+            (not any(map(is_serving, vms)), narration.NOTHING_REPLICATED),
+            (not {vm.id for vm in vms if is_serving(vm)}.isdisjoint(replica.unreversed), narration.NO_REPLICA),
+        )
+
+    def _why_replicas_cannot_start(self) -> Message | None:
+        sender, starts = self.leaving_side, self.planned_starts
+        return _first_reason(
+            (not starts or not self.other(sender).quorum.living, self._why_without_hosts(sender)),
+            (not self.reaching.issuperset(start.vm for start in starts), sender.direction.link_down),
+            (not self.load.keeps_up, narration.LINK_TOO_SLOW),
+        ) or self.why_all_misfit(sender, starts)
+
+    def _why_replicas_are_old(self) -> Message | None:
+        leaving = {start.vm for start in self.planned_starts}
+        return _first_reason(
+            (not leaving.isdisjoint(self.replica.copying), narration.NOT_COPIED),
+            (not leaving.isdisjoint(self.replica.resync_due), narration.RESYNC_AWAITED),
+            (not leaving.isdisjoint(self.replica.behind), narration.CATCHING_UP),
+        )
+
+
+def _first_reason(*obstacles: tuple[bool, Message]) -> Message | None:
+    return next((reason for applies, reason in obstacles if applies), None)
+
+
+def _will_have_quorum(side: Side) -> bool:
+    """A failover waits for a regroup that is under way."""
+    plan, state = side.plan, side.state
+    if not side.counts_votes or state.procedure_of(CLUSTER) is None:
+        return bool(side.quorum.living)
+    return state.quorum.forced_by is not None or bool(plan.count(votes_of(state), plan.down(state)).living)
