@@ -20,7 +20,7 @@ from designer.base.texts import Message, msg
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.safety import Violation
-from designer.engine.kernel.state import ClusterState
+from designer.engine.kernel.state import ClusterState, NodeCondition, PartHealth
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step, Timeline
 from designer.engine.one_cluster import OneCluster
 from designer.engine.replica.rules import TwoClusterRules
@@ -148,7 +148,7 @@ class Simulation:
         """Return the run so far."""
         plan, start, steps = self._clusters.plan, self._clusters.start, self._steps
         end = steps[-1].state if steps else start
-        planned = frozenset(self._clusters.planned_off(end))
+        planned = self._planned_off(end)
         rounds, sent_kib = memory_sent(plan, steps)
         total_us = self._total_us()
         timeline = Timeline(
@@ -167,6 +167,15 @@ class Simulation:
             actions=tuple(self.results),
         )
         return replace(timeline, outcome=self._outcome(timeline))
+
+    def _planned_off(self, end: ClusterState) -> frozenset[str]:
+        """No backup is restored for what was only switched off."""
+        has_failed_node = any(node.condition is NodeCondition.DOWN and not node.is_switched_off for node in end.nodes)
+        parts = (*end.sites, *end.arrays)
+        has_failed_part = any(part.health is PartHealth.DOWN and not part.is_switched_off for part in parts)
+        if any(node.is_switched_off for node in end.nodes) and not (has_failed_node or has_failed_part):
+            return frozenset()
+        return frozenset(self._clusters.planned_off(end)).difference(vm.id for vm in end.vms if vm.is_shut_down)
 
     def _total_us(self) -> int:
         return self.now_us
