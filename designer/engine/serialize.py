@@ -150,7 +150,7 @@ def _end_json(timeline: Timeline, design: Design | None) -> dict[str, Any]:
                 "outage_s": _seconds(vm.outage_us) if vm.down_since_us is None else None,
                 "sessions_dropped": vm.id in dropped,
                 **({"shut_down": True} if vm.is_shut_down else {}),
-                **({"off_as_planned": True} if vm.id in timeline.planned_off and not vm.is_shut_down else {}),
+                **({"off_as_planned": True} if vm.id in timeline.planned_off else {}),
             }
             for vm in end.vms
         },

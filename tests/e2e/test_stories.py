@@ -22,8 +22,16 @@ ACROSS_S = pytest.approx(8.8 + 0.015, abs=0.016)
 WITHIN_S = pytest.approx(1.3 + 0.015, abs=0.016)
 DETECTION_S = 5 + 2  # missed heartbeats and the regroup
 ARBITRATION_S = 2
-START_S = 5 + 1 + 60  # disk, configuration and boot
+BOOT_S = 60
+START_S = 5 + 1 + BOOT_S  # disk, configuration and boot
 PER_FURTHER_VM_S = 1
+
+# Hyper-V Replica, by the formulas of docs/storage/hyper-v-replica.md. Sending a VM's last log takes under two seconds.
+REPLICA = "--nodes 2+2 --witness third --era 2025 --storage hyper-v-replica"
+REPLICA_FAILOVER_S = 10
+NEW_ADDRESSES_S = 300
+PLANNED_FAILOVER_S = pytest.approx(BOOT_S / 2 + REPLICA_FAILOVER_S + BOOT_S + NEW_ADDRESSES_S + 1, abs=1)
+DISASTER_AND_RETURN = ("fail site:site-p", "failover@1800", "repair site:site-p", "reverse", "planned-failover")
 
 
 @pytest.fixture(scope="module")
@@ -112,6 +120,17 @@ def test_5_a_migration_that_loses_its_link_succeeds_at_the_second_try(play):
     assert (run["outcome"], run["vms"]["vm-01"]["node"]) == ("completed", "s1")
 
 
+def test_6_a_planned_failover_goes_out_and_back(play):
+    assert play("planned-failover", design=REPLICA)["replica"]["state"] == "reversed"
+
+    # A planned failover has reversed replication itself.
+    run = play("planned-failover", "planned-failover", design=REPLICA)
+    assert of_actions(run, "outage_s") == [PLANNED_FAILOVER_S] * 2
+    assert of_actions(run, "restarted") == [VMS, VMS]
+    assert of_actions(run, "lost_s") == [0, 0]
+    assert (run["outcome"], nodes(run), run["replica"]["state"]) == ("completed", HOME, "replicating")
+
+
 def test_7_a_drained_node_takes_no_vm_until_it_is_resumed(play):
     design = "--nodes 1+1 --witness third"
 
@@ -125,6 +144,18 @@ def test_7_a_drained_node_takes_no_vm_until_it_is_resumed(play):
     run = play("drain p1", "fail node:s1", "resume p1", design=design)
     assert run["actions"][2]["outage_s"] == DETECTION_S + ARBITRATION_S + 10 + START_S + 5 * PER_FURTHER_VM_S
     assert (run["outcome"], set(nodes(run))) == ("completed", {"p1"})
+
+
+def test_8_after_a_disaster_the_replicas_return_without_a_second_loss(play):
+    run = play(*DISASTER_AND_RETURN, design=REPLICA)
+
+    recovery_s = 1800 + 6 * REPLICA_FAILOVER_S + BOOT_S + NEW_ADDRESSES_S
+    assert of_actions(run, "outage_s")[1:] == [recovery_s, 0, 0, PLANNED_FAILOVER_S]
+    # The interval of 5 min, and the time to send its log, which on a link that keeps up is less than another.
+    lost_s = of_actions(run, "lost_s")
+    assert 300 < lost_s.pop(1) < 600
+    assert lost_s == [0] * 4
+    assert (run["outcome"], nodes(run), run["replica"]["state"]) == ("completed", HOME, "replicating")
 
 
 def test_9_a_migrated_vm_restarts_beside_its_failed_host(play):
@@ -164,3 +195,11 @@ def test_12_after_a_failback_the_other_site_can_be_lost(play):
     assert of_actions(run, "lost_s") == [0] * 5
     assert (run["outcome"], nodes(run)) == ("completed", HOME)
     assert run["headline"].endswith("S1 and S2 are still down. 6 volumes are unprotected.")
+
+
+def test_12_with_replicas_the_loss_of_the_standby_only_ends_the_protection(play):
+    run = play(*DISASTER_AND_RETURN, "fail site:site-s", design=REPLICA)
+
+    assert (run["actions"][-1]["outage_s"], run["actions"][-1]["lost_s"]) == (0, 0)
+    assert (run["outcome"], nodes(run), run["replica"]["behind"]) == ("completed", HOME, VMS)
+    assert run["headline"].endswith("S1 and S2 are still down. 6 VMs have no current replica.")

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
 from designer.assessment.run_pause import paused_outcome
-from designer.base.texts import Decimal, Message, msg, msg_n, sentences, sentences_in
+from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import duration_text, seconds_text
 from designer.cli.console import Console
 from designer.cli.playing import play
@@ -17,6 +17,7 @@ from designer.cli.usage import Options
 from designer.engine.kernel.state import REPLICA, VmCondition
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.narration.actions import action_title
+from designer.engine.narration.replica import replica_warnings
 from designer.engine.narration.results import headline, result_text
 from designer.engine.serialize import actions_json, run_json, trace_lines
 from designer.film.replica_captions import protection_texts
@@ -98,9 +99,7 @@ def _ending_of_actions(design: Design, timeline: Timeline, scenario_notes: Itera
     texts += scenario_notes
     total = msg("Total time {total}.", total=duration_text(timeline.total_us))
     texts.append(sentences(total, _transfer(timeline)))
-    told = () if detail is None else sentences_in(detail)
-    texts += (text for text in protection_texts(timeline.end) if text not in told)
-    return [*texts, *_notes(design, timeline)]
+    return [*texts, *replica_warnings(timeline.end.replica), *_notes(design, timeline)]
 
 
 def _ending_of_one_action(design: Design, timeline: Timeline) -> list[Message]:

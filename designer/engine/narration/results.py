@@ -12,11 +12,12 @@ from collections.abc import Collection, Iterator, Sequence
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text
-from designer.engine.kernel.state import ClusterState, NodeCondition, ReplicaStatus, VmCondition, VmState
+from designer.engine.kernel.state import ClusterState, NodeCondition, VmCondition, VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
-from designer.engine.narration.replica import lost_text
+from designer.engine.narration.replica import backlog_text, lost_text
+from designer.engine.operations.pool_repair import HEALTHY, pool_health
 from designer.help.role_texts import counted
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
@@ -234,8 +235,8 @@ def _unfinished_actions(design: Design, results: Sequence[ActionResult]) -> Iter
 def _off_on_purpose(design: Design, timeline: Timeline) -> Iterator[Message]:
     if timeline.shut_down:
         yield msg("Shut down as planned: {names}.", names=_names(design, timeline.shut_down))
-    if from_backup := timeline.planned_off.difference(timeline.shut_down):
-        yield planned_off_text(len(from_backup))
+    if timeline.planned_off:
+        yield planned_off_text(len(timeline.planned_off))
 
 
 def _missing_nodes(design: Design, end: ClusterState) -> Iterator[Message]:
@@ -257,8 +258,21 @@ def _missing_protection(design: Design, end: ClusterState) -> Iterator[Message]:
     replicated = (pair for pair in end.pairs if pair.target is not None and pair.id not in logs)
     if count := sum(pair.state not in _PROTECTED for pair in replicated):
         yield msg_n("{n} volume is unprotected.", "{n} volumes are unprotected.", count)
-    if end.replica is not None and end.replica.status is ReplicaStatus.FAILED_OVER:
-        yield msg("The VMs that failed over are unprotected until replication is reversed.")
+    for pool in design.pools:
+        if (health := pool_health(design, end, pool.id)) != HEALTHY:
+            yield msg("The volumes of {pool} are {health}.", pool=pool.name, health=health)
+    if (replica := end.replica) is None:
+        return
+    if replica.unreversed:
+        yield msg_n(
+            "{n} VM has no replica until replication is reversed.",
+            "{n} VMs have no replica until replication is reversed.",
+            len(replica.unreversed),
+        )
+    if outdated := {*replica.behind, *replica.resync_due, *replica.copying}.difference(replica.unreversed):
+        yield msg_n("{n} VM has no current replica.", "{n} VMs have no current replica.", len(outdated))
+    if replica.behind and (backlog_mb := replica.backlog_mb[1]):
+        yield msg("The backlog is {size}.", size=backlog_text(backlog_mb / 1000))
 
 
 def _has_roles(design: Design, vm_ids: Sequence[str]) -> bool:
