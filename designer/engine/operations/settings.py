@@ -58,7 +58,10 @@ def why_not_preferred(context: EventContext, array_id: str) -> Message | None:
 
 
 def prefer(context: EventContext, array_id: str) -> None:
+    """Give the array back the volumes that prefer it in the design; if it has them all, give it the others too."""
     luns = volumes_with_preference(context.plan, array_id)
+    lent = [lun for lun in luns if lun.writable_array == array_id and context.pair(lun.id).writable != array_id]
+    luns = lent or luns
     for lun in luns:
         context.count_writes(lun.id)
         pair, other = context.pair(lun.id), lun.other_store(array_id)
