@@ -9,7 +9,7 @@ from designer.engine.kernel.timeline import Timeline
 from designer.engine.run import run
 from designer.model.design import Design
 from designer.model.node import Node
-from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.site import SiteRole
 from designer.model.workload import VirtualMachine
 from designer.replica.clusters import each_cluster
@@ -44,8 +44,9 @@ def _migration(design: Design, sources: Sequence[Node], targets: Sequence[Node])
     vm = next((vm for vm in vms if vm.id not in unfit and _fits(design, targets[0], vm)), vms[0])
     alternatives = (node.id for node in targets[1:] if node in possible_hosts(design, vm) and _fits(design, node, vm))
     target = choose_node_apart(design, vm, chain([targets[0].id], alternatives), designed_neighbours(design))
-    movement = Movement(kind=MovementKind.LIVE, vm=vm.id, to=target)
-    return Scenario(id="document-migration", name="Live Migration", movement=movement)
+    assert target is not None
+    migration = Action(kind=ActionKind.MIGRATE, target=vm.id, to=target)
+    return Scenario(id="document-migration", name="Live Migration", sequence=(migration,))
 
 
 def _fits(design: Design, target: Node, vm: VirtualMachine) -> bool:

@@ -196,12 +196,13 @@ def _failovers(design: Design) -> Iterator[_Test]:
 
 
 def _migration(design: Design, scenario: Scenario | None, run: Timeline | None) -> Iterator[_Test]:
-    if run is None or scenario is None or scenario.movement is None:
+    if run is None or scenario is None:
         return
+    (migration,) = scenario.sequence
     step = msg(
         "Live migrate {vm} to {node} under load, then back",
-        vm=design.name_of(scenario.movement.vm or ""),
-        node=design.name_of(scenario.movement.to or ""),
+        vm=design.name_of(migration.target),
+        node=design.name_of(migration.to or ""),
     )
     target_ms = design.cluster.targets.blackout_ms
     limit_us = round(run.blackout_us * _TOLERANCE) if target_ms is None else target_ms * US_PER_MS

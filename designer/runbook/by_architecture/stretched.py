@@ -123,7 +123,8 @@ class StretchedProcedures(DesignProcedures):
         yield takeover
         yield from self.after_disaster(ends.other)
         if cut := cut_of(design):
-            yield link_failure_procedure(design, ends, dialect, simulate_failure_and_failback(design, cut, ends.home))
+            back = simulate_failure_and_failback(design, cut, ends.home, self._returns.values())
+            yield link_failure_procedure(design, ends, dialect, back)
         yield quorum_procedure(design, dialect)
         yield storage_procedure(design, ends, dialect)
         yield failback

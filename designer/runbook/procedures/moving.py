@@ -171,7 +171,7 @@ def _quorum_note(design: Design, site: Site) -> Message:
     """Say whether the site can be switched off, once the votes have been adjusted."""
     if survives_outage(design, site):
         return msg(
-            "The site can be switched off, and the cluster retains quorum. Shut down the nodes one at a time, then "
+            "The cluster retains quorum without this site. To switch it off, shut down the nodes one at a time, then "
             "the storage, and last the network with any witness or mediator. Start them in the reverse order."
         )
     if survives_node_shutdowns(design, site):

@@ -50,8 +50,8 @@ def shift_votes(design: Design, leaving: Site) -> Iterator[RunbookStep]:
     if not weights:
         return
     notes = [_NEVER_BACK]
-    if not _keeps_quorum(design, leaving, {}):
-        notes = [msg("With the designed votes, the cluster would stop when {site} is switched off.", site=leaving.name)]
+    if not _keeps_quorum(design, _without(design, leaving), {}):
+        notes = [msg("With the designed votes, the cluster would stop without {site}.", site=leaving.name)]
     title = msg("Adjust the votes for the time without {site}", site=leaving.name)
     yield _vote_step(design, title, weights, (*notes, *_hotfix_note(design, weights)))
 
@@ -68,13 +68,12 @@ def restore_votes(design: Design, returned: Site) -> Iterator[RunbookStep]:
 
 def survives_outage(design: Design, site: Site) -> bool:
     """Whether the cluster keeps quorum when the site is switched off after :func:`shift_votes`."""
-    return _keeps_quorum(design, site, _site_outage_votes(design, site))
+    return _keeps_quorum(design, _without(design, site), _site_outage_votes(design, site))
 
 
 def survives_node_shutdowns(design: Design, site: Site) -> bool:
     """Whether it keeps quorum if only the site's nodes are switched off, and a witness there stays on."""
-    nodes_off = Down(nodes=frozenset(node.id for node in design.nodes_in(site.id)))
-    return _has_quorum(design, nodes_off, _site_outage_votes(design, site))
+    return _keeps_quorum(design, Down(nodes=_without(design, site).nodes), _site_outage_votes(design, site))
 
 
 def lend_vote(design: Design, name: str) -> Iterator[RunbookStep]:
@@ -111,13 +110,16 @@ def return_vote(design: Design, name: str) -> Iterator[RunbookStep]:
 def quorum_warning(design: Design) -> Iterator[Message]:
     """Name the nodes that the cluster cannot do without, even after :func:`lend_vote`."""
     changes = _maintenance_votes(design)
-    names = tuple(node.name for node in design.nodes if not _keeps_quorum(design, node, changes.get(node.id, {})))
+    names = []
+    for node in design.nodes:
+        if not _keeps_quorum(design, _without(design, node), changes.get(node.id, {})):
+            names.append(node.name)
     if names:
         yield msg_n(
             "Without {nodes}, the cluster can lose quorum. Plan downtime for all VMs before you restart this node.",
             "Without one of {nodes}, the cluster can lose quorum. Plan downtime for all VMs before you restart one.",
             len(names),
-            nodes=names,
+            nodes=tuple(names),
         )
 
 
@@ -127,7 +129,12 @@ def only_nodes(design: Design) -> list[Node]:
 
 
 def _site_outage_votes(design: Design, site: Site) -> Weights:
-    return _saving_quorum(design, site, _reserve_votes(design, failing((site,))))
+    """Where no votes make up for the site's witness, they may still allow its nodes to be shut down."""
+    off, usual = _without(design, site), _reserve_votes(design, failing((site,)))
+    weights = _saving_quorum(design, off, usual)
+    if weights is None:
+        weights = _saving_quorum(design, Down(nodes=off.nodes), usual)
+    return weights or {}
 
 
 def _maintenance_votes(design: Design) -> dict[str, Weights]:
@@ -140,7 +147,7 @@ def _maintenance_votes(design: Design) -> dict[str, Weights]:
             usual = {stand_in.id: 1, node.id: 0}
         elif node in alone:
             usual = _reserve_votes(design, failing((node,)))
-        if weights := _saving_quorum(design, node, usual):
+        if weights := _saving_quorum(design, _without(design, node), usual):
             changes[node.id] = weights
     return changes
 
@@ -152,22 +159,21 @@ def _stand_in(design: Design, node: Node) -> Node | None:
     return next((other for other in design.nodes_in(node.site) if not other.votes), None)
 
 
-def _saving_quorum(design: Design, leaving: Node | Site, usual: Weights) -> Weights:
-    """Return the usual changes, or the least further ones that keep quorum; none if no votes can keep it."""
-    off = down_by(design, failing((leaving,))).nodes
-    given = {node.id: 1 for node in design.nodes if node.id not in off and not node.votes}
-    removed = {node.id: 0 for node in design.nodes if node.id in off and node.votes}
+def _saving_quorum(design: Design, off: Down, usual: Weights) -> Weights | None:
+    """Return the usual changes, or the least further ones that keep quorum; None if no votes can keep it."""
+    given = {node.id: 1 for node in design.nodes if node.id not in off.nodes and not node.votes}
+    removed = {node.id: 0 for node in design.nodes if node.id in off.nodes and node.votes}
     for weights in (usual, given, usual | removed, given | removed):
-        if _keeps_quorum(design, leaving, weights):
+        if _keeps_quorum(design, off, weights):
             return weights
-    return {}
+    return None
 
 
-def _keeps_quorum(design: Design, leaving: Node | Site, weights: Weights) -> bool:
-    return _has_quorum(design, down_by(design, failing((leaving,))), weights)
+def _without(design: Design, element: Node | Site) -> Down:
+    return down_by(design, failing((element,)))
 
 
-def _has_quorum(design: Design, off: Down, weights: Weights) -> bool:
+def _keeps_quorum(design: Design, off: Down, weights: Weights) -> bool:
     """Count the votes after a clean shutdown. Dynamic quorum recounts as each node leaves, before a witness goes."""
     members = tuple(node.id for node in design.nodes if node.id not in off.nodes)
     votes = settled_votes(design, members, Down(nodes=off.nodes), weights)
@@ -199,7 +205,7 @@ def _critical_nodes(design: Design, losses: Instant) -> list[Node]:
     votes = settled_votes(design, tuple(node.id for node in members), down)
     critical = []
     for node in members:
-        without_node = down.plus(down_by(design, failing((node,))))
+        without_node = down.plus(_without(design, node))
         if not count_votes(design, votes, without_node).winners:
             critical.append(node)
     return critical

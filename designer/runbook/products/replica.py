@@ -93,7 +93,21 @@ class ReplicaSteps(StorageSteps):
         return partnerships(design, dialect)
 
     def before_move(self, design: Design, home: Site, to: Site) -> Iterator[RunbookStep]:
-        return _volume_steps(design, design.luns, home, to)
+        yield from _volume_steps(design, design.luns, home, to)
+        at_home = (lun for lun in replica_volumes(design) if design.site_of(lun.writable_array) == home.id)
+        fixed = (lun for lun in at_home if not kind_of(design, lun).reverses_automatically(design, lun))
+        if names := tuple(lun.name for lun in fixed if lun.csv):
+            yield RunbookStep(
+                msg("Plan downtime for the volumes that stay"),
+                points=(
+                    msg(
+                        "Before {site} is switched off, shut down the VMs on the volumes that cannot move online: "
+                        "{volumes}.",
+                        site=home.name,
+                        volumes=names,
+                    ),
+                ),
+            )
 
     def before_drain(self, design: Design, alone: Sequence[Node], name: str) -> Iterator[RunbookStep]:
         """A drain moves only the VMs, whose I/O would still pass through the only node of the source's site."""

@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
 from designer.base.units import US_PER_MS, duration_text
-from designer.engine.kernel.state import VmCondition
+from designer.engine.kernel.state import PartHealth, VmCondition
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.simulation import Simulation
@@ -18,8 +18,9 @@ from designer.model.design import Design
 from designer.model.scenario import MOST_ACTIONS, Action, ActionKind
 from designer.model.site import Site
 from designer.resilience.evaluation.name_lists import named
-from designer.runbook.scenarios.needless import is_needless, node_ids_of, vms_away
+from designer.runbook.scenarios.needless import is_needless, node_ids_of
 from designer.runbook.step_actions import together
+from designer.runbook.timing.rehearsal import vms_away
 
 
 class Administrator:
@@ -73,7 +74,7 @@ class Administrator:
 
     def _prepare(self, element_id: str, actions: Sequence[Action]) -> bool:
         for batch in _batches(actions):
-            if (refused := self._carry_out(batch)) is not None:
+            if (refused := self._carry_out(batch, is_returning=False)) is not None:
                 name = self._design.name_of(element_id)
                 turning = msg("So {element} stays on, and everything returns to its place.", element=name)
                 self.notes.append(sentences(refused, turning))
@@ -83,16 +84,17 @@ class Administrator:
     def _go_through(self, actions: Sequence[Action]) -> None:
         self._start_vms()
         for batch in _batches(actions):
-            if (refused := self._carry_out(batch)) is not None:
+            if (refused := self._carry_out(batch, is_returning=True)) is not None:
                 self.notes.append(refused)
             self._start_vms()
 
-    def _carry_out(self, batch: Sequence[Action]) -> Message | None:
+    def _carry_out(self, batch: Sequence[Action], *, is_returning: bool) -> Message | None:
         """Play those of the simultaneous actions that have something to do, and tell of the first refusal."""
         design, simulation = self._design, self._simulation
         # Several steps can stand for one action, which is tried once.
         last = simulation.results[-1].action if simulation.results else None
-        needed = [it for it in batch if it != last and not is_needless(design, simulation.state, it)]
+        untried = (action for action in batch if action != last)
+        needed = [it for it in untried if not is_needless(design, simulation.state, it, is_returning=is_returning)]
         results = self._play(*together(needed, batch[0].after_ms))
         stopped = [it.target for it in needed if it.kind is ActionKind.SHUTDOWN]
         self._note_vms(
@@ -133,12 +135,7 @@ class Administrator:
         if not dependent:
             return
         if not self._simulation.state.quorum.living:
-            self.notes.append(
-                msg(
-                    "Without {element}, the cluster loses quorum whichever nodes vote, and every VM stops.",
-                    element=name,
-                )
-            )
+            self.notes.append(self._why_quorum_is_lost(name))
             return
         self.notes.append(
             msg_n(
@@ -153,6 +150,15 @@ class Administrator:
         self._play(*played)
         self._stop_vms(dependent)
         self._play(shutdown)
+
+    def _why_quorum_is_lost(self, name: str) -> Message:
+        lost = msg(
+            "Without {element}, the cluster loses quorum whichever nodes vote, and every VM stops.", element=name
+        )
+        witness = self._simulation.state.witness
+        if witness is None or witness.health is PartHealth.UP:
+            return lost
+        return sentences(lost, msg("The witness is switched off too; move it elsewhere beforehand."))
 
     def _running_on(self, element_id: str) -> list[str]:
         node_ids = node_ids_of(self._design, element_id)

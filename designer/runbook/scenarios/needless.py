@@ -6,14 +6,16 @@ from designer.engine.kernel.state import ClusterState, VmCondition
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.resilience.cluster.fault_syntax import LossKind, parse_target
-from designer.runbook.timing.rehearsal import home_node
+from designer.runbook.timing.rehearsal import vms_away
 from designer.storage.arbitration import lacks_preference
 from designer.storage.lookup import kind_of
 from designer.storage.pair import REPLICATING_STATES
 from designer.storage.selection import mirrored_volumes
 
 
-def is_needless(design: Design, state: ClusterState, action: Action) -> bool:
+def is_needless(design: Design, state: ClusterState, action: Action, *, is_returning: bool) -> bool:
+    if action.kind is ActionKind.PREFER:
+        return is_returning and _has_own_volumes(design, state, action.target)
     is_done = _IS_DONE.get(action.kind)
     return is_done is not None and is_done(design, state, action)
 
@@ -21,12 +23,6 @@ def is_needless(design: Design, state: ClusterState, action: Action) -> bool:
 def node_ids_of(design: Design, element_id: str) -> tuple[str, ...]:
     """Return the node with this id, or the nodes of the site."""
     return tuple(node.id for node in design.nodes if element_id in {node.id, node.site})
-
-
-def vms_away(design: Design, state: ClusterState) -> list[str]:
-    """Return the clustered VMs that run elsewhere than on their own node."""
-    homes = {group.vm: home_node(design, group) for group in design.groups}
-    return [vm.id for vm in state.vms if vm.condition is VmCondition.RUNNING and vm.node != homes.get(vm.id, vm.node)]
 
 
 def _is_evacuated(design: Design, state: ClusterState, action: Action) -> bool:
@@ -47,13 +43,10 @@ def _is_volume_there(design: Design, state: ClusterState, action: Action) -> boo
     return writable is not None and design.site_of(writable) == design.node(action.to or "").site
 
 
-def _is_preferred(design: Design, state: ClusterState, action: Action) -> bool:
-    """A site that is emptied hands over all volumes, and one that returns wants only its own back."""
-    array_id = action.target
-    luns = [lun for lun in mirrored_volumes(design) if array_id in lun.arrays and not lacks_preference(lun)]
-    if not any(node.paused for node in state.nodes):
-        luns = [lun for lun in luns if lun.writable_array == array_id]
-    return all(state.pair(lun.id).writable == array_id for lun in luns)
+def _has_own_volumes(design: Design, state: ClusterState, array_id: str) -> bool:
+    """Whether every volume that prefers the array in the design does so now."""
+    own = (lun for lun in mirrored_volumes(design) if lun.writable_array == array_id and not lacks_preference(lun))
+    return all(state.pair(lun.id).writable == array_id for lun in own)
 
 
 def _is_all_home(design: Design, state: ClusterState, _: Action) -> bool:
@@ -79,7 +72,6 @@ _IS_DONE: dict[ActionKind, Callable[[Design, ClusterState, Action], bool]] = {
     ActionKind.RESUME: _is_resumed,
     ActionKind.VOTE: _has_weight,
     ActionKind.MOVE_VOLUME: _is_volume_there,
-    ActionKind.PREFER: _is_preferred,
     ActionKind.FAILBACK: _is_all_home,
     ActionKind.SHUTDOWN: _is_off,
     ActionKind.START: _is_running,

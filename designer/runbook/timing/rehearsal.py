@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 
 from designer.base.record import record
 from designer.base.texts import Message
-from designer.engine.kernel.state import VmCondition, Waiting
+from designer.engine.kernel.state import ClusterState, VmCondition, Waiting
 from designer.engine.narration.movement import explain_refusal
 from designer.engine.simulation import Simulation
 from designer.model.array import LunPair, PairState
@@ -91,12 +91,16 @@ class StalePair:
 
 @record
 class Return:
-    """The failback after a repair: pairs to resync, the resync time, and the migrations back."""
+    """The failback after a repair: pairs to resync, the resync time, and the migrations back.
+
+    ``placement`` says where the VMs ran and the pairs were written before those migrations.
+    """
 
     loss: RehearsedFailure
     pairs: tuple["StalePair", ...]
     resync_us: int
     moves: RehearsedMoves
+    placement: tuple[tuple[str | int | None, ...], ...] = ()
 
 
 def ends_of(design: Design) -> SitePair | None:
@@ -121,10 +125,13 @@ def cut_of(design: Design) -> str:
     return "+".join(f"link:{link_id}" for link_id in links)
 
 
-def simulate_failure_and_failback(design: Design, event: str, site: Site) -> Return:
-    """Simulate a failure, its recovery at ``site`` and the failback, all in one run."""
+def simulate_failure_and_failback(design: Design, event: str, site: Site, known: Iterable[Return] = ()) -> Return:
+    """Simulate a failure, its recovery at ``site`` and the failback, all in one run.
+
+    A failure that leaves the same placement as one of the ``known`` returns takes that one's migrations.
+    """
     simulation = _simulation(design)
-    return _come_back(design, simulation, _fail(design, simulation, event, site))
+    return _come_back(design, simulation, _fail(design, simulation, event, site), known)
 
 
 def simulate_failure(design: Design, event: str, site: Site) -> RehearsedFailure:
@@ -147,6 +154,12 @@ def promotion_of(design: Design, lun_ids: Iterable[str], site: Site, forced_on: 
 def home_node(design: Design, group: ResourceGroup) -> str:
     """Return the id of the node to which failback returns the group."""
     return group.preferred_owners[0] if group.preferred_owners else design.vm(group.vm).node
+
+
+def vms_away(design: Design, state: ClusterState) -> list[str]:
+    """Return the clustered VMs that run elsewhere than on their own node."""
+    homes = {group.vm: home_node(design, group) for group in design.groups}
+    return [vm.id for vm in state.vms if vm.condition is VmCondition.RUNNING and vm.node != homes.get(vm.id, vm.node)]
 
 
 def _stale_pair(design: Design, lun: LunPair, state: PairState, writable: str) -> StalePair:
@@ -182,7 +195,7 @@ def _fail(design: Design, simulation: Simulation, event: str, site: Site) -> Reh
     return RehearsedFailure(event, site, verdict, forced, promoted, last.end_us - last.start_us, down)
 
 
-def _come_back(design: Design, simulation: Simulation, loss: RehearsedFailure) -> Return:
+def _come_back(design: Design, simulation: Simulation, loss: RehearsedFailure, known: Iterable[Return]) -> Return:
     # The outage counts from the last manual action.
     simulation.play(Action(kind=ActionKind.REPAIR, target=loss.event, after_ms=AWAY_MS))
     behind = tuple(
@@ -197,10 +210,28 @@ def _come_back(design: Design, simulation: Simulation, loss: RehearsedFailure) -
     simulation.play(*resynchronize(design, (pair.lun for pair in behind)))
     resync_us = simulation.now_us - resumed_us
 
+    state = simulation.state
+    placement = (
+        *((vm.node, vm.condition, vm.assigned_mib, vm.booted_on) for vm in state.vms),
+        *((pair.state, pair.source, pair.writable) for pair in state.pairs),
+    )
+    moves = next((other.moves for other in known if other.placement == placement), None)
+    if moves is None:
+        moves = _move_each(design, simulation, _homes(design, state))
+    return Return(loss, behind, resync_us, moves, placement)
+
+
+def _homes(design: Design, state: ClusterState) -> dict[str, str]:
+    """Return the node of each running VM that is away, unless its volume cannot come along while it runs."""
+    stuck = set()
+    for lun in design.luns:
+        kind = kind_of(design, lun)
+        is_away = state.pair(lun.id).writable != lun.writable_array
+        if is_away and kind.stays_behind(lun) and not kind.reverses_automatically(design, lun):
+            stuck.add(lun.id)
+    away = map(design.vm, vms_away(design, state))
     homes = {group.vm: home_node(design, group) for group in design.groups}
-    running = (vm for vm in simulation.state.vms if vm.id in homes and vm.condition is VmCondition.RUNNING)
-    targets = {vm.id: homes[vm.id] for vm in running if vm.node != homes[vm.id]}
-    return Return(loss, behind, resync_us, _move_each(design, simulation, targets))
+    return {vm.id: homes[vm.id] for vm in away if stuck.isdisjoint(vm.luns)}
 
 
 def _first_start(design: Design, site: Site, verdict: Verdict) -> Node:

@@ -463,7 +463,7 @@ def test_the_document_moves_a_vm_that_has_room_at_the_other_site():
     large = design.vms[0].memory.evolve(startup_mib=design.node("s1").memory_mib)
     design = design.evolve(vms=(design.vms[0].evolve(memory=large), design.vms[1]))
 
-    assert typical_migration(design).movement.vm == design.vms[1].id
+    assert typical_migration(design).sequence[0].target == design.vms[1].id
     assert gather(Project(designs=(design,)), ENGLISH, RULER).chosen.migration.outcome.value == "completed"
 
 

@@ -97,4 +97,4 @@ def test_a_planned_move_avoids_the_node_where_a_partner_runs_or_has_gone(partner
     moves = simulate_evacuation(design, ends_of(design)).each
 
     assert {move.vm.id: move.to.id for move in moves} == expected
-    assert typical_migration(design).movement.to == expected["vm-01"]
+    assert typical_migration(design).sequence[0].to == expected["vm-01"]
