@@ -4,6 +4,7 @@ from collections.abc import Iterable, Mapping
 
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
+from designer.model.site import Site
 
 FAILBACK = Action(kind=ActionKind.FAILBACK)
 
@@ -19,6 +20,10 @@ def set_votes(weights: Mapping[str, int]) -> tuple[Action, ...]:
     return tuple(
         Action(kind=ActionKind.VOTE, target=node_id, vote=1 if weight else 0) for node_id, weight in weights.items()
     )
+
+
+def repair_site(site: Site) -> Action:
+    return Action(kind=ActionKind.REPAIR, target=f"site:{site.id}")
 
 
 def force_quorum(design: Design, node_id: str) -> Action:

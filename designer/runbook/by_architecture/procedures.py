@@ -75,7 +75,8 @@ class DesignProcedures(ABC):
     def after_outage(self, site: Site) -> tuple[RunbookProcedure, ...]:  # noqa: ARG002 - a single site has none
         return ()
 
-    def outage_notes(self) -> tuple[Message, ...]:
+    def outage_notes(self, site: Site) -> tuple[Message, ...]:  # noqa: ARG002 - a single site has none
+        """Say what is known of a planned outage of the site before it is played."""
         return ()
 
     def after_disaster(self, site: Site) -> tuple[RunbookProcedure, ...]:  # noqa: ARG002 - a single site has none

@@ -95,7 +95,7 @@ class StretchedProcedures(DesignProcedures):
         steps, time_us = steps_after_outage(design, ends, self.dialect, self._return_to(site))
         return (RunbookProcedure("ReturnSecondary", _refilling_title(site), (_AFTER_WORK,), steps, time_us or None),)
 
-    def outage_notes(self) -> tuple[Message, ...]:
+    def outage_notes(self, site: Site) -> tuple[Message, ...]:  # noqa: ARG002 - the same for both
         return tuple(note for kind in storage_steps(self.design) for note in kind.outage_notes)
 
     def after_disaster(self, site: Site) -> tuple[RunbookProcedure, ...]:

@@ -2,9 +2,10 @@
 
 from collections.abc import Iterator
 
-from designer.base.texts import msg
+from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.model.policy import FailureCase
+from designer.model.site import Site
 from designer.replica.clusters import Clusters, clusters_of
 from designer.runbook.by_architecture.procedures import NO_FAILOVER, DesignProcedures, KeyFact, ProcedureOutline
 from designer.runbook.procedures.building import trials_of
@@ -68,6 +69,31 @@ class TwoClusterProcedures(OneSiteProcedures):
         if self._has_replicas:
             yield _outlined(self._set_up())
         yield from super().outline()
+
+    def replaceable_sites(self) -> tuple[Site, ...]:
+        return (self._clusters.primary.sites[0], self._clusters.standby.sites[0]) if self._has_replicas else ()
+
+    def before_outage(self, site: Site) -> tuple[RunbookProcedure, ...]:
+        """The standby site has nothing to hand over."""
+        return self._named("Move") if self._is_primary(site) else ()
+
+    def after_outage(self, site: Site) -> tuple[RunbookProcedure, ...]:
+        return self._named("Return") if self._is_primary(site) else ()
+
+    def outage_notes(self, site: Site) -> tuple[Message, ...]:
+        if self._is_primary(site):
+            return (msg("A planned failover shuts each VM down and starts it at the other site, out and back."),)
+        return (msg("Nothing is replicated while {site} is off.", site=site.name),)
+
+    def after_disaster(self, site: Site) -> tuple[RunbookProcedure, ...]:
+        return self._named("Loss", "Protect", "Return") if self._is_primary(site) else self._named("Cut")
+
+    def _is_primary(self, site: Site) -> bool:
+        return site.id == self._clusters.primary.sites[0].id
+
+    def _named(self, *words: str) -> tuple[RunbookProcedure, ...]:
+        by_word = {procedure.word: procedure for procedure in self._failovers()}
+        return tuple(by_word[word] for word in words)
 
     @property
     def _clusters(self) -> Clusters:

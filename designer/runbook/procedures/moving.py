@@ -26,7 +26,7 @@ from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.replica import reverse_manually
 from designer.runbook.products.storage import Mirrors
 from designer.runbook.provisioning.groups import failback_text
-from designer.runbook.step_actions import FAILBACK, promote, resynchronize
+from designer.runbook.step_actions import FAILBACK, promote, repair_site, resynchronize
 from designer.runbook.steps import RunbookProcedure, RunbookStep, StaffRole
 from designer.runbook.tiers import backup_names, originals_note, restart_step, staying_note
 from designer.runbook.timing.rehearsal import RehearsedMove, RehearsedMoves, Return, SitePair
@@ -341,7 +341,7 @@ def _join_again(design: Design, ends: SitePair, dialect: Dialect) -> RunbookStep
             *cmdlets.joining_notes(dialect),
         ),
         wait=nodes_wait(nodes),
-        actions=(Action(kind=ActionKind.REPAIR, target=f"site:{ends.home.id}"),),
+        actions=(repair_site(ends.home),),
         is_condition=True,
     )
 

@@ -110,16 +110,14 @@ def return_vote(design: Design, name: str) -> Iterator[RunbookStep]:
 def quorum_warning(design: Design) -> Iterator[Message]:
     """Name the nodes that the cluster cannot do without, even after :func:`lend_vote`."""
     changes = _maintenance_votes(design)
-    names = []
-    for node in design.nodes:
-        if not _keeps_quorum(design, _without(design, node), changes.get(node.id, {})):
-            names.append(node.name)
+    needed = (it for it in design.nodes if not _keeps_quorum(design, _without(design, it), changes.get(it.id, {})))
+    names = tuple(node.name for node in needed)
     if names:
         yield msg_n(
             "Without {nodes}, the cluster can lose quorum. Plan downtime for all VMs before you restart this node.",
             "Without one of {nodes}, the cluster can lose quorum. Plan downtime for all VMs before you restart one.",
             len(names),
-            nodes=tuple(names),
+            nodes=names,
         )
 
 

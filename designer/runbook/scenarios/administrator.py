@@ -22,6 +22,8 @@ from designer.runbook.scenarios.needless import is_needless, node_ids_of
 from designer.runbook.step_actions import together
 from designer.runbook.timing.rehearsal import vms_away
 
+_NO_TARGET = msg("No node is left as the target of a live migration.")
+
 
 class Administrator:
     def __init__(self, design: Design, begins_at_min: int) -> None:
@@ -121,7 +123,7 @@ class Administrator:
             vms=names,
             element=name,
         )
-        self._note_vms(staying, sentences(stopped, self._why_stayed(staying)))
+        self._note_vms(staying, sentences(stopped, self._why_stayed(staying) or _NO_TARGET))
         # A host stops and starts the VMs outside the cluster by itself.
         self._stop_vms(vm_id for vm_id in staying if design.group_of(vm_id) is not None)
 
@@ -134,7 +136,7 @@ class Administrator:
         dependent = [vm_id for vm_id in running if vm_id in harmed]
         if not dependent:
             return
-        if not self._simulation.state.quorum.living:
+        if not all(quorum.living for quorum in self._simulation.state.quorums):
             self.notes.append(self._why_quorum_is_lost(name))
             return
         self.notes.append(

@@ -16,6 +16,7 @@ from designer.runbook.by_architecture.procedures import DesignProcedures
 from designer.runbook.dialect import dialect_of
 from designer.runbook.procedures.branch import Branch
 from designer.runbook.scenarios.administrator import Administrator
+from designer.runbook.step_actions import repair_site
 from designer.runbook.steps import RunbookProcedure
 
 NODE_OFF_MS = 10 * 60_000
@@ -118,7 +119,7 @@ def _patch_night(procedures: DesignProcedures, administrator: Administrator) -> 
 
 
 def _site_outage(procedures: DesignProcedures, administrator: Administrator, site: Site) -> None:
-    administrator.notes += procedures.outage_notes()
+    administrator.notes += procedures.outage_notes(site)
     before = _actions(procedures.before_outage(site), is_after_failure=False)
     after = _actions(procedures.after_outage(site), is_after_failure=False)
     administrator.switch_off_and_on(site.id, AWAY_MS, before, after)
@@ -127,7 +128,7 @@ def _site_outage(procedures: DesignProcedures, administrator: Administrator, sit
 def _disaster_and_return(procedures: DesignProcedures, administrator: Administrator, site: Site) -> None:
     """The site stays lost from the end of the recovery until the step that repairs it."""
     actions = _actions(procedures.after_disaster(site), is_after_failure=True)
-    repair = actions.index(Action(kind=ActionKind.REPAIR, target=f"site:{site.id}"))
+    repair = actions.index(repair_site(site))
     administrator.lose_and_repair(site, AWAY_MS, actions[:repair], actions[repair:])
 
 

@@ -16,6 +16,8 @@ from designer.storage.selection import mirrored_volumes
 def is_needless(design: Design, state: ClusterState, action: Action, *, is_returning: bool) -> bool:
     if action.kind is ActionKind.PREFER:
         return is_returning and _has_own_volumes(design, state, action.target)
+    if action.kind is ActionKind.PLANNED_FAILOVER:
+        return is_returning and not (state.replica and state.replica.at_standby)
     is_done = _IS_DONE.get(action.kind)
     return is_done is not None and is_done(design, state, action)
 
@@ -54,6 +56,10 @@ def _is_all_home(design: Design, state: ClusterState, _: Action) -> bool:
     return not vms_away(design, state) and all(state.pair(lun.id).writable == lun.writable_array for lun in shared)
 
 
+def _is_reversed(_design: Design, state: ClusterState, _action: Action) -> bool:
+    return not (state.replica and state.replica.unreversed)
+
+
 def _is_off(_: Design, state: ClusterState, action: Action) -> bool:
     return state.vm(action.target).condition is not VmCondition.RUNNING
 
@@ -73,6 +79,7 @@ _IS_DONE: dict[ActionKind, Callable[[Design, ClusterState, Action], bool]] = {
     ActionKind.VOTE: _has_weight,
     ActionKind.MOVE_VOLUME: _is_volume_there,
     ActionKind.FAILBACK: _is_all_home,
+    ActionKind.REVERSE: _is_reversed,
     ActionKind.SHUTDOWN: _is_off,
     ActionKind.START: _is_running,
     ActionKind.REPAIR: _is_replicating,

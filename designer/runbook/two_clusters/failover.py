@@ -11,12 +11,14 @@ from designer.assessment.site_link import site_switch
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_H, US_PER_MS, duration_text, microseconds
 from designer.model.design import Design
+from designer.model.scenario import Action, ActionKind
 from designer.replica.clusters import Clusters, is_single_host
 from designer.replica.sizing import replica_load
 from designer.resilience.cluster.host_fit import misfit
 from designer.resilience.cluster.misfit_texts import replicas_off_text
 from designer.resilience.failover.replica_failover import network_change_us
 from designer.runbook.restores import restore_step
+from designer.runbook.step_actions import repair_site
 from designer.runbook.steps import (
     FORCE_QUORUM,
     NETWORK_DEVICES,
@@ -48,6 +50,8 @@ OVERWRITE = RunbookStep(
 )
 RUNNING = msg("Every replicated VM is running and accessible to its users.")
 STARTED = msg("The VMs that were failed over are running.")
+REVERSE = Action(kind=ActionKind.REVERSE)
+_PLANNED_FAILOVER = Action(kind=ActionKind.PLANNED_FAILOVER)
 _OUTAGE_H = 4
 """The outage of the link for which the time to catch up is given."""
 
@@ -62,7 +66,9 @@ def planned(clusters: Clusters, target: Design, checking: RunbookStep, moving: R
     notes = *order_note(design, clusters.recovered), *((switch.reason,) if switch else ()), *moving.notes
     steps = (
         replace(checking, points=(agreed, *checking.points, *staying), is_condition=True),
-        replace(moving, time_us=time_us and time_us - network_change_us(clusters), notes=notes),
+        replace(
+            moving, time_us=time_us and time_us - network_change_us(clusters), notes=notes, actions=(_PLANNED_FAILOVER,)
+        ),
         *address_step(clusters, source, target),
         *restart_step(design, target.vms if target is clusters.primary else ()),
     )
@@ -102,6 +108,11 @@ def partial(clusters: Clusters, steps: tuple[RunbookStep, ...], *conditions: Mes
 def protection(clusters: Clusters, steps: tuple[RunbookStep, ...]) -> RunbookProcedure:
     about = msg("When {site} returns after an unplanned failover.", site=clusters.primary.sites[0].name)
     return RunbookProcedure("Protect", PROTECT, (about,), steps, first_copy_us(clusters))
+
+
+def failover_action(clusters: Clusters) -> Action:
+    """Start the replicas once the design's time for the decision has passed since the failure."""
+    return Action(kind=ActionKind.FAILOVER, after_ms=clusters.design.cluster.timings.manual_decision_ms)
 
 
 def decision_step(clusters: Clusters) -> RunbookStep:
@@ -149,6 +160,7 @@ def turn_off_step(clusters: Clusters) -> RunbookStep:
             *originals_note(clusters.design, clusters.primary.vms),
         ),
         is_condition=True,
+        actions=(repair_site(clusters.primary.sites[0]),),
     )
 
 

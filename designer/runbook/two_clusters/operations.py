@@ -11,6 +11,7 @@ from designer.replica.sizing import replica_load, vms_by_history
 from designer.resilience.failover.replica_logs import filling_text
 from designer.runbook.guest_shutdown import REFUSAL_NOTE
 from designer.runbook.procedures.branch import only_if
+from designer.runbook.step_actions import repair_site
 from designer.runbook.steps import ANY_NODE, UNPLANNED, RunbookCommand, RunbookProcedure, RunbookStep, name_of
 from designer.runbook.two_clusters import commands, failover
 from designer.runbook.two_clusters.commands import command, show
@@ -112,6 +113,7 @@ def _link_failure(clusters: Clusters) -> RunbookProcedure:
                 sentences(msg("Replication resumes automatically."), failover.catch_up_text(clusters)),
                 msg("If a VM stays Critical, continue with “{procedure}”.", procedure=RESYNC),
             ),
+            actions=(repair_site(clusters.standby.sites[0]),),
         ),
     )
     return replace(failover.CUT, steps=steps)
@@ -172,6 +174,7 @@ def _unplanned(clusters: Clusters) -> tuple[RunbookStep, ...]:
             (show(standby),),
             STARTED,
             notes=tuple(failover.left_off(clusters)),
+            actions=(failover.failover_action(clusters),),
         ),
         *failover.address_step(clusters, clusters.primary, standby),
         *only_if(msg("Check the data"), show(standby), question, (earlier,) if any(vms_by_history(design)) else ()),
@@ -233,6 +236,7 @@ def _protect(clusters: Clusters) -> RunbookProcedure:
                 ),
             ),
             wait=copy_wait(standby, copy_us),
+            actions=(failover.REVERSE,),
         ),
     )
     return failover.protection(clusters, steps)

@@ -10,6 +10,7 @@ from designer.replica.clusters import Clusters, is_single_host
 from designer.replica.sizing import FIRST_COPY_NOTE, schedules, vms_by_history
 from designer.resilience.cluster.admission import in_start_order
 from designer.runbook.provisioning.virtual_tpm import certificate_step
+from designer.runbook.step_actions import repair_site
 from designer.runbook.steps import KeyStep, RunbookProcedure, RunbookStep, StaffRole, name_of
 from designer.runbook.two_clusters import failover
 from designer.runbook.two_clusters.failover import PROTECT, RUNNING, STARTED
@@ -149,7 +150,12 @@ def _recovery(clusters: Clusters, title: Message, *notes: Message) -> tuple[Runb
     return (
         failover.data_loss_step(clusters),
         RunbookStep(
-            title, seen=STARTED, time_us=time_us, points=tuple(_starting(clusters, clusters.standby)), notes=notes
+            title,
+            seen=STARTED,
+            time_us=time_us,
+            points=tuple(_starting(clusters, clusters.standby)),
+            notes=notes,
+            actions=(failover.failover_action(clusters),),
         ),
         *failover.address_step(clusters, clusters.primary, clusters.standby),
         RunbookStep(
@@ -172,6 +178,7 @@ def _protect(clusters: Clusters) -> RunbookProcedure:
         time_us=failover.first_copy_us(clusters),
         points=(*demoting, msg("Replicate from {source} to {target}.", source=standby, target=primary)),
         notes=(msg("The time is that of a full copy."),),
+        actions=(failover.REVERSE,),
     )
     stopping = replace(failover.turn_off_step(clusters), runs_on=msg("{node}", node=primary))
     return failover.protection(clusters, (stopping, failover.OVERWRITE, reversing))
@@ -189,5 +196,6 @@ def _link_failure(clusters: Clusters) -> RunbookProcedure:
         msg("Wait for replication after the repair"),
         seen=_CURRENT,
         notes=(sentences(msg("If replication does not resume, restart it."), catching_up),),
+        actions=(repair_site(clusters.standby.sites[0]),),
     )
     return replace(failover.CUT, steps=(staying, waiting))
