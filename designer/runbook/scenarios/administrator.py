@@ -17,12 +17,12 @@ from designer.engine.simulation import Simulation
 from designer.model.design import Design
 from designer.model.scenario import MOST_ACTIONS, Action, ActionKind
 from designer.model.site import Site
+from designer.model.tiers import is_from_backup
+from designer.replica.clusters import each_cluster
 from designer.resilience.evaluation.name_lists import named
 from designer.runbook.scenarios.needless import is_needless, node_ids_of
 from designer.runbook.step_actions import together
 from designer.runbook.timing.rehearsal import vms_away
-
-_NO_TARGET = msg("No node is left as the target of a live migration.")
 
 
 class Administrator:
@@ -123,9 +123,10 @@ class Administrator:
             vms=names,
             element=name,
         )
-        self._note_vms(staying, sentences(stopped, self._why_stayed(staying) or _NO_TARGET))
+        self._note_vms(staying, sentences(stopped, self._why_not_left(staying, element_id)))
         # A host stops and starts the VMs outside the cluster by itself.
-        self._stop_vms(vm_id for vm_id in staying if design.group_of(vm_id) is not None)
+        clustered = {group.vm for cluster in each_cluster(design) for group in cluster.groups}
+        self._stop_vms(vm_id for vm_id in staying if vm_id in clustered)
 
         # Which of the other VMs depend on it shows when it is off.
         played = self._simulation.actions
@@ -167,6 +168,15 @@ class Administrator:
         return [
             vm.id for vm in self._simulation.state.vms if vm.node in node_ids and vm.condition is VmCondition.RUNNING
         ]
+
+    def _why_not_left(self, vm_ids: Sequence[str], element_id: str) -> Message:
+        design, name = self._design, self._design.name_of(element_id)
+        unplanned = [vm_id for vm_id in vm_ids if not is_from_backup(design, design.vm(vm_id))]
+        if not unplanned and element_id not in design.node_ids:
+            return msg("This is as planned for a tier that relies on backup.")
+        return self._why_stayed(unplanned or vm_ids) or msg(
+            "No other node or replica takes over from {element}.", element=name
+        )
 
     def _why_stayed(self, vm_ids: Sequence[str]) -> Message | None:
         """Return the latest reason for which one of the VMs did not move."""
