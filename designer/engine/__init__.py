@@ -1,16 +1,17 @@
 """The discrete-event simulation of a cluster and its storage.
 
-``run.run(design, scenario)`` plays the scenario's faults, repairs and migration, and returns a timeline: every step
-that the cluster takes, with its time and the complete state after it. It takes events from a queue in order of time,
-and ``step.react`` turns each into a new state, steps and further events. Read ``kernel`` first, which explains these
+``run.run(design, scenario)`` plays the scenario's actions, and returns a timeline: every step that the cluster takes,
+with its time and the complete state after it. A ``Simulation`` takes events from a queue in order of time, and
+``step.react`` turns each into a new state, steps and further events. Read ``kernel`` first, which explains these
 words, and then ``step.py``, which leads to the code for each event.
 
+``sequence`` says when each action begins, whether it is allowed, and what came of it.
 ``operations`` reacts to faults and requests, ``cluster`` is the Cluster service, and ``transfer`` times what crosses
 the links. ``narration`` words the steps, ``replica`` joins the runs of two clusters, and ``verify`` checks the engine.
 
 A live migration passes through these modules:
 
-1. ``operations/movement.py`` accepts or refuses the request, and starts a procedure.
+1. ``operations/movement.py`` starts a procedure, or queues the move until its nodes are free.
 2. ``kernel/stages.py`` plans its stages in ``live``, with the pre-copy rounds from ``kernel/memory_copy.py``.
 3. ``operations/procedures.py`` begins one stage after another, and calls their handlers in ``cluster/acts``.
 4. ``transfer/bandwidth.py`` replans the rounds when the migration's share of the bandwidth changes.

@@ -361,8 +361,8 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
     ),
     "MigrationSettings.parallel": Meaning(
         msg(
-            "How many live migrations run at once. Empty: the default, which is two from 2012 to 2019 and otherwise "
-            "one. 2008 R2 cannot run more."
+            "How many live migrations a node takes part in at once. Empty: the default, which is two from 2012 to 2019 "
+            "and otherwise one. 2008 R2 cannot run more."
         ),
         ("S11", "S13", "S71"),
     ),

@@ -413,10 +413,10 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
     ),
     "ResourceGroup.auto_failback": Meaning(
         msg(
-            "The group automatically returns to its first preferred owner. Across sites, this is a second, "
-            "unscheduled outage."
+            "The group automatically returns to its first preferred owner, at a time that nobody has planned. A VM "
+            "is live-migrated from Windows Server 2012 on; before, it is saved and restored, which is a second outage."
         ),
-        ("S6", "S8"),
+        ("S6", "S8", "S523"),
         PUBLISHED,
     ),
     "ResourceGroup.failback_start_h": Meaning(msg("The hour at which the failback window opens."), ("S6",)),

@@ -14,7 +14,7 @@ _MANUAL = "docs/model/actions.md"
 
 def explain_refused_action(action: Message, reason: Message) -> Narration:
     return Narration(
-        msg("{action} is refused: {reason}", action=action, reason=reason),
+        msg("“{action}” is refused: {reason}", action=action, reason=reason),
         msg("The request is invalid in this state, so nothing starts."),
         msg("The cluster would report an error and change nothing."),
         _MANUAL,
@@ -59,7 +59,7 @@ def explain_resume(nodes: tuple[str, ...], vm_count: int) -> Narration:
     )
 
 
-def explain_shutdown_request(what: str, vm_count: int, *, is_live: bool) -> Narration:
+def explain_shutdown_request(element: str, vm_count: int, *, is_live: bool) -> Narration:
     if not vm_count:
         why = msg("No clustered VM runs there.")
     elif is_live:
@@ -67,7 +67,7 @@ def explain_shutdown_request(what: str, vm_count: int, *, is_live: bool) -> Narr
     else:
         why = msg("Before Windows Server 2012 R2, a node is assumed to save its VMs and move them.")
     return Narration(
-        msg("The shutdown of {what} begins", what=what),
+        msg("The shutdown of {element} begins", element=element),
         why,
         msg("Cutting the power would crash the VMs."),
         f"{_MANUAL}; S590" if is_live else f"{_MANUAL}; assumed",
@@ -77,7 +77,7 @@ def explain_shutdown_request(what: str, vm_count: int, *, is_live: bool) -> Narr
 
 def explain_node_off(node: str) -> Narration:
     return Narration(
-        msg("{what} is switched off", what=node),
+        msg("{node} is switched off", node=node),
         msg("A node that shuts down tells the others, so they wait for no heartbeats and count no failure."),
         msg("After a crash, the cluster would first have to detect the loss."),
         f"{_MANUAL}; S42",
@@ -87,7 +87,7 @@ def explain_node_off(node: str) -> Narration:
 
 def explain_array_off(array: str) -> Narration:
     return Narration(
-        msg("{what} is switched off", what=array),
+        msg("{array} is switched off", array=array),
         msg("The site's nodes are off already. A VM elsewhere that still uses this array loses its disk."),
         msg("Replication would go on."),
         f"{_MANUAL}; assumed",
@@ -97,7 +97,7 @@ def explain_array_off(array: str) -> Narration:
 
 def explain_site_off(site: str) -> Narration:
     return Narration(
-        msg("{what} is switched off", what=site),
+        msg("{site} is switched off", site=site),
         msg("Its network goes last, with any witness or mediator, because the earlier steps may need them."),
         msg("Switched off all at once, the site could cost the cluster its quorum."),
         f"{_MANUAL}; assumed",
@@ -107,7 +107,7 @@ def explain_site_off(site: str) -> Narration:
 
 def explain_site_on(site: str) -> Narration:
     return Narration(
-        msg("{what} is switched on", what=site),
+        msg("{site} is switched on", site=site),
         msg("Its network comes first, with any witness or mediator; then the arrays, and then the nodes."),
         msg("A node that starts first would find neither its peers nor its disks."),
         f"{_MANUAL}; assumed",
@@ -117,7 +117,7 @@ def explain_site_on(site: str) -> Narration:
 
 def explain_array_on(array: str) -> Narration:
     return Narration(
-        msg("{what} is switched on", what=array),
+        msg("{array} is switched on", array=array),
         msg("Its copies lack the writes that were made meanwhile."),
         msg("The volumes would stay without a second copy."),
         f"{_MANUAL}; assumed",
@@ -128,7 +128,7 @@ def explain_array_on(array: str) -> Narration:
 def explain_node_on(node: str, *, is_paused: bool) -> Narration:
     stays_paused = msg("It stays paused until it is resumed.") if is_paused else None
     return Narration(
-        msg("{what} is switched on", what=node),
+        msg("{node} is switched on", node=node),
         sentences(msg("Its Cluster service starts and tries to join."), stays_paused),
         msg("The cluster would go on without it."),
         _MANUAL,

@@ -7,7 +7,7 @@ Each decides which VMs move and where they may go, and puts them into the queue 
 from collections.abc import Collection
 from dataclasses import replace
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext, Narration
 from designer.engine.kernel.events import MoveNext
@@ -174,7 +174,7 @@ def why_not_resumed(context: EventContext, element_id: str) -> Message | None:
     node_ids = nodes_of(context.plan, element_id)
     paused = [node for node in map(context.state.node, node_ids) if node.paused]
     if not paused:
-        return msg_n("it is not paused", "none of its nodes is paused", len(node_ids))
+        return msg("it is not paused") if element_id in context.plan.nodes else msg("none of its nodes is paused")
     if _resumable(context, element_id):
         return None
     stopping = msg("{node} is shutting down", node=context.plan.name(paused[0].id))

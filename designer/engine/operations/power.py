@@ -88,7 +88,7 @@ def why_not_started(plan: Plan, state: ClusterState, element_id: str) -> Message
     if site.health is PartHealth.DOWN and not site.is_switched_off:
         return has_failed
     if site.is_switched_off:
-        return None if site.id == element_id else msg("{site} is switched off", site=plan.name(site.id))
+        return None if site.id == element_id else msg("its site is switched off")
     if any(node.is_switched_off for node in nodes):
         return None
     return has_failed if any(node.condition is NodeCondition.DOWN for node in nodes) else msg("it is running already")

@@ -66,7 +66,7 @@ def test_a_refused_action_changes_nothing_and_the_scenario_goes_on():
     timeline = played(cluster(), "resume p1", "migrate vm-01 p2")
 
     refused, migrated = timeline.actions
-    assert str(timeline.steps[0].text) == "Resume P1 is refused: it is not paused"
+    assert str(timeline.steps[0].text) == "“Resume P1” is refused: it is not paused"
     assert (timeline.steps[0].state, refused.end_us, migrated.moved) == (timeline.start, 0, ("vm-01",))
     assert timeline.outcome is RunOutcome.REFUSED
 

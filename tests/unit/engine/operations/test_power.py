@@ -150,7 +150,7 @@ def test_the_whole_cluster_can_be_switched_off_and_on():
 def test_a_start_mends_no_failure():
     timeline = played(cluster(), "fail node:p2", "start p2", "shutdown site-p", "start p1", "start site-p")
 
-    assert refusals(timeline) == ["it has failed, and needs a repair", "The primary site is switched off"]
+    assert refusals(timeline) == ["it has failed, and needs a repair", "its site is switched off"]
     assert timeline.end.quorum.living == ("p1", "s1", "s2")
 
 
