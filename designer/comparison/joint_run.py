@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from designer.assessment.run_kind import needs_headline, told_outcome
 from designer.assessment.run_pause import paused_outcome
 from designer.base.errors import DesignerError, UnknownElement
 from designer.base.record import record
@@ -10,6 +11,7 @@ from designer.base.units import duration_text
 from designer.engine.kernel.state import VmState
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.kernel.tracking.differences import GroupIndex
+from designer.engine.narration.results import headline
 from designer.engine.run import run
 from designer.engine.scripted_failover import with_failover
 from designer.help.role_texts import has_only_vms
@@ -32,7 +34,7 @@ class JointRun:
             return ()
         spans: list[tuple[int, int]] = []
         since: int | None = None
-        down = GroupIndex[VmState](lambda vm: vm.down_since_us is not None and vm.id not in self._excused)
+        down = GroupIndex[VmState](self._is_down)
         for step in self.timeline.steps:
             is_down = down.count(step.state.vms, key=True) > 0
             if is_down and since is None:
@@ -44,6 +46,9 @@ class JointRun:
             spans.append((since, until_us))
         return tuple(span for span in spans if span[1] > span[0])
 
+    def _is_down(self, vm: VmState) -> bool:
+        return vm.down_since_us is not None and not vm.is_shut_down and vm.id not in self._excused
+
     @property
     def _excused(self) -> frozenset[str]:
         """The VMs that stay off as planned, unless theirs is the only outage."""
@@ -52,7 +57,7 @@ class JointRun:
     @property
     def runs_again_us(self) -> int | None:
         """End of the last outage: 0 if there was none, None if it persists or there is no run."""
-        if self.timeline is None or not self._excused.issuperset(self.timeline.still_down):
+        if self.timeline is None or any(map(self._is_down, self.timeline.end.vms)):
             return None
         return max((end for _, end in self.outages_us(self.timeline.total_us)), default=0)
 
@@ -61,6 +66,8 @@ class JointRun:
         """A short summary of the result with its time, or the reason the run did not start."""
         if self.timeline is None:
             return self.refusal or msg("This event does not apply to this variant.")
+        if needs_headline(self.timeline):
+            return headline(self.design, self.timeline)[0]
         if paused := paused_outcome(self.timeline):
             return paused
         return _ending(self.timeline, self.runs_again_us, only_vms=has_only_vms(self.design))
@@ -91,7 +98,7 @@ def _name_elsewhere(element: str, designs: Sequence[Design]) -> str:
 
 
 def _ending(timeline: Timeline, runs_again_us: int | None, *, only_vms: bool) -> Message:
-    match timeline.outcome:
+    match told_outcome(timeline):
         case RunOutcome.COMPLETED if timeline.is_idle:
             return msg("There was nothing to move.")
         case RunOutcome.COMPLETED:

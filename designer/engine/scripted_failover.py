@@ -3,6 +3,7 @@
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.run import iterate
+from designer.engine.sequence.older_form import TimedScript, actions_in_order
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.replica.clusters import clusters_of
@@ -15,16 +16,21 @@ from designer.resilience.evaluation.verdict import evaluate
 def with_failover(design: Design, scenario: Scenario) -> Scenario:
     """Add the failover to a scenario of one failure, after the design's decision time. Any other stays as it is."""
     replicated = {vm.id for vm in replicated_vms(design)}
-    if not replicated or scenario.movement or [action.kind for action in scenario.actions] != [ActionKind.FAIL]:
+    if not replicated:
         return scenario
-    (failure,), clusters = scenario.actions, clusters_of(design)
+    played = actions_in_order(scenario)
+    if [action.kind for action in played] != [ActionKind.FAIL]:
+        return scenario
+    failure = played[0]
+    clusters = clusters_of(design)
     instants = parse_target(failure.target, design)
     moved = [
         vm for vm in evaluate(design, instants).vms if vm.vm in replicated and vm.node in clusters.standby.node_ids
     ]
     if not moved:
         return scenario
-    failed_ms = failure.at_ms
+    start_ms = failure.after_ms or 0
+    failed_ms = start_ms
     if instants[1:]:
         failed_ms = max(step.time_us for step in iterate(design, scenario) if step.kind is StepKind.FAULT) // US_PER_MS
     forced = [Loss(LossKind.QUORUM, vm.node or "") for vm in moved if vm.outcome is Outcome.QT][:1]
@@ -32,4 +38,5 @@ def with_failover(design: Design, scenario: Scenario) -> Scenario:
     actions = (
         Action(kind=ActionKind.REPAIR, target=str(loss), at_ms=at_ms) for loss in (*forced, Loss(LossKind.FAILOVER))
     )
-    return scenario.evolve(actions=(failure, *actions))
+    script = TimedScript((failure.evolve(at_ms=start_ms, after_ms=None), *actions))
+    return script.written_into(scenario)

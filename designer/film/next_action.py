@@ -1,19 +1,28 @@
-"""The administrator's next action at the end of a run, in the order of the runbook."""
+"""The administrator's next action at the end of a run, in the order of the runbook.
 
-from collections.abc import Iterable
-from dataclasses import dataclass, replace
+The final state says what is left to do, and the rules of the engine say whether that is allowed. The run's actions only
+give the decision times, the names of the faults, and what has been tried already.
+"""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+from itertools import takewhile
 
 from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MS
-from designer.engine.kernel.compile import compile_design, down_of
-from designer.engine.kernel.state import ClusterState, NodeCondition, QuorumState, VmCondition, Waiting
-from designer.engine.kernel.timeline import RunOutcome, Timeline
+from designer.engine.kernel.compile import Plan, down_of
+from designer.engine.kernel.state import NodeCondition, QuorumState, VmCondition, Waiting
+from designer.engine.kernel.timeline import ActionResult, Timeline
+from designer.engine.narration.actions import action_title
 from designer.engine.operations.volume_move import can_change_sides
+from designer.engine.sequence.older_form import as_sequence
+from designer.engine.simulation import rules_for
+from designer.film.failed_parts import FailedParts
 from designer.model.array import PairState
 from designer.model.design import Design
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.scenario import KINDS_WITH_DESTINATION, LONGEST_MS, MOST_ACTIONS, Action, ActionKind, Scenario
 from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, parse_target
 from designer.resilience.cluster.second_site import nodes_near_data
@@ -22,86 +31,106 @@ from designer.storage.access import reachable_arrays, replication_up
 from designer.storage.failover_table import CopyAge
 from designer.storage.pair import handled_together
 
-_NEED_NO_REPAIR = frozenset({LossKind.VM, LossKind.PAIR, LossKind.SPLIT, LossKind.RACE})
 _RESUMABLE = frozenset({PairState.PARTITIONED, PairState.SUSPENDED, PairState.FAILED_OVER, PairState.R1_UPDATED})
+_DISRUPTIONS = frozenset({ActionKind.FAIL, ActionKind.SHUTDOWN})
+_LONGEST_TARGET = 400
 
 
 @record
 class NextAction:
-    """What the administrator does next: ``actions`` to append to the scenario, or a ``movement``.
-
-    A scenario has at most one movement, so a move that follows another ``is_new_run``: it starts from the design.
-    """
+    """The administrator's ``actions`` that begin at ``at_us``, and the ``scenario`` that ends with them."""
 
     label: Message
     actions: tuple[Action, ...]
-    movement: Movement | None = None
-    is_new_run: bool = False
+    at_us: int
+    scenario: Scenario
 
-    def applied_to(self, scenario: Scenario) -> Scenario:
-        """Return the scenario that continues with this action."""
-        return scenario.evolve(actions=(*scenario.actions, *self.actions), movement=self.movement or scenario.movement)
+
+@record
+class _Proposal:
+    """Actions that are due at ``earliest_ms`` after the start of the run, or else as soon as it has ended."""
+
+    label: Message
+    actions: tuple[Action, ...]
+    earliest_ms: int = 0
 
 
 def next_action(design: Design, scenario: Scenario, timeline: Timeline) -> NextAction | None:
     """Return the next action after the scenario's run, or None if nothing is left to do.
 
-    The order is: force quorum, promote or fail over, start VMs, repair, resynchronize, fail back. Actions come after
-    the run's last step and after the design's decision times. An action that did not help is not offered again.
-    After an undisturbed move of VMs, what is left to do is to move the volume that stayed behind.
+    It comes after the run's last step and after the design's decision times. An action that would be refused is not
+    offered, nor again one that did not help.
     """
-    if not scenario.actions:
-        return _move_volume_left_behind(design, scenario, timeline)
-    if not any(action.kind is ActionKind.FAIL for action in scenario.actions):
+    if not timeline.actions:
         return None
-    recovery = _Recovery(design, scenario, timeline)
-    return (
-        recovery.force_quorum()
-        or recovery.promote()
-        or recovery.fail_over()
-        or recovery.start_vms()
-        or recovery.repair()
-        or recovery.resynchronize()
-        or recovery.fail_back()
-    )
-
-
-def _move_volume_left_behind(design: Design, scenario: Scenario, timeline: Timeline) -> NextAction | None:
-    """Offer to bring a volume to the first moved VM that now has redirected access to it."""
-    if scenario.movement is None or scenario.movement.kind is MovementKind.MOVE_VOLUME:
-        return None
-    moved_ids = {moved.vm for moved in timeline.end.moved if moved.outcome == RunOutcome.COMPLETED}
-    redirected = [vm for vm in timeline.end.vms if vm.id in moved_ids and vm.through]
-    if not redirected:
-        return None
-    vm = redirected[0]
-    plan, start = compile_design(design, scenario.begins_at_min)
-    for lun_id in design.vm(vm.id).luns:
-        if can_change_sides(plan, start, lun_id, vm.node):
-            label = msg("Move volume {volume} to {node}", volume=design.name_of(lun_id), node=design.name_of(vm.node))
-            movement = Movement(kind=MovementKind.MOVE_VOLUME, lun=lun_id, to=vm.node)
-            return NextAction(label, (), movement, is_new_run=True)
+    rules = rules_for(design)
+    for proposal in _Administrator(design, timeline).proposals():
+        allowed = [action for action in proposal.actions if rules.refusal(timeline.end, action) is None]
+        if not allowed or len(timeline.actions) + len(allowed) > MOST_ACTIONS:
+            continue
+        delay_ms = _delay_ms(timeline, proposal.earliest_ms)
+        at_us = timeline.total_us if delay_ms is None else timeline.actions[-1].start_us + delay_ms * US_PER_MS
+        actions = (allowed[0].evolve(after_ms=delay_ms), *(action.evolve(after_ms=0) for action in allowed[1:]))
+        played = as_sequence(scenario, timeline.actions)
+        return NextAction(proposal.label, actions, at_us, played.evolve(sequence=(*played.sequence, *actions)))
     return None
 
 
-@dataclass(frozen=True)
-class _Recovery:
-    """The steps of a manual recovery; each gives None if the end of the run does not call for it."""
+def _delay_ms(timeline: Timeline, earliest_ms: int) -> int | None:
+    """Return the time after the last action's start; None if the next can follow as soon as the cluster has settled.
 
-    design: Design
-    scenario: Scenario
-    timeline: Timeline
+    The run of an older scenario may have gone on after that, until its timers had run out.
+    """
+    due_us = max(earliest_ms * US_PER_MS, timeline.total_us + 1)
+    settled_us = max(result.end_us for result in timeline.actions)
+    if due_us <= settled_us + 1:
+        return None
+    delay_us = due_us - timeline.actions[-1].start_us
+    return min(-(-delay_us // US_PER_MS), LONGEST_MS)
 
-    def force_quorum(self) -> NextAction | None:
+
+class _Administrator:
+    """Proposes what the end of a run calls for."""
+
+    def __init__(self, design: Design, timeline: Timeline) -> None:
+        self._design, self._timeline, self._state = design, timeline, timeline.end
+        self._timings = design.cluster.timings
+        self._results = [result for result in timeline.actions if result.refusal is None]
+
+    def proposals(self) -> Iterator[_Proposal]:
+        # Bring the VMs back.
+        if any(vm.waits_for is Waiting.PAUSED for vm in self._state.vms):
+            yield from self._resume()
+        for quorum in self._state.quorums:
+            yield from self._force_quorum(quorum)
+        yield self._promote()
+        yield from self._fail_over()
+        yield from self._start_waiting_vms()
+        # Restore the equipment and the second copy.
+        yield from self._switch_on()
+        yield from self._repair()
+        yield self._resynchronize()
+        # Return to the design.
+        yield from self._move_volumes_left_behind()
+        yield from self._resume()
+        yield from self._fail_back()
+        yield from self._return_to_primary()
+
+    def _resume(self) -> Iterator[_Proposal]:
+        """A site that was evacuated is resumed as a whole, which brings its volumes back too."""
+        paused = [node.id for node in self._state.nodes if node.paused]
+        evacuated = {result.action.target for result in self._results if result.action.kind is ActionKind.EVACUATE}
+        sites = [site.id for site in self._design.sites if site.id in evacuated]
+        for element_id in (*sites, *paused) if paused else ():
+            yield self._plain(Action(kind=ActionKind.RESUME, target=element_id))
+
+    def _force_quorum(self, quorum: QuorumState) -> Iterator[_Proposal]:
         """Force quorum on the running node that can write to the most LUNs; then the most votes decide."""
-        return next(filter(None, map(self._force_quorum, self._state.quorums)), None)
-
-    def _force_quorum(self, quorum: QuorumState) -> NextAction | None:
         state, votes = self._state, dict(quorum.votes)
         running = [node.id for node in state.nodes if node.id in votes and node.condition is not NodeCondition.DOWN]
-        running = nodes_near_data(self.design, running)
+        running = nodes_near_data(self._design, running)
         if quorum.living or not running:
-            return None
+            return
 
         def rank(node_id: str) -> tuple[int, bool, bool, int]:
             arrays = self._arrays_of((node_id,))
@@ -110,17 +139,16 @@ class _Recovery:
             return writable, bool(arrays), node_id in quorum.members, sum(votes[peer] for peer in partition)
 
         node_id = max(running, key=rank)
-        label = msg("Force quorum on {node}", node=self.design.name_of(node_id))
+        label = msg("Force quorum on {node}", node=self._design.name_of(node_id))
         # In the failure matrix, the decision time includes the regroup that follows.
-        timings = self.design.cluster.timings
-        at_ms = self._failed_ms + timings.manual_decision_ms - timings.regroup_ms
-        return self._offer(label, self._untried((Loss(LossKind.QUORUM, node_id),)), at_ms)
+        at_ms = self._decided_ms - self._timings.regroup_ms
+        yield _Proposal(label, _repairs(self._untried((Loss(LossKind.QUORUM, node_id),))), at_ms)
 
-    def promote(self) -> NextAction | None:
+    def _promote(self) -> _Proposal:
         """Promote the copies that waiting VMs need, on the arrays that the cluster still reaches."""
-        state, timings = self._state, self.design.cluster.timings
+        design, state = self._design, self._state
         reached = self._arrays_of(state.quorum.living)
-        waiting = (self.design.vm(vm.id) for vm in state.vms if vm.waits_for is Waiting.PERSON)
+        waiting = (design.vm(vm.id) for vm in state.vms if vm.waits_for is Waiting.PERSON)
         copies = []
         for lun_id in self._one_per_consistency_group(lun_id for vm in waiting for lun_id in vm.luns):
             pair = state.pair(lun_id)
@@ -128,121 +156,160 @@ class _Recovery:
             if array_id is not None and pair.arrays_writable != (array_id,):
                 copies.append(Loss(LossKind.PROMOTE, f"{lun_id}/{array_id}"))
         untried = self._untried(copies)
-        arrays = tuple(dict.fromkeys(self.design.name_of(loss.id.partition("/")[2]) for loss in untried))
+        arrays = tuple(dict.fromkeys(design.name_of(loss.id.partition("/")[2]) for loss in untried))
         forced_ms = [at_ms for loss, at_ms in self._done_ms.items() if loss.kind is LossKind.QUORUM]
-        at_ms = max(forced_ms) + timings.regroup_ms if forced_ms else self._failed_ms + timings.manual_decision_ms
+        at_ms = max(forced_ms) + self._timings.regroup_ms if forced_ms else self._decided_ms
         if any(
             state.pair(loss.element).copy is CopyAge.OLD
-            or (forced_ms and not replication_up(self.design, down_of(state), self.design.lun(loss.element)))
+            or (forced_ms and not replication_up(design, down_of(state), design.lun(loss.element)))
             for loss in untried
         ):
-            at_ms += timings.manual_storage_ms
-        return self._offer(msg("Promote the replicas on {arrays}", arrays=arrays), untried, at_ms)
+            at_ms += self._timings.manual_storage_ms
+        return _Proposal(msg("Promote the replicas on {arrays}", arrays=arrays), _repairs(untried), at_ms)
 
-    def fail_over(self) -> NextAction | None:
-        """Start the Hyper-V replicas of the VMs that stay down at the primary."""
-        replica, down = self._state.replica, set(self.timeline.left_down)
-        if replica is None or not replica.standby.living:
-            return None
-        at_standby = dict(replica.standby.votes)
-        copied = clusters_of(self.design).copied
-        if not any(vm.id in down and self._state.vm(vm.id).node not in at_standby for vm in copied):
-            return None
-        at_ms = self._failed_ms + self.design.cluster.timings.manual_decision_ms
-        return self._offer(msg("Fail over to the replicas"), self._untried((Loss(LossKind.FAILOVER),)), at_ms)
+    def _fail_over(self) -> Iterator[_Proposal]:
+        """Start the Hyper-V replicas of the VMs that stay down, if the other cluster runs."""
+        if self._state.replica is None or Loss(LossKind.FAILOVER) in self._done_ms:
+            return
+        down = set(self._timeline.left_down)
+        hosts = {self._state.vm(vm.id).node for vm in clusters_of(self._design).copied if vm.id in down}
+        if any(quorum.living and hosts - dict(quorum.votes).keys() for quorum in self._state.quorums):
+            yield replace(self._plain(Action(kind=ActionKind.FAILOVER)), earliest_ms=self._decided_ms)
 
-    def start_vms(self) -> NextAction | None:
+    def _start_waiting_vms(self) -> Iterator[_Proposal]:
         """Start the VMs that the cluster does not start automatically."""
-        if not self._state.quorum.living:
-            return None
-        waiting = self._untried(Loss(LossKind.VM, vm.id) for vm in self._state.vms if vm.waits_for is Waiting.START)
-        label = msg_n("Start {n} waiting VM", "Start {n} waiting VMs", len(waiting))
-        return self._offer(label, waiting, self._failed_ms + self.design.cluster.timings.manual_decision_ms)
+        if self._state.quorum.living:
+            waiting = self._untried(Loss(LossKind.VM, vm.id) for vm in self._state.vms if vm.waits_for is Waiting.START)
+            label = msg_n("Start {n} waiting VM", "Start {n} waiting VMs", len(waiting))
+            yield _Proposal(label, _repairs(waiting), self._decided_ms)
 
-    def repair(self) -> NextAction | None:
+    def _switch_on(self) -> Iterator[_Proposal]:
+        state = self._state
+        off = [part.id for part in state.sites if part.is_switched_off]
+        off += [node.id for node in state.nodes if node.is_switched_off]
+        for element_id in (*off, *self._timeline.shut_down):
+            yield self._plain(Action(kind=ActionKind.START, target=element_id))
+
+    def _repair(self) -> Iterator[_Proposal]:
         """Repair all remaining faults, after the outage that the runbook assumes."""
-        faults: dict[Loss, None] = {}
-        for action, loss in self._history:
-            if action.kind is ActionKind.REPAIR:
-                faults.pop(loss, None)
-            elif loss.kind not in _NEED_NO_REPAIR:
-                faults[loss] = None
-        if not faults:
-            return None
-        label = msg("Repair: {what}", what=describe(self.design, (tuple(faults),)))
-        return self._offer(label, tuple(faults), max((self._failed_ms, *self._done_ms.values())) + AWAY_MS)
+        failures = (result for result in self._results if result.action.kind is ActionKind.FAIL)
+        named = dict.fromkeys(replace(loss, quality=None) for result in failures for loss in self._losses(result))
+        failed = FailedParts(self._design, self._state)
+        faults = self._untried(loss for loss in named if loss.kind is not LossKind.RACE and failed.needs_repair(loss))
+        if faults:
+            label = msg("Repair: {what}", what=describe(self._design, (faults,)))
+            yield _Proposal(label, _repairs(faults), max((self._disrupted_ms, *self._done_ms.values())) + AWAY_MS)
 
-    def resynchronize(self) -> NextAction | None:
-        """Resume the stopped pairs whose arrays are connected."""
+    def _resynchronize(self) -> _Proposal:
+        """Resume the stopped pairs whose arrays are connected, unless the design has them so and nothing has failed."""
         down = down_of(self._state)
         stopped = (
             pair.id
             for pair in self._state.pairs
-            if pair.state in _RESUMABLE and replication_up(self.design, down, self.design.lun(pair.id))
+            if pair.state in _RESUMABLE and replication_up(self._design, down, self._design.lun(pair.id))
         )
         pairs = self._untried(Loss(LossKind.PAIR, lun_id) for lun_id in self._one_per_consistency_group(stopped))
-        return self._offer(msg("Resynchronize the replicas"), pairs)
+        return _Proposal(msg("Resynchronize the replicas"), _repairs(pairs) if self._disruptions else ())
 
-    def fail_back(self) -> NextAction | None:
-        """Migrate the VMs back to their preferred owners.
+    def _move_volumes_left_behind(self) -> Iterator[_Proposal]:
+        """Bring a volume to a VM that was moved, and now has redirected access to it."""
+        moved = {vm_id for result in self._results for vm_id in result.moved}
+        latest = takewhile(lambda result: result.action.kind is ActionKind.MOVE_VOLUME, reversed(self._results))
+        tried = {result.action.target for result in latest}
+        for vm in self._state.vms:
+            if not vm.through or vm.id not in moved:
+                continue
+            for lun_id in self._design.vm(vm.id).luns:
+                if lun_id not in tried and can_change_sides(self._plan, self._state, lun_id, vm.node):
+                    yield self._plain(Action(kind=ActionKind.MOVE_VOLUME, target=lun_id, to=vm.node))
 
-        A scenario has at most one movement, and its failback begins after the last action that was not injected.
-        """
-        has_failed_over = self._state.replica is not None and self._state.replica.lost
-        if self.scenario.movement is not None or self._history[-1][0].injected or has_failed_over:
-            return None
-        for group in self.design.groups:
-            vm, home = self._state.vm(group.vm), (*group.preferred_owners, self.design.vm(group.vm).node)[0]
-            if vm.condition is VmCondition.RUNNING and vm.node != home and home in self._state.quorum.living:
-                return NextAction(msg("Fail the VMs back"), (), Movement(kind=MovementKind.FAILBACK))
-        return None
+    def _fail_back(self) -> Iterator[_Proposal]:
+        """Migrate the VMs back to their preferred owners, unless they are where the administrator has put them."""
+        if not self._disruptions or self._results[-1].action.kind is ActionKind.FAILBACK or self._vms_at_standby():
+            return
+        requests = (result for result in self._results if result.action.kind in KINDS_WITH_DESTINATION)
+        placed = {(vm_id, result.action.to) for result in requests for vm_id in result.moved}
+        members = {node_id for quorum in self._state.quorums for node_id in quorum.living}
+        for group in self._design.groups:
+            vm, home = self._state.vm(group.vm), (*group.preferred_owners, self._design.vm(group.vm).node)[0]
+            is_away = vm.condition is VmCondition.RUNNING and vm.node != home and (vm.id, vm.node) not in placed
+            if is_away and home in members:
+                yield self._plain(Action(kind=ActionKind.FAILBACK))
+                return
+
+    def _return_to_primary(self) -> Iterator[_Proposal]:
+        """After a failover between two clusters, protect the VMs again, and then bring them back."""
+        if not self._vms_at_standby():
+            return
+        last = self._results[-1]
+        if last.action.kind is not ActionKind.REVERSE:
+            yield self._plain(Action(kind=ActionKind.REVERSE))
+        if last.action.kind is not ActionKind.PLANNED_FAILOVER or self._vms_at_standby(last.steps.start) == []:
+            yield self._plain(Action(kind=ActionKind.PLANNED_FAILOVER))
+
+    def _vms_at_standby(self, step_count: int | None = None) -> list[str]:
+        """Return the primary cluster's VMs that are in the other one, at the end or after so many steps."""
+        state = self._state if step_count is None else self._timeline.state_after(step_count - 1)
+        if state.replica is None:
+            return []
+        clusters = clusters_of(self._design)
+        return [vm.id for vm in clusters.copied if state.vm(vm.id).node in clusters.standby.node_ids]
+
+    def _plain(self, action: Action) -> _Proposal:
+        return _Proposal(action_title(self._design, action), (action,))
+
+    @cached_property
+    def _plan(self) -> Plan:
+        return Plan(self._design)
+
+    @cached_property
+    def _disruptions(self) -> list[ActionResult]:
+        return [result for result in self._results if result.action.kind in _DISRUPTIONS]
 
     @property
-    def _state(self) -> ClusterState:
-        return self.timeline.end
+    def _disrupted_ms(self) -> int:
+        """The time of the last failure or shutdown."""
+        return self._disruptions[-1].start_us // US_PER_MS if self._disruptions else 0
 
-    @cached_property
-    def _history(self) -> list[tuple[Action, Loss]]:
-        """The target of every fault and repair, in order of time; a degraded link counts as that link."""
-        return [
-            (action, replace(loss, quality=None))
-            for action in sorted(self.scenario.actions, key=lambda action: action.at_ms)
-            if action.kind is not ActionKind.CANCEL
-            for instant in parse_target(action.target, self.design)
-            for loss in instant
-        ]
-
-    @cached_property
-    def _failed_ms(self) -> int:
-        """The time of the last fault."""
-        return max(action.at_ms for action, _ in self._history if action.kind is ActionKind.FAIL)
+    @property
+    def _decided_ms(self) -> int:
+        return self._disrupted_ms + self._timings.manual_decision_ms
 
     @cached_property
     def _done_ms(self) -> dict[Loss, int]:
-        """The repairs and manual actions since the last fault, with their times."""
-        return {
-            loss: action.at_ms
-            for action, loss in self._history
-            if action.kind is ActionKind.REPAIR and action.at_ms >= self._failed_ms
-        }
+        """The repairs and manual operations since the last failure or shutdown, with their times."""
+        since = takewhile(lambda result: result.action.kind not in _DISRUPTIONS, reversed(self._results))
+        done_ms: dict[Loss, int] = {}
+        for result in since:
+            for loss in self._losses(result):
+                done_ms.setdefault(loss, result.start_us // US_PER_MS)
+        return done_ms
+
+    def _losses(self, result: ActionResult) -> list[Loss]:
+        action = result.action
+        if action.kind is ActionKind.FAILOVER:
+            return [Loss(LossKind.FAILOVER)]
+        if action.kind not in {ActionKind.FAIL, ActionKind.REPAIR}:
+            return []
+        return [loss for instant in parse_target(action.target, self._design) for loss in instant]
 
     def _untried(self, targets: Iterable[Loss]) -> tuple[Loss, ...]:
         return tuple(target for target in targets if target not in self._done_ms)
 
     def _arrays_of(self, node_ids: Iterable[str]) -> set[str]:
         down = down_of(self._state)
-        return {array for node in node_ids for array in reachable_arrays(self.design, down, self.design.node(node))}
+        return {array for node in node_ids for array in reachable_arrays(self._design, down, self._design.node(node))}
 
     def _one_per_consistency_group(self, lun_ids: Iterable[str]) -> Iterable[str]:
-        return {frozenset(handled_together(self.design, lun_id)): lun_id for lun_id in lun_ids}.values()
+        return {frozenset(handled_together(self._design, lun_id)): lun_id for lun_id in lun_ids}.values()
 
-    def _offer(self, label: Message, targets: tuple[Loss, ...], earliest_ms: int = 0) -> NextAction | None:
-        if not targets:
-            return None
-        ended_ms = max(self.timeline.total_us // US_PER_MS, *(action.at_ms for action in self.scenario.actions))
-        at_ms = max(earliest_ms, ended_ms + 1)
-        # A failback waits for scripted actions, so only injected ones leave it where it was.
-        movement = self.scenario.movement
-        injected = movement is not None and movement.kind is MovementKind.FAILBACK
-        actions = (Action(kind=ActionKind.REPAIR, target=str(loss), at_ms=at_ms, injected=injected) for loss in targets)
-        return NextAction(label, tuple(actions))
+
+def _repairs(losses: Iterable[Loss]) -> tuple[Action, ...]:
+    """Repair all at one instant, in as few actions as the length of a target allows."""
+    targets: list[str] = []
+    for word in map(str, losses):
+        if targets and len(targets[-1]) + len(word) < _LONGEST_TARGET:
+            targets[-1] += f"+{word}"
+        else:
+            targets.append(word)
+    return tuple(Action(kind=ActionKind.REPAIR, target=target) for target in targets)

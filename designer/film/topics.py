@@ -270,7 +270,7 @@ def passages_of(timeline: Timeline) -> tuple[Passage, ...]:
     vms = {vm.id for vm in timeline.start.vms}
     pairs = {pair.id for pair in timeline.start.pairs}
     vms_and_pairs = vms | pairs
-    spans = _spans_between_rests(timeline)
+    spans = spans_between_rests(timeline)
     rests = {span.start for span in spans}
     topics = _step_topics(timeline, spans, vms, pairs)
 
@@ -289,7 +289,7 @@ def passages_of(timeline: Timeline) -> tuple[Passage, ...]:
     return tuple(passages)
 
 
-def _spans_between_rests(timeline: Timeline) -> list[range]:
+def spans_between_rests(timeline: Timeline) -> list[range]:
     """Split the steps' indices before each action that overlaps no earlier one."""
     cuts = {0, len(timeline.steps)}
     busy_until = 0

@@ -69,8 +69,7 @@ class TourStage:
         if self.mode is not Mode.SIMULATE or self.is_playing():
             return False
         page = self._pages.simulate
-        is_move = page.request is not None and page.request.scenario.movement is not None
-        return is_move and page.shows_run and page.playback.is_at_end
+        return page.shows_move and page.playback.is_at_end
 
     def is_held(self) -> bool:
         """Whether a mouse button is held down."""

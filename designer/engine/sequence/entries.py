@@ -83,11 +83,11 @@ def _events(plan: Plan, action: Action) -> tuple[Event, ...]:
     if action.kind is ActionKind.FAILOVER:
         return (Repair((Loss(LossKind.FAILOVER),)),)
     if action.kind in MOVEMENT_KINDS:
-        return (RequestMovement(_movement(action)),)
+        return (RequestMovement(movement_of(action)),)
     return (Operate(action), *later_steps(plan, action))
 
 
-def _movement(action: Action) -> Movement:
+def movement_of(action: Action) -> Movement:
     kind = MOVEMENT_KINDS[action.kind]
     if kind is MovementKind.DRAIN:
         return Movement(kind=kind, node=action.target)

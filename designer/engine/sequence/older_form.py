@@ -8,6 +8,7 @@ that, and the run goes on until every timer has run out.
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 
+from designer.base.record import record
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_queue import EventQueue, Priority
@@ -15,8 +16,17 @@ from designer.engine.kernel.events import Advance, Event, RequestMovement
 from designer.engine.kernel.state import ClusterState, Procedure, ProcedureKind, VmCondition, VmState
 from designer.engine.kernel.state_key import pending_events
 from designer.engine.kernel.timeline import ActionResult, RunOutcome
-from designer.engine.sequence.entries import Entry, Rank, entry_of, is_manual
-from designer.model.scenario import Action, ActionKind, MovementKind, Scenario, action_of
+from designer.engine.sequence.entries import Entry, Rank, entry_of, is_manual, movement_of
+from designer.model.scenario import (
+    FAULT_KINDS,
+    LONGEST_MS,
+    MOVEMENT_KINDS,
+    Action,
+    ActionKind,
+    MovementKind,
+    Scenario,
+    action_of,
+)
 
 
 def timed_entries(plan: Plan, scenario: Scenario) -> list[Entry]:
@@ -86,6 +96,65 @@ def as_sequence(scenario: Scenario, results: Iterable[ActionResult]) -> Scenario
         sequence.append(result.action.evolve(at_ms=0, after_ms=start_ms - before_ms if is_timed else None))
         before_ms = start_ms
     return scenario.evolve(movement=None, actions=(), sequence=tuple(sequence))
+
+
+def actions_in_order(scenario: Scenario) -> tuple[Action, ...]:
+    """Return what a scenario of either form does, as a sequence to read. Only :func:`as_sequence` gives one to play.
+
+    Raises ``UnknownElement`` for an incomplete movement.
+    """
+    if scenario.sequence:
+        return scenario.sequence
+    move = None if scenario.movement is None else action_of(scenario.movement)
+    is_failback = move is not None and move.kind is ActionKind.FAILBACK
+    sequence = [] if move is None or is_failback else [move]
+    before_ms = 0
+    for action in sorted(scenario.actions, key=lambda action: (action.at_ms, action.injected)):
+        after_ms = action.at_ms - before_ms if sequence or action.at_ms else None
+        sequence.append(action.evolve(at_ms=0, after_ms=after_ms))
+        before_ms = action.at_ms
+    if move is not None and is_failback:
+        scripted_places = (place for place, action in enumerate(sequence, 1) if not action.injected)
+        sequence.insert(max(scripted_places, default=0), move)
+    return tuple(sequence)
+
+
+@record
+class TimedScript:
+    """All that the older form can say: ``events`` at their ``at_ms``, and the ``move`` during which they happen."""
+
+    events: tuple[Action, ...]
+    move: Action | None = None
+
+    def written_into(self, scenario: Scenario) -> Scenario:
+        """Return the scenario in the older form, with this in place of its actions."""
+        movement = None if self.move is None else movement_of(self.move)
+        return scenario.evolve(movement=movement, actions=self.events, sequence=())
+
+
+def timed_script(scenario: Scenario) -> TimedScript | None:
+    """Return a scenario of either form as a script; None for a sequence that says more than a script can."""
+    if not scenario.sequence:
+        return TimedScript(scenario.actions, None if scenario.movement is None else action_of(scenario.movement))
+    first, *later = scenario.sequence
+    if any(action.after_ms is None for action in later):
+        return None
+    is_move = first.kind in MOVEMENT_KINDS and not first.after_ms
+    if is_move and later and first.kind is ActionKind.FAILBACK:
+        return None  # in a script, it would follow the events
+    events = []
+    at_ms = 0
+    for action in later if is_move else scenario.sequence:
+        at_ms += action.after_ms or 0
+        if at_ms > LONGEST_MS or (action.kind not in FAULT_KINDS and action.kind is not ActionKind.CANCEL):
+            return None
+        events.append(action.evolve(at_ms=at_ms, after_ms=None))
+    return TimedScript(tuple(events), first.evolve(after_ms=None) if is_move else None)
+
+
+def single_failure(target: str, *, scenario_id: str = "failure") -> Scenario:
+    """Return the scenario of one failure. It has the older form, so that its retries and its backlog play out."""
+    return Scenario(id=scenario_id, name=target[:120], actions=(Action(kind=ActionKind.FAIL, target=target),))
 
 
 def outcome_of(

@@ -14,10 +14,11 @@ from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind, effect_of, single_effects
 from designer.assessment.failure_answers import failure_answer, kept_data_note
 from designer.assessment.outcome_words import Judgement, joined
+from designer.assessment.run_kind import is_single_move, needs_headline, recovery_step, told_outcome
 from designer.base.errors import DesignerError, UnknownElement
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.base.units import US_PER_MS, microseconds
+from designer.base.units import microseconds
 from designer.comparison.joint_run import JointRun, refusal_text
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.overlays.storage_state import pair_look
@@ -26,21 +27,23 @@ from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState, VmCondition, VmState
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.kernel.tracking.differences import GroupIndex
+from designer.engine.narration.results import headline
 from designer.engine.run import run
 from designer.engine.scripted_failover import with_failover
+from designer.engine.sequence.older_form import single_failure
 from designer.film.joint.census import Census
-from designer.film.joint.events import JointEvent, counterpart, failure_name, failure_scenario
+from designer.film.joint.events import JointEvent, counterpart, failure_name
 from designer.film.joint.shared_failure import shared_failure
 from designer.film.joint.verdict_counts import counts_of_verdict
 from designer.film.next_action import next_action
 from designer.model.design import Design
-from designer.model.scenario import Action, ActionKind, Scenario
+from designer.model.scenario import FAULT_KINDS, Action, Scenario
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, parse_target
 from designer.resilience.evaluation.verdict import Verdict, evaluate_in_turn
 from designer.topology.down import Down
 
-_BY_HAND: dict[str, Message] = {
+_BY_HAND = {
     LossKind.QUORUM: msg("An administrator forces quorum"),
     LossKind.PROMOTE: msg("An administrator promotes the replicas"),
     LossKind.FAILOVER: msg("An administrator starts the replicas"),
@@ -58,7 +61,7 @@ class VariantCourse:
 
     ``acts`` are the administrator's, with their times. ``recovery_us`` is the assessed time until the VMs run again,
     and ``cause`` is its own name for what fails, if the title has another. ``data_note`` stands until ``note``
-    replaces it.
+    replaces it. ``work`` says what goes on throughout a run without a failure.
     """
 
     design: Design
@@ -70,7 +73,7 @@ class VariantCourse:
     recovery_us: int = 0
     cause: Message | None = None
     data_note: Message | None = None
-    is_planned: bool = False
+    work: Message | None = None
     scenario: Scenario | None = None
 
     @property
@@ -88,8 +91,8 @@ class VariantCourse:
     def doing(self, time_us: int) -> Message:
         """Say what goes on at a time before the ending."""
         now = self.at(time_us)
-        if self.is_planned and time_us >= 0:
-            return msg("The move is in progress")
+        if self.work is not None and time_us >= 0:
+            return self.work
         if now.running >= self.counts[0].running:
             return msg("The VMs are running")
         if done := [text for at_us, text in self.acts if at_us <= time_us]:
@@ -175,8 +178,8 @@ def _course(design: Design, event: JointEvent, designs: Sequence[Design], ending
     if not _runs_vms(design):
         return VariantCourse(design, msg("VMs cannot run") if design.vms else msg("No VMs yet"))
     if isinstance(what, Scenario):
-        actions = (action.evolve(target=counterpart(action.target, design, designs)) for action in what.actions)
-        return _played(design, what.evolve(actions=tuple(actions)))
+        own = partial(_with_own_faults, design, designs)
+        return _played(design, what.evolve(actions=own(what.actions), sequence=own(what.sequence)))
     target = event.target if isinstance(what, FailureKind) else what
     if target is None:
         return VariantCourse(design, _DOES_NOT_APPLY)
@@ -190,6 +193,13 @@ def _course(design: Design, event: JointEvent, designs: Sequence[Design], ending
     course = _assessed(design, kind, instants, endings_of)
     own_name = failure_name((design,), own_target)
     return course if own_name == failure_name(designs, target) else replace(course, cause=own_name)
+
+
+def _with_own_faults(design: Design, designs: Sequence[Design], actions: Sequence[Action]) -> tuple[Action, ...]:
+    return tuple(
+        action.evolve(target=counterpart(action.target, design, designs)) if action.kind in FAULT_KINDS else action
+        for action in actions
+    )
 
 
 def _assessed(design: Design, kind: FailureKind, instants: tuple[Instant, ...], endings_of: _Endings) -> VariantCourse:
@@ -212,7 +222,7 @@ def _assessed(design: Design, kind: FailureKind, instants: tuple[Instant, ...], 
 
 def _played_endings(design: Design, effect: Effect, _verdict: Verdict) -> Iterator[VariantCourse]:
     for ending in _endings(design, effect):
-        yield _played(design, with_failover(design, failure_scenario(ending)))
+        yield _played(design, with_failover(design, single_failure(ending)))
 
 
 def _estimated_endings(design: Design, effect: Effect, verdict: Verdict) -> Iterator[VariantCourse]:
@@ -229,7 +239,7 @@ def _endings(design: Design, effect: Effect) -> list[str]:
 
 def recovery_run(design: Design, effect: Effect) -> Timeline:
     """Run an assessed failure to the end of its recovery; of a race, the ending that leaves VMs down longer."""
-    scenarios = (with_failover(design, failure_scenario(ending)) for ending in _endings(design, effect))
+    scenarios = (with_failover(design, single_failure(ending)) for ending in _endings(design, effect))
     timelines = (_run_with_administrator(design, scenario)[1] for scenario in scenarios)
     return max(timelines, key=lambda timeline: (len(timeline.left_down), timeline.blackout_us))
 
@@ -237,8 +247,8 @@ def recovery_run(design: Design, effect: Effect) -> Timeline:
 def _run_with_administrator(design: Design, scenario: Scenario) -> tuple[Scenario, Timeline]:
     """Run the scenario, and continue with whatever an administrator can do for the VMs short of a repair."""
     timeline = run(design, scenario, checks_invariants=False)
-    while timeline.left_down and (step := next_action(design, scenario, timeline)) and any(map(_act, step.actions)):
-        scenario = step.applied_to(scenario)
+    while timeline.left_down and (step := next_action(design, scenario, timeline)) and recovery_step(step.actions[0]):
+        scenario = step.scenario
         timeline = run(design, scenario, checks_invariants=False)
     return scenario, timeline
 
@@ -246,21 +256,27 @@ def _run_with_administrator(design: Design, scenario: Scenario) -> tuple[Scenari
 def _played(design: Design, scenario: Scenario) -> VariantCourse:
     scenario, timeline = _run_with_administrator(design, scenario)
     counts = tuple(_counts(design, timeline))
-    acts = {action.at_ms * US_PER_MS: text for action in scenario.actions if (text := _act(action))}
-    tone = Judgement.GOOD if timeline.outcome.is_favourable and not acts else Judgement.DOUBTFUL
+    done = (result for result in timeline.actions if result.refusal is None)
+    acts = {result.start_us: _BY_HAND[step] for result in done if (step := recovery_step(result.action))}
+    tone = Judgement.GOOD if told_outcome(timeline).is_favourable and not acts else Judgement.DOUBTFUL
     return VariantCourse(
         design,
         JointRun(design, timeline).ending,
+        note=headline(design, timeline)[1] if needs_headline(timeline) else None,
         tone=Judgement.BAD if timeline.left_down else tone,
         counts=counts,
         acts=tuple(sorted(acts.items())),
-        is_planned=scenario.movement is not None,
+        work=_work(timeline),
         scenario=scenario,
     )
 
 
-def _act(action: Action) -> Message | None:
-    return _BY_HAND.get(action.target.partition(":")[0]) if action.kind is ActionKind.REPAIR else None
+def _work(timeline: Timeline) -> Message | None:
+    if is_single_move(timeline):
+        return msg("The move is in progress")
+    if any(result.action.kind in FAULT_KINDS for result in timeline.actions):
+        return None
+    return msg("Planned work is in progress")
 
 
 def _counts(design: Design, timeline: Timeline) -> Iterator[Census]:

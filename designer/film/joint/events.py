@@ -7,10 +7,14 @@ from designer.assessment.effects import FailureKind
 from designer.base.errors import UnknownElement
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
+from designer.engine.narration.actions import action_title
+from designer.engine.sequence.older_form import actions_in_order
+from designer.film.titles import sequence_title
 from designer.help.choice_labels import movement_kind_name
 from designer.model.design import Design, Element
-from designer.model.scenario import Action, ActionKind, Scenario
+from designer.model.scenario import FAULT_KINDS, MOVEMENT_KINDS, Action, ActionKind, Scenario
 from designer.model.site import SiteRole
+from designer.resilience.cluster.action_targets import check_targets
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, format_target, parse_target
 
 _LONGEST_TARGET = 300
@@ -58,20 +62,39 @@ def joint_failure(designs: Sequence[Design], target: str) -> JointEvent:
 
 def joint_scenario(designs: Sequence[Design], scenario: Scenario) -> JointEvent:
     """Faults that all come at once are one failure, which the assessment can judge."""
-    if scenario.movement:
-        return JointEvent(scenario.id, movement_kind_name(scenario.movement.kind), scenario)
-    times = sorted({action.at_ms for action in scenario.actions})
-    faults = [action for action in scenario.actions if action.kind is ActionKind.FAIL]
-    if not faults:
-        return JointEvent(scenario.id, msg("{value}", value=scenario.name), scenario)
-    together = ("+".join(fault.target for fault in faults if fault.at_ms == at_ms) for at_ms in times)
-    event = joint_failure(designs, ">".join(filter(None, together)))
-    is_plain = len(times) == 1 and len(faults) == len(scenario.actions) and len(event.key) <= _LONGEST_TARGET
+    by_name = JointEvent(scenario.id, msg("{value}", value=scenario.name), scenario)
+    try:
+        actions = actions_in_order(scenario)
+    except UnknownElement:  # each variant's card gives the reason
+        return by_name
+    if len(actions) == 1 and actions[0].kind in MOVEMENT_KINDS:
+        return JointEvent(scenario.id, movement_kind_name(MOVEMENT_KINDS[actions[0].kind]), scenario)
+    if any(action.kind not in FAULT_KINDS for action in actions):
+        having_all = (design for design in designs if _has_targets(design, actions))
+        if (design := next(having_all, None)) is None:
+            return by_name
+        return JointEvent(scenario.id, sequence_title([action_title(design, action) for action in actions]), scenario)
+
+    instants: list[list[str]] = []
+    for action in actions:
+        if action.after_ms != 0 or not instants:
+            instants.append([])
+        if action.kind is ActionKind.FAIL:
+            instants[-1].append(action.target)
+    if not any(instants):
+        return by_name
+    event = joint_failure(designs, ">".join("+".join(targets) for targets in instants if targets))
+    is_plain = len(instants[0]) == len(actions) and len(event.key) <= _LONGEST_TARGET
     return event if is_plain else JointEvent(scenario.id, event.title, scenario)
 
 
-def failure_scenario(target: str) -> Scenario:
-    return Scenario(id="failure", name="failure", actions=(Action(kind=ActionKind.FAIL, target=target),))
+def _has_targets(design: Design, actions: Sequence[Action]) -> bool:
+    try:
+        for action in actions:
+            check_targets(design, action)
+    except UnknownElement:
+        return False
+    return True
 
 
 def counterpart(target: str, design: Design, designs: Sequence[Design]) -> str:

@@ -194,7 +194,7 @@ def test_a_node_with_another_id_is_found_by_its_position():
 
 
 def failed(course):
-    return course.scenario.actions[0].target
+    return course.scenario.every_action()[0].target
 
 
 def crosses(film, number):

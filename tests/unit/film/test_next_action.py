@@ -29,7 +29,7 @@ def followed(design, scenario):
     labels, runs = [], [run(design, scenario)]
     while (found := next_action(design, scenario, runs[-1])) is not None:
         assert len(labels) < 10
-        scenario = found.applied_to(scenario)
+        scenario = found.scenario
         labels.append(ENGLISH.render(found.label))
         runs.append(run(design, scenario))
     return labels, runs

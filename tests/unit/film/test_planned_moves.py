@@ -9,7 +9,7 @@ from designer.film.lateral import compare_with_lateral
 from designer.film.next_action import next_action
 from designer.model.array import ReplicationMode
 from designer.model.era import Era
-from designer.model.scenario import Movement, MovementKind
+from designer.model.scenario import Movement, MovementKind, action_of
 from designer.model.witness import WitnessKind
 from tests.support.designs import changed_all
 from tests.support.replica import replicated
@@ -75,7 +75,7 @@ def test_redirection_after_a_fault_belongs_to_its_detection():
 
 @pytest.mark.parametrize("movement", VM_MOVES, ids=lambda movement: movement.kind)
 def test_the_move_of_the_volume_comes_next(movement):
-    assert offered(replicated(1, 1), movement).movement == VOLUME_MOVE
+    assert offered(replicated(1, 1), movement).actions == (action_of(VOLUME_MOVE),)
 
 
 def test_nothing_comes_next_if_the_vm_has_its_volume():

@@ -57,7 +57,7 @@ def test_the_administrator_fails_over_and_then_repairs():
     design, scenario, labels = replicated(vms=2), script("site:site-p"), []
     while (action := next_action(design, scenario, run(design, scenario))) is not None:
         labels.append(ENGLISH.render(action.label))
-        scenario = action.applied_to(scenario)
+        scenario = action.scenario
 
     assert labels == ["Fail over to the replicas", "Repair: Primary site"]
 

@@ -5,16 +5,15 @@ from PySide6.QtWidgets import QTreeWidget, QTreeWidgetItem, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import column, grows, row
-from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
 from designer.app.modes.simulate.scenarios.forking import Branches, ForkedRun, instant_text
 from designer.app.modes.simulate.scenarios.standard_scenarios import scenario_title
 from designer.app.modes.simulate.views.run_facts import outcome_role, outcome_text
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, named, plain_label, push_button
+from designer.assessment.run_kind import told_outcome
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Face, Role
-from designer.help.role_texts import has_only_vms
 
 _INDEX_ROLE = int(Qt.ItemDataRole.UserRole)
 _ICONS = {Role.ONLINE: "circle-check", Role.PENDING: "info-circle", Role.FAILED: "alert-triangle"}
@@ -48,10 +47,10 @@ class BranchesPanel(QWidget):
         self.tree.clear()
         items = self._items = []
         for place, branch in enumerate(branches.rows):
-            above = self.tree if branch.parent is None else items[branch.parent]
+            above = self.tree if branch.fork is None else items[branch.fork.parent]
             item = QTreeWidgetItem(above, [self._item_text(branch)])
             item.setData(0, _INDEX_ROLE, place)
-            role = outcome_role(branch.facts.timeline.outcome)
+            role = outcome_role(told_outcome(branch.facts.timeline))
             item.setIcon(0, self._context.icon(_ICONS[role], role))
             item.setToolTip(0, item.text(0))
             if place == branches.shown:
@@ -70,7 +69,7 @@ class BranchesPanel(QWidget):
         timeline = branch.facts.timeline
         how = msg(
             "{outcome} {length} in total",
-            outcome=outcome_text(timeline, only_vms=has_only_vms(branch.facts.design)),
+            outcome=outcome_text(branch.facts.design, timeline),
             length=duration_text(timeline.total_us),
         )
         return f"{self._context.text(_branch_title(branch))}\n{self._context.text(how)}"
@@ -81,9 +80,6 @@ class BranchesPanel(QWidget):
 
 def _branch_title(branch: ForkedRun) -> Message:
     """Return the scenario title for a root run, or the injected event and its time for a fork."""
-    design, scenario = branch.facts.design, branch.scenario
-    if branch.parent is None:
-        return scenario_title(design, scenario)
-    return msg(
-        "{moment}: {what}", moment=instant_text(branch.at_ms), what=describe_action(design, scenario.actions[-1])
-    )
+    if branch.fork is None:
+        return scenario_title(branch.facts.design, branch.scenario)
+    return msg("{moment}: {what}", moment=instant_text(branch.fork.at_ms), what=branch.fork.what)

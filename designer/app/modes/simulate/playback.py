@@ -44,11 +44,12 @@ class Cursor:
 
 @dataclass(frozen=True)
 class Track:
-    """The timing of a run: each step's start and phase, and the end time."""
+    """The timing of a run: each step's start and phase, the end time, and the steps with which an action begins."""
 
     starts_us: tuple[int, ...] = ()
     phases: tuple[str, ...] = ()
     end_us: int = 0
+    action_starts: tuple[int, ...] = ()
 
     @property
     def last(self) -> int:

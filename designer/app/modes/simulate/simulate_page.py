@@ -11,8 +11,9 @@ from designer.app.modes.simulate.animation_export import AnimationExport
 from designer.app.modes.simulate.film_playback import FilmPlayback
 from designer.app.modes.simulate.playback import Clock
 from designer.app.modes.simulate.run_view import RunView
+from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
 from designer.app.modes.simulate.scenarios.fork_chooser import ForkChooser
-from designer.app.modes.simulate.scenarios.forking import Branches, ForkedRun, forked
+from designer.app.modes.simulate.scenarios.forking import Branches, Fork, ForkedRun, forked
 from designer.app.modes.simulate.scenarios.saved_scenarios import SavedScenarios
 from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
 from designer.app.modes.simulate.scenarios.standard_scenarios import AD_HOC_ID, assessed_failure, scenario_title
@@ -20,16 +21,19 @@ from designer.app.modes.simulate.simulation_job import run_with_fingerprint
 from designer.app.modes.simulate.views.run_facts import RunFacts, outcome_text
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
+from designer.app.services.notices import Notice
 from designer.app.widgets.parts import EmptyState, page_style, plain_area, push_button
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import US_PER_MS
 from designer.drawing.graphics.geometry import Point
+from designer.editing.support.stale_scenarios import why_not_playable
+from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Moment, Timeline
 from designer.film.film import Film
 from designer.model.design import Design
-from designer.model.scenario import Action, MovementKind, Scenario
+from designer.model.scenario import MOST_ACTIONS, MOVEMENT_KINDS, Action, Scenario
 
 CHANNEL = "simulation"
 _LIST_WIDTH = 220
@@ -39,12 +43,12 @@ _MANY_VMS = 150
 
 @record
 class RunRequest:
-    """A requested run. ``fork_ms`` is the instant at which it branches off the run that is shown."""
+    """A requested run. ``fork`` says where it branches off the run that is shown."""
 
     design: Design
     scenario: Scenario
     plays: bool = False
-    fork_ms: int | None = None
+    fork: Fork | None = None
 
 
 class SimulatePage(QWidget):
@@ -82,15 +86,19 @@ class SimulatePage(QWidget):
 
     def ask_inject_event(self) -> None:
         """Ask for an event to inject at the playhead, and fork the run there."""
-        if self._facts is not None and self._request is not None:
+        if self._facts is not None:
             self.playback.pause()
-            self.forks.ask(self._facts.design, self._request.scenario, self._now_ms())
+            self.forks.ask(self._facts.design, self._state_now(self._facts), self._now_ms())
 
     def _compute(self, request: RunRequest) -> None:
         design, scenario = request.design, request.scenario
         self.playback.pause()
         self._request = request
         self.scenarios.select(request.scenario)
+        if scenario.id != AD_HOC_ID and (lack := why_not_playable(scenario, design)) is not None:
+            self._context.tasks.forget(CHANNEL)
+            self._show_message(msg("This scenario cannot be simulated"), lack)
+            return
         self._stack.setCurrentWidget(self._waiting)
         self._waiting.set_text(self._context, msg("Simulating…"), scenario_title(design, scenario))
         self._context.tasks.submit(
@@ -156,6 +164,12 @@ class SimulatePage(QWidget):
         """Whether a run is on screen, as opposed to a message."""
         return self._stack.currentWidget() is self.view
 
+    @property
+    def shows_move(self) -> bool:
+        """Whether the run on screen has a planned move."""
+        results = () if self._facts is None or not self.shows_run else self._facts.timeline.actions
+        return any(result.action.kind in MOVEMENT_KINDS for result in results)
+
     # Building
 
     def _build(self) -> None:
@@ -213,14 +227,10 @@ class SimulatePage(QWidget):
             self._show_error(outcome.refusal)
             return
         self._facts = RunFacts(request.design, outcome.value)
-        fork_ms = request.fork_ms
-        branch = ForkedRun(request.scenario, self._facts)
-        if fork_ms is not None:
-            branch = ForkedRun(request.scenario, self._facts, self._branches.shown, fork_ms)
-        self._branches = self._branches.added(branch)
+        self._branches = self._branches.added(ForkedRun(request.scenario, self._facts, request.fork))
         self._show_run(self._facts, request)
-        if fork_ms is not None:
-            self._go_to_fork(fork_ms)
+        if request.fork is not None:
+            self._go_to_fork()
         if request.plays and self.shows_run and not self.playback.is_at_end:
             self.playback.play()
 
@@ -230,44 +240,41 @@ class SimulatePage(QWidget):
         """Return the playhead time rounded up to milliseconds, so that an injected event follows the steps shown."""
         return -(-self.playback.cursor.time_us // US_PER_MS)
 
-    def _go_to_fork(self, at_ms: int) -> None:
+    def _state_now(self, facts: RunFacts) -> ClusterState:
+        """Return the state that an injected event would find, after all steps of its instant."""
+        return facts.timeline.at(self._now_ms() * US_PER_MS).state
+
+    def _go_to_fork(self) -> None:
         """Show the first step of the injected action."""
-        self.playback.go_to_time(at_ms * US_PER_MS)
-        self.playback.go_to_step(max(self.playback.cursor.step, self._branches.first_new_step()))
+        self.playback.go_to_step(self._branches.first_new_step())
 
     def _open_fault_menu(self, position: QPoint, at: Point) -> None:
-        facts, request, moment = self._facts, self._request, self.moment
-        if facts is None or request is None or moment is None:
+        facts = self._facts
+        if facts is None:
             return
         self.playback.pause()
-        self.forks.offer(
-            facts.design,
-            request.scenario,
-            self.canvas.canvas.element_at(at) or "",
-            self._now_ms(),
-            has_quorum=all(quorum.living for quorum in moment.state.quorums),
-            position=position,
-        )
+        element_id = self.canvas.canvas.element_at(at) or ""
+        self.forks.offer(facts.design, self._state_now(facts), element_id, self._now_ms(), position=position)
 
-    def _inject(self, action: Action) -> None:
-        if self._facts is not None and self._request is not None:
-            self._fork(self._facts.design, forked(self._request.scenario, action), action.at_ms)
+    def _inject(self, action: Action, at_ms: int) -> None:
+        facts, request = self._facts, self._request
+        if facts is None or request is None:
+            return
+        if len(facts.timeline.actions) >= MOST_ACTIONS:
+            self._controller.notify(Notice(msg("A scenario can have at most {most} actions.", most=MOST_ACTIONS)))
+            return
+        scenario = forked(request.scenario, facts.timeline, action, at_ms)
+        self._fork(facts.design, scenario, at_ms, describe_action(facts.design, action))
 
-    def _fork(self, design: Design, scenario: Scenario, at_ms: int) -> None:
+    def _fork(self, design: Design, scenario: Scenario, at_ms: int, what: Message) -> None:
         self.is_chosen = True
-        self._compute(RunRequest(design, scenario, plays=True, fork_ms=at_ms))
+        self._compute(RunRequest(design, scenario, plays=True, fork=Fork(self._branches.shown, at_ms, what)))
 
     def _take_next_action(self) -> None:
         """Play what the runbook has the administrator do next."""
-        offered = self.view.offered_action
-        if offered is None or self._facts is None or self._request is None:
-            return
-        scenario = offered.applied_to(self._request.scenario)
-        if offered.is_new_run:
-            self.run_scenario(scenario.evolve(id=AD_HOC_ID))
-        else:
-            at_ms = offered.actions[0].at_ms if offered.actions else self._facts.timeline.total_us // US_PER_MS
-            self._fork(self._facts.design, scenario, at_ms)
+        offered, facts = self.view.offered_action, self._facts
+        if offered is not None and facts is not None:
+            self._fork(facts.design, offered.scenario, -(-offered.at_us // US_PER_MS), offered.label)
 
     def _show_branch(self, place: int) -> None:
         """Show an earlier run, at its start or at its fork point."""
@@ -277,8 +284,8 @@ class SimulatePage(QWidget):
         branch = self._branches.rows[place]
         self._facts, self._request = branch.facts, RunRequest(branch.facts.design, branch.scenario)
         self._show_run(branch.facts, self._request)
-        if branch.parent is not None:
-            self._go_to_fork(branch.at_ms)
+        if branch.fork is not None:
+            self._go_to_fork()
 
     def _show_error(self, refusal: DesignerError | None) -> None:
         """Show why the scenario cannot be simulated."""
@@ -295,21 +302,15 @@ class SimulatePage(QWidget):
 
     def _show_run(self, facts: RunFacts, request: RunRequest) -> None:
         if not facts.timeline.steps:
-            self._show_message(outcome_text(facts.timeline), msg("The run has no steps."))
+            self._show_message(outcome_text(facts.design, facts.timeline), msg("The run has no steps."))
             return
         self.scenarios.select(request.scenario)
-        movement = request.scenario.movement
-        is_failback = movement is not None and movement.kind is MovementKind.FAILBACK
-        if is_failback and facts.timeline.is_idle and not request.scenario.actions:
-            hint = msg("Every VM is on its own node. Play a failure and repair it; the run then offers the failback.")
-            self._show_message(msg("Nothing to fail back"), hint)
-            return
         self._stack.setCurrentWidget(self.view)
         self._controller.set_timeline(facts.timeline)
         self.view.show_run(facts, request.scenario)
         self.animation.offered = partial(Film, facts.design, facts.timeline), self.view.title
         self.view.branch_list.show_branches(self._branches)
-        if any(branch.parent is not None for branch in self._branches.rows):
+        if any(branch.fork is not None for branch in self._branches.rows):
             self.view.tabs.reveal(self.view.branch_list)
         if not self._side.isAncestorOf(self.window().focusWidget()):
             self.view.focus_default()
@@ -317,7 +318,7 @@ class SimulatePage(QWidget):
     # Events and signals
 
     def _report_move(self, is_playing: bool) -> None:
-        if is_playing and self._request is not None and self._request.scenario.movement is not None:
+        if is_playing and self.shows_move:
             self.move_played.emit()
 
     def _follow_project(self) -> None:

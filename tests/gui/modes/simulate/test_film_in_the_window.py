@@ -21,7 +21,7 @@ from designer.drawing.graphics.marks import texts_of
 from designer.engine.kernel.state import VmCondition
 from designer.film.beat import BeatKind
 from designer.model.project import Project
-from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.model.scenario import ActionKind, Movement, MovementKind, Scenario
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 from tests.support.exporting import save_one_file
@@ -88,7 +88,7 @@ def notices_of(controller: DocumentController) -> list[Notice]:
 
 @pytest.mark.every_case
 def test_simulate_opens_on_the_first_scenario_of_its_list(page):
-    assert page.request.scenario.movement.kind is MovementKind.LIVE
+    assert page.request.scenario.sequence[0].kind is ActionKind.MIGRATE
     assert page.canvas.isVisible()
     assert (page.playback.cue.step, page.playback.is_playing) == (-1, False)
     assert page.scenarios.scenario == page.request.scenario == page.scenarios.offers[0].scenario
@@ -109,7 +109,7 @@ def test_without_a_saved_scenario_a_migration_is_ready(page, controller):
     controller.adopt(Project(designs=(built(Blueprint(2, 1)),)), None)
     controller.set_mode(Mode.SIMULATE)
 
-    assert page.request.scenario.movement == Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")
+    assert [action.command for action in page.request.scenario.sequence] == ["migrate vm-01 s1"]
     assert page.shows_run
     assert not page.playback.is_playing
 
@@ -289,13 +289,15 @@ def test_one_button_takes_the_next_action_and_plays_on(qtbot, page):
 def test_the_button_plays_the_move_of_a_volume_that_stayed_behind(qtbot, page):
     page.run_scenario(MIGRATION)
     page.playback.to_end()
+    migrated = page.facts.timeline.steps
 
     qtbot.mouseClick(page.view.film_screen.caption.next_action, LEFT)
 
     assert page.facts.timeline.end.pair("lun-01").writable == "array-s"
-    assert (page.playback.is_playing, page.playback.cursor.time_us) == (True, 0)
-    assert page.scenarios.rows.currentItem().text() == "Move a volume"
-    assert [str(band.name) for band in page.view.ruler.bands] == ["Pre-check", "Storage switchover", "Migrations"]
+    assert page.facts.timeline.steps[: len(migrated)] == migrated
+    assert page.moment.state.vm("vm-01").node == "s1", "it goes on from the state shown"
+    assert (page.playback.is_playing, page.playback.cursor.step) == (True, len(migrated))
+    assert [str(band.name) for band in page.view.ruler.bands][-3:] == ["Pre-check", "Storage switchover", "Migrations"]
 
 
 def _export(window: MainWindow, action_id: str, path: Path) -> str:

@@ -3,41 +3,63 @@
 import pytest
 from PySide6.QtCore import Qt
 
-from designer.app.modes.simulate.scenarios.forking import Branches, ForkedRun, events_for_element, forked
+from designer.app.modes.simulate.scenarios.forking import Branches, Fork, ForkedRun, events_for_element, forked
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.app.modes.simulate.views.run_facts import RunFacts
+from designer.base.texts import msg
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind, Scenario
 from designer.planning.blueprint import Blueprint, build
 
-MIGRATION = Scenario(id="run", name="x", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1"))
+MIGRATION = Scenario(id="run", name="x", sequence=(Action(kind=ActionKind.MIGRATE, target="vm-01", to="s1"),))
 DESIGN = build(Blueprint(2, 1))
 
 
-def fail(target: str, at_ms: int) -> Action:
-    return Action(kind=ActionKind.FAIL, target=target, at_ms=at_ms)
+def fail(target: str) -> Action:
+    return Action(kind=ActionKind.FAIL, target=target)
 
 
-def targets(element: str, *, scenario: Scenario = MIGRATION, at_ms: int = 1000, has_quorum: bool = True):
-    offered = events_for_element(DESIGN, scenario, element, at_ms, has_quorum=has_quorum)
+def broken(target: str, at_ms: int) -> Scenario:
+    return forked(MIGRATION, run(DESIGN, MIGRATION), fail(target), at_ms)
+
+
+def targets(element: str, *, scenario: Scenario = MIGRATION, at_ms: int = 1000):
+    offered = events_for_element(DESIGN, run(DESIGN, scenario).at(at_ms * 1000).state, element)
     return {(one.kind, one.target) for one in offered}
 
 
 @pytest.mark.every_case
 def test_what_has_failed_is_repaired_and_everything_else_fails():
-    broken = forked(MIGRATION, fail("node:p1", 500))
+    without_p1 = broken("node:p1", 500)
 
     assert (ActionKind.FAIL, "node:p1") in targets("p1")
-    assert (ActionKind.REPAIR, "node:p1") in targets("p1", scenario=broken)
-    assert (ActionKind.FAIL, "node:p1") not in targets("p1", scenario=broken)
-    assert (ActionKind.FAIL, "node:p1") in targets("p1", scenario=broken, at_ms=499), "it has not failed yet"
+    assert (ActionKind.REPAIR, "node:p1") in targets("p1", scenario=without_p1)
+    assert (ActionKind.FAIL, "node:p1") not in targets("p1", scenario=without_p1)
+    assert (ActionKind.FAIL, "node:p1") in targets("p1", scenario=without_p1, at_ms=499), "it has not failed yet"
+
+
+@pytest.mark.every_case
+def test_the_menu_follows_the_state_and_not_the_words_of_the_scenario():
+    switched_off = MIGRATION.evolve(sequence=(Action(kind=ActionKind.SHUTDOWN, target="p1"),))
+
+    assert (ActionKind.REPAIR, "node:p1") in targets("p1", scenario=broken("site:site-p", 0))
+    assert "node:p1" not in dict(map(reversed, targets("p1", scenario=switched_off, at_ms=3_600_000)))
+
+
+@pytest.mark.every_case
+def test_an_injected_event_leaves_a_later_one_at_its_time():
+    scenario = broken("node:p2", 9000)
+
+    again = forked(scenario, run(DESIGN, scenario), fail("link:link-replication"), 2000)
+
+    assert [result.start_us for result in run(DESIGN, again).actions] == [0, 2_000_000, 9_000_000]
 
 
 @pytest.mark.every_case
 def test_quorum_is_forced_only_where_there_is_none():
     assert (ActionKind.REPAIR, "quorum:s1") not in targets("s1")
-    assert (ActionKind.REPAIR, "quorum:s1") in targets("s1", has_quorum=False)
+    assert (ActionKind.REPAIR, "quorum:s1") in targets("s1", scenario=broken("site:site-p", 0), at_ms=60_000)
 
 
 @pytest.mark.every_case
@@ -50,7 +72,7 @@ def test_a_moved_vm_is_cancelled_and_its_resources_fail():
 @pytest.mark.every_case
 def test_runs_of_one_design_make_a_tree_and_another_design_begins_anew():
     first = ForkedRun(MIGRATION, RunFacts(DESIGN, run(DESIGN, MIGRATION)))
-    second = ForkedRun(forked(MIGRATION, fail("node:p1", 5000)), first.facts, parent=0, at_ms=5000)
+    second = ForkedRun(broken("node:p1", 5000), first.facts, Fork(0, 5000, msg("Failure")))
     other = build(Blueprint(1, 1))
 
     branches = Branches().added(first).added(second)
@@ -91,8 +113,10 @@ def test_a_right_click_lets_a_node_fail_in_the_middle_of_a_migration(qtbot, page
     page.forks.menu.close()
     entry.trigger()
 
-    assert page.facts.timeline.outcome is RunOutcome.FAILED
-    assert page.request.scenario.actions == (fail("node:p1", -(-moment_us // 1000)).evolve(injected=True),)
+    assert page.facts.timeline.actions[0].outcome is RunOutcome.FAILED
+    assert page.request.scenario.sequence[1:] == (
+        fail("node:p1").evolve(after_ms=-(-moment_us // 1000), injected=True),
+    )
     assert page.playback.cursor.time_us >= moment_us, "it goes on from where it was"
     assert page.playback.is_playing
 
@@ -119,7 +143,7 @@ def test_quorum_is_forced_at_the_step_that_asks_for_it(qtbot, page):
 def test_a_fault_at_the_first_step_comes_after_the_migration_has_begun(page):
     first = page.facts.timeline.steps[0]
 
-    page.forks.chosen.emit(fail("node:s1", 0))
+    page.forks.chosen.emit(fail("node:s1"), 0)
 
     assert page.facts.timeline.steps[0].text == first.text
 
@@ -127,7 +151,7 @@ def test_a_fault_at_the_first_step_comes_after_the_migration_has_begun(page):
 @pytest.mark.slow
 def test_the_run_as_it_was_is_one_click_away(qtbot, page):
     page.playback.go_to_time(6_000_000)
-    page.forks.chosen.emit(fail("node:p1", 6000))
+    page.forks.chosen.emit(fail("node:p1"), 6000)
     tree = page.view.branch_list.tree
     page.view.details_button.setChecked(True)
     page.view.tabs.setCurrentWidget(page.view.branch_list)
@@ -152,12 +176,12 @@ def test_everything_else_is_found_in_a_list(qtbot, page):
     qtbot.mouseClick(dialog.accept_button, Qt.MouseButton.LeftButton)
 
     assert page.facts.timeline.outcome is RunOutcome.CANCELLED
-    assert page.request.scenario.actions[0].target == "link:link-lan"
+    assert page.request.scenario.sequence[1].target == "link:link-lan"
 
 
 @pytest.mark.every_case
 def test_what_has_failed_is_not_in_the_list_of_what_can_fail(qtbot, page):
-    page.run_scenario(Scenario(id="run", name="x", actions=(fail("node:p1", 0),)))
+    page.run_scenario(Scenario(id="run", name="x", actions=(fail("node:p1"),)))
     page.ask_inject_event()
     offered = page.forks.dialog.events.happening()
     page.forks.dialog.reject()

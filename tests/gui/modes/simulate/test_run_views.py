@@ -53,8 +53,8 @@ def test_the_outcome_follows_the_administrators_actions():
     waiting, rescued = ran(design, None, loss), ran(design, None, loss, *rescue)
 
     assert str(votes_figure(waiting.end.quorum).value) == "no quorum"
-    assert str(outcome_text(waiting)).startswith("VMs stay down")
-    assert str(outcome_text(rescued)).startswith("All VMs run again")
+    assert str(outcome_text(design, waiting)).startswith("VMs stay down")
+    assert str(outcome_text(design, rescued)).startswith("All VMs run again")
 
 
 def test_a_rate_that_compression_raises_says_so():

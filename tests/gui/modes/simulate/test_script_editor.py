@@ -8,7 +8,12 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QDoubleSpinBox, QPushButton
 
 from designer.app.document.document_controller import Mode
-from designer.app.modes.simulate.scenarios.event_catalogue import EventCategory, describe_action, injectable_events
+from designer.app.modes.simulate.scenarios.event_catalogue import (
+    EVENT_KINDS,
+    EventCategory,
+    describe_action,
+    injectable_events,
+)
 from designer.app.modes.simulate.scenarios.event_chooser import TARGET
 from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
 from designer.app.modes.simulate.scenarios.script_editor import ScriptEditor
@@ -65,7 +70,7 @@ def offered(script) -> list[str]:
 
 
 @pytest.mark.every_case
-@pytest.mark.parametrize("kind", list(ActionKind))
+@pytest.mark.parametrize("kind", EVENT_KINDS)
 def test_the_engine_takes_everything_that_is_offered(kind):
     design = build(Blueprint(1, 1, vms=1))
 
@@ -82,7 +87,7 @@ def test_all_kinds_of_targets_are_offered():
         design_on(S2D_CAMPUS),
         replicated(vms=1),
     )
-    events = (event for design in designs for kind in ActionKind for event in injectable_events(design, kind))
+    events = (event for design in designs for kind in EVENT_KINDS for event in injectable_events(design, kind))
     words = {event.target.partition(":")[0] for event in events}
 
     assert words >= {kind.value for kind in LossKind}

@@ -12,6 +12,7 @@ from designer.drawing.graphics.scene import Scene
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetMemory
 from designer.editing.commands.variants import AddScenario
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome
 from designer.model.project import Project
 from designer.model.scenario import Movement, MovementKind, Scenario
@@ -61,11 +62,10 @@ def test_one_click_plays_the_migration_to_the_other_site(qtbot, page):
 
 
 @pytest.mark.every_case
-def test_a_failback_with_every_vm_at_home_says_so_instead_of_playing(page):
+def test_a_failback_with_every_vm_at_home_says_so(page):
     click_row(page.scenarios, "Failback")
 
-    assert page.message.isVisible()
-    assert not page.playback.is_playing
+    assert [step.kind for step in page.facts.timeline.steps] == [StepKind.NOTHING_TO_FAIL_BACK]
 
 
 @pytest.mark.slow
@@ -240,7 +240,7 @@ def test_every_row_of_the_list_can_be_simulated(page):
         click_row(page.scenarios, str(offer.title))
 
         assert page.request.scenario == offer.scenario
-        assert page.message.isHidden() or page.message.title.text() == "Nothing to fail back"
+        assert page.message.isHidden()
 
 
 @pytest.mark.slow

@@ -33,7 +33,7 @@ def test_without_a_stretched_cluster_a_vm_migrates_to_its_neighbour() -> None:
     at_one_site, *_ = standard_moves(single_site(vms=3), {})
 
     assert str(planned.title) == "Planned failover"
-    assert migration.scenario.movement.to == at_one_site.scenario.movement.to == "p2"
+    assert migration.scenario.sequence[0].to == at_one_site.scenario.sequence[0].to == "p2"
     assert [str(offer.title) for offer in standard_moves(replicated(1, 1, vms=1), {})] == ["Planned failover"]
 
 

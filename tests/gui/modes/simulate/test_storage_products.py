@@ -8,7 +8,7 @@ from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioPar
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.base.texts import ENGLISH
 from designer.engine.run import run
-from designer.model.scenario import ActionKind, Movement, MovementKind
+from designer.model.scenario import ActionKind
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
 from tests.support.product_designs import design_on
 from tests.support.scenario_list import click_row, set_parameter, titles
@@ -23,7 +23,7 @@ def test_the_list_moves_a_volume_only_if_the_design_has_a_csv(qtbot, context):
     with qtbot.waitSignal(scenarios.chosen) as chosen:
         set_parameter(scenarios, ScenarioParameter.VOLUME, design.luns[1].id)
 
-    assert chosen.args[0].movement == Movement(kind=MovementKind.MOVE_VOLUME, lun=design.luns[1].id, to="s1")
+    assert [action.command for action in chosen.args[0].sequence] == [f"move-volume {design.luns[1].id} s1"]
     assert ENGLISH.render(scenario_title(design, chosen.args[0])) == f"Move volume {design.luns[1].name} → S1"
     scenarios.set_design(design_on(SRDF_CE), ())
     assert "Move a volume" not in titles(scenarios)

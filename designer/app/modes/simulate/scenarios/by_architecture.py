@@ -6,7 +6,7 @@ from designer.base.texts import Message, msg
 from designer.model.architecture import Architecture
 from designer.model.design import Design
 from designer.model.link import NetworkLink
-from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.cluster.votes import count_votes, initial_votes
@@ -16,9 +16,9 @@ from designer.topology.down import Down
 
 class OneSiteScenarios:
     links_title = msg("The LAN")
-    site_moves: tuple[MovementKind, ...] = ()
+    site_moves: tuple[ActionKind, ...] = ()
     """The moves of all VMs that need no cluster."""
-    cluster_moves: tuple[MovementKind, ...] = (MovementKind.FAILBACK,)
+    cluster_moves: tuple[ActionKind, ...] = (ActionKind.FAILBACK,)
     impossible_losses = frozenset({LossKind.FAILOVER, LossKind.RACE, LossKind.FABRIC_SHARED})
 
     def degradable_links(self, design: Design) -> tuple[NetworkLink, ...]:
@@ -43,8 +43,8 @@ class OneSiteScenarios:
         owners = () if group is None else group.hosts_among((*group.preferred_owners, *nodes))
         if (target := self.target_for(design, role, owners)) is None:
             return self._no_target(role)
-        movement = Movement(kind=MovementKind.LIVE if role.is_vm else MovementKind.MOVE, vm=role.id, to=target)
-        return Scenario(id="run", name=role.name, movement=movement)
+        move = Action(kind=ActionKind.MIGRATE if role.is_vm else ActionKind.MOVE, target=role.id, to=target)
+        return Scenario(id="run", name=role.name, sequence=(move,))
 
     def _no_target(self, role: VirtualMachine) -> Message:
         return msg("{name} has no other possible owner.", name=role.name)
@@ -67,7 +67,7 @@ class StretchedScenarios(OneSiteScenarios):
 
 class TwoClustersScenarios(OneSiteScenarios):
     links_title = msg("The link between the sites")
-    site_moves = (MovementKind.PLANNED_FAILOVER,)
+    site_moves = (ActionKind.PLANNED_FAILOVER,)
     cluster_moves = ()
     impossible_losses = frozenset({LossKind.RACE, LossKind.FABRIC_SHARED})
 
@@ -75,7 +75,7 @@ class TwoClustersScenarios(OneSiteScenarios):
         return ()
 
     def move_of(self, design: Design, role: VirtualMachine) -> Scenario:
-        return Scenario(id="run", name=design.label, movement=Movement(kind=MovementKind.PLANNED_FAILOVER))
+        return Scenario(id="run", name=design.label, sequence=(Action(kind=ActionKind.PLANNED_FAILOVER),))
 
 
 _SCENARIOS = {

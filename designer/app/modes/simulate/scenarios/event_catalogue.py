@@ -7,6 +7,7 @@ from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
 from designer.base.errors import UnknownElement
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
+from designer.engine.narration.actions import action_title
 from designer.model.design import Design
 from designer.model.products import mediator_of, product_of
 from designer.model.scenario import EVERY_MOVEMENT, Action, ActionKind
@@ -24,6 +25,7 @@ from designer.resilience.evaluation.matrix import events_of
 from designer.resilience.evaluation.single_failures import route_losses
 from designer.storage.lookup import kind_for
 
+EVENT_KINDS = (ActionKind.FAIL, ActionKind.REPAIR, ActionKind.CANCEL)
 DEGRADED = "~"
 """The suffix of a degraded link's target before packet loss and latency are appended."""
 _MAX_COMBINED = 400
@@ -104,6 +106,8 @@ def single_event(design: Design, kind: ActionKind, sort: EventCategory, loss: Lo
 
 def describe_action(design: Design, action: Action) -> Message:
     """Describe an action in a sentence, or by its raw target if it names elements that the design lacks."""
+    if action.kind not in EVENT_KINDS:
+        return action_title(design, action)
     if action.kind is ActionKind.CANCEL:
         return _cancel_text(design, action.target)
     try:

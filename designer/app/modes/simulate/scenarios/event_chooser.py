@@ -7,6 +7,7 @@ from PySide6.QtWidgets import QComboBox, QDoubleSpinBox, QHBoxLayout, QListWidge
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import STRETCH, column, container, grows, row
 from designer.app.modes.simulate.scenarios.event_catalogue import (
+    EVENT_KINDS,
     EventCategory,
     InjectableEvent,
     category_name,
@@ -89,7 +90,7 @@ class EventChooser(QWidget):
         event = self.events.currentItem().data(_HAPPENING)
         return event if isinstance(event, InjectableEvent) else None
 
-    def action(self, at_ms: int) -> Action | None:
+    def action(self, at_ms: int = 0) -> Action | None:
         """Return the selection as an action; None if it is empty or a degraded link has neither loss nor latency."""
         chosen = self.happening()
         if chosen is None:
@@ -119,7 +120,7 @@ class EventChooser(QWidget):
 
     def _kind_row(self) -> QHBoxLayout:
         self.kind = named(QComboBox(), "eventKind", self._context.text(msg("Event type")))
-        for kind in ActionKind:
+        for kind in EVENT_KINDS:
             self.kind.addItem(self._capitalised(kind_name(kind)), kind.value)
         self.sort = named(QComboBox(), "eventSort", self._context.text(msg("Event category")))
         return row(grows(self.kind, 2), grows(self.sort, 3))

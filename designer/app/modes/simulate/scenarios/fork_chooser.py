@@ -8,21 +8,22 @@ from PySide6.QtWidgets import QMenu, QWidget
 from designer.app.layouts import column, grows
 from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
 from designer.app.modes.simulate.scenarios.event_chooser import EventChooser
-from designer.app.modes.simulate.scenarios.forking import events_for_element, failed_by, instant_text
+from designer.app.modes.simulate.scenarios.forking import events_for_element, failed_in, instant_text
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import plain_label
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
+from designer.engine.kernel.state import ClusterState
 from designer.model.design import Design
-from designer.model.scenario import Action, Scenario
+from designer.model.scenario import Action
 
 
 class ForkChooser(QObject):
-    """Emits the selected action, timed at the instant for which the menu or dialog was opened."""
+    """Emits the selected action, with the instant for which the menu or dialog was opened."""
 
-    chosen = Signal(object)
-    """An :class:`Action`."""
+    chosen = Signal(object, object)
+    """An :class:`Action`, and the milliseconds since the start, which may exceed Qt's integers."""
 
     def __init__(self, context: AppContext, window: QWidget) -> None:
         super().__init__(window)
@@ -31,55 +32,52 @@ class ForkChooser(QObject):
         self.menu: QMenu | None = None
         self.dialog: ForkDialog | None = None
 
-    def offer(
-        self, design: Design, scenario: Scenario, element_id: str, at_ms: int, *, has_quorum: bool, position: QPoint
-    ) -> None:
+    def offer(self, design: Design, state: ClusterState, element_id: str, at_ms: int, *, position: QPoint) -> None:
         """Open the menu of an element's events; without an element it only leads to the dialog."""
         menu = QMenu(self._window)
         menu.setAccessibleName(self._context.text(_moment_text(at_ms)))
         title = menu.addAction(self._context.text(_moment_text(at_ms)))
         title.setEnabled(False)
-        for happening in (
-            events_for_element(design, scenario, element_id, at_ms, has_quorum=has_quorum) if element_id else ()
-        ):
-            action = Action(kind=happening.kind, target=happening.target, at_ms=at_ms)
+        for happening in events_for_element(design, state, element_id) if element_id else ():
+            action = Action(kind=happening.kind, target=happening.target)
             entry = menu.addAction(
                 self._context.icon(happening.icon), self._context.text(describe_action(design, action))
             )
-            entry.triggered.connect(partial(self.chosen.emit, action))
+            entry.triggered.connect(partial(self.chosen.emit, action, at_ms))
         menu.addSeparator()
         more = menu.addAction(self._context.icon("git-fork"), self._context.text(msg("Other event…")))
-        more.triggered.connect(partial(self.ask, design, scenario, at_ms))
+        more.triggered.connect(partial(self.ask, design, state, at_ms))
         menu.aboutToHide.connect(menu.deleteLater)
         self.menu = menu
         menu.popup(position)
 
-    def ask(self, design: Design, scenario: Scenario, at_ms: int) -> None:
+    def ask(self, design: Design, state: ClusterState, at_ms: int) -> None:
         """Open the dialog with all events."""
-        dialog = ForkDialog(self._context, design, scenario, at_ms, parent=self._window)
-        dialog.accepted.connect(partial(self._on_accepted, dialog))
+        dialog = ForkDialog(self._context, design, state, at_ms, parent=self._window)
+        dialog.accepted.connect(partial(self._on_accepted, dialog, at_ms))
         self.dialog = dialog
         dialog.open_once()
 
-    def _on_accepted(self, dialog: "ForkDialog") -> None:
+    def _on_accepted(self, dialog: "ForkDialog", at_ms: int) -> None:
         action = dialog.action()
         if action is not None:
-            self.chosen.emit(action)
+            self.chosen.emit(action, at_ms)
 
 
 class ForkDialog(Dialog):
     """Selects a failure, repair or cancellation to inject at one instant of a run."""
 
-    def __init__(self, context: AppContext, design: Design, scenario: Scenario, at_ms: int, *, parent: QWidget) -> None:
+    def __init__(
+        self, context: AppContext, design: Design, state: ClusterState, at_ms: int, *, parent: QWidget
+    ) -> None:
         super().__init__(parent, "fork", context.text(msg("Inject fault")), size=(520, 560))
-        self._at_ms = at_ms
         text = msg(
             "The selected event is injected {moment} after the start, and the run continues from there. The original "
             "run is kept under Branches.",
             moment=instant_text(at_ms),
         )
         self.events = EventChooser(context)
-        self.events.set_design(design, failed=failed_by(design, scenario, at_ms))
+        self.events.set_design(design, failed=failed_in(design, state))
         buttons = ButtonBox(self, context, msg("Inject"))
         self.accept_button = buttons.main
         intro = plain_label(context, text, role=Role.DIM, wrap=True)
@@ -91,7 +89,7 @@ class ForkDialog(Dialog):
 
     def action(self) -> Action | None:
         """Return the selected action, or None."""
-        return self.events.action(self._at_ms)
+        return self.events.action()
 
     def accept(self) -> None:
         """Close the dialog only if an event is selected."""

@@ -1,7 +1,6 @@
 """Forking a run: the events that can be injected at an instant, and the resulting branches."""
 
 from bisect import bisect_right
-from collections.abc import Set
 
 from designer.app.modes.simulate.scenarios.event_catalogue import (
     InjectableEvent,
@@ -13,27 +12,37 @@ from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.base.units import US_PER_MS, US_PER_S, seconds_text
+from designer.engine.kernel.state import ON_A_NODE, ClusterState, Waiting
+from designer.engine.kernel.timeline import Timeline
+from designer.engine.sequence.older_form import as_sequence
+from designer.engine.simulation import rules_for
+from designer.film.failed_parts import FailedParts
 from designer.model.design import Design
 from designer.model.link import NetworkLink
-from designer.model.scenario import Action, ActionKind, Scenario
+from designer.model.scenario import LONGEST_MS, Action, ActionKind, Scenario
 from designer.model.site import Site
-from designer.resilience.cluster.fault_syntax import ONLY_FAULTS, ONLY_REPAIRS, Loss, LossKind, parse_target
+from designer.resilience.cluster.fault_syntax import ONLY_REPAIRS, Loss, LossKind
 
 _MAX_BRANCHES = 60
 _WITHOUT_QUORUM = frozenset({LossKind.QUORUM, LossKind.PREVENT_QUORUM})
 
 
 @record
-class ForkedRun:
-    """A computed run with its scenario and fork point.
+class Fork:
+    """Where a run branches off another: ``parent`` is an index into the branches, and ``what`` happens at ``at_ms``."""
 
-    ``parent`` is an index into the branches, None for a root run; ``at_ms`` counts from the start of the run.
-    """
+    parent: int
+    at_ms: int
+    what: Message
+
+
+@record
+class ForkedRun:
+    """A computed run with its scenario; a root run has no ``fork``."""
 
     scenario: Scenario
     facts: RunFacts
-    parent: int | None = None
-    at_ms: int = 0
+    fork: Fork | None = None
 
 
 @record
@@ -53,23 +62,23 @@ class Branches:
                 return Branches(rows, place)
         if len(rows) >= _MAX_BRANCHES:
             rows = ()
-        parent = branch.parent if rows else None
-        return Branches((*rows, ForkedRun(branch.scenario, branch.facts, parent, branch.at_ms)), len(rows))
+        fork = branch.fork if rows else None
+        return Branches((*rows, ForkedRun(branch.scenario, branch.facts, fork)), len(rows))
 
     def showing(self, place: int) -> "Branches":
         return Branches(self.rows, place)
 
     def first_new_step(self) -> int:
         """Return the index of the first step that the displayed run does not share with its parent."""
-        branch = self.rows[self.shown]
-        if branch.parent is None:
+        fork = self.rows[self.shown].fork
+        if fork is None:
             return 0
-        return bisect_right(self.rows[branch.parent].facts.track.starts_us, branch.at_ms * US_PER_MS)
+        return bisect_right(self.rows[fork.parent].facts.track.starts_us, fork.at_ms * US_PER_MS)
 
     def depth(self, place: int) -> int:
         """Return the number of forks between a run and its root."""
-        parent = self.rows[place].parent
-        return 0 if parent is None else 1 + self.depth(parent)
+        fork = self.rows[place].fork
+        return 0 if fork is None else 1 + self.depth(fork.parent)
 
 
 def instant_text(at_ms: int) -> Message:
@@ -77,58 +86,64 @@ def instant_text(at_ms: int) -> Message:
     return seconds_text(at_ms * US_PER_MS / US_PER_S)
 
 
-def forked(scenario: Scenario, action: Action) -> Scenario:
-    """Return the scenario with an action injected after all events up to its instant; later actions remain."""
-    return scenario.evolve(actions=(*scenario.actions, action.evolve(injected=True)))
+def forked(scenario: Scenario, timeline: Timeline, action: Action, at_ms: int) -> Scenario:
+    """Return the scenario of this run as a sequence, with an action injected after all events up to an instant.
 
-
-def events_for_element(
-    design: Design, scenario: Scenario, element_id: str, at_ms: int, *, has_quorum: bool
-) -> tuple[InjectableEvent, ...]:
-    """Return an element's events at an instant: a repair for what has failed by then, otherwise a failure.
-
-    Administrator actions are offered only where they apply: forcing quorum when there is none, and cancelling a
-    migration for the VM that is migrated.
+    Later actions remain, and those with a time keep it.
     """
-    active = _active_failures(design, scenario, at_ms)
+    played = as_sequence(scenario, timeline.actions)
+    at_us = at_ms * US_PER_MS
+    begun = [result for result in timeline.actions if result.start_us <= at_us]
+    last_start_us = begun[-1].start_us if begun else 0
+    after_ms = min(-(-(at_us - last_start_us) // US_PER_MS), LONGEST_MS)
+    later = list(played.sequence[len(begun) :])
+    if later and later[0].after_ms is not None:
+        later[0] = later[0].evolve(after_ms=max(later[0].after_ms - after_ms, 0))
+    injected = action.evolve(after_ms=after_ms, injected=True)
+    return played.evolve(sequence=(*played.sequence[: len(begun)], injected, *later))
+
+
+def events_for_element(design: Design, state: ClusterState, element_id: str) -> tuple[InjectableEvent, ...]:
+    """Return an element's events in a state: a repair for what has failed, otherwise a failure.
+
+    Administrator actions are offered only where they would not be refused.
+    """
+    failed, rules = FailedParts(design, state), rules_for(design)
+    has_quorum = all(quorum.living for quorum in state.quorums)
     events = [
         single_event(design, kind, sort, loss)
         for sort, loss in losses_of(design)
         if _concerns(design, loss, element_id) and (not has_quorum or loss.kind not in _WITHOUT_QUORUM)
-        for kind in _kinds(loss, active)
+        for kind in _kinds(loss, state, failed)
     ]
-    moved = scenario.movement
-    if moved is not None and moved.vm == element_id:
-        events += [cancel for cancel in injectable_events(design, ActionKind.CANCEL) if cancel.target == element_id]
-    return tuple(events)
-
-
-def failed_by(design: Design, scenario: Scenario, at_ms: int) -> frozenset[str]:
-    """Return the targets that have failed by an instant and cannot fail again until repaired."""
-    return frozenset(
-        str(loss) for loss in _active_failures(design, scenario, at_ms) if ActionKind.FAIL not in _kinds(loss, {loss})
+    events += [cancel for cancel in injectable_events(design, ActionKind.CANCEL) if cancel.target == element_id]
+    return tuple(
+        event for event in events if rules.refusal(state, Action(kind=event.kind, target=event.target)) is None
     )
 
 
-def _kinds(loss: Loss, active: Set[Loss]) -> tuple[ActionKind, ...]:
+def failed_in(design: Design, state: ClusterState) -> frozenset[str]:
+    """Return the targets that cannot fail in a state, because they have failed or are switched off."""
+    failed = FailedParts(design, state)
+    return frozenset(str(loss) for _, loss in losses_of(design) if ActionKind.FAIL not in _kinds(loss, state, failed))
+
+
+def _kinds(loss: Loss, state: ClusterState, failed: FailedParts) -> tuple[ActionKind, ...]:
     if loss.kind in ONLY_REPAIRS:
         return (ActionKind.REPAIR,)
     if loss.kind is LossKind.PAIR:
-        return ActionKind.REPAIR, ActionKind.FAIL  # a link failure may also have suspended the pair
-    if loss not in active:
-        return (ActionKind.FAIL,)
-    return () if loss.kind in ONLY_FAULTS else (ActionKind.REPAIR,)
-
-
-def _active_failures(design: Design, scenario: Scenario, at_ms: int) -> frozenset[Loss]:
-    """Return the failures that have occurred by an instant and are not yet repaired."""
-    active: set[Loss] = set()
-    for action in sorted(scenario.actions, key=lambda action: action.at_ms):
-        if action.at_ms > at_ms or action.kind is ActionKind.CANCEL:
-            continue
-        losses = {loss for instant in parse_target(action.target, design) for loss in instant}
-        active = active | losses if action.kind is ActionKind.FAIL else active - losses
-    return frozenset(active)
+        return ActionKind.REPAIR, ActionKind.FAIL  # the rules say which of the two the pair allows
+    if loss.kind is LossKind.VM:
+        vm = state.vm(loss.id)
+        if vm.waits_for is Waiting.START:
+            return (ActionKind.REPAIR,)
+        return (ActionKind.FAIL,) if vm.condition in ON_A_NODE else ()
+    if failed.is_switched_off(loss):
+        return ()
+    if failed.has_failed(loss):
+        return (ActionKind.REPAIR,)
+    is_degraded = loss.kind is LossKind.LINK and failed.needs_repair(loss)
+    return (ActionKind.FAIL, ActionKind.REPAIR) if is_degraded else (ActionKind.FAIL,)
 
 
 def _concerns(design: Design, loss: Loss, element_id: str) -> bool:

@@ -46,7 +46,12 @@ class SavedScenarios(QWidget):
         name = self._context.text(scenario_title(design, scenario))
         name = name[:1].upper() + name[1:LONGEST_NAME]
         command = AddScenario(
-            name, design.id, scenario.movement, scenario.actions, begins_at_min=scenario.begins_at_min
+            name,
+            design.id,
+            scenario.movement,
+            scenario.actions,
+            begins_at_min=scenario.begins_at_min,
+            sequence=scenario.sequence,
         )
         if self._controller.run(command):
             self._controller.notify(Notice(msg("The scenario was saved; Undo removes it."), NoticeSeverity.DONE))

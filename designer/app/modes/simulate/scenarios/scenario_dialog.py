@@ -3,26 +3,32 @@
 from collections.abc import Iterable
 
 from PySide6.QtCore import QTime
-from PySide6.QtWidgets import QComboBox, QFormLayout, QLineEdit, QPlainTextEdit, QTimeEdit, QWidget
+from PySide6.QtWidgets import QComboBox, QFormLayout, QLineEdit, QListWidget, QPlainTextEdit, QTimeEdit, QWidget
 
-from designer.app.layouts import column, form, grows
+from designer.app.layouts import column, container, form, grows
 from designer.app.modes.simulate.scenarios.script_editor import ScriptEditor
-from designer.app.modes.simulate.scenarios.standard_scenarios import AD_HOC_ID, LONGEST_NAME, scenario_title
+from designer.app.modes.simulate.scenarios.standard_scenarios import AD_HOC_ID, LONGEST_NAME, move_title
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.parts import pad_spin_box, styled_label
-from designer.base.texts import Message, msg, msg_in
+from designer.app.widgets.parts import hint_label, named, pad_spin_box, styled_label
+from designer.base.texts import Message, msg, msg_in, sentences
+from designer.editing.support.stale_scenarios import why_not_playable
+from designer.engine.narration.actions import action_title
+from designer.engine.sequence.older_form import TimedScript, timed_script
 from designer.model.design import Design
-from designer.model.scenario import Action, Movement, Scenario
+from designer.model.scenario import Action, Scenario
 
 _MINUTES = 60
 
 
 class ScenarioDialog(Dialog):
-    """Edits a scenario's events and the move during which they happen; for a saved one also its name and note."""
+    """Edits a scenario's events and the move during which they happen; for a saved one also its name and note.
+
+    The actions of any other scenario, and of one that lacks an element, are only listed.
+    """
 
     def __init__(
-        self, context: AppContext, design: Design, scenario: Scenario, moves: Iterable[Movement], *, parent: QWidget
+        self, context: AppContext, design: Design, scenario: Scenario, moves: Iterable[Action], *, parent: QWidget
     ) -> None:
         is_saved = scenario.id != AD_HOC_ID
         title = msg("Saved scenario") if is_saved else msg("Combine failures")
@@ -45,32 +51,53 @@ class ScenarioDialog(Dialog):
         self.begins.setToolTip(
             context.text(msg("Time of day at which the run starts; matters for the failback window"))
         )
-        self._moves = tuple(dict.fromkeys((None, scenario.movement, *moves)))
-        self.during = QComboBox()
-        self.during.addItem(context.text(msg("normal operation")))
-        for movement in self._moves[1:]:
-            self.during.addItem(context.text(scenario_title(design, scenario.evolve(movement=movement, actions=()))))
-        self.during.setCurrentIndex(self._moves.index(scenario.movement))
-        self.script = ScriptEditor(context)
-        self.script.set_design(design)
-        self.script.set_actions(scenario.actions)
+        lack = why_not_playable(scenario, design)
+        self._script = timed_script(scenario) if lack is None else None
+        if self._script is None:
+            actions = self._build_list(design, lack)
+        else:
+            actions = self._build_editor(design, self._script, moves)
         self._error_label = styled_label(role="error", wrap=True)
         action = msg_in("action", "Save") if self._is_saved else msg_in("action", "Simulate")
         self.buttons = ButtonBox(self, context, action, self._accept_if_valid, button=ButtonBox.StandardButton.Save)
-        parts = (self._form(), grows(self.script), self._error_label, self.buttons)
-        self.setLayout(column(*parts, margins=16, spacing=10))
+        self.setLayout(column(self._form(), grows(actions), self._error_label, self.buttons, margins=16, spacing=10))
 
     def scenario(self) -> Scenario:
         """Return the scenario with the user's edits."""
         begins = self.begins.time()
-        return self._original.evolve(
+        edited = self._original.evolve(
             name=self.name.text().strip(),
             note=self.note.toPlainText().strip(),
             design=self.everywhere.currentData(),
-            movement=self._moves[self.during.currentIndex()],
             begins_at_min=begins.hour() * _MINUTES + begins.minute(),
-            actions=self._actions(),
         )
+        if self._script is None:
+            return edited
+        script = TimedScript(self._actions(), self._moves[self.during.currentIndex()])
+        return edited if script == self._script else script.written_into(edited)
+
+    def _build_editor(self, design: Design, script: TimedScript, moves: Iterable[Action]) -> QWidget:
+        self._moves = tuple(dict.fromkeys((None, script.move, *moves)))
+        self.during = QComboBox()
+        for move in self._moves:
+            self.during.addItem(
+                self._context.text(msg("normal operation") if move is None else move_title(design, move))
+            )
+        self.during.setCurrentIndex(self._moves.index(script.move))
+        self.script = ScriptEditor(self._context)
+        self.script.set_design(design)
+        self.script.set_actions(script.events)
+        return self.script
+
+    def _build_list(self, design: Design, lack: Message | None) -> QWidget:
+        text = self._context.text
+        self.listed = named(QListWidget(), "listedActions", text(msg("Scenario events")))
+        if lack is None:
+            self.listed.addItems([text(action_title(design, action)) for action in self._original.sequence])
+        else:
+            self.listed.addItems([action.command for action in (*self._original.actions, *self._original.sequence)])
+        kept = hint_label(self._context, sentences(lack, msg("These actions cannot be changed here, and are kept.")))
+        return container(column(grows(self.listed), kept, spacing=8))
 
     def _actions(self) -> tuple[Action, ...]:
         """Return the listed events; while composing, the selected event if none is listed."""
@@ -78,7 +105,9 @@ class ScenarioDialog(Dialog):
         return self.script.script() or (() if selected is None else (selected,))
 
     def _form(self) -> QFormLayout:
-        rows: list[tuple[Message, QWidget]] = [(msg("During"), self.during), (msg("Start time"), self.begins)]
+        rows: list[tuple[Message, QWidget]] = [(msg("Start time"), self.begins)]
+        if self._script is not None:
+            rows.insert(0, (msg("During"), self.during))
         if self._is_saved:
             rows[:0] = (msg("Name"), self.name), (msg_in("scenario", "Applies to"), self.everywhere)
             rows.append((msg("Note"), self.note))
@@ -95,6 +124,6 @@ class ScenarioDialog(Dialog):
     def _validate(self) -> Message | None:
         if not self.name.text().strip():
             return msg("A scenario needs a name.")
-        if not self._actions() and not self.during.currentIndex():
+        if self._script is not None and not self._actions() and not self.during.currentIndex():
             return msg("This scenario is empty. Add an event.")
         return None

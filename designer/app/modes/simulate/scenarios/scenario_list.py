@@ -21,8 +21,9 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.parts import RADIUS, ROW, UNIT
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role
+from designer.editing.support.stale_scenarios import why_not_playable
 from designer.model.design import Design
-from designer.model.scenario import Movement, Scenario
+from designer.model.scenario import Action, Scenario
 
 _OFFER_INDEX = int(Qt.ItemDataRole.UserRole)
 _HEADINGS = (msg_in("scenarios", "Move"), msg_in("scenarios", "Fail"), msg_in("scenarios", "Saved"))
@@ -52,6 +53,7 @@ class ScenarioList(QWidget):
         self._context = context
         self._design: Design | None = None
         self.saved: tuple[Scenario, ...] = ()
+        self._saved_offers: tuple[Offer, ...] = ()
         self._wanted: dict[str, str] = {}
         self._combined = Scenario(id=AD_HOC_ID, name=AD_HOC_ID)
         self._selected: Scenario | None = None
@@ -73,14 +75,17 @@ class ScenarioList(QWidget):
         return self._selected if self.current is None else self.current.scenario
 
     @property
-    def moves(self) -> tuple[Movement, ...]:
+    def moves(self) -> tuple[Action, ...]:
         """The standard moves, with the parameters as they are set."""
         standard = (offer.scenario for offer in self.offers if offer.scenario.id == AD_HOC_ID)
-        return tuple(scenario.movement for scenario in standard if scenario.movement is not None)
+        return tuple(move for scenario in standard for move in scenario.sequence)
 
     def set_design(self, design: Design, saved: tuple[Scenario, ...]) -> None:
         """List the design's standard scenarios and the saved ones, with none selected."""
         self._design, self.saved = design, saved
+        self._saved_offers = tuple(
+            Offer(scenario.name, scenario, lack=why_not_playable(scenario, design)) for scenario in saved
+        )
         self.rows.setCurrentRow(-1)
         self.rows.clear()
         index = 0
@@ -91,6 +96,9 @@ class ScenarioList(QWidget):
                 item = QListWidgetItem(self._context.text(offer.title), self.rows)
                 item.setData(_OFFER_INDEX, index)
                 item.setToolTip(offer.scenario.note or item.text())
+                if offer.lack is not None:
+                    item.setIcon(self._context.icon("alert-triangle", Role.PENDING))
+                    item.setToolTip(self._context.text(offer.lack))
                 index += 1
         combine = QListWidgetItem(self._context.text(msg("Combine failures…")), self.rows)
         combine.setForeground(self._context.colour(Role.PRIMARY))
@@ -142,7 +150,7 @@ class ScenarioList(QWidget):
         groups = (
             tuple(standard_moves(self._design, self._wanted)),
             tuple(standard_failures(self._design, self._wanted)),
-            tuple(Offer(scenario.name, scenario) for scenario in self.saved),
+            self._saved_offers,
         )
         self.offers = tuple(offer for group in groups for offer in group)
         return groups

@@ -198,7 +198,7 @@ class ScriptEditor(QWidget):
         return len(last.target) + len(action.target) < _LONGEST_TARGET
 
     def _update_controls(self) -> None:
-        action, row = self.chooser.action(0), self._row()
+        action, row = self.chooser.action(), self._row()
         model = self.joint.model()
         assert isinstance(model, QStandardItemModel)
         for place in range(1, self.joint.count()):

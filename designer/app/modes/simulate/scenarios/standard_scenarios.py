@@ -9,14 +9,18 @@ from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
 from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
 from designer.base.errors import DesignerError, UnknownElement
 from designer.base.record import evolve, record
-from designer.base.texts import Message, msg, msg_n, with_semicolons
+from designer.base.texts import Message, msg
+from designer.engine.narration.actions import action_title
 from designer.engine.scripted_failover import with_failover
+from designer.engine.sequence.older_form import actions_in_order, single_failure
+from designer.film.titles import sequence_title
 from designer.help.choice_labels import movement_kind_name
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.products import mediator_of
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.scenario import MOVEMENT_KINDS, Action, ActionKind, Scenario
 from designer.replica.clusters import each_cluster
+from designer.resilience.cluster.action_targets import check_targets
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, format_target, parse_target
 from designer.resilience.evaluation.single_failures import worse_ending
 from designer.resilience.evaluation.verdict import evaluate_in_turn
@@ -24,6 +28,7 @@ from designer.resilience.evaluation.verdict import evaluate_in_turn
 AD_HOC_ID = "run"
 """The id of a scenario that is not saved."""
 LONGEST_NAME = 120
+_VM_MOVES = (ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE)
 
 
 class ScenarioParameter(StrEnum):
@@ -52,28 +57,29 @@ class ParameterChoice:
 
 @record
 class Offer:
-    """A row of the scenario list."""
+    """A row of the scenario list. ``lack`` says why a saved scenario cannot be played."""
 
     title: Message | str
     scenario: Scenario
     choices: tuple[ParameterChoice, ...] = ()
+    lack: Message | None = None
 
 
 def standard_moves(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
     """Yield the planned operations; ``wanted`` holds parameter values, each used where it applies."""
-    yield from (_move(movement_kind_name(kind), Movement(kind=kind)) for kind in scenarios_of(design).site_moves)
+    yield from (_move(_move_name(kind), Action(kind=kind)) for kind in scenarios_of(design).site_moves)
     if all(len(cluster.nodes) < 2 for cluster in each_cluster(design)):
         return
     if design.vms:
         yield _migration(design, wanted)
     node = _choice(ScenarioParameter.NODE, _node_names(design), wanted, design.vms[0].node if design.vms else None)
-    yield _move(msg("Drain a node"), Movement(kind=MovementKind.DRAIN, node=node.value), node)
+    yield _move(msg("Drain a node"), Action(kind=ActionKind.DRAIN, target=node.value), node)
     if volumes := {lun.id: lun.name for lun in design.luns if lun.csv}:
         volume = _choice(ScenarioParameter.VOLUME, volumes, wanted)
         to = _choice(ScenarioParameter.TO, _node_names(design), wanted, _usual_target(design, design.nodes[0].id))
-        movement = Movement(kind=MovementKind.MOVE_VOLUME, lun=volume.value, to=to.value)
-        yield _move(msg("Move a volume"), movement, volume, to)
-    yield from (_move(movement_kind_name(kind), Movement(kind=kind)) for kind in scenarios_of(design).cluster_moves)
+        move = Action(kind=ActionKind.MOVE_VOLUME, target=volume.value, to=to.value)
+        yield _move(msg("Move a volume"), move, volume, to)
+    yield from (_move(_move_name(kind), Action(kind=kind)) for kind in scenarios_of(design).cluster_moves)
 
 
 def standard_failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
@@ -129,10 +135,18 @@ def _all_links(links: Iterable[NetworkLink | ReplicationLink]) -> str:
 
 def parameters_of(scenario: Scenario) -> dict[str, str]:
     """Return the parameter values with which a standard scenario would equal this one."""
-    if scenario.movement is not None:
-        return scenario.movement.model_dump(mode="json", exclude_none=True)
     parameters: dict[str, str] = {}
-    for action in scenario.actions:
+    for action in actions_in_order(scenario):
+        if action.kind in _VM_MOVES:
+            return {
+                ScenarioParameter.KIND: action.kind.value,
+                ScenarioParameter.VM: action.target,
+                ScenarioParameter.TO: action.to or "",
+            }
+        if action.kind is ActionKind.MOVE_VOLUME:
+            return {ScenarioParameter.VOLUME: action.target, ScenarioParameter.TO: action.to or ""}
+        if action.kind is ActionKind.DRAIN:
+            return {ScenarioParameter.NODE: action.target}
         for loss in action.target.split("+"):
             kind, _, element_id = loss.partition(":")
             parameters.setdefault(kind, element_id)
@@ -141,8 +155,11 @@ def parameters_of(scenario: Scenario) -> dict[str, str]:
 
 
 def has_same_events(first: Scenario, second: Scenario) -> bool:
-    """Whether two scenarios give the same run, whatever their names."""
-    return all(getattr(first, name) == getattr(second, name) for name in ("movement", "actions", "begins_at_min"))
+    """Whether two scenarios do the same, whatever their names and their form."""
+    try:
+        return first.begins_at_min == second.begins_at_min and actions_in_order(first) == actions_in_order(second)
+    except UnknownElement:  # an incomplete move in a file
+        return first == second
 
 
 def scenario_title(design: Design, scenario: Scenario) -> Message:
@@ -153,10 +170,8 @@ def scenario_title(design: Design, scenario: Scenario) -> Message:
         return msg("{name}", name=scenario.name)
 
 
-def failure(target: str, *, at_s: float = 0.0, movement: Movement | None = None) -> Scenario:
-    """Return a scenario in which the target fails, optionally during a migration."""
-    action = Action(kind=ActionKind.FAIL, target=target, at_ms=round(at_s * 1000))
-    return Scenario(id=AD_HOC_ID, name=target[:LONGEST_NAME], movement=movement, actions=(action,))
+def failure(target: str) -> Scenario:
+    return single_failure(target, scenario_id=AD_HOC_ID)
 
 
 def assessed_failure(design: Design, target: str) -> Scenario:
@@ -181,33 +196,30 @@ def _with_worse_winner(design: Design, target: str) -> str:
 
 
 def _summary(design: Design, scenario: Scenario) -> Message:
-    parts: list[Message] = []
-    if scenario.movement is not None:
-        parts.append(_movement_title(design, scenario.movement))
-    if scenario.actions:
-        parts.append(describe_action(design, scenario.actions[0]))
-    if [action.target for action in scenario.actions[1:]] == [LossKind.FAILOVER]:
-        parts.append(describe(design, ((Loss(LossKind.FAILOVER),),)))
-    elif len(scenario.actions) > 1:
-        parts.append(msg_n("and {n} more event", "and {n} more events", len(scenario.actions) - 1))
-    return with_semicolons(*parts[:2]) if parts else msg("{name}", name=scenario.name)
+    actions = actions_in_order(scenario)
+    for action in actions:
+        check_targets(design, action)
+    if not actions:
+        return msg("{name}", name=scenario.name)
+    first, *later = actions
+    if not later and first.kind in MOVEMENT_KINDS:
+        return move_title(design, first)
+    if [action.target for action in later] == [LossKind.FAILOVER]:
+        return sequence_title((describe_action(design, first), describe(design, ((Loss(LossKind.FAILOVER),),))))
+    if not later:
+        return describe_action(design, first)
+    return sequence_title([action_title(design, action) for action in actions])
 
 
-def _movement_title(design: Design, movement: Movement) -> Message:
-    kind = movement_kind_name(movement.kind)
-    if movement.vm is not None and movement.to is not None:
-        source = design.name_of(design.vm(movement.vm).node)
-        return msg(
-            "{kind} {vm}: {source} → {target}",
-            kind=kind,
-            vm=design.name_of(movement.vm),
-            source=source,
-            target=design.name_of(movement.to),
-        )
-    if movement.lun is not None and movement.to is not None:
-        volume = design.lun(movement.lun).name
-        return msg("{kind} {volume} → {target}", kind=kind, volume=volume, target=design.name_of(movement.to))
-    return msg("{kind}: {node}", kind=kind, node=design.name_of(movement.node)) if movement.node is not None else kind
+def move_title(design: Design, move: Action) -> Message:
+    """Name a move that starts from the design."""
+    kind, name, target = _move_name(move.kind), design.name_of(move.target), design.name_of(move.to or "")
+    if move.kind in _VM_MOVES:
+        source = design.name_of(design.vm(move.target).node)
+        return msg("{kind} {vm}: {source} → {target}", kind=kind, vm=name, source=source, target=target)
+    if move.kind is ActionKind.MOVE_VOLUME:
+        return msg("{kind} {volume} → {target}", kind=kind, volume=name, target=target)
+    return msg("{kind}: {node}", kind=kind, node=name) if move.target else kind
 
 
 def _migration(design: Design, wanted: Mapping[str, str]) -> Offer:
@@ -217,14 +229,18 @@ def _migration(design: Design, wanted: Mapping[str, str]) -> Offer:
     role = design.vm(vm.value)
     others = _node_names(design, without=role.node)
     to = _choice(ScenarioParameter.TO, others, wanted, scenarios_of(design).target_for(design, role, others))
-    kinds = (MovementKind.LIVE, MovementKind.QUICK, MovementKind.MOVE) if role.is_vm else (MovementKind.MOVE,)
-    kind = _choice(ScenarioParameter.KIND, {kind.value: movement_kind_name(kind) for kind in kinds}, wanted)
-    movement = Movement(kind=MovementKind(kind.value), vm=vm.value, to=to.value)
-    return _move(msg("Move a role") if first_vm is None else msg("Migrate a VM"), movement, vm, to, kind)
+    kinds = _VM_MOVES if role.is_vm else (ActionKind.MOVE,)
+    kind = _choice(ScenarioParameter.KIND, {kind.value: _move_name(kind) for kind in kinds}, wanted)
+    move = Action(kind=ActionKind(kind.value), target=vm.value, to=to.value)
+    return _move(msg("Move a role") if first_vm is None else msg("Migrate a VM"), move, vm, to, kind)
 
 
-def _move(title: Message, movement: Movement, *choices: ParameterChoice) -> Offer:
-    return Offer(title, Scenario(id=AD_HOC_ID, name=movement.kind.value, movement=movement), choices)
+def _move(title: Message, move: Action, *choices: ParameterChoice) -> Offer:
+    return Offer(title, Scenario(id=AD_HOC_ID, name=move.kind.value, sequence=(move,)), choices)
+
+
+def _move_name(kind: ActionKind) -> Message:
+    return movement_kind_name(MOVEMENT_KINDS[kind])
 
 
 def _choice(

@@ -74,9 +74,13 @@ def phase_bands(phases: Sequence[str]) -> tuple[PhaseBand, ...]:
     return tuple(bands)
 
 
-def _with_moves_joined(bands: Sequence[PhaseBand]) -> Iterator[PhaseBand]:
-    """Join the interleaved phases of several moves, as in a drain, into one band."""
-    for is_move, grouped in groupby(bands, key=lambda band: band.phase not in _NOT_OF_A_MOVE):
+def _with_moves_joined(bands: Sequence[PhaseBand], action_starts: Sequence[int]) -> Iterator[PhaseBand]:
+    """Join the interleaved phases of the moves of one action, as in a drain, into one band."""
+
+    def part_of(band: PhaseBand) -> tuple[bool, int]:
+        return band.phase not in _NOT_OF_A_MOVE, bisect_right(action_starts, band.first)
+
+    for (is_move, _), grouped in groupby(bands, key=part_of):
         group = tuple(grouped)
         if is_move and len(group) > _MOST_BANDS_OF_ONE_MOVE and any(band.phase == Phase.PRE_CHECK for band in group):
             # A volume switches over right after its checks, before its VMs follow. That keeps its own bands.
@@ -204,7 +208,8 @@ class PhaseRuler(QWidget):
 
     def _on_pace_changed(self) -> None:
         self._pace = self._playback.pace
-        self._bands = tuple(_with_moves_joined(phase_bands(self._pace.track.phases)))
+        track = self._pace.track
+        self._bands = tuple(_with_moves_joined(phase_bands(track.phases), track.action_starts))
         self._shown = self._playback.cursor
         self._lay_out()
         self.update()

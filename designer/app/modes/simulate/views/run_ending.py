@@ -30,7 +30,7 @@ def lost_mib(account: PairWrites) -> float:
 def ending_texts(facts: RunFacts) -> tuple[Message, ...]:
     """Return the parts of the summary: outcome, data loss, VMs down, dropped sessions and duration."""
     timeline = facts.timeline
-    texts = [outcome_text(timeline, only_vms=has_only_vms(facts.design))]
+    texts = [outcome_text(facts.design, timeline)]
     texts += _losses(facts)
     texts.append(msg("{length} in total", length=duration_text(timeline.total_us)))
     if timeline.rounds and (saving := saving_percent(facts.design)):
@@ -147,7 +147,7 @@ class EndingTable(QWidget):
                 FactCell(facts.name_of(vm.id), bold=True),
                 FactCell(facts.name_of(vm.node)),
                 FactCell(text(vm_text(vm)), vm_role(vm), bold=True),
-                FactCell(text(length), Role.FAILED if is_down else Role.TEXT, right=True),
+                FactCell(text(length), Role.FAILED if is_down and not vm.is_shut_down else Role.TEXT, right=True),
                 FactCell(text(sessions), Role.PENDING if is_dropped else Role.DIM),
                 FactCell(_NONE, Role.DIM, right=True),
                 FactCell(text(rpo), Role.DIM if lost_us == 0 else Role.FAILED, right=True),

@@ -10,7 +10,8 @@ from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
 from designer.app.modes.simulate.playback import Track
 from designer.app.modes.simulate.views.number_strip import StripMetric
-from designer.app.modes.simulate.views.storage_facts import ObjectState, StorageFacts, health_words
+from designer.app.modes.simulate.views.storage_facts import SWITCHED_OFF, ObjectState, StorageFacts, health_words
+from designer.assessment.run_kind import needs_headline, told_outcome
 from designer.assessment.run_pause import paused_outcome
 from designer.base.lazy import cached_property
 from designer.base.record import evolve
@@ -33,8 +34,10 @@ from designer.engine.kernel.state import (
     VmState,
 )
 from designer.engine.kernel.timeline import Moment, RunOutcome, Step, Timeline
+from designer.engine.narration.results import headline
 from designer.film.chapters import told_phases
 from designer.film.clocks import blackout_so_far_us
+from designer.film.topics import spans_between_rests
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.model.policy import MigrationTransport
@@ -61,7 +64,9 @@ class RunFacts:
 
     @cached_property
     def track(self) -> Track:
-        return Track(tuple(self.timeline.times_us), told_phases(self.timeline), self.timeline.total_us)
+        timeline = self.timeline
+        action_starts = tuple(span.start for span in spans_between_rests(timeline))
+        return Track(tuple(timeline.times_us), told_phases(timeline), timeline.total_us, action_starts)
 
     @cached_property
     def ran_at_start(self) -> frozenset[str]:
@@ -141,7 +146,7 @@ class RunFacts:
         return round(stage.volume_kib * share)
 
     def _blackout(self, moment: Moment) -> StripMetric:
-        vms = [vm for vm in moment.state.vms if vm.id not in self.timeline.planned_off]
+        vms = [vm for vm in moment.state.vms if vm.id not in self.timeline.planned_off and not vm.is_shut_down]
         longest = blackout_so_far_us(moment.state, moment.time_us, self.timeline.planned_off)
         is_down = any(vm.down_since_us is not None for vm in vms)
         if is_down and moment.time_us >= self.timeline.total_us:
@@ -197,6 +202,12 @@ class RunFacts:
                 NodeCondition.DOWN: (msg_in("node", "down"), Role.FAILED),
             }
             text, role = names[node.condition]
+            if node.is_switched_off:
+                text, role = SWITCHED_OFF
+            elif node.is_stopping and node.condition is NodeCondition.UP:
+                text, role = msg_in("node", "shutting down"), Role.PENDING
+            elif node.paused and node.condition is NodeCondition.UP:
+                text, role = msg_in("node", "paused"), Role.PENDING
             running = sum(vm.node == node.id and vm.condition is VmCondition.RUNNING for vm in state.vms)
             detail = (
                 msg_n("{n} VM running", "{n} VMs running", running)
@@ -221,7 +232,8 @@ class RunFacts:
                 detail = msg("{votes}, locked by {node}", votes=detail, node=self.name_of(quorum.witness_holder))
             name += "" if state.replica is None else f" ({cluster.cluster.name})"
             health = PartHealth.DOWN if is_witness_host_down(cluster, down_of(state)) else witness.health
-            yield ObjectState(witness.id, name, msg("Witness"), *health_words(health), detail)
+            words = SWITCHED_OFF if witness.is_switched_off else health_words(health)
+            yield ObjectState(witness.id, name, msg("Witness"), *words, detail)
 
     def _vm_states(self, state: ClusterState) -> Iterator[ObjectState]:
         for vm in state.vms:
@@ -265,14 +277,21 @@ def votes_figure(quorum: QuorumState) -> StripMetric:
     return StripMetric(msg("votes"), msg("{held} of {n}", held=quorum.votes_held, n=quorum.total), Role.TEXT, origin)
 
 
-def outcome_text(timeline: Timeline, *, only_vms: bool = True) -> Message:
-    if timeline.is_idle:
+def outcome_text(design: Design, timeline: Timeline) -> Message:
+    if needs_headline(timeline):
+        return msg("{title}.", title=headline(design, timeline)[0])
+    return _single_outcome_text(timeline, only_vms=has_only_vms(design))
+
+
+def _single_outcome_text(timeline: Timeline, *, only_vms: bool) -> Message:
+    outcome = told_outcome(timeline)
+    if outcome is RunOutcome.COMPLETED and timeline.is_idle:
         return msg("There was nothing to move.")
-    if timeline.outcome is not RunOutcome.COMPLETED and _is_planned_failover(timeline):
+    if outcome is not RunOutcome.COMPLETED and _is_planned_failover(timeline):
         return msg("The planned failover did not move every replicated VM.")
     if timeline.planned_off and not timeline.left_down:
         return planned_off_text(len(timeline.planned_off))
-    if timeline.outcome is RunOutcome.STOPPED and not timeline.still_down:
+    if outcome is RunOutcome.STOPPED and not timeline.still_down:
         return (
             msg("All VMs run again after manual intervention or a repair.")
             if only_vms
@@ -289,7 +308,7 @@ def outcome_text(timeline: Timeline, *, only_vms: bool = True) -> Message:
             RunOutcome.UNAFFECTED: msg("No role was affected."),
             RunOutcome.RECOVERED: msg("All roles recovered automatically."),
             RunOutcome.STOPPED: msg("Roles stay down until manual intervention or a repair."),
-        }[timeline.outcome]
+        }[outcome]
     return {
         RunOutcome.COMPLETED: msg("Completed: all VMs are running at their destination."),
         RunOutcome.CANCELLED: msg("Cancelled: the VM kept running at the source without interruption."),
@@ -298,7 +317,7 @@ def outcome_text(timeline: Timeline, *, only_vms: bool = True) -> Message:
         RunOutcome.UNAFFECTED: msg("No VM was affected."),
         RunOutcome.RECOVERED: msg("All VMs recovered automatically."),
         RunOutcome.STOPPED: msg("VMs stay down until manual intervention or a repair."),
-    }[timeline.outcome]
+    }[outcome]
 
 
 def _is_planned_failover(timeline: Timeline) -> bool:
@@ -312,6 +331,8 @@ def outcome_role(outcome: RunOutcome) -> Role:
 
 
 def vm_text(vm: VmState) -> Message:
+    if vm.is_shut_down and vm.condition is VmCondition.OFF:
+        return msg_in("VM", "shut down")
     if vm.condition is VmCondition.RUNNING and vm.through:
         return msg_in("VM", "running with redirected access")
     return {

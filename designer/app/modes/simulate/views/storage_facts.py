@@ -16,6 +16,7 @@ from designer.engine.kernel.state import (
     FabricCondition,
     PairCondition,
     PartHealth,
+    PartState,
     ReplicaStatus,
 )
 from designer.film.replica_captions import protection_texts
@@ -35,6 +36,7 @@ _TRANSIENT_PAIRS = frozenset(
 )
 """Transient states that planned migrations also pass through."""
 _NONE = "–"
+SWITCHED_OFF = msg_in("health", "switched off"), Role.OFFLINE
 _REPLICA_STATES = {
     ReplicaStatus.REPLICATING: (msg_in("replication", "normal"), Role.ONLINE),
     ReplicaStatus.STOPPED: (msg_in("replication", "stopped"), Role.FAILED),
@@ -123,7 +125,7 @@ class StorageFacts:
             words, detail = _REPLICA_STATES[state.replica.status], sentences(*protection_texts(state))
             yield ObjectState(REPLICA, clusters_of(self.design).settings.title, msg("Replication"), *words, detail)
         for array in state.arrays:
-            yield ObjectState(array.id, self.design.name_of(array.id), msg("Array"), *health_words(array.health))
+            yield ObjectState(array.id, self.design.name_of(array.id), msg("Array"), *_array_words(array))
         for fabric in state.fabrics:
             if fabric.condition is not FabricCondition.FULL:
                 lost = fabric.condition is FabricCondition.LOST
@@ -132,7 +134,9 @@ class StorageFacts:
                 yield ObjectState(fabric.site, self.design.name_of(fabric.site), msg("Host fabric"), text, role)
         for mediator in self.design.mediators:
             health = PartHealth.DOWN if mediator.id in dict(storage_healths(self.design, state)) else PartHealth.UP
-            yield ObjectState(mediator.id, mediator.name, msg("Mediator"), *health_words(health))
+            is_off = any(site.id == mediator.site and site.is_switched_off for site in state.sites)
+            words = SWITCHED_OFF if is_off else health_words(health)
+            yield ObjectState(mediator.id, mediator.name, msg("Mediator"), *words)
         for pool in self.design.pools:
             failed = tuple(self.design.name_of(node.id) for node in state.nodes if node.lost_drive)
             drives = msg("failed drive in {nodes}", nodes=failed) if failed else ""
@@ -155,7 +159,7 @@ class StorageFacts:
         if lacks_preference(lun):
             detail = msg("No preferred side · writable: {writable}", writable=writable)
         if pair.target is None and not self.design.is_stretched:
-            return ObjectState(lun.id, lun.name, msg("LUN"), *health_words(state.array(pair.source).health), source)
+            return ObjectState(lun.id, lun.name, msg("LUN"), *_array_words(state.array(pair.source)), source)
         if pair.target is None:
             return ObjectState(lun.id, lun.name, msg("LUN"), msg("not replicated"), Role.DIM, source)
         if is_paused:
@@ -171,6 +175,10 @@ def pair_role(state: PairState) -> Role:
 
 def _pair_rank(state: PairState) -> int:
     return (Role.ONLINE, Role.PENDING, Role.FAILED).index(pair_role(state))
+
+
+def _array_words(array: PartState) -> tuple[Message, Role]:
+    return SWITCHED_OFF if array.is_switched_off else health_words(array.health)
 
 
 def health_words(health: PartHealth) -> tuple[Message, Role]:

@@ -1,0 +1,78 @@
+"""Whether a fault is in force in a state. What an administrator has switched off is down, but has not failed."""
+
+from collections.abc import Hashable
+from dataclasses import replace
+
+from designer.engine.kernel.compile import down_of
+from designer.engine.kernel.state import ClusterState
+from designer.model.design import Design
+from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by
+from designer.topology.down import Down
+
+_SETS = (
+    "nodes",
+    "arrays",
+    "sites",
+    "links",
+    "fabrics",
+    "paths",
+    "nics",
+    "enablers",
+    "drives",
+    "switches",
+    "swaps",
+    "first",
+    "resources",
+)
+
+_Part = tuple[str, Hashable]
+"""A field of :class:`Down`, and an element in it."""
+
+
+class FailedParts:
+    def __init__(self, design: Design, state: ClusterState) -> None:
+        self._design = design
+        self._degraded = {degraded.link for degraded in state.degraded}
+        down = down_of(state)
+        resources = frozenset(f"{group.id}/{name}" for group in state.groups for name in group.faults)
+        # A site that has lost all its fabrics has lost each path, too.
+        down = replace(down, resources=resources, paths=down.paths | down.fabrics)
+        self._switched_off = _parts(_switched_off(design, state))
+        self._failed = _parts(down) - self._switched_off
+
+    def has_failed(self, loss: Loss) -> bool:
+        """Whether everything that the fault takes down has failed. Of a site, its own network is enough."""
+        if loss.kind is LossKind.SITE:
+            return ("sites", loss.id) in self._failed
+        parts = self._parts_of(loss)
+        return bool(parts) and parts <= self._failed
+
+    def needs_repair(self, loss: Loss) -> bool:
+        """Whether a repair would restore anything. A degraded link needs one too."""
+        if loss.kind is LossKind.LINK and loss.id in self._degraded:
+            return True
+        return not self._failed.isdisjoint(self._parts_of(loss))
+
+    def is_switched_off(self, loss: Loss) -> bool:
+        parts = self._parts_of(loss)
+        return bool(parts) and parts <= self._switched_off
+
+    def _parts_of(self, loss: Loss) -> set[_Part]:
+        return _parts(down_by(self._design, (loss,)))
+
+
+def _switched_off(design: Design, state: ClusterState) -> Down:
+    sites = frozenset(site.id for site in state.sites if site.is_switched_off)
+    return Down(
+        nodes=frozenset(node.id for node in state.nodes if node.is_switched_off),
+        arrays=frozenset(array.id for array in state.arrays if array.is_switched_off),
+        sites=sites,
+        witness=state.witness is not None and state.witness.is_switched_off,
+        mediator=design.mediator is not None and design.mediator.site in sites,
+    )
+
+
+def _parts(down: Down) -> set[_Part]:
+    parts: set[_Part] = {(field, element) for field in _SETS for element in getattr(down, field)}
+    parts.update((field, None) for field in ("witness", "mediator") if getattr(down, field))
+    return parts
