@@ -168,12 +168,12 @@ class _Administrator:
         return _Proposal(msg("Promote the replicas on {arrays}", arrays=arrays), _repairs(untried), at_ms)
 
     def _fail_over(self) -> Iterator[_Proposal]:
-        """Start the Hyper-V replicas of the VMs that stay down, if the other cluster runs."""
-        if self._state.replica is None or Loss(LossKind.FAILOVER) in self._done_ms:
-            return
-        down = set(self._timeline.left_down)
-        hosts = {self._state.vm(vm.id).node for vm in clusters_of(self._design).copied if vm.id in down}
-        if any(quorum.living and hosts - dict(quorum.votes).keys() for quorum in self._state.quorums):
+        """Start the Hyper-V replicas of the VMs that stay down."""
+        if (
+            self._state.replica is not None
+            and self._timeline.left_down
+            and Loss(LossKind.FAILOVER) not in self._done_ms
+        ):
             yield replace(self._plain(Action(kind=ActionKind.FAILOVER)), earliest_ms=self._decided_ms)
 
     def _start_waiting_vms(self) -> Iterator[_Proposal]:
@@ -225,35 +225,34 @@ class _Administrator:
 
     def _fail_back(self) -> Iterator[_Proposal]:
         """Migrate the VMs back to their preferred owners, unless they are where the administrator has put them."""
-        if not self._disruptions or self._results[-1].action.kind is ActionKind.FAILBACK or self._vms_at_standby():
+        if not self._disruptions or self._results[-1].action.kind is ActionKind.FAILBACK:
             return
         requests = (result for result in self._results if result.action.kind in KINDS_WITH_DESTINATION)
         placed = {(vm_id, result.action.to) for result in requests for vm_id in result.moved}
-        members = {node_id for quorum in self._state.quorums for node_id in quorum.living}
         for group in self._design.groups:
             vm, home = self._state.vm(group.vm), (*group.preferred_owners, self._design.vm(group.vm).node)[0]
             is_away = vm.condition is VmCondition.RUNNING and vm.node != home and (vm.id, vm.node) not in placed
-            if is_away and home in members:
+            if is_away and any({vm.node, home} <= set(quorum.living) for quorum in self._state.quorums):
                 yield self._plain(Action(kind=ActionKind.FAILBACK))
                 return
 
     def _return_to_primary(self) -> Iterator[_Proposal]:
         """After a failover between two clusters, protect the VMs again, and then bring them back."""
-        if not self._vms_at_standby():
+        replica = self._state.replica
+        if replica is None or not self._results:
             return
         last = self._results[-1]
-        if last.action.kind is not ActionKind.REVERSE:
+        if replica.unreversed and last.action.kind is not ActionKind.REVERSE:
             yield self._plain(Action(kind=ActionKind.REVERSE))
-        if last.action.kind is not ActionKind.PLANNED_FAILOVER or self._vms_at_standby(last.steps.start) == []:
-            yield self._plain(Action(kind=ActionKind.PLANNED_FAILOVER))
+        has_tried_return = last.action.kind is ActionKind.PLANNED_FAILOVER and self._at_standby(last.steps.start - 1)
+        if replica.at_standby and not has_tried_return:
+            label = msg("Planned failover back to {site}", site=clusters_of(self._design).primary.sites[0].name)
+            yield _Proposal(label, (Action(kind=ActionKind.PLANNED_FAILOVER),))
 
-    def _vms_at_standby(self, step_count: int | None = None) -> list[str]:
-        """Return the primary cluster's VMs that are in the other one, at the end or after so many steps."""
-        state = self._state if step_count is None else self._timeline.state_after(step_count - 1)
-        if state.replica is None:
-            return []
-        clusters = clusters_of(self._design)
-        return [vm.id for vm in clusters.copied if state.vm(vm.id).node in clusters.standby.node_ids]
+    def _at_standby(self, step: int) -> tuple[str, ...]:
+        """Return the VMs that have failed over to the standby cluster, after the step with this index."""
+        replica = self._timeline.state_after(step).replica
+        return () if replica is None else replica.at_standby
 
     def _plain(self, action: Action) -> _Proposal:
         return _Proposal(action_title(self._design, action), (action,))

@@ -11,6 +11,7 @@ from designer.film.next_action import next_action
 from designer.model.array import PairState
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.workload import StartPriority
+from tests.support.replica import replicated
 from tests.support.sample_projects import article, lan_cut
 from tests.support.sample_runs import sample_runs
 
@@ -131,3 +132,45 @@ def test_a_recovery_by_forced_quorum_takes_the_time_of_the_manual():
     _, runs = followed(PROJECT.design("one-plus-one"), failure("node:p1"))
 
     assert runs[1].blackout_us == (1800 + 10 + 66 + 5) * 1_000_000
+
+
+def sequence(*commands):
+    """Take each action as its verb and its target."""
+    actions = (Action(kind=ActionKind(verb), target=target) for verb, target in map(str.split, commands))
+    return Scenario(id="sequence", name="Sequence", sequence=tuple(actions))
+
+
+@pytest.mark.every_case
+def test_a_paused_node_that_the_vms_wait_for_is_resumed_at_once():
+    labels, runs = followed(replicated(1, 1, product="activecluster"), sequence("drain p1", "fail node:s1"))
+
+    assert labels[:2] == ["Resume P1", "Repair: node S1"]
+    assert runs[0].left_down
+    assert not runs[1].left_down
+    assert runs[1].actions[-1].start_us == runs[0].total_us
+
+
+@pytest.mark.every_case
+def test_what_was_switched_off_is_started_and_not_repaired():
+    design = replicated()
+
+    labels, runs = followed(design, sequence("evacuate site-p", "shutdown site-p", "shutdown vm-01"))
+
+    assert labels[:3] == ["Start Primary site", "Start VM-01", "Resume Primary site"]
+    assert not any(label.startswith("Repair") for label in labels)
+    assert [(vm.node, vm.condition) for vm in runs[-1].end.vms] == [(vm.node, VmCondition.RUNNING) for vm in design.vms]
+
+
+@pytest.mark.every_case
+def test_the_failback_follows_an_injected_repair():
+    repair = Action(kind=ActionKind.REPAIR, target="node:p1", at_ms=3_600_000, injected=True)
+    scenario = failure("node:p1")
+
+    assert followed(DESIGN, scenario.evolve(actions=(*scenario.actions, repair)))[0] == ["Fail the VMs back"]
+
+
+@pytest.mark.every_case
+def test_the_repair_comes_eight_hours_after_the_failure():
+    _, runs = followed(DESIGN, sequence("fail node:p1"))
+
+    assert runs[1].actions[-1].start_us == 8 * 60 * MINUTE_US

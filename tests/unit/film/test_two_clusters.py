@@ -53,13 +53,18 @@ def test_the_arrow_shows_a_backlog_that_grows_with_time():
     assert not any(arrow.is_flowing for arrow in arrows)
 
 
-def test_the_administrator_fails_over_and_then_repairs():
+def test_the_administrator_fails_over_repairs_and_returns():
     design, scenario, labels = replicated(vms=2), script("site:site-p"), []
     while (action := next_action(design, scenario, run(design, scenario))) is not None:
         labels.append(ENGLISH.render(action.label))
         scenario = action.scenario
 
-    assert labels == ["Fail over to the replicas", "Repair: Primary site"]
+    assert labels == [
+        "Fail over to the replicas",
+        "Repair: Primary site",
+        "Reverse replication",
+        "Planned failover back to the primary site",
+    ]
 
 
 @pytest.mark.parametrize(

@@ -71,8 +71,11 @@ class ScenarioList(QWidget):
 
     @property
     def scenario(self) -> Scenario | None:
-        """The current row's scenario, or else the one last passed to :meth:`select`."""
-        return self._selected if self.current is None else self.current.scenario
+        """The highlighted row's scenario, or else the one last passed to :meth:`select`."""
+        # A list that gets the focus makes its first row current, without highlighting it.
+        if self.current is None or not self.rows.currentItem().isSelected():
+            return self._selected
+        return self.current.scenario
 
     @property
     def moves(self) -> tuple[Action, ...]:
@@ -133,6 +136,7 @@ class ScenarioList(QWidget):
         )
         rows.itemActivated.connect(self._choose)
         rows.currentRowChanged.connect(self._show_choices)
+        rows.itemSelectionChanged.connect(self.current_changed)
         return rows
 
     def _add_box(self, parameter: ScenarioParameter) -> QComboBox:

@@ -1,0 +1,96 @@
+"""The page goes on from the state shown, and keeps a saved sequence as it is."""
+
+import pytest
+from PySide6.QtCore import Qt
+
+from designer.app.document.document_controller import Mode
+from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
+from designer.app.modes.simulate.simulate_page import SimulatePage
+from designer.editing.commands.elements import RemoveElements
+from designer.editing.commands.variants import AddScenario
+from designer.film.joint.courses import joint_courses
+from designer.film.joint.events import joint_scenario
+from designer.model.project import Project
+from designer.model.scenario import Action, ActionKind
+from tests.support.replica import replicated
+from tests.support.scenario_list import click_row, confirm
+
+LEFT = Qt.MouseButton.LeftButton
+PATCH = (
+    Action(kind=ActionKind.DRAIN, target="p1"),
+    Action(kind=ActionKind.SHUTDOWN, target="p1"),
+    Action(kind=ActionKind.WAIT, wait_ms=600_000),
+    Action(kind=ActionKind.START, target="p1"),
+)
+
+
+@pytest.fixture
+def project() -> Project:
+    return Project(designs=(replicated(1, 1, product="activecluster"),))
+
+
+@pytest.fixture
+def page(qtbot, controller, context) -> SimulatePage:
+    controller.set_mode(Mode.SIMULATE)
+    page = SimulatePage(controller, context)
+    qtbot.addWidget(page)
+    page.resize(1280, 700)
+    with qtbot.waitExposed(page):
+        page.show()
+    yield page
+    page.playback.pause()
+    page.hide()
+
+
+def state_of(page: SimulatePage, element_id: str) -> str:
+    return next(str(row.state) for row in page.facts.objects(page.moment.state) if row.id == element_id)
+
+
+@pytest.mark.slow
+def test_a_drained_node_is_resumed_after_the_other_has_failed(qtbot, page, controller):
+    click_row(page.scenarios, "Drain a node")
+    page.playback.to_end()
+    page.ask_inject_event()
+    page.forks.dialog.events.choose("node:s1")
+    qtbot.mouseClick(page.forks.dialog.accept_button, LEFT)
+    page.playback.to_end()
+    button = page.view.film_screen.caption.next_action
+    assert page.view.ending.text().startswith("All VMs are down")
+    assert (state_of(page, "p1"), button.text()) == ("paused", "Resume P1")
+
+    qtbot.mouseClick(button, LEFT)
+    qtbot.mouseClick(page.saved_scenarios.save, LEFT)
+
+    assert not page.facts.timeline.still_down
+    (saved,) = controller.project.scenarios
+    assert saved.name == "Drain P1; Failure: node S1; Resume P1"
+    assert saved.sequence == page.request.scenario.sequence
+
+
+@pytest.mark.slow
+def test_the_dialog_renames_a_sequence_and_keeps_its_actions(qtbot, page, controller):
+    controller.run(AddScenario("Patch", sequence=PATCH))
+    click_row(page.scenarios, "Patch")
+    qtbot.mouseClick(page.saved_scenarios.edit, LEFT)
+    dialog = page.findChild(ScenarioDialog)
+    assert dialog.listed.item(1).text() == "Shut down P1"
+
+    dialog.name.setText("Tuesday")
+    confirm(dialog)
+
+    (saved,) = controller.project.scenarios
+    assert (saved.name, saved.sequence) == ("Tuesday", PATCH)
+    (course,) = joint_courses([controller.design], joint_scenario([controller.design], saved)).courses
+    assert str(course.ending).startswith("All VMs are running")
+
+
+@pytest.mark.slow
+def test_a_scenario_that_lacks_an_element_is_listed_and_not_played(page, controller):
+    controller.run(AddScenario("Stop", sequence=(Action(kind=ActionKind.SHUTDOWN, target="vm-01"),)))
+    controller.run(RemoveElements(controller.design_id, ("vm-01",)))
+
+    click_row(page.scenarios, "Stop")
+
+    assert not page.shows_run
+    assert "vm-01" in page.message.text.text()
+    assert page.scenarios.rows.currentItem().toolTip() == page.message.text.text()

@@ -1,0 +1,93 @@
+"""The film of a sequence tells each action by itself, and ends on the final state."""
+
+import random
+
+import pytest
+
+from designer.base.texts import ENGLISH
+from designer.engine.kernel.state import CLUSTER
+from designer.engine.simulation import Simulation
+from designer.film.chapters import told_phases
+from designer.film.closeup import has_closeup
+from designer.film.lateral import compare_with_lateral
+from designer.film.overview_counts import counts_in
+from designer.film.pacing import beats_of
+from designer.model.scenario import Action, ActionKind
+from tests.support.replica import replicated
+
+DESIGN = replicated(product="activecluster")
+HOUR_MS = 3_600_000
+
+
+def act(verb, target="", **arguments):
+    return Action(kind=ActionKind(verb), target=target, **arguments)
+
+
+def played(*actions, design=DESIGN):
+    simulation = Simulation(design, checks_invariants=False)
+    simulation.play(*actions)
+    return simulation.timeline()
+
+
+def titles(timeline):
+    return [ENGLISH.render(beat.title) for beat in beats_of(DESIGN, timeline)]
+
+
+def test_a_migration_there_and_back_is_two_beats_on_the_whole_design():
+    timeline = played(act("migrate", "vm-01", to="s1"), act("migrate", "vm-01", to="p1"))
+
+    assert titles(timeline)[1:] == [
+        "VM-01 moves to S1",
+        "VM-01 moves to P1",
+        "All VMs are running on their original nodes",
+    ]
+    assert not has_closeup(timeline)
+    assert compare_with_lateral(DESIGN, timeline) is None
+
+
+@pytest.mark.every_case
+def test_a_node_that_is_switched_off_is_not_told_as_a_failure():
+    timeline = played(act("drain", "p1"), act("shutdown", "p1"), act("start", "p1"), act("resume", "p1"))
+
+    assert {"P1 is switched off", "P1 is switched on", "P1 is resumed"} <= set(titles(timeline))
+    assert not [title for title in titles(timeline) if "fail" in title.lower() or "down" in title.split()]
+    assert {"failure", "detection", "repair"}.isdisjoint(told_phases(timeline))
+
+
+def test_a_wait_takes_the_same_screen_time_however_long_it_is():
+    short, long = (beats_of(DESIGN, played(act("wait", wait_ms=time_ms))) for time_ms in (1000, 8 * HOUR_MS))
+
+    assert [beat.length_s for beat in short] == [beat.length_s for beat in long]
+
+
+@pytest.mark.every_case
+def test_the_ending_tells_the_failure_after_a_drain():
+    timeline = played(act("drain", "p1"), act("fail", "nodes:site-p+nodes:site-s"))
+
+    assert titles(timeline)[-1] == "All VMs are down"
+
+
+def test_a_vm_that_was_shut_down_is_counted_as_planned():
+    counts = counts_in(played(act("shutdown", "vm-01")).end)
+
+    assert [(str(count.name), count.number) for count in counts] == [
+        ("running", len(DESIGN.vms) - 1),
+        ("off as planned", 1),
+    ]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("product", ["storage-replica", "activecluster", "s2d-campus", "srdf-ce"])
+@pytest.mark.parametrize("seed", range(3))
+def test_any_offered_actions_are_told_in_order(product, seed):
+    design, choice = replicated(1, 1, product=product), random.Random(seed).choice
+    elements = [CLUSTER, *(element.id for element in (*design.nodes, *design.sites, design.vms[0]))]
+    simulation = Simulation(design, checks_invariants=False)
+    for _ in range(8):
+        simulation.play(choice(simulation.rules.offers(simulation.state, choice(elements))).action)
+    timeline = simulation.timeline()
+
+    beats = beats_of(design, timeline)
+
+    assert [step for beat in beats for step in beat.steps] == list(range(len(timeline.steps)))
+    assert all(ENGLISH.render(beat.title) for beat in beats)
