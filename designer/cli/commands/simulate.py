@@ -17,7 +17,7 @@ from designer.cli.usage import Options
 from designer.engine.kernel.state import REPLICA, VmCondition
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.narration.actions import action_title
-from designer.engine.narration.replica import replica_warnings
+from designer.engine.narration.by_architecture import simulation_warnings
 from designer.engine.narration.results import headline, result_text
 from designer.engine.serialize import actions_json, run_json, trace_lines
 from designer.film.replica_captions import protection_texts
@@ -99,7 +99,7 @@ def _ending_of_actions(design: Design, timeline: Timeline, scenario_notes: Itera
     texts += scenario_notes
     total = msg("Total time {total}.", total=duration_text(timeline.total_us))
     texts.append(sentences(total, _transfer(timeline)))
-    return [*texts, *replica_warnings(timeline.end.replica), *_notes(design, timeline)]
+    return [*texts, *simulation_warnings(timeline.end), *_notes(design, timeline)]
 
 
 def _ending_of_one_action(design: Design, timeline: Timeline) -> list[Message]:

@@ -16,8 +16,8 @@ from designer.engine.kernel.state import ClusterState, NodeCondition, VmConditio
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
-from designer.engine.narration.replica import backlog_text, lost_text
-from designer.engine.operations.pool_repair import HEALTHY, pool_health
+from designer.engine.narration.by_architecture import missing_replicas
+from designer.engine.narration.replica import lost_text
 from designer.help.role_texts import counted
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
@@ -249,7 +249,7 @@ def _missing_nodes(design: Design, end: ClusterState) -> Iterator[Message]:
         yield msg_n("{nodes} is switched off.", "{nodes} are switched off.", len(off), nodes=_names(design, off))
     if failed:
         yield msg_n("{nodes} is still down.", "{nodes} are still down.", len(failed), nodes=_names(design, failed))
-    if end.replica is None and not end.quorum.living:
+    if not any(quorum.living for quorum in end.quorums):
         yield msg("The cluster has no quorum.")
 
 
@@ -258,21 +258,11 @@ def _missing_protection(design: Design, end: ClusterState) -> Iterator[Message]:
     replicated = (pair for pair in end.pairs if pair.target is not None and pair.id not in logs)
     if count := sum(pair.state not in _PROTECTED for pair in replicated):
         yield msg_n("{n} volume is unprotected.", "{n} volumes are unprotected.", count)
-    for pool in design.pools:
-        if (health := pool_health(design, end, pool.id)) != HEALTHY:
-            yield msg("The volumes of {pool} are {health}.", pool=pool.name, health=health)
-    if (replica := end.replica) is None:
-        return
-    if replica.unreversed:
-        yield msg_n(
-            "{n} VM has no replica until replication is reversed.",
-            "{n} VMs have no replica until replication is reversed.",
-            len(replica.unreversed),
-        )
-    if outdated := {*replica.behind, *replica.resync_due, *replica.copying}.difference(replica.unreversed):
-        yield msg_n("{n} VM has no current replica.", "{n} VMs have no current replica.", len(outdated))
-    if replica.behind and (backlog_mb := replica.backlog_mb[1]):
-        yield msg("The backlog is {size}.", size=backlog_text(backlog_mb / 1000))
+    if end.pools_offline:
+        yield msg("A storage pool is offline.")
+    elif any(node.missed_us or node.unrebuilt for node in end.nodes):
+        yield msg("A storage pool is degraded.")
+    yield from missing_replicas(end)
 
 
 def _has_roles(design: Design, vm_ids: Sequence[str]) -> bool:
