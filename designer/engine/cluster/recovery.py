@@ -30,7 +30,7 @@ from designer.engine.kernel.state import (
     Waiting,
 )
 from designer.engine.narration.by_architecture import narrator_for
-from designer.engine.narration.maintenance import explain_paused_hosts, with_absent_nodes
+from designer.engine.narration.maintenance import explain_host_off, explain_paused_hosts, with_absent_nodes
 from designer.engine.narration.waiting import (
     STAYS_OFF,
     explain_decision,
@@ -198,6 +198,9 @@ def _why_unplaced(
         return Waiting.PAUSED
     if choices:
         return Waiting(why_off(context.plan.design, vm, (option.node for option in choices)))
+    host = context.state.node(context.vm(vm.id).node)
+    if host.is_stopping or host.is_switched_off:
+        return Waiting.HOST_OFF
     return _no_node_reason(case, vm, context.state.quorum.living)
 
 
@@ -426,6 +429,8 @@ def _explain_waiting(
         case Waiting.PAUSED:
             paused = paused_hosts(context, storage_case(context.plan, context.state), vm.id)
             return explain_paused_hosts(name, tuple(map(context.plan.name, paused)))
+        case Waiting.HOST_OFF:
+            return explain_host_off(name, context.plan.name(context.vm(vm.id).node))
         case Waiting.COPY:
             return explain_resync_wait(name, why, row)
         case Waiting.THRESHOLD:

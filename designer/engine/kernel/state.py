@@ -136,6 +136,7 @@ class Waiting(StrEnum):
     RESTARTS = "restarts"
     START = "start"
     PAUSED = "paused"
+    HOST_OFF = "host-off"
 
 
 class Access(StrEnum):

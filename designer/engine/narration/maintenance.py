@@ -59,9 +59,11 @@ def explain_resume(nodes: tuple[str, ...], vm_count: int) -> Narration:
     )
 
 
-def explain_shutdown_request(element: str, vm_count: int, *, is_live: bool) -> Narration:
-    if not vm_count:
+def explain_shutdown_request(element: str, *, has_vms: bool, can_leave: bool, is_live: bool) -> Narration:
+    if not has_vms:
         why = msg("No clustered VM runs there.")
+    elif not can_leave:
+        why = msg("No other node can take the VMs, so they shut down first.")
     elif is_live:
         why = msg("From Windows Server 2012 R2 on, a node live-migrates its VMs before it shuts down.")
     else:
@@ -203,6 +205,16 @@ def explain_paused_hosts(vm: str, nodes: tuple[str, ...]) -> Narration:
         msg("A paused node accepts no groups, and no other node can start this one."),
         msg("It would start as soon as such a node is resumed."),
         f"{_MANUAL}; S60",
+        StepKind.VM_STAYS_OFF,
+    )
+
+
+def explain_host_off(vm: str, node: str) -> Narration:
+    return Narration(
+        msg("{vm} stays off while {node} is shut down", vm=vm, node=node),
+        msg("No other node can run it."),
+        msg("It would start as soon as a node can take it."),
+        _MANUAL,
         StepKind.VM_STAYS_OFF,
     )
 

@@ -111,7 +111,7 @@ def _pause(context: EventContext, node_ids: tuple[str, ...]) -> tuple[str, ...]:
     for node in map(context.state.node, node_ids):
         own = tuple(vm.id for vm in _clustered_on(context, (node.id,)) if vm.id not in drained_before)
         context.put_node(replace(node, paused=True, drained=(*node.drained, *own)))
-    return queue_departures(context, node_ids, ProcedureKind.LIVE)
+    return enqueue(context, departures(context, node_ids, ProcedureKind.LIVE))
 
 
 def _record_pause(context: EventContext, element_id: str, narration: Narration) -> None:
@@ -124,8 +124,8 @@ def _record_pause(context: EventContext, element_id: str, narration: Narration) 
     context.call(MoveNext())
 
 
-def queue_departures(context: EventContext, node_ids: Collection[str], kind: ProcedureKind) -> tuple[str, ...]:
-    """Queue the VMs of nodes that no longer accept groups, and return them in their order.
+def departures(context: EventContext, node_ids: Collection[str], kind: ProcedureKind) -> list[QueuedMove]:
+    """Return the moves of the VMs on nodes that no longer accept groups.
 
     A VM that was on its way to one of these nodes, from another that is being emptied, needs a new target too.
     """
@@ -133,7 +133,7 @@ def queue_departures(context: EventContext, node_ids: Collection[str], kind: Pro
     for procedure in context.plan.procedures.of_kind(context.state, *MOVEMENTS):
         if procedure.target in node_ids and not context.state.node(procedure.source).accepts_groups:
             leaving.setdefault(procedure.subject, context.vm(procedure.subject))
-    return enqueue(context, [_departure(context, vm, node_ids, kind) for vm in leaving.values()])
+    return [_departure(context, vm, node_ids, kind) for vm in leaving.values()]
 
 
 def _departure(context: EventContext, vm: VmState, closed: Collection[str], kind: ProcedureKind) -> QueuedMove:

@@ -138,7 +138,7 @@ def move_next(context: EventContext) -> None:
             continue
         unqueue(context, (move.vm,))
         if target is None:
-            _refuse(context, move.vm, msg("no other node is among its possible owners"))
+            _refuse(context, move.vm, msg("it has no other possible owner to go to"))
         else:
             _begin(context, move.vm, target, move.kind)
         blocked = _nodes_at_limit(context)

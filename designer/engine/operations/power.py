@@ -17,7 +17,7 @@ from designer.engine.kernel.events import MoveNext, Power, PowerStep
 from designer.engine.kernel.machines.link import PartTrigger
 from designer.engine.kernel.machines.node import NodeTrigger
 from designer.engine.kernel.machines.volume import PairTrigger
-from designer.engine.kernel.queries import is_up
+from designer.engine.kernel.queries import is_open, is_up
 from designer.engine.kernel.state import (
     ON_A_NODE,
     ClusterState,
@@ -34,7 +34,8 @@ from designer.engine.narration.pair import explain_manual_suspend
 from designer.engine.operations.administration import resume_pair, why_rejected
 from designer.engine.operations.faults import change_components
 from designer.engine.operations.guest_power import boot_unclustered, stop_vm
-from designer.engine.operations.maintenance import nodes_of, queue_departures, turn_away_arrivals
+from designer.engine.operations.maintenance import departures, nodes_of, turn_away_arrivals
+from designer.engine.operations.movement import enqueue
 from designer.engine.operations.volume_move import move_volumes_away
 from designer.model.array import PairState
 from designer.model.scenario import Action, ActionKind
@@ -105,8 +106,11 @@ def begin_shutdown(context: EventContext, element_id: str) -> None:
         context.put_node(replace(node, is_stopping=True))
     members = tuple(node_id for node_id in node_ids if is_up(context.state, node_id))
     is_live = plan.era_facts.drains_on_shutdown
-    leaving = queue_departures(context, members, ProcedureKind.LIVE if is_live else ProcedureKind.QUICK)
-    words = narration.explain_shutdown_request(plan.name(element_id), len(leaving), is_live=is_live)
+    moves = departures(context, members, ProcedureKind.LIVE if is_live else ProcedureKind.QUICK)
+    leaving = enqueue(context, [move for move in moves if any(is_open(context.state, node) for node in move.nodes)])
+    words = narration.explain_shutdown_request(
+        plan.name(element_id), has_vms=bool(moves), can_leave=bool(leaving), is_live=is_live
+    )
     context.record(words, phase=Phase.PRE_CHECK, subject=element_id, before="up", after="stopping")
     turn_away_arrivals(context)
     move_volumes_away(context, members)

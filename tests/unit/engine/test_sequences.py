@@ -187,7 +187,7 @@ def test_an_action_that_names_nothing_suitable_is_an_error(line):
 
 @pytest.mark.parametrize("fields", [{"kind": ActionKind.DRAIN}, {"kind": ActionKind.FAILBACK, "target": "p1"}])
 def test_an_action_has_exactly_its_arguments(fields):
-    with pytest.raises(ValidationError, match="target"):
+    with pytest.raises(IntegrityBroken, match="target"):
         Action(**fields)
 
 
