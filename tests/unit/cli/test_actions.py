@@ -136,6 +136,7 @@ def test_a_saved_scenario_says_what_it_lacks(file):
     assert result.stderr.decode() == "The scenario “Drill” needs what the design 2+1 does not have: “s2”.\n"
 
 
+@pytest.mark.slow
 def test_a_refused_action_says_why_and_the_scenario_goes_on(file):
     result = simulate(file, "resume p2", "wait 1min", "fail node:p2@10", options=["--json"])
 
@@ -149,6 +150,7 @@ def test_a_refused_action_says_why_and_the_scenario_goes_on(file):
     assert answer["actions"][0]["text"] == "Refused: it is not paused."
 
 
+@pytest.mark.slow
 def test_what_was_shut_down_on_purpose_is_no_failure(file):
     actions = ("shutdown vm-01", "drain s1", "shutdown s1")
 
