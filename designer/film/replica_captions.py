@@ -4,7 +4,8 @@ from collections.abc import Callable
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text
-from designer.engine.kernel.state import REPLICA, ClusterState, ReplicaStatus, VmCondition
+from designer.engine.kernel.state import REPLICA, ClusterState, VmCondition
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.replica import backlog_text, lost_text, replica_warnings
 from designer.film.topics import Caption, Passage, Topic
@@ -13,6 +14,9 @@ from designer.replica.clusters import clusters_of
 from designer.resilience.failover.planned_off import planned_off_text
 from designer.resilience.failover.replica_failover import network_change_us
 from designer.resilience.failover.switch_order import switch_order
+
+_BEFORE_LEAVING = frozenset({StepKind.VM_SHUT_DOWN, StepKind.PENDING_WRITES_SENT, StepKind.REPLICATION_REVERSED})
+"""The steps of a failover at which the VM is still on its old node."""
 
 
 def protection_texts(state: ClusterState) -> tuple[Message, ...]:
@@ -32,21 +36,30 @@ def protection_texts(state: ClusterState) -> tuple[Message, ...]:
         )
         if due
         else None,
+        msg_n(
+            "{n} VM is unprotected until its initial replication has finished.",
+            "{n} VMs are unprotected until their initial replication has finished.",
+            len(replica.copying),
+        )
+        if replica.copying
+        else None,
         *replica_warnings(replica),
     )
     return tuple(text for text in texts if text is not None)
 
 
 def failover_ending(design: Design, timeline: Timeline, downtime: Message) -> Caption | None:
-    """Return the closing of a run in which a failover took place or was refused."""
+    """Return the closing of a run in which a failover took place or was refused, unless no VM runs at the standby."""
     end = timeline.end
     if any(moved.vm == REPLICA for moved in end.moved):
         return msg("The request is rejected"), sentences(downtime, *protection_texts(end))
-    if end.replica is None or end.replica.status not in {ReplicaStatus.FAILED_OVER, ReplicaStatus.REVERSED}:
+    if end.replica is None or not end.replica.at_standby:
         return None
     clusters = clusters_of(design)
     running = [vm for vm in end.vms if vm.condition is VmCondition.RUNNING and vm.id in clusters.primary.by_id]
     moved, down = sum(vm.node in clusters.standby.node_ids for vm in running), len(timeline.left_down)
+    if not moved:
+        return None
     left = len(running) - moved
     title = msg_n("{n} VM now runs at {site}", "{n} VMs now run at {site}", moved, site=clusters.standby.sites[0].name)
     return title, sentences(
@@ -62,9 +75,12 @@ def _own_reason(title: Message) -> Callable[[Design, Passage], Caption]:
     return lambda _design, passage: (title, passage.steps[0].why)
 
 
-def _boots(design: Design, _passage: Passage) -> Caption:
-    clusters = clusters_of(design)
-    title = msg("The replicas boot at {site}", site=clusters.standby.sites[0].name)
+def _boots(design: Design, passage: Passage) -> Caption:
+    clusters, step = clusters_of(design), passage.steps[0]
+    is_at_standby = step.state.vm(step.subject).node in clusters.standby.node_ids
+    goes_to_standby = is_at_standby != (step.kind in _BEFORE_LEAVING)
+    receiver = clusters.standby if goes_to_standby else clusters.primary
+    title = msg("The replicas boot at {site}", site=design.name_of(receiver.nodes[0].site))
     return title, switch_order(clusters).booting(clusters)
 
 

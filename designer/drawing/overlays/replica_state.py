@@ -7,7 +7,7 @@ from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text
 from designer.drawing.symbols.display_state import DisplayState, Health, ReplicaArrow, VmStatus, standby_key
 from designer.engine.kernel.state import REPLICA, ClusterState, PartHealth, ReplicaState, ReplicaStatus, VmCondition
-from designer.engine.kernel.timeline import Interval, RunOutcome
+from designer.engine.kernel.timeline import Interval
 from designer.engine.narration.replica import backlog_text
 from designer.model.design import Design
 from designer.replica.clusters import Clusters, clusters_of
@@ -16,33 +16,47 @@ from designer.replica.clusters import Clusters, clusters_of
 def with_replica(
     shown: DisplayState, design: Design, state: ClusterState, intervals: Iterable[Interval]
 ) -> DisplayState:
-    """Add the standby's witness, the arrows and the roles. An unplanned failover ends a VM's replication."""
+    """Add the standby's witness, the arrows and the roles.
+
+    An unplanned failover ends a VM's replication until it is reversed.
+    """
     if (replica := state.replica) is None:
         return shown
     if (witness := replica.standby_witness) is not None and witness.health is PartHealth.DOWN:
         shown = replace(shown, health={**shown.health, standby_key(witness.id): Health.DOWN})
     clusters = clusters_of(design)
     replicated = {vm.id for vm in clusters.replicated}
+    at_primary = replicated.difference(replica.at_standby)
+    forth, back = at_primary.difference(replica.unreversed), set(replica.at_standby).difference(replica.unreversed)
     arrived = {vm_id for vm_id in replicated if shown.vms[vm_id].node in clusters.standby.node_ids}
-    replicated -= {vm_id for vm_id, _ in replica.lost}
+    writing = {vm_id for vm_id, vm in shown.vms.items() if vm.status is VmStatus.RUNNING}
     leaving = {vm.id for vm in state.vms if vm.is_held_off or vm.condition is VmCondition.STOPPING}
-    back = replicated & (arrived | leaving) & {move.vm for move in state.moved if move.outcome == RunOutcome.COMPLETED}
-    forth, writing = replicated - back, {vm_id for vm_id, vm in shown.vms.items() if vm.status is VmStatus.RUNNING}
-    senders = (forth & (writing | leaving)) - _stalled(replica)
-    is_open = clusters.has_path and _both_ends_work(clusters, shown)
-    is_halted = not senders and bool(replica.behind or replica.lost or replica.status is ReplicaStatus.STOPPED)
-    note = _note(replica, intervals)
-    arrow = ReplicaArrow(
-        is_open and not is_halted, note=note, vms=len(forth) if senders or back else None, is_sending=bool(senders)
-    )
-    reverse = ReplicaArrow(is_open, is_reversed=True, note=note, vms=len(back), is_sending=bool(back & writing))
-    staying = {vm_id for vm_id in forth if not replica.lost or shown.vms[vm_id].status is not VmStatus.FAILED}
+    idle = ReplicaArrow(clusters.has_path and _both_ends_work(clusters, shown), note=_note(replica, intervals))
+
+    # A VM that leaves sends its last changes, until its replication is reversed.
+    arrow = _sent_by(idle, replica, forth & (writing | (leaving - arrived)))
+    arrow = replace(arrow, vms=len(forth) if arrow.is_sending or back else None)
+    reverse = _sent_by(idle, replica, back & (writing | (leaving & arrived)))
+    reverse = replace(reverse, is_reversed=True, vms=len(back) or None)
+
+    # After an unplanned failover of all VMs, the arrow keeps the direction that it last had.
+    is_only_reversed = not forth and bool(back or at_primary)
+    staying = {
+        vm_id for vm_id in at_primary if not replica.unreversed or shown.vms[vm_id].status is not VmStatus.FAILED
+    }
     return replace(
         shown,
-        replica=reverse if back and not forth else arrow,
+        replica=reverse if is_only_reversed else arrow,
         replica_back=reverse if back and forth else None,
         captions=_roles(clusters, staying, is_reversed=bool(back)) if arrived else {},
     )
+
+
+def _sent_by(arrow: ReplicaArrow, replica: ReplicaState, writers: set[str]) -> ReplicaArrow:
+    """Return the arrow of one direction, in which these VMs have changes to send."""
+    senders = writers - _stalled(replica)
+    is_halted = not senders and bool(replica.behind or replica.unreversed or replica.status is ReplicaStatus.STOPPED)
+    return replace(arrow, is_flowing=arrow.is_flowing and not is_halted, is_sending=bool(senders))
 
 
 def _stalled(replica: ReplicaState) -> set[str]:
@@ -74,8 +88,10 @@ def _note(replica: ReplicaState, intervals: Iterable[Interval]) -> Message | Non
     """Return the data lost, the backlog as far as it has grown or shrunk, or the count of unprotected VMs."""
     status, (first_mb, last_mb) = replica.status, replica.backlog_mb
     if status is ReplicaStatus.FAILED_OVER:
-        lost_us = replica.most_lost_us
+        lost_us = replica.latest_lost_us
         return msg("data lost") if lost_us is None else msg("up to {time} lost", time=duration_text(lost_us))
+    if replica.copying:
+        return msg("initial replication")
     if replica.behind:
         share = next((interval.fraction for interval in intervals if interval.subject == REPLICA), 0.0)
         return msg("{size} behind", size=backlog_text((first_mb + share * (last_mb - first_mb)) / 1000))

@@ -270,6 +270,8 @@ class ReplicaFailovers:
             return  # a failover or a start by hand came first
         if not _can_boot(side, vm):
             self._end_switching(vm_id)
+            if vm.condition is VmCondition.OFF:
+                self._protection.spare_log(vm_id)
             with run.acting(side) as context:
                 context.record(narration.explain_host_unusable(name, node), phase=Phase.RESTART, subject=vm_id)
                 context.reevaluate(parts=False)

@@ -125,6 +125,8 @@ def _why_not_cancelled(situation: Situation, vm_id: str | None) -> Message | Non
 def _why_not_failed_over(situation: Situation) -> Message | None:
     """A failover that could start no replica would change nothing."""
     reason = situation.why_not_failed_over()
+    if reason is narration.NOTHING_DOWN and situation.replica.switching:
+        return narration.FAILOVER_RUNS
     if reason is narration.NOTHING_DOWN and situation.planned_off:
         return narration.ONLY_BACKUP_DOWN
     if reason is not None:

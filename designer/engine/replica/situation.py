@@ -147,7 +147,7 @@ class Situation:
         down = {vm.id for side in self.sides for vm in self._down_at(side)}
         if down:
             return narration.NOT_COPIED if down.isdisjoint(self.replica.unreversed) else narration.NO_REPLICA
-        return narration.FAILOVER_RUNS if self.replica.switching else narration.NOTHING_DOWN
+        return narration.NOTHING_DOWN
 
     # --- reversal ---
 
