@@ -45,9 +45,10 @@ def played(design, *lines):
     return timeline
 
 
-def operate_at_random(design: Design, chance: Random, count: int) -> Simulation:
-    """Take ``count`` offered actions, a third of them in the middle of the one before."""
+def operate_at_random(design: Design, chance: Random, count: int, first: tuple[Action, ...] = ()) -> Simulation:
+    """After the ``first``, take ``count`` offered actions, a third of them in the middle of the one before."""
     simulation, rules = Simulation(design), rules_for(design)
+    simulation.play(*first)
     for _ in range(count):
         state, start = simulation.state, {}
         if simulation.results and chance.random() < 1 / 3:

@@ -30,6 +30,16 @@ def single_site(nodes=3, *, vms=12, witness=WitnessPlace.DISK, **options):
     return _design(nodes, 0, NO_REPLICATION, vms, witness, **options)
 
 
+def with_link(design, rate_mbit):
+    return design.evolve(network_links=tuple(link.evolve(rate_mbit=rate_mbit) for link in design.network_links))
+
+
+def ten_terabytes(rate_mbit=300):
+    """9,312 GiB are 10,000 GB; at 5 % a day they change by 46.3 Mbit/s."""
+    design = with_link(replicated(vms=4), rate_mbit)
+    return design.evolve(vms=tuple(vm.evolve(disk_gib=2328) for vm in design.vms))
+
+
 def script(*events):
     """Return a scenario of a movement and of ``TARGET@SECONDS``: a fault, with ``+`` a repair, with ``!`` a cancel."""
     actions = []

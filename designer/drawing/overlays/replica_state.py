@@ -31,6 +31,8 @@ def with_replica(
     arrived = {vm_id for vm_id in replicated if shown.vms[vm_id].node in clusters.standby.node_ids}
     writing = {vm_id for vm_id, vm in shown.vms.items() if vm.status is VmStatus.RUNNING}
     leaving = {vm.id for vm in state.vms if vm.is_held_off or vm.condition is VmCondition.STOPPING}
+    if state.procedure_of(REPLICA) is None:
+        writing.difference_update(replica.copying)  # their initial replication is interrupted
     idle = ReplicaArrow(clusters.has_path and _both_ends_work(clusters, shown), note=_note(replica, intervals))
 
     # A VM that leaves sends its last changes, until its replication is reversed.
@@ -55,7 +57,8 @@ def with_replica(
 def _sent_by(arrow: ReplicaArrow, replica: ReplicaState, writers: set[str]) -> ReplicaArrow:
     """Return the arrow of one direction, in which these VMs have changes to send."""
     senders = writers - _stalled(replica)
-    is_halted = not senders and bool(replica.behind or replica.unreversed or replica.status is ReplicaStatus.STOPPED)
+    is_disturbed = bool(replica.behind or replica.unreversed or replica.copying)
+    is_halted = not senders and (is_disturbed or replica.status is ReplicaStatus.STOPPED)
     return replace(arrow, is_flowing=arrow.is_flowing and not is_halted, is_sending=bool(senders))
 
 

@@ -17,7 +17,7 @@ from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.matrix import events_of
 from designer.resilience.evaluation.verdict import evaluate
-from tests.support.unstretched import PLANNED, replicated, script, single_site
+from tests.support.unstretched import PLANNED, replicated, script, single_site, ten_terabytes, with_link
 
 S = 1_000_000
 
@@ -34,16 +34,6 @@ def places(timeline):
 
 def texts(timeline, kind):
     return [ENGLISH.render(step.text) for step in timeline.steps if step.kind is kind]
-
-
-def with_link(design, rate_mbit):
-    return design.evolve(network_links=tuple(link.evolve(rate_mbit=rate_mbit) for link in design.network_links))
-
-
-def ten_terabytes(rate_mbit=300):
-    """9,312 GiB are 10,000 GB; at 5 % a day they change by 46.3 Mbit/s."""
-    design = with_link(replicated(vms=4), rate_mbit)
-    return design.evolve(vms=tuple(vm.evolve(disk_gib=2328) for vm in design.vms))
 
 
 def half_replicated(design):
