@@ -153,7 +153,7 @@ class JoinedRun:
         self.primary, self.standby = self.sides = _sides(self.clusters, begins_at_min)
         self.failed_over: set[str] = set()
         self.replicated = replicated = {vm.id: rank for rank, vm in enumerate(self.clusters.replicated)}
-        self._replicated_by_condition: GroupIndex[VmState] = GroupIndex(lambda vm: vm.id in replicated and vm.condition)
+        self._by_being_down: GroupIndex[VmState] = GroupIndex(lambda vm: vm.id in replicated and _is_down(vm))
         self._at_standby = {key for key in self.clusters.standby.by_id if is_at_standby(self.clusters, key)}
         self.replica = ReplicaState(self.standby.quorum, self.standby.state.witness)
         self.transfer: tuple[Procedure, ...] = ()
@@ -356,8 +356,8 @@ class JoinedRun:
 
     def _replica(self) -> ReplicaState:
         replica, standby = self.replica, self.standby
-        failed = self._replicated_by_condition.count(self._collections["vms"].joined(), VmCondition.FAILED)
-        is_idle = replica.status in _NORMAL and failed == len(self.replicated)
+        down_count = self._by_being_down.count(self._collections["vms"].joined(), True)
+        is_idle = replica.status in _NORMAL and down_count == len(self.replicated)
         return evolve(
             replica,
             standby=standby.quorum,
@@ -365,6 +365,12 @@ class JoinedRun:
             status=ReplicaStatus.STOPPED if is_idle else replica.status,
             clusters=(self.primary.state, standby.state),
         )
+
+
+def _is_down(vm: VmState) -> bool:
+    """A VM that is off in a planned failover still sends its last changes."""
+    is_stopped = vm.condition is VmCondition.OFF and vm.down_since_us is not None and not vm.is_held_off
+    return is_stopped or vm.condition is VmCondition.FAILED
 
 
 def _sides(clusters: Clusters, begins_at_min: int) -> tuple[Side, Side]:

@@ -35,7 +35,7 @@ class TwoClusterRules(ActionRules):
         situation = self._situation(state)
         match action.kind:
             case ActionKind.PLANNED_FAILOVER:
-                reason = situation.why_not_switched()
+                reason = _why_not_switched(situation)
             case ActionKind.FAILOVER:
                 reason = _why_not_failed_over(situation)
             case ActionKind.REVERSE:
@@ -120,6 +120,12 @@ def _why_not_cancelled(situation: Situation, vm_id: str | None) -> Message | Non
         return narration.FAILOVER_BEGUN
     moving = situation.standby if any(situation.standby.work) else situation.primary
     return why_not_cancelled(_context(situation.side_of(vm_id) if vm_id else moving), vm_id)
+
+
+def _why_not_switched(situation: Situation) -> Message | None:
+    """A sequence goes on, so it names the resynchronization only once the VMs run again."""
+    reason = situation.why_not_switched()
+    return narration.VMS_DOWN if reason is narration.RESYNC_DUE else reason
 
 
 def _why_not_failed_over(situation: Situation) -> Message | None:

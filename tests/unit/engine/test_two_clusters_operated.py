@@ -188,6 +188,7 @@ def test_the_primarys_share_goes_off_and_on_with_its_host_at_the_standby(host, t
         (("planned-failover", "planned-failover@5"), "a failover is in progress"),
         (("planned-failover", "shutdown site-p", "planned-failover"), "the primary site cannot start the replicas"),
         (("drain s1", "drain s2", "planned-failover"), "S1 is paused and S2 is paused"),
+        (("fail site:site-p", "planned-failover"), "some replicated VMs are down"),
         (("failover",), "no replicated VM is down"),
         (("repair failover",), "no replicated VM is down"),
         (("shutdown vm-01", "failover"), "no replicated VM is down"),
