@@ -157,7 +157,10 @@ def recount_witness(context: EventContext) -> None:
 def contact(context: EventContext) -> Contact:
     """Return the connectivity as the members see it; a disk witness is unreachable without its storage paths."""
     witness, down = context.state.witness, context.down
-    members = (context.plan.nodes[node_id] for node_id in context.state.quorum.living)
+    # Without quorum, those of the last cluster wait for the witness that would give it back.
+    quorum = context.state.quorum
+    member_ids = quorum.living or [node_id for node_id in quorum.members if node_id not in down.nodes]
+    members = map(context.plan.nodes.__getitem__, member_ids)
     works = witness is not None and not down.witness
     reached = any(reaches_witness(context.plan.design, down, node) for node in members)
     return Contact(tuple(standing.nodes for standing in _count(context).standings), works, reached)

@@ -16,6 +16,7 @@ from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
 from tests.support.designs import changed_all, with_settings
 from tests.support.operating import do, played, sequence
+from tests.support.unstretched import single_site
 
 S = 1_000_000
 OUT = Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")
@@ -200,3 +201,11 @@ def test_the_two_forms_do_not_mix(fields):
 def test_the_number_of_actions_is_limited():
     with pytest.raises(ValidationError, match="2000"):
         Scenario(id="long", name="long", sequence=(do("failback"),) * (MOST_ACTIONS + 1))
+
+
+def test_a_cluster_without_quorum_starts_when_its_witness_can_be_reached_again():
+    design = single_site(2, vms=2, witness=WitnessPlace.THIRD)
+
+    failed, repaired = played(design, "fail link:path-p+node:p1", "repair link:path-p").actions
+
+    assert (failed.vms_down, repaired.vms_down) == (("vm-01", "vm-02"), ())
