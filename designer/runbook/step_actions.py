@@ -1,7 +1,10 @@
 """The actions of a simulation for which the steps of several procedures stand."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 
+from designer.base.units import US_PER_MS
+from designer.engine.kernel.timeline import ActionResult
+from designer.engine.simulation import Simulation
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.model.site import Site
@@ -14,6 +17,16 @@ _LONGEST_TARGET = 400
 def together(actions: Iterable[Action], after_ms: int | None = None) -> tuple[Action, ...]:
     """Let the actions start at one instant: ``after_ms`` after the one before them, or once the cluster has settled."""
     return tuple(action.evolve(after_ms=0 if index else after_ms) for index, action in enumerate(actions))
+
+
+def play_together(simulation: Simulation, actions: Sequence[Action]) -> list[ActionResult]:
+    """Play actions that start at one instant. If the cluster was still busy at their time, they start now."""
+    if not actions:
+        return []
+    after_ms = actions[0].after_ms
+    if after_ms is not None and simulation.results[-1].start_us + after_ms * US_PER_MS <= simulation.now_us:
+        after_ms = None
+    return simulation.play(*together(actions, after_ms))
 
 
 def set_votes(weights: Mapping[str, int]) -> tuple[Action, ...]:
@@ -29,7 +42,7 @@ def repair_site(site: Site) -> Action:
 def force_quorum(design: Design, node_id: str) -> Action:
     """Force quorum once the design's time for the decision has passed since the failure."""
     decision_ms = design.cluster.timings.manual_decision_ms
-    return Action(kind=ActionKind.REPAIR, target=f"quorum:{node_id}", after_ms=decision_ms)
+    return Action(kind=ActionKind.REPAIR, target=f"quorum:{node_id}", after_ms=decision_ms or None)
 
 
 def promote(design: Design, arrays: Mapping[str, str], after_ms: int | None = None) -> tuple[Action, ...]:

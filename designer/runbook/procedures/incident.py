@@ -30,7 +30,7 @@ from designer.runbook.products.replica import shared_volumes
 from designer.runbook.restores import restore_step
 from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, RunbookCommand, RunbookProcedure, RunbookStep, StaffRole
 from designer.runbook.tiers import in_tier_order, order_note
-from designer.runbook.timing.rehearsal import RehearsedFailure, Return, SitePair, copies_at, promotion_of
+from designer.runbook.timing.rehearsal import RehearsedFailure, Return, SitePair, copies_at, copy_check_ms, promotion_of
 from designer.runbook.timing.waits import groups_wait, nodes_wait
 from designer.storage.failover_table import LOSS_RANK, DataLoss
 from designer.topology.carriers import is_on_routes
@@ -269,7 +269,7 @@ def _promote(design: Design, dialect: Dialect, loss: RehearsedFailure) -> Iterat
         msg("Check how current the copies at {site} are", site=loss.site.name),
         looks=seen.commands,
         seen=msg("The copies were in sync until the failure, or the data owner accepts the data loss."),
-        time_us=design.cluster.timings.manual_storage_ms * US_PER_MS if loss.forced_on is not None else None,
+        time_us=copy_check_ms(design, loss) * US_PER_MS or None,
         points=(*seen.points, msg("No host is still writing to the copies at the other site.")),
         notes=(IF_STOPPED, *seen.notes),
         runs_on=storage.consoles_of(mirrors),
@@ -277,7 +277,7 @@ def _promote(design: Design, dialect: Dialect, loss: RehearsedFailure) -> Iterat
         is_condition=True,
     )
     promotion, starting = _fail_over(design, dialect, loss, loss.promoted)
-    yield replace(promotion, actions=promotion_of(design, loss.promoted, loss.site, loss.forced_on))
+    yield replace(promotion, actions=promotion_of(design, loss))
     yield starting
 
 

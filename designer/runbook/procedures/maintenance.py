@@ -145,6 +145,8 @@ def _drain(design: Design, dialect: Dialect, nodes: Iterable[Node]) -> RunbookSt
 
 def _drain_notes(design: Design) -> Iterator[Message]:
     yield msg("Run this procedure on another node. First shut down any VM that no other node can run.")
+    if roles := tuple(vm.name for vm in design.vms if not vm.is_vm):
+        yield msg("These roles are offline while they move: {roles}.", roles=roles)
     alone = only_nodes(design)
     for node in alone:
         yield msg(

@@ -26,12 +26,13 @@ from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.replica import reverse_manually
 from designer.runbook.products.storage import Mirrors
 from designer.runbook.provisioning.groups import failback_text
-from designer.runbook.step_actions import FAILBACK, promote, repair_site, resynchronize
+from designer.runbook.step_actions import FAILBACK, promote, repair_site, resynchronize, together
 from designer.runbook.steps import RunbookProcedure, RunbookStep, StaffRole
 from designer.runbook.tiers import backup_names, originals_note, restart_step, staying_note
 from designer.runbook.timing.rehearsal import RehearsedMove, RehearsedMoves, Return, SitePair
 from designer.runbook.timing.resync_time import resync_time
 from designer.runbook.timing.waits import nodes_wait, resync_wait
+from designer.storage.selection import array_pairs
 
 
 def planned_migration_procedure(
@@ -240,6 +241,7 @@ def steps_after_outage(
         actions=(Action(kind=ActionKind.RESUME, target=ends.home.id),),
     )
     steps = (
+        *_resume_array_pairs(design, dialect),
         resume,
         *before,
         *(step for kind in kinds for step in kind.change_preference(design, dialect, ends.home, ends.home)),
@@ -248,6 +250,26 @@ def steps_after_outage(
         health_check_step(design),
     )
     return steps, _total_us(before) + back.moves.time_us
+
+
+def _resume_array_pairs(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
+    """Replication between arrays stays suspended after one of them was off. The other kinds have their own waits."""
+    if lun_ids := [lun.id for lun in array_pairs(design)]:
+        mirrors = storage.mirrors_of(design, lun_ids)
+        states = storage.show(mirrors, dialect)
+        resuming = msg("If an array was switched off, resume each stopped pair from the copy that its VMs use.")
+        yield RunbookStep(
+            msg("Check that no pair is suspended"),
+            looks=states.commands,
+            seen=msg("No pair is suspended or still copying."),
+            points=(*states.points, resuming),
+            notes=(msg("A resync in the wrong direction irreversibly overwrites new data with old."), *states.notes),
+            owner=StaffRole.STORAGE,
+            is_condition=True,
+            runs_on=storage.consoles_of(mirrors),
+            wait=resync_wait(design, lun_ids),
+            actions=resynchronize(design, lun_ids),
+        )
 
 
 def repair_steps(design: Design, ends: SitePair, dialect: Dialect, back: Return) -> Iterator[RunbookStep]:
@@ -276,6 +298,7 @@ def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> 
     yield from _standing_for(FAILBACK, move_steps(design, dialect, live))
     yield from offline_return(design, dialect, home, offline)
     yield from restart_step(design, back.loss.planned_off)
+    yield from _start_unclustered(design, back.loss.down)
     if updated := _updated(design, back):
         mirrors = storage.mirrors_of(design, updated)
         words = storage.show(mirrors, dialect)
@@ -292,6 +315,15 @@ def return_steps(design: Design, dialect: Dialect, home: Site, back: Return) -> 
             ),
             owner=StaffRole.STORAGE,
             runs_on=storage.consoles_of(mirrors),
+        )
+
+
+def _start_unclustered(design: Design, down: Iterable[VirtualMachine]) -> Iterator[RunbookStep]:
+    if vms := [vm for vm in down if design.group_of(vm.id) is None]:
+        yield RunbookStep(
+            msg("Start the VMs that are not clustered"),
+            points=(msg("Start these, unless their host has done so: {vms}.", vms=tuple(vm.name for vm in vms)),),
+            actions=together(Action(kind=ActionKind.START, target=vm.id) for vm in vms),
         )
 
 

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from designer.engine.kernel.state import ClusterState, VmCondition
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
-from designer.resilience.cluster.fault_syntax import LossKind, parse_target
+from designer.resilience.cluster.fault_syntax import LossKind, format_target, parse_target
 from designer.runbook.timing.rehearsal import vms_away
 from designer.storage.arbitration import lacks_preference
 from designer.storage.lookup import kind_of
@@ -13,18 +13,28 @@ from designer.storage.pair import REPLICATING_STATES
 from designer.storage.selection import mirrored_volumes
 
 
-def is_needless(design: Design, state: ClusterState, action: Action, *, is_returning: bool) -> bool:
+def what_is_left(design: Design, state: ClusterState, action: Action, *, is_returning: bool) -> Action | None:
+    """Return the action without the pairs that replicate already, or None if nothing of it is left to do."""
+    if action.kind is not ActionKind.REPAIR:
+        return None if _is_needless(design, state, action, is_returning=is_returning) else action
+    replicating = {pair.id for pair in state.pairs if pair.state in REPLICATING_STATES}
+    (losses,) = parse_target(action.target, design)
+    left = tuple(loss for loss in losses if loss.kind is not LossKind.PAIR or loss.id not in replicating)
+    return action.evolve(target=format_target((left,))) if left else None
+
+
+def node_ids_of(design: Design, element_id: str) -> tuple[str, ...]:
+    """Return the node with this id, or the nodes of the site."""
+    return tuple(node.id for node in design.nodes if element_id in {node.id, node.site})
+
+
+def _is_needless(design: Design, state: ClusterState, action: Action, *, is_returning: bool) -> bool:
     if action.kind is ActionKind.PREFER:
         return is_returning and _has_own_volumes(design, state, action.target)
     if action.kind is ActionKind.PLANNED_FAILOVER:
         return is_returning and not (state.replica and state.replica.at_standby)
     is_done = _IS_DONE.get(action.kind)
     return is_done is not None and is_done(design, state, action)
-
-
-def node_ids_of(design: Design, element_id: str) -> tuple[str, ...]:
-    """Return the node with this id, or the nodes of the site."""
-    return tuple(node.id for node in design.nodes if element_id in {node.id, node.site})
 
 
 def _is_evacuated(design: Design, state: ClusterState, action: Action) -> bool:
@@ -68,11 +78,6 @@ def _is_running(_: Design, state: ClusterState, action: Action) -> bool:
     return state.vm(action.target).condition is VmCondition.RUNNING
 
 
-def _is_replicating(design: Design, state: ClusterState, action: Action) -> bool:
-    (losses,) = parse_target(action.target, design)
-    return all(loss.kind is LossKind.PAIR and state.pair(loss.id).state in REPLICATING_STATES for loss in losses)
-
-
 _IS_DONE: dict[ActionKind, Callable[[Design, ClusterState, Action], bool]] = {
     ActionKind.EVACUATE: _is_evacuated,
     ActionKind.RESUME: _is_resumed,
@@ -82,6 +87,5 @@ _IS_DONE: dict[ActionKind, Callable[[Design, ClusterState, Action], bool]] = {
     ActionKind.REVERSE: _is_reversed,
     ActionKind.SHUTDOWN: _is_off,
     ActionKind.START: _is_running,
-    ActionKind.REPAIR: _is_replicating,
 }
 """The steps shut down and start only VMs. Nodes and sites are switched off without asking here."""

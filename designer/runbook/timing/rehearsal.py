@@ -5,6 +5,7 @@ procedures do.
 """
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 
 from designer.base.record import record
 from designer.base.texts import Message
@@ -24,7 +25,8 @@ from designer.resilience.evaluation.matrix import row
 from designer.resilience.evaluation.verdict import Verdict
 from designer.resilience.failover.durations import AWAY_MS
 from designer.resilience.failover.options import choose_node_apart, owners_of
-from designer.runbook.step_actions import force_quorum, promote, resynchronize
+from designer.runbook.step_actions import force_quorum, play_together, promote, resynchronize
+from designer.storage.failover_table import DataLoss
 from designer.storage.lookup import kind_of
 
 
@@ -144,11 +146,17 @@ def simulate_failback(design: Design, loss: RehearsedFailure) -> Return:
     return simulate_failure_and_failback(design, loss.event, loss.site)
 
 
-def promotion_of(design: Design, lun_ids: Iterable[str], site: Site, forced_on: Node | None) -> tuple[Action, ...]:
-    """Return the actions that promote the site's copies: after the decision, or a check's time after forced quorum."""
-    timings = design.cluster.timings
-    after_ms = timings.manual_decision_ms if forced_on is None else timings.manual_storage_ms
-    return promote(design, copies_at(design, lun_ids, site), after_ms)
+def promotion_of(design: Design, loss: RehearsedFailure) -> tuple[Action, ...]:
+    """Return the actions that promote the surviving copies, after the decision and any check of them."""
+    decision_ms = design.cluster.timings.manual_decision_ms if loss.forced_on is None else 0
+    after_ms = decision_ms + copy_check_ms(design, loss)
+    return promote(design, copies_at(design, loss.promoted, loss.site), after_ms or None)
+
+
+def copy_check_ms(design: Design, loss: RehearsedFailure) -> int:
+    """Return the time to check the copies, which is allowed if quorum was forced or replication had stopped."""
+    is_checked = loss.forced_on is not None or loss.verdict.data_loss is DataLoss.SINCE_SUSPEND
+    return design.cluster.timings.manual_storage_ms if is_checked else 0
 
 
 def home_node(design: Design, group: ResourceGroup) -> str:
@@ -180,24 +188,25 @@ def _fail(design: Design, simulation: Simulation, event: str, site: Site) -> Reh
     living = verdict.quorum.living
     site = design.site(design.node(living[0]).site) if living else site
     forced = None if living else _first_start(design, site, verdict)
-    forcing = () if forced is None else (force_quorum(design, forced.id),)
-    simulation.play(Action(kind=ActionKind.FAIL, target=event), *forcing)
+    simulation.play(Action(kind=ActionKind.FAIL, target=event))
+    if forced is not None:
+        play_together(simulation, [force_quorum(design, forced.id)])
 
     waiting = [vm.id for vm in simulation.state.vms if vm.waits_for is Waiting.PERSON]
     needed = dict.fromkeys(lun_id for vm_id in waiting for lun_id in design.vm(vm_id).luns)
     usable = {pair.id: pair.arrays_writable for pair in simulation.state.pairs}
     promoted = tuple(lun_id for lun_id, copy in copies_at(design, needed, site).items() if copy not in usable[lun_id])
-    if promoted:
-        simulation.play(*promotion_of(design, promoted, site, forced))
+    loss = RehearsedFailure(event, site, verdict, forced, promoted, restart_us=0, down=())
+    play_together(simulation, promotion_of(design, loss))
 
     down = tuple(design.vm(vm.id) for vm in simulation.state.vms if vm.down_since_us is not None)
     last = simulation.results[-1]
-    return RehearsedFailure(event, site, verdict, forced, promoted, last.end_us - last.start_us, down)
+    return replace(loss, restart_us=last.end_us - last.start_us, down=down)
 
 
 def _come_back(design: Design, simulation: Simulation, loss: RehearsedFailure, known: Iterable[Return]) -> Return:
     # The outage counts from the last manual action.
-    simulation.play(Action(kind=ActionKind.REPAIR, target=loss.event, after_ms=AWAY_MS))
+    play_together(simulation, [Action(kind=ActionKind.REPAIR, target=loss.event, after_ms=AWAY_MS)])
     behind = tuple(
         _stale_pair(design, design.lun(pair.id), pair.state, pair.writable or pair.source)
         for pair in simulation.state.pairs

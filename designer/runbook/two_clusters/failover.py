@@ -112,7 +112,7 @@ def protection(clusters: Clusters, steps: tuple[RunbookStep, ...]) -> RunbookPro
 
 def failover_action(clusters: Clusters) -> Action:
     """Start the replicas once the design's time for the decision has passed since the failure."""
-    return Action(kind=ActionKind.FAILOVER, after_ms=clusters.design.cluster.timings.manual_decision_ms)
+    return Action(kind=ActionKind.FAILOVER, after_ms=clusters.design.cluster.timings.manual_decision_ms or None)
 
 
 def decision_step(clusters: Clusters) -> RunbookStep:

@@ -1,0 +1,111 @@
+"""The notes of a generated scenario: each names an outage or a refusal, and its cause."""
+
+from collections.abc import Iterator, Sequence
+
+from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
+from designer.base.units import US_PER_MS, duration_text
+from designer.engine.kernel.state import ClusterState, PartHealth
+from designer.engine.kernel.timeline import ActionResult
+from designer.engine.narration.actions import action_title
+from designer.model.design import Design
+from designer.model.site import Site
+from designer.model.tiers import is_from_backup
+from designer.resilience.evaluation.name_lists import named
+
+
+def refused(design: Design, results: Sequence[ActionResult]) -> Iterator[Message]:
+    for result in results:
+        if result.refusal is not None:
+            yield msg(
+                "“{action}” is refused: {reason}.", action=action_title(design, result.action), reason=result.refusal
+            )
+
+
+def turned_back(design: Design, element_id: str, refusal: Message) -> Message:
+    name = design.name_of(element_id)
+    return sentences(refusal, msg("So {element} stays on, and everything returns to its place.", element=name))
+
+
+def cannot_leave(design: Design, vm_ids: Sequence[str], element_id: str, results: Sequence[ActionResult]) -> Message:
+    name = design.name_of(element_id)
+    outage = msg_n(
+        "{vms} cannot leave {element}, and is shut down until that is back.",
+        "{vms} cannot leave {element}, and are shut down until that is back.",
+        len(vm_ids),
+        vms=named(design, vm_ids),
+        element=name,
+    )
+    is_site = element_id not in design.node_ids
+    unplanned = [vm_id for vm_id in vm_ids if not (is_site and is_from_backup(design, design.vm(vm_id)))]
+    if not unplanned:
+        return sentences(outage, msg("This is as planned for a tier that relies on backup."))
+    nowhere = msg("No other node or replica takes over from {element}.", element=name)
+    return sentences(outage, *(_reasons(design, unplanned, results) or (nowhere,)))
+
+
+def without_storage(design: Design, vm_ids: Sequence[str], element_id: str) -> Message:
+    return msg_n(
+        "{vms} has no storage without {element}, and is shut down until that is back.",
+        "{vms} have no storage without {element}, and are shut down until that is back.",
+        len(vm_ids),
+        vms=named(design, vm_ids),
+        element=design.name_of(element_id),
+    )
+
+
+def without_quorum(design: Design, element_id: str, state: ClusterState) -> Message:
+    name = design.name_of(element_id)
+    lost = msg("Without {element}, the cluster loses quorum whichever nodes vote, and every VM stops.", element=name)
+    if state.witness is None or state.witness.health is PartHealth.UP:
+        return lost
+    return sentences(lost, msg("The witness is switched off too; move it elsewhere beforehand."))
+
+
+def manual_recovery(waited_ms: int) -> Message:
+    time = duration_text(waited_ms * US_PER_MS)
+    return msg("The recovery is manual. The design allows {time} for its decisions.", time=time)
+
+
+def off_until_repair(design: Design, vm_ids: Sequence[str], site: Site) -> Message:
+    outage = msg_n(
+        "{vms} stays off until {site} is repaired.",
+        "{vms} stay off until {site} is repaired.",
+        len(vm_ids),
+        vms=named(design, vm_ids),
+        site=site.name,
+    )
+    if all(is_from_backup(design, design.vm(vm_id)) for vm_id in vm_ids):
+        return sentences(outage, msg("This is as planned for a tier that relies on backup."))
+    return sentences(outage, msg("The other site lacks the room, the data or a node that may run them."))
+
+
+def offline_failback(design: Design, vm_ids: Sequence[str]) -> Message:
+    return msg(
+        "The storage of {vms} cannot be switched back while in use, so the failback needs a shutdown.",
+        vms=named(design, vm_ids),
+    )
+
+
+def offline_moves(design: Design, results: Sequence[ActionResult]) -> Iterator[Message]:
+    """Name the roles that have moved and are no VMs."""
+    moved = {key for result in results for key in result.moved}
+    if roles := [vm.id for vm in design.vms if vm.id in moved and not vm.is_vm]:
+        yield msg("These roles are offline while they move: {roles}.", roles=named(design, roles))
+
+
+def not_back(design: Design, vm_ids: Sequence[str], results: Sequence[ActionResult]) -> Message:
+    away = msg_n("{vms} has not returned.", "{vms} have not returned.", len(vm_ids), vms=named(design, vm_ids))
+    return sentences(away, *_reasons(design, vm_ids, results))
+
+
+def _reasons(design: Design, vm_ids: Sequence[str], results: Sequence[ActionResult]) -> tuple[Message, ...]:
+    """Return why the VMs or their volumes last stayed where they were, with one example of each kind of reason."""
+    wanted = {*vm_ids, *(lun_id for vm_id in vm_ids for lun_id in design.vm(vm_id).luns)}
+    for result in reversed(results):
+        by_wording: dict[str, Message] = {}
+        for key, reason in zip(result.stayed, result.why_stayed, strict=True):
+            if key in wanted:
+                by_wording.setdefault(reason.text, sentence_of(reason))
+        if by_wording:
+            return tuple(by_wording.values())
+    return ()
