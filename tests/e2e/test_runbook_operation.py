@@ -5,10 +5,14 @@ from pathlib import Path
 import pytest
 
 from designer.model.era import Era
+from designer.model.products import product_named
 from designer.model.workload import ServiceRole
+from designer.planning.blueprint import Blueprint
+from designer.planning.storage_choice import StorageChoice
 from designer.resilience.cluster.outcome import AUTOMATIC
 from designer.resilience.evaluation.matrix import row
-from tests.support.designs import changed
+from tests.support.blueprints import built
+from tests.support.designs import changed, with_settings
 from tests.support.mock_cluster import POWERSHELL, Result, perform
 from tests.support.runbook_designs import stretched
 
@@ -42,6 +46,25 @@ def test_votes_are_lent_and_given_back_and_then_restored(tmp_path: Path) -> None
     assert not row(design, "node:p1>site:site-s").verdict.quorum.winners
     for site in ("site-p", "site-s"):
         assert row(lent, f"node:p1>site:{site}").verdict.outcome in AUTOMATIC
+
+
+def test_either_site_is_emptied_with_its_votes_and_gets_them_back(tmp_path: Path) -> None:
+    design = built(
+        Blueprint(2, 2, vms=4, era=Era.W2025, storage=StorageChoice(product_named("storage-replica")), spread=True)
+    )
+    acts: dict[str, dict[str, object]] = {"Build": {"Run": "Build"}}
+    for word in ("Move", "Return", "MoveSecondary", "ReturnSecondary"):
+        acts[word] = {"Run": word}
+        acts[f"after {word}"] = {"Type": "Write-MockVoters"}
+
+    results = perform(with_settings(design, "quorum", dynamic=False), acts, tmp_path)
+
+    assert {act: result.error for act, result in results.items() if result.error} == {}
+    assert voters(results["after Move"]) == ["S1", "S2"]
+    assert voters(results["after MoveSecondary"]) == ["P1", "P2"]
+    assert voters(results["after ReturnSecondary"]) == ["P1", "P2", "S1", "S2"]
+    assert {node for _, node in results["MoveSecondary"].vms.values()} <= {"P1", "P2"}
+    assert results["ReturnSecondary"].vms == results["Build"].vms
 
 
 @pytest.mark.parametrize(

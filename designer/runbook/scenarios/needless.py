@@ -8,7 +8,6 @@ from designer.model.scenario import Action, ActionKind
 from designer.resilience.cluster.fault_syntax import LossKind, format_target, parse_target
 from designer.runbook.timing.rehearsal import vms_away
 from designer.storage.arbitration import lacks_preference
-from designer.storage.lookup import kind_of
 from designer.storage.pair import REPLICATING_STATES
 from designer.storage.selection import mirrored_volumes
 
@@ -32,9 +31,13 @@ def _is_needless(design: Design, state: ClusterState, action: Action, *, is_retu
     if action.kind is ActionKind.PREFER:
         return is_returning and _has_own_volumes(design, state, action.target)
     if action.kind is ActionKind.PLANNED_FAILOVER:
-        return is_returning and not (state.replica and state.replica.at_standby)
+        return is_returning and _are_vms_at_their_sites(design, state)
     is_done = _IS_DONE.get(action.kind)
     return is_done is not None and is_done(design, state, action)
+
+
+def _are_vms_at_their_sites(design: Design, state: ClusterState) -> bool:
+    return all(design.node(vm.node).site == design.node(design.vm(vm.id).node).site for vm in state.vms)
 
 
 def _is_evacuated(design: Design, state: ClusterState, action: Action) -> bool:
@@ -62,12 +65,14 @@ def _has_own_volumes(design: Design, state: ClusterState, array_id: str) -> bool
 
 
 def _is_all_home(design: Design, state: ClusterState, _: Action) -> bool:
-    shared = (lun for lun in design.luns if lun.csv and kind_of(design, lun).has_one_source)
-    return not vms_away(design, state) and all(state.pair(lun.id).writable == lun.writable_array for lun in shared)
+    writable = {pair.id: pair.arrays_writable for pair in state.pairs}
+    are_volumes_home = all(lun.writable_array in writable[lun.id] for lun in design.luns if lun.csv)
+    return are_volumes_home and not vms_away(design, state)
 
 
 def _is_reversed(_design: Design, state: ClusterState, _action: Action) -> bool:
-    return not (state.replica and state.replica.unreversed)
+    """Only an unplanned failover leaves replication to be reversed."""
+    return not state.replica_losses
 
 
 def _is_off(_: Design, state: ClusterState, action: Action) -> bool:

@@ -7,6 +7,7 @@ procedures do.
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
+from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.engine.kernel.state import ClusterState, VmCondition, Waiting
@@ -226,8 +227,29 @@ def _come_back(design: Design, simulation: Simulation, loss: RehearsedFailure, k
     )
     moves = next((other.moves for other in known if other.placement == placement), None)
     if moves is None:
-        moves = _move_each(design, simulation, _homes(design, state))
+        moves = _move_home(design, simulation)
     return Return(loss, behind, resync_us, moves, placement)
+
+
+def _move_home(design: Design, simulation: Simulation) -> RehearsedMoves:
+    """Move the VMs back. All fit at home, so of equal VMs only two are simulated.
+
+    The first may take a shared volume along, and the second stands for the rest.
+    """
+    homes = _homes(design, simulation.state)
+    vms = in_start_order(design, map(design.vm, homes))
+    hosts = {vm.id: (vm.node, vm.assigned_mib, vm.booted_on) for vm in simulation.state.vms}
+    equal = group_by(vms, lambda vm: (design.classes.vms.of[vm.id], hosts[vm.id], vm.dirty_mib_s, vm.hot_set_mib))
+    examples = {vm.id: homes[vm.id] for members in equal.values() for vm in members[:2]}
+    moves = {move.vm.id: move for move in _move_each(design, simulation, examples).each}
+    for members in equal.values():
+        if len(members) > 2 and (example := moves[members[1].id]).refused is None:
+            moves |= {vm.id: replace(example, vm=vm) for vm in members[2:]}
+
+    # A refusal names its VM, so each of those is tried itself.
+    untried = {vm_id: node_id for vm_id, node_id in homes.items() if vm_id not in moves}
+    moves |= {move.vm.id: move for move in _move_each(design, simulation, untried).each}
+    return RehearsedMoves(tuple(moves[vm.id] for vm in vms), sum(move.time_us for move in moves.values()))
 
 
 def _homes(design: Design, state: ClusterState) -> dict[str, str]:

@@ -64,10 +64,22 @@ def test_equal_sites_need_no_word_on_votes() -> None:
     assert [*lend_vote(design, "$Name"), *quorum_warning(design), *removed_votes_note(design)] == []
 
 
-def test_maintenance_warns_where_two_of_two_votes_are_needed() -> None:
-    (warning,) = quorum_warning(stretched(1, 1, "srdf-ce", Era.W2008R2SP1, WitnessPlace.NONE))
+def test_where_two_of_two_votes_are_needed_the_maintained_node_gives_its_up() -> None:
+    design = stretched(1, 1, "srdf-ce", Era.W2008R2SP1, WitnessPlace.NONE)
 
-    assert "P1 and S1" in str(warning)
+    (step,) = lend_vote(design, "$Name")
+
+    assert [action.command for action in step.actions_for("s1")] == ["vote s1 0"]
+    assert "KB2494036" in str(step.notes[-1])
+    assert not any(quorum_warning(design))
+
+
+def test_maintenance_warns_where_the_node_takes_the_witness_along() -> None:
+    design = stretched(1, 1, "srdf-ce", Era.W2008R2SP1, WitnessPlace.PRIMARY)
+
+    (warning,) = quorum_warning(design.evolve(witness=design.witness.evolve(hosted_by="p1")))
+
+    assert str(warning).startswith("Without P1, ")
 
 
 @pytest.mark.every_case

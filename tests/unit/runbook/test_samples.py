@@ -12,7 +12,9 @@ from tests.support.powershell import code_of
 from tests.support.shipped import sample_designs
 
 DESIGNS = [pytest.param(design, id=name) for name, design in sample_designs().items()]
-STRETCHED = "Build Move Loss LossSecondary Cut Quorum Storage Return Maintain Shutdown ColdStart"
+STRETCHED = (
+    "Build Move Loss LossSecondary Cut Quorum Storage Return MoveSecondary ReturnSecondary Maintain Shutdown ColdStart"
+)
 ONE_SITE = "Build Maintain Node Quorum Storage"
 TWO_CLUSTERS = (
     "Build BuildStandby BuildReplication Health Test Move Loss Partial Protect "
@@ -27,7 +29,7 @@ def test_a_sample_has_a_runbook(design: Design) -> None:
 
     expected = TWO_CLUSTERS if design.replica else ONE_SITE if design.is_single_site else STRETCHED
     if design.cluster.requirements.backup or any(is_from_backup(design, vm) for vm in design.vms):
-        expected = expected.replace("Return", "Return Restore") if expected == STRETCHED else f"{expected} Restore"
+        expected = expected.replace("Maintain", "Restore Maintain") if expected == STRETCHED else f"{expected} Restore"
     assert " ".join(procedure.word for procedure in runbook.procedures) == expected
     text, code = markdown(runbook, translator("cs")), code_of(script(runbook, translator("cs")))
     assert all(node.name in text for node in design.nodes)

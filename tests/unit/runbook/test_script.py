@@ -91,6 +91,8 @@ def test_a_script_that_is_told_nothing_only_lists_its_procedures() -> None:
         "Quorum",
         "Storage",
         "Return",
+        "MoveSecondary",
+        "ReturnSecondary",
         "Maintain",
         "Shutdown",
         "ColdStart",
