@@ -49,7 +49,8 @@ class Administrator:
             self.notes.append(notes.manual_recovery(waited_ms))
         (waiting,) = self._play(Action(kind=ActionKind.WAIT, wait_ms=lost_ms))
         if waiting.vms_down:
-            self.notes.append(notes.off_until_repair(self._design, waiting.vms_down, site))
+            steps = self._simulation.timeline().steps
+            self.notes.append(notes.off_until_repair(self._design, waiting.vms_down, site, steps))
         self._go_through(back)
 
     def finish(self) -> tuple[Timeline, tuple[Message, ...]]:

@@ -2,15 +2,17 @@
 
 from collections.abc import Iterator, Sequence
 
-from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS, duration_text
 from designer.engine.kernel.state import ClusterState, PartHealth
-from designer.engine.kernel.timeline import ActionResult
+from designer.engine.kernel.timeline import ActionResult, Step
 from designer.engine.narration.actions import action_title
 from designer.model.design import Design
 from designer.model.site import Site
 from designer.model.tiers import is_from_backup
 from designer.resilience.evaluation.name_lists import named
+
+_AS_PLANNED = msg("This is as planned for a tier that relies on backup.")
 
 
 def refused(design: Design, results: Sequence[ActionResult]) -> Iterator[Message]:
@@ -38,7 +40,7 @@ def cannot_leave(design: Design, vm_ids: Sequence[str], element_id: str, results
     is_site = element_id not in design.node_ids
     unplanned = [vm_id for vm_id in vm_ids if not (is_site and is_from_backup(design, design.vm(vm_id)))]
     if not unplanned:
-        return sentences(outage, msg("This is as planned for a tier that relies on backup."))
+        return sentences(outage, _AS_PLANNED)
     nowhere = msg("No other node or replica takes over from {element}.", element=name)
     return sentences(outage, *(_reasons(design, unplanned, results) or (nowhere,)))
 
@@ -66,17 +68,19 @@ def manual_recovery(waited_ms: int) -> Message:
     return msg("The recovery is manual. The design allows {time} for its decisions.", time=time)
 
 
-def off_until_repair(design: Design, vm_ids: Sequence[str], site: Site) -> Message:
+def off_until_repair(design: Design, vm_ids: Sequence[str], site: Site, steps: Sequence[Step]) -> Message:
     outage = msg_n(
-        "{vms} stays off until {site} is repaired.",
-        "{vms} stay off until {site} is repaired.",
+        "{vms} is down until {site} is repaired.",
+        "{vms} are down until {site} is repaired.",
         len(vm_ids),
         vms=named(design, vm_ids),
         site=site.name,
     )
-    if all(is_from_backup(design, design.vm(vm_id)) for vm_id in vm_ids):
-        return sentences(outage, msg("This is as planned for a tier that relies on backup."))
-    return sentences(outage, msg("The other site lacks the room, the data or a node that may run them."))
+    unplanned = [vm_id for vm_id in vm_ids if not is_from_backup(design, design.vm(vm_id))]
+    if not unplanned:
+        return sentences(outage, _AS_PLANNED)
+    last_word = next((step.text for step in reversed(steps) if step.subject == unplanned[0]), None)
+    return sentences(outage, last_word and _with_full_stop(last_word))
 
 
 def offline_failback(design: Design, vm_ids: Sequence[str]) -> Message:
@@ -98,6 +102,10 @@ def not_back(design: Design, vm_ids: Sequence[str], results: Sequence[ActionResu
     return sentences(away, *_reasons(design, vm_ids, results))
 
 
+def _with_full_stop(step_text: Message) -> Message:
+    return msg("{title}.", title=step_text)
+
+
 def _reasons(design: Design, vm_ids: Sequence[str], results: Sequence[ActionResult]) -> tuple[Message, ...]:
     """Return why the VMs or their volumes last stayed where they were, with one example of each kind of reason."""
     wanted = {*vm_ids, *(lun_id for vm_id in vm_ids for lun_id in design.vm(vm_id).luns)}
@@ -105,7 +113,7 @@ def _reasons(design: Design, vm_ids: Sequence[str], results: Sequence[ActionResu
         by_wording: dict[str, Message] = {}
         for key, reason in zip(result.stayed, result.why_stayed, strict=True):
             if key in wanted:
-                by_wording.setdefault(reason.text, sentence_of(reason))
+                by_wording.setdefault(reason.text, _with_full_stop(reason))
         if by_wording:
             return tuple(by_wording.values())
     return ()
