@@ -44,7 +44,16 @@ def two_clusters(seed: int) -> Design:
     design = design.evolve(cluster=design.cluster.evolve(replica=settings))
     if chance.random() < 1 / 4:
         design = changed(design, "vms", "vm-03", replicated=False)
+    if chance.random() < 1 / 4:
+        design = _with_room_for_one_vm(design, design.nodes_in("site-s"))
     return changed_all(design, "groups", auto_failback=True) if chance.random() < 1 / 4 else design
+
+
+def _with_room_for_one_vm(design, nodes):
+    for node in nodes:
+        spare_mib = node.available_mib - design.vms[0].memory.startup_mib * 3 // 2
+        design = changed(design, "nodes", node.id, memory_mib=node.memory_mib - spare_mib)
+    return design
 
 
 def beginning(chance: Random):

@@ -31,7 +31,7 @@ NO_REPLICA = msg("the VMs that failed over have no replica until replication is 
 NOT_COPIED = msg("the initial replication has not finished")
 NOTHING_TO_REVERSE = msg("no VM has had an unplanned failover; a planned one reverses replication itself")
 RESYNC_AWAITED = msg("restarted VMs must be resynchronized first, which starts between 18:30 and 06:00")
-SHUT_DOWN = msg("an administrator has shut them down")
+SHUT_DOWN = msg("only running VMs are failed over")
 
 
 @record

@@ -42,6 +42,8 @@ class ReplicaFailovers:
         self._run, self._protection = run, protection
         self._queued: dict[str, Story] = {}
         """The VMs whose turn in the planned failover has not come."""
+        self._stopping: dict[str, Story] = {}
+        """Those whose guest shuts down."""
         self._leaving = run.primary
         """The sender of that planned failover."""
         self._old_copies: dict[str, Side] = {}
@@ -49,7 +51,10 @@ class ReplicaFailovers:
         self._told_of_return: set[Side] = set()
 
     def follow(self) -> None:
-        """Say once that a failover is needed."""
+        """Say once that a failover is needed. That includes a VM that crashed while it shut down for a planned one."""
+        for vm_id in self._stopping:
+            if self._leaving.vm(vm_id).condition is not VmCondition.STOPPING:
+                self._end_switching(vm_id)
         run, situation = self._run, Situation.of(self._run)
         for sender in run.sides:
             busy = (task for task in sender.work if task.kind is not ProcedureKind.RETRY)
@@ -112,6 +117,7 @@ class ReplicaFailovers:
                     story = self._fail_over(sender, start, start.reachable_us - start.booted_us)
                     run.begin(story, start.failed_over_us)
         if lost:
+            self._conclude(sender, self._abandon(lost), RunOutcome.FAILED)
             if not run.replica.unreversed:
                 self._told_of_return.clear()
             self._old_copies |= dict.fromkeys(lost, sender)
@@ -132,6 +138,7 @@ class ReplicaFailovers:
         placed = [start for start in starts if start.node is not None]
         shut_down = [vm.id for vm in situation.leaving_vms if vm.is_shut_down]
         stages = planned_failovers(run.clusters, situation.load, (start.vm for start in placed))
+        self._abandon(list(self._stopping))
         for start in placed:
             self._queued[start.vm] = story = self._switch(sender, start, stages[start.vm])
             run.begin(story, stages[start.vm].turn_us)
@@ -160,7 +167,12 @@ class ReplicaFailovers:
         for vm in map(side.vm, vm_ids):
             is_kept_off = vm.is_held_off or vm.is_shut_down
             if vm.condition not in ON_A_NODE and vm.down_since_us is not None and not is_kept_off:
-                self._run.begin(self._boot(side, vm.id, Phase.RESTART))
+                self._run.begin(self._restart(side, vm.id))
+
+    def _restart(self, side: Side, vm_id: str) -> Story:
+        """The failover of a VM that was turned back ends with this boot."""
+        yield from self._boot(side, vm_id, Phase.RESTART)
+        self._end_switching(vm_id)
 
     def _tell_misfits(self, sender: Side, starts: Iterable[ReplicaStart], phase: Phase) -> None:
         site = self._run.other(sender).site_name
@@ -171,6 +183,12 @@ class ReplicaFailovers:
         with self._run.acting(side) as context:
             for subject in subjects:
                 context.conclude(subject, outcome)
+
+    def _abandon(self, vm_ids: Iterable[str]) -> list[str]:
+        """End the planned failover of those VMs that crashed during their shutdown, and return them."""
+        abandoned = [vm_id for vm_id in vm_ids if vm_id in self._stopping]
+        self._run.cancel({self._stopping.pop(vm_id) for vm_id in abandoned})
+        return abandoned
 
     def _leave(self, vm_ids: list[str], reason: Message) -> None:
         """Take VMs out of the planned failover."""
@@ -190,7 +208,7 @@ class ReplicaFailovers:
         if (reason := self._why_left(vm_id)) is not None:
             self._leave([queued for queued in sorted(self._queued) if self._why_left(queued) is reason], reason)
             return
-        del self._queued[vm_id]
+        self._stopping[vm_id] = self._queued.pop(vm_id)
         run.replica = evolve(run.replica, awaiting_turn=tuple(self._queued), switching=(*run.replica.switching, vm_id))
         with run.acting(sender) as context:
             context.vm_does(vm_id, VmTrigger.SHUT_DOWN)
@@ -199,6 +217,7 @@ class ReplicaFailovers:
                 words, phase=Phase.OFFLINE, subject=vm_id, before="running", after="stopping", duration_us=time_us
             )
         yield stages.shutdown_us
+        del self._stopping[vm_id]
         if sender.vm(vm_id).condition is VmCondition.STOPPING:
             with run.acting(sender) as context:
                 context.vm_does(vm_id, VmTrigger.SWITCHED_OFF)
@@ -228,16 +247,17 @@ class ReplicaFailovers:
 
     def _turn_back(self, sender: Side, vm_id: str) -> None:
         """Give a VM back to its cluster, because its last changes did not arrive."""
-        run = self._run
-        self._end_switching(vm_id)
+        run, is_clustered = self._run, sender.plan.group(vm_id) is not None
         if sender.vm(vm_id).is_held_off:
             self._protection.spare_log(vm_id)
+        if is_clustered or not sender.vm(vm_id).is_held_off:
+            self._end_switching(vm_id)
         with run.acting(sender) as context:
             context.put_vm(evolve(context.vm(vm_id), is_held_off=False))
             context.conclude(vm_id, RunOutcome.FAILED)
             context.record(narration.explain_turned_back(run.design.name_of(vm_id)), phase=Phase.RESTART, subject=vm_id)
             context.reevaluate(parts=False)
-        if sender.plan.group(vm_id) is None:
+        if not is_clustered:
             self.power_on(sender, (vm_id,))
 
     def _end_switching(self, vm_id: str) -> None:

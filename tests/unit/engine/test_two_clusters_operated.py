@@ -148,6 +148,13 @@ def test_no_replica_starts_on_a_paused_node(closing):
     assert {vm.node for vm in played(LARGE, *closing).end.vms} == {"s2"}
 
 
+def test_a_failover_takes_over_from_a_planned_one_whose_site_is_lost():
+    timeline = played(LARGE, "planned-failover", "fail site:site-p@10", "failover@5")
+
+    assert sites(timeline.end) == "ssss"
+    assert len(steps_of(timeline, StepKind.VM_BOOTING)) == len(timeline.end.replica.unreversed) == 4
+
+
 def test_a_failback_acts_within_the_standby_cluster():
     before = played(LARGE, "planned-failover").end
     timeline = played(LARGE, "planned-failover", "migrate vm-01 s2", "failback")
