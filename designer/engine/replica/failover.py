@@ -71,7 +71,7 @@ class ReplicaFailovers:
         """After a repair: tell once that a cluster could run the VMs that it lost again, and must not."""
         run = self._run
         for side in run.sides:
-            old = [side.vm(vm_id) for vm_id in run.replica.unreversed if self._old_copies[vm_id] is side]
+            old = [side.vm(vm_id) for vm_id in run.replication.unreversed if self._old_copies[vm_id] is side]
             could_run = any(has_storage(side.plan, side.state, vm.id, vm.node) for vm in old)
             if could_run and side not in self._told_of_return:
                 self._told_of_return.add(side)
@@ -118,13 +118,13 @@ class ReplicaFailovers:
                     run.begin(story, start.failed_over_us)
         if lost:
             self._conclude(sender, self._abandon(lost), RunOutcome.FAILED)
-            if not run.replica.unreversed:
+            if not run.replication.unreversed:
                 self._told_of_return.clear()
             self._old_copies |= dict.fromkeys(lost, sender)
-            run.replica = evolve(run.replica, switching=(*run.replica.switching, *lost))
+            run.replication = evolve(run.replication, switching=(*run.replication.switching, *lost))
             self._protection.write_off(lost, sender)
             site = run.other(sender).site_name
-            run.tell(narration.explain_failover(len(lost), site, run.replica.latest_lost_us), Phase.MANUAL)
+            run.tell(narration.explain_failover(len(lost), site, run.replication.latest_lost_us), Phase.MANUAL)
         self._tell_misfits(sender, starts, Phase.MANUAL)
 
     def planned(self) -> None:
@@ -142,7 +142,7 @@ class ReplicaFailovers:
         for start in placed:
             self._queued[start.vm] = story = self._switch(sender, start, stages[start.vm])
             run.begin(story, stages[start.vm].turn_us)
-        run.replica = evolve(run.replica, awaiting_turn=tuple(self._queued))
+        run.replication = evolve(run.replication, awaiting_turn=tuple(self._queued))
         site, pace = run.other(sender).site_name, switch_order(run.clusters).pace
         run.tell(narration.explain_planned_failover(len(placed), site, pace), Phase.PRE_CHECK)
         self._conclude(sender, [start.vm for start in starts if start.node is None], RunOutcome.REFUSED)
@@ -194,7 +194,7 @@ class ReplicaFailovers:
         """Take VMs out of the planned failover."""
         run = self._run
         run.cancel({self._queued.pop(vm_id) for vm_id in vm_ids})
-        run.replica = evolve(run.replica, awaiting_turn=tuple(self._queued))
+        run.replication = evolve(run.replication, awaiting_turn=tuple(self._queued))
         self._tell_left(vm_ids, reason, RunOutcome.CANCELLED)
 
     def _tell_left(self, vm_ids: list[str], reason: Message, outcome: RunOutcome) -> None:
@@ -209,7 +209,9 @@ class ReplicaFailovers:
             self._leave([queued for queued in sorted(self._queued) if self._why_left(queued) is reason], reason)
             return
         self._stopping[vm_id] = self._queued.pop(vm_id)
-        run.replica = evolve(run.replica, awaiting_turn=tuple(self._queued), switching=(*run.replica.switching, vm_id))
+        run.replication = evolve(
+            run.replication, awaiting_turn=tuple(self._queued), switching=(*run.replication.switching, vm_id)
+        )
         with run.acting(sender) as context:
             context.vm_does(vm_id, VmTrigger.SHUT_DOWN)
             words, time_us = narration.explain_guest_shutdown(name), stages.shutdown_us
@@ -261,9 +263,11 @@ class ReplicaFailovers:
             self.power_on(sender, (vm_id,))
 
     def _end_switching(self, vm_id: str) -> None:
-        replica = self._run.replica
+        replica = self._run.replication
         if vm_id in replica.switching:
-            self._run.replica = evolve(replica, switching=tuple(other for other in replica.switching if other != vm_id))
+            self._run.replication = evolve(
+                replica, switching=tuple(other for other in replica.switching if other != vm_id)
+            )
 
     def _fail_over(self, sender: Side, start: ReplicaStart, readdress_us: int) -> Story:
         """Make the replica the VM, boot it, and wait until clients find it."""

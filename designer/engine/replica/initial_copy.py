@@ -29,7 +29,7 @@ class InitialCopy:
     def add(self, vm_ids: Collection[str]) -> None:
         run, sizes_gib = self._run, disks_gib(self._run.design)
         self._left_gb |= {vm_id: sizes_gib[vm_id] * GB_PER_GIB for vm_id in vm_ids}
-        run.replica = evolve(run.replica, copying=run.in_order(self._left_gb))
+        run.replication = evolve(run.replication, copying=run.in_order(self._left_gb))
 
     def follow(self, reachable: Collection[str], link_mbit: float) -> None:
         """Begin anew, with what is left, if other VMs can send or the link has another rate."""
@@ -68,6 +68,6 @@ class InitialCopy:
         copied, self._sending, run.initial_copy = self._sending, [], ()
         for vm_id in copied:
             del self._left_gb[vm_id]
-        run.replica = evolve(run.replica, copying=run.in_order(self._left_gb))
+        run.replication = evolve(run.replication, copying=run.in_order(self._left_gb))
         self._on_end(copied)
         run.tell(narration.explain_initial_copy_done(len(copied)), Phase.REPLICATION)

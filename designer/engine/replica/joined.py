@@ -109,6 +109,12 @@ class Side:
         return evolve(self.state.quorum, living=nodes, partitions=partitions, votes_held=len(nodes), settled=True)
 
 
+def replication_in(state: ClusterState) -> ReplicaState:
+    """Return the part that every joined state has."""
+    assert state.replica is not None
+    return state.replica
+
+
 def is_at_standby(clusters: Clusters, element_id: str) -> bool:
     """Whether an element is the standby cluster's in the design. A third site and the witness are the primary's."""
     standby = clusters.standby
@@ -155,7 +161,7 @@ class JoinedRun:
         self.replicated = replicated = {vm.id: rank for rank, vm in enumerate(self.clusters.replicated)}
         self._by_being_down: GroupIndex[VmState] = GroupIndex(lambda vm: vm.id in replicated and _is_down(vm))
         self._at_standby = {key for key in self.clusters.standby.by_id if is_at_standby(self.clusters, key)}
-        self.replica = ReplicaState(self.standby.quorum, self.standby.state.witness)
+        self.replication = ReplicaState(self.standby.quorum, self.standby.state.witness)
         self.transfer: tuple[Procedure, ...] = ()
         self.initial_copy: tuple[Procedure, ...] = ()
         self.sites = tuple(PartState(site.id) for site in design.sites)
@@ -315,7 +321,7 @@ class JoinedRun:
             nodes=self._kept("nodes", self._nodes, *nodes),
             sites=self.sites,
             links=self.links,
-            quorum=self._kept("quorum", self._quorum, first.quorum, other.quorum, first.nodes, self.replica.lost),
+            quorum=self._kept("quorum", self._quorum, first.quorum, other.quorum, first.nodes, self.replication.lost),
             procedures=self._kept("work", self._procedures, first.procedures, other.procedures, *copies, *nodes),
             queue=first.queue + other.queue,
             queued_moves=first.queued_moves + other.queued_moves,
@@ -352,10 +358,10 @@ class JoinedRun:
 
     def _quorum(self) -> QuorumState:
         quorum = self.primary.quorum
-        return evolve(quorum, by_hand=True) if self.replica.lost or self.standby.quorum.by_hand else quorum
+        return evolve(quorum, by_hand=True) if self.replication.lost or self.standby.quorum.by_hand else quorum
 
     def _replica(self) -> ReplicaState:
-        replica, standby = self.replica, self.standby
+        replica, standby = self.replication, self.standby
         down_count = self._by_being_down.count(self._collections["vms"].joined(), True)
         is_idle = replica.status in _NORMAL and down_count == len(self.replicated)
         return evolve(

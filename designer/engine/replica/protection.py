@@ -121,11 +121,11 @@ class Protection:
 
         ``lost_us`` gives for each VM the time span whose changes it loses, or None if the link never kept up.
         """
-        run, replica = self._run, self._run.replica
+        run, replica = self._run, self._run.replication
         stale = set(replica.never_resynchronized)
         if not self._is_sequence:
             stale.update(self._broken.intersection(lost_us))
-        run.replica = evolve(
+        run.replication = evolve(
             replica,
             lost=(*replica.lost, *lost_us.items()),
             unreversed=run.in_order({*replica.unreversed, *lost_us}),
@@ -142,10 +142,10 @@ class Protection:
             self._spared.discard(vm_id)
             self._lags[vm_id] = Lag(run.now_us, 0, 0)
         if sender is run.primary:
-            at_standby = (*run.replica.at_standby, *vm_ids)
+            at_standby = (*run.replication.at_standby, *vm_ids)
         else:
-            at_standby = tuple(vm_id for vm_id in run.replica.at_standby if vm_id not in vm_ids)
-        run.replica = evolve(run.replica, at_standby=at_standby)
+            at_standby = tuple(vm_id for vm_id in run.replication.at_standby if vm_id not in vm_ids)
+        run.replication = evolve(run.replication, at_standby=at_standby)
         self._publish()
 
     def reverse(self) -> None:
@@ -153,10 +153,10 @@ class Protection:
         run, situation = self._run, Situation.of(self._run)
         for sender in situation.sides:
             if vm_ids := situation.reversible_vms(sender):
-                unreversed = run.in_order(set(run.replica.unreversed).difference(vm_ids))
-                run.replica = evolve(run.replica, unreversed=unreversed)
+                unreversed = run.in_order(set(run.replication.unreversed).difference(vm_ids))
+                run.replication = evolve(run.replication, unreversed=unreversed)
                 if not self._logging:
-                    run.replica = evolve(run.replica, backlog_mb=(0, 0))
+                    run.replication = evolve(run.replication, backlog_mb=(0, 0))
                 self._initial_copy.add(vm_ids)
                 self._publish()
                 site = situation.other(sender).site_name
@@ -172,7 +172,7 @@ class Protection:
         """Bring the size of a growing backlog up to now. The older form has told it ahead."""
         if self._growth is not None and self._is_sequence:
             now_mb = round(self._growth.gb_at(self._run.now_us) * _MB_PER_GB)
-            self._run.replica = evolve(self._run.replica, backlog_mb=(now_mb, now_mb))
+            self._run.replication = evolve(self._run.replication, backlog_mb=(now_mb, now_mb))
 
     def end_wait(self) -> None:
         """Tell how far a backlog has grown."""
@@ -205,18 +205,18 @@ class Protection:
             self._freeze()
         self._tell_resync_due()
         if self._is_sequence and not cut:
-            self._resynchronize(self.reachable.intersection(serving, run.replica.resync_due))
+            self._resynchronize(self.reachable.intersection(serving, run.replication.resync_due))
         self._initial_copy.follow(self.reachable, self._sending.link_mbit)
 
     def _tell_resync_due(self) -> None:
         """Tell it once for all the VMs of a crash, when the last has booted."""
         run = self._run
-        fresh = self._broken.difference(run.replica.resync_due)
+        fresh = self._broken.difference(run.replication.resync_due)
         tasks = (task for side in set(map(run.side_of, fresh)) for task in side.state.procedures)
         if not fresh or any(task.kind is ProcedureKind.RESTART for task in tasks):
             return
         if all(run.vm(vm_id).condition is not VmCondition.STARTING for vm_id in fresh):
-            run.replica = evolve(run.replica, resync_due=run.in_order(self._broken))
+            run.replication = evolve(run.replication, resync_due=run.in_order(self._broken))
             self._publish()
             run.tell(narration.explain_resync_due(len(fresh)), Phase.RESTART)
 
@@ -252,7 +252,7 @@ class Protection:
         self._lags = {vm_id: self._lag_of(run.vm(vm_id)) for vm_id in self._lags}
         backlog_s = seconds(self._backlog_us())
         full = {lun_id for lun_id, time_s in self._full_after_s.items() if time_s < backlog_s}
-        run.replica = evolve(run.replica, full_volumes=tuple(sorted(full.union(run.replica.full_volumes))))
+        run.replication = evolve(run.replication, full_volumes=tuple(sorted(full.union(run.replication.full_volumes))))
 
     def _backlog_us(self) -> int:
         logging = self._logging.keys() - self._broken or self._logging.keys()
@@ -262,14 +262,14 @@ class Protection:
         """Stop the backlog where it is, because no VM logs or sends any more."""
         run, was_sent = self._run, self._status in _SENDING
         for transfer in run.transfer:
-            (first_mb, last_mb), time_us = run.replica.backlog_mb, transfer.stages[0].duration_us
+            (first_mb, last_mb), time_us = run.replication.backlog_mb, transfer.stages[0].duration_us
             now_mb = first_mb + (last_mb - first_mb) * (run.now_us - transfer.since_us) // time_us
-            run.replica = evolve(run.replica, backlog_mb=(now_mb, now_mb))
+            run.replication = evolve(run.replication, backlog_mb=(now_mb, now_mb))
         self._end_story()
         self._status, run.transfer = ReplicaStatus.BEHIND if self._logging else None, ()
         self._publish()
         if was_sent and self._is_sequence:
-            run.tell(narration.explain_backlog_stands(run.replica.backlog_mb[1] / _MB_PER_GB), Phase.REPLICATION)
+            run.tell(narration.explain_backlog_stands(run.replication.backlog_mb[1] / _MB_PER_GB), Phase.REPLICATION)
 
     def _begin(self, status: ReplicaStatus, story: Story) -> None:
         self._end_story()
@@ -293,7 +293,7 @@ class Protection:
         gb = growth.gb_at(run.now_us)
         for mark_us in self._marks_us(since_us, growth):
             before_gb, gb = gb, growth.gb_at(mark_us)
-            run.replica = evolve(run.replica, is_outrun=link_mbit > 0 and run.now_us < growth.full_at_us)
+            run.replication = evolve(run.replication, is_outrun=link_mbit > 0 and run.now_us < growth.full_at_us)
             if self._is_sequence:
                 self._tell(words, 0, before_gb, before_gb)
             else:
@@ -303,7 +303,7 @@ class Protection:
             words = narration.explain_backlog(mark_us - since_us, gb)
             if mark_us + 1 > growth.full_at_us:
                 words = narration.explain_log_limit(mark_us - since_us, gb, filling)
-        run.replica = evolve(run.replica, is_outrun=link_mbit > 0 and run.now_us + 1 <= growth.full_at_us)
+        run.replication = evolve(run.replication, is_outrun=link_mbit > 0 and run.now_us + 1 <= growth.full_at_us)
         self._tell(words, 0, gb, gb)
 
     def _marks_us(self, since_us: int, growth: _Growth) -> list[int]:
@@ -345,13 +345,15 @@ class Protection:
         run, stages = self._run, (Stage(Phase.REPLICATION, Act.WAIT, time_us),)
         transfer = Procedure(0, ProcedureKind.RESYNC, REPLICA, "", "", stages, index=0, since_us=run.now_us)
         run.transfer = (transfer,) if time_us else ()
-        run.replica = evolve(run.replica, backlog_mb=(round(before_gb * _MB_PER_GB), round(after_gb * _MB_PER_GB)))
+        run.replication = evolve(
+            run.replication, backlog_mb=(round(before_gb * _MB_PER_GB), round(after_gb * _MB_PER_GB))
+        )
         self._publish()
         run.tell(words, Phase.REPLICATION, duration_us=time_us)
         return time_us
 
     def _publish(self) -> None:
-        replica = self._run.replica
+        replica = self._run.replication
         due = tuple(vm_id for vm_id in replica.resync_due if vm_id in self._broken)
         if replica.unreversed:
             status = ReplicaStatus.FAILED_OVER
@@ -363,14 +365,14 @@ class Protection:
             status = ReplicaStatus.RESYNC_DUE
         else:
             status = ReplicaStatus.REVERSED if replica.at_standby else ReplicaStatus.REPLICATING
-        self._run.replica = evolve(replica, status=status, behind=self._run.in_order(self._logging), resync_due=due)
+        self._run.replication = evolve(replica, status=status, behind=self._run.in_order(self._logging), resync_due=due)
 
 
 class _LoggedProtection(Protection):
     """Hyper-V Replica, whose logs lie beside the disks, have a limit, and do not survive a host's crash (S274)."""
 
     def note_restart(self, vm: VmState) -> None:
-        replica = self._run.replica
+        replica = self._run.replication
         has_replica = vm.id not in replica.unreversed and vm.id not in replica.copying
         if has_replica and vm.id not in self._spared:
             self._lags[vm.id] = self._lag_of(vm)

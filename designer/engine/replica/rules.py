@@ -10,7 +10,7 @@ from designer.engine.kernel.state import CLUSTER, STANDBY_CLUSTER, ClusterState
 from designer.engine.narration import replica as narration
 from designer.engine.operations.maintenance import NO_QUORUM, away_from_home, why_not_failed_back
 from designer.engine.operations.movement import why_not_cancelled
-from designer.engine.replica.joined import Side
+from designer.engine.replica.joined import Side, replication_in
 from designer.engine.replica.situation import Situation
 from designer.engine.sequence.rules import ActionRules
 from designer.model.design import Design, Element
@@ -53,13 +53,13 @@ class TwoClusterRules(ActionRules):
         return reason
 
     def _situation(self, state: ClusterState) -> Situation:
-        assert state.replica is not None
-        primary = Side(self._plans[0], state.replica.clusters[0], CLUSTER)
-        standby = Side(self._plans[1], state.replica.clusters[1], STANDBY_CLUSTER)
+        states = replication_in(state).clusters
+        primary = Side(self._plans[0], states[0], CLUSTER)
+        standby = Side(self._plans[1], states[1], STANDBY_CLUSTER)
         return Situation(self._plan, state, (primary, standby))
 
     def _element_refusal(self, situation: Situation, action: Action) -> Message | None:
-        side, replica = situation.side_of(action.target), situation.replica
+        side, replica = situation.side_of(action.target), situation.replication
         if action.target in replica.switching or action.target in replica.awaiting_turn:
             return narration.FAILOVER_RUNS
         if action.to is not None and action.to not in side.plan.nodes:
@@ -84,7 +84,7 @@ class TwoClusterRules(ActionRules):
         """Leave out the other cluster's nodes, and what a single host never has."""
         situation = self._situation(state)
         side = situation.side_of(element.id)
-        with_witness = evolve(state, witness=state.witness or situation.replica.standby_witness)
+        with_witness = evolve(state, witness=state.witness or situation.replication.standby_witness)
         for action in super()._element_actions(with_witness, element):
             needs_cluster = action.kind in _NEEDS_CLUSTER or action.target == str(Loss(LossKind.QUORUM, element.id))
             if action.to in {None, *side.plan.nodes} and not (needs_cluster and is_single_host(side.plan.design)):
@@ -107,13 +107,13 @@ def _why_not_failed_back(situation: Situation) -> Message | None:
     contexts = [context for context in map(_context, situation.sides) if away_from_home(context)]
     if reasons := [why_not_failed_back(context) for context in contexts]:
         return None if None in reasons else reasons[0]
-    if situation.replica.at_standby:
+    if situation.replication.at_standby:
         return narration.NO_FAILBACK
     return None if situation.primary.state.quorum.living else NO_QUORUM
 
 
 def _why_not_cancelled(situation: Situation, vm_id: str | None) -> Message | None:
-    replica = situation.replica
+    replica = situation.replication
     if any(vm_id in {None, queued} for queued in replica.awaiting_turn) or cancelling_sides(situation, vm_id):
         return None
     if any(vm_id in {None, switching} for switching in replica.switching):
@@ -131,7 +131,7 @@ def _why_not_switched(situation: Situation) -> Message | None:
 def _why_not_failed_over(situation: Situation) -> Message | None:
     """A failover that could start no replica would change nothing."""
     reason = situation.why_not_failed_over()
-    if reason is narration.NOTHING_DOWN and situation.replica.switching:
+    if reason is narration.NOTHING_DOWN and situation.replication.switching:
         return narration.FAILOVER_RUNS
     if reason is narration.NOTHING_DOWN and situation.planned_off:
         return narration.ONLY_BACKUP_DOWN

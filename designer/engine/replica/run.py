@@ -124,7 +124,7 @@ class TwoClusters:
         """Return what the replicas' protection depends on, leaving out the progress of single VMs."""
         run = self._run
         sides = ((side.plan.down(side.state), side.state.quorum, any(side.work)) for side in run.sides)
-        is_failing_over = bool(run.replica.awaiting_turn or run.replica.switching)
+        is_failing_over = bool(run.replication.awaiting_turn or run.replication.switching)
         is_settled = self._is_sequence and self._have_clusters_settled()
         return *sides, run.links, run.sites, is_failing_over, is_settled, *run.qualities.items()
 

@@ -13,7 +13,7 @@ from designer.engine.kernel.compile import Plan, down_of
 from designer.engine.kernel.queries import case_of, pause_obstacle, votes_of
 from designer.engine.kernel.state import CLUSTER, MOVEMENTS, ON_A_NODE, ClusterState, VmCondition, VmState
 from designer.engine.narration import replica as narration
-from designer.engine.replica.joined import JoinedRun, Side, is_at_standby
+from designer.engine.replica.joined import JoinedRun, Side, is_at_standby, replication_in
 from designer.replica.clusters import clusters_of
 from designer.replica.links import replica_mbit
 from designer.replica.sizing import ReplicaLoad, replica_load
@@ -30,9 +30,8 @@ class Situation:
     """Two clusters at one instant. ``plan`` is that of the whole design, and the state was joined from the sides."""
 
     def __init__(self, plan: Plan, state: ClusterState, sides: tuple[Side, Side]) -> None:
-        assert state.replica is not None
         self._plan, self._state, self._clusters = plan, state, clusters_of(plan.design)
-        self.replica = state.replica
+        self.replication = replication_in(state)
         self.primary, self.standby = self.sides = sides
 
     @classmethod
@@ -78,7 +77,7 @@ class Situation:
 
     @cached_property
     def without_replica(self) -> frozenset[str]:
-        return frozenset((*self.replica.unreversed, *self.replica.copying))
+        return frozenset((*self.replication.unreversed, *self.replication.copying))
 
     def starts(self, sender: Side, vm_ids: Iterable[str]) -> tuple[ReplicaStart, ...]:
         """Return where and when the replicas would start. A VM is left out if no open node reaches its replica."""
@@ -122,7 +121,7 @@ class Situation:
 
     def _down_at(self, sender: Side) -> list[VmState]:
         moving = {move.subject for move in sender.state.procedures if move.kind in MOVEMENTS}
-        spared = moving.union(self.planned_off, self.replica.switching)
+        spared = moving.union(self.planned_off, self.replication.switching)
         down = (vm for vm in self.vms_at(sender) if vm.down_since_us is not None and vm.id not in spared)
         return [vm for vm in down if not (vm.is_held_off or vm.is_shut_down or vm.condition is VmCondition.STOPPING)]
 
@@ -146,21 +145,21 @@ class Situation:
             return narration.SUBNET_IN_USE if self.subnet_stays(senders[0]) else self._why_without_hosts(senders[0])
         down = {vm.id for side in self.sides for vm in self._down_at(side)}
         if down:
-            return narration.NOT_COPIED if down.isdisjoint(self.replica.unreversed) else narration.NO_REPLICA
+            return narration.NOT_COPIED if down.isdisjoint(self.replication.unreversed) else narration.NO_REPLICA
         return narration.NOTHING_DOWN
 
     # --- reversal ---
 
     def reversible_vms(self, sender: Side) -> list[str]:
         """Return the VMs of an unplanned failover that can begin to replicate to their old copy."""
-        ready = self.reaching.intersection(self.replica.unreversed).difference(self.replica.switching)
+        ready = self.reaching.intersection(self.replication.unreversed).difference(self.replication.switching)
         return [vm.id for vm in self.vms_at(sender) if vm.id in ready and (is_serving(vm) or vm.is_shut_down)]
 
     def why_not_reversed(self) -> Message | None:
-        unreversed = self.replica.unreversed
+        unreversed = self.replication.unreversed
         if not unreversed:
             return narration.NOTHING_TO_REVERSE
-        if self.replica.switching:
+        if self.replication.switching:
             return narration.FAILOVER_RUNS
         if any(map(self.reversible_vms, self.sides)):
             return None if self.load.keeps_up else narration.LINK_TOO_SLOW
@@ -194,7 +193,7 @@ class Situation:
         return self._why_vms_stay() or self._why_replicas_cannot_start() or self._why_replicas_are_old()
 
     def _why_vms_stay(self) -> Message | None:
-        clusters, replica, vms = self._clusters, self.replica, self.leaving_vms
+        clusters, replica, vms = self._clusters, self.replication, self.leaving_vms
         down = [vm for vm in vms if vm.down_since_us is not None and not vm.is_shut_down]
         has_crashed = any(vm.condition is not VmCondition.OFF for vm in down)
         moving = {move.subject for move in self.leaving_side.state.procedures if move.kind in MOVEMENTS}
@@ -220,9 +219,9 @@ class Situation:
     def _why_replicas_are_old(self) -> Message | None:
         leaving = {start.vm for start in self.planned_starts}
         return _first_reason(
-            (not leaving.isdisjoint(self.replica.copying), narration.NOT_COPIED),
-            (not leaving.isdisjoint(self.replica.resync_due), narration.RESYNC_AWAITED),
-            (not leaving.isdisjoint(self.replica.behind), narration.CATCHING_UP),
+            (not leaving.isdisjoint(self.replication.copying), narration.NOT_COPIED),
+            (not leaving.isdisjoint(self.replication.resync_due), narration.RESYNC_AWAITED),
+            (not leaving.isdisjoint(self.replication.behind), narration.CATCHING_UP),
         )
 
 
