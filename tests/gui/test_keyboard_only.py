@@ -193,6 +193,6 @@ def test_a_migration_is_simulated_and_played_by_keys_alone(
 
     QTest.keyClick(rows, Qt.Key.Key_Down)
     QTest.keyClick(rows, Qt.Key.Key_Return)
-    assert window.pages.simulate.request.scenario.movement.kind == "drain"
+    assert window.pages.simulate.request.scenario.sequence[0].kind == "drain"
     assert rows.hasFocus()
     window.pages.simulate.playback.pause()

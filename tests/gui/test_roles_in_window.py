@@ -7,7 +7,7 @@ from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
 from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter
 from designer.app.panels.fields.field_table import sections_of
 from designer.app.panels.properties.resources_dialog import ResourcesDialog
-from designer.model.scenario import MovementKind
+from designer.model.scenario import ActionKind
 from designer.model.workload import WorkloadKind
 from tests.support.added_roles import FILE_SERVER, project_with_roles
 from tests.support.scenario_list import click_row, set_parameter
@@ -32,12 +32,12 @@ def test_the_scenario_list_offers_only_a_planned_move(context, qtbot):
     qtbot.addWidget(scenarios)
     scenarios.set_design(DESIGN, ())
     click_row(scenarios, "Migrate a VM")
-    assert scenarios.scenario.movement.kind is MovementKind.LIVE
+    assert scenarios.scenario.sequence[0].kind is ActionKind.MIGRATE
     set_parameter(scenarios, ScenarioParameter.VM, FILE_SERVER)
-    assert scenarios.scenario.movement.kind is MovementKind.MOVE
+    assert scenarios.scenario.sequence[0].kind is ActionKind.MOVE
     assert scenarios.boxes[ScenarioParameter.KIND].count() == 1
     set_parameter(scenarios, ScenarioParameter.VM, DESIGN.vms[0].id)
-    assert scenarios.scenario.movement.kind is MovementKind.LIVE
+    assert scenarios.scenario.sequence[0].kind is ActionKind.MIGRATE
 
 
 @pytest.mark.slow

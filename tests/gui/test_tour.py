@@ -70,7 +70,7 @@ def test_ctrl_enter_walks_through_the_sample_and_the_last_card_waits_for_the_fil
     window.tour.look()
     assert (window.tour.step, card.isVisible()) == (len(STEPS) - 2, False)
     assert controller.project == sample_project("article")
-    assert page.request.scenario.movement.to == "s1"
+    assert page.request.scenario.sequence[0].to == "s1"
     assert Phase.ROLE_CHANGE in {step.phase for step in controller.timeline.steps}
     assert len(controller.timeline.rounds) > 2
 

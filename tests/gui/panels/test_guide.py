@@ -27,7 +27,7 @@ from designer.drawing.views.view import View
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.project import Project
-from designer.model.scenario import MovementKind
+from designer.model.scenario import ActionKind
 from designer.model.site import SiteRole
 from designer.planning.generate import generate
 from designer.planning.sizing.distance import stated_distance_km
@@ -152,7 +152,7 @@ def test_a_drawn_two_plus_one_has_no_error_and_plays_a_live_migration_within_twe
     assert [finding.rule for finding in analyse(design) if finding.severity is Severity.ERROR] == []
     assert mouse.controller.mode is Mode.SIMULATE
     qtbot.waitUntil(lambda: window.pages.simulate.playback.is_playing)
-    assert window.pages.simulate.request.scenario.movement.kind is MovementKind.LIVE
+    assert window.pages.simulate.request.scenario.sequence[0].kind is ActionKind.MIGRATE
     mouse.controller.set_mode(Mode.DESIGN)
     assert window.each.guide.summary.isVisible()
     rows = [row for row in window.each.guide.steps.rows if row.isVisible()]

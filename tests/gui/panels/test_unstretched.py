@@ -14,7 +14,7 @@ from designer.editing.commands.drawing import SetPlatform
 from designer.enabler.obstacles import find_obstacles
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.model.scenario import MovementKind
+from designer.model.scenario import ActionKind
 from designer.planning.platforms import platform_of
 from tests.property.test_drawing_unstretched import canvas, parts
 from tests.support.unstretched import replicated, single_site
@@ -90,7 +90,7 @@ def test_the_guide_edits_the_settings_in_place(open_window, workspace, qtbot):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("secondary", "kind"), [(2, MovementKind.PLANNED_FAILOVER), (0, MovementKind.LIVE)])
+@pytest.mark.parametrize(("secondary", "kind"), [(2, ActionKind.PLANNED_FAILOVER), (0, ActionKind.MIGRATE)])
 def test_the_last_step_and_the_cards_play(secondary, kind, open_window, workspace, qtbot):
     window, controller = open_window(canvas(secondary)), workspace.controller
     for drop in parts(2, secondary):
@@ -99,7 +99,7 @@ def test_the_last_step_and_the_cards_play(secondary, kind, open_window, workspac
     window.each.guide.steps.taken.emit("migration", 1)
 
     qtbot.waitUntil(lambda: window.pages.simulate.playback.is_playing)
-    assert window.pages.simulate.request.scenario.movement.kind is kind
+    assert window.pages.simulate.request.scenario.sequence[0].kind is kind
     for card in window.each.guide.failures.cards:
         controller.set_mode(Mode.DESIGN)
         qtbot.waitUntil(card.isEnabled)

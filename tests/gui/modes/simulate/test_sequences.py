@@ -56,7 +56,7 @@ def test_a_drained_node_is_resumed_after_the_other_has_failed(qtbot, page, contr
     page.playback.to_end()
     button = page.view.film_screen.caption.next_action
     assert page.view.ending.text().startswith("All VMs are down")
-    assert (state_of(page, "p1"), button.text()) == ("paused", "Resume P1")
+    assert (state_of(page, "p1"), button.text()) == ("paused for maintenance", "Resume P1")
 
     qtbot.mouseClick(button, LEFT)
     qtbot.mouseClick(page.saved_scenarios.save, LEFT)

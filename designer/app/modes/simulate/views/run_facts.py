@@ -205,9 +205,9 @@ class RunFacts:
             if node.is_switched_off:
                 text, role = SWITCHED_OFF
             elif node.is_stopping and node.condition is NodeCondition.UP:
-                text, role = msg_in("node", "shutting down"), Role.PENDING
+                text, role = msg_in("node", "being shut down"), Role.PENDING
             elif node.paused and node.condition is NodeCondition.UP:
-                text, role = msg_in("node", "paused"), Role.PENDING
+                text, role = msg_in("node", "paused for maintenance"), Role.PENDING
             running = sum(vm.node == node.id and vm.condition is VmCondition.RUNNING for vm in state.vms)
             detail = (
                 msg_n("{n} VM running", "{n} VMs running", running)
