@@ -5,7 +5,7 @@ automatically". Any other run is summed up by the headline of :mod:`designer.eng
 """
 
 from designer.engine.kernel.timeline import RunOutcome, Timeline
-from designer.model.scenario import MOVEMENT_KINDS, Action, ActionKind
+from designer.model.scenario import FAULT_KINDS, MOVEMENT_KINDS, Action, ActionKind
 from designer.resilience.cluster.fault_syntax import LossKind
 
 _RECOVERY_STEPS = frozenset({LossKind.QUORUM, LossKind.PROMOTE, LossKind.FAILOVER, LossKind.VM})
@@ -17,6 +17,13 @@ def is_single_move(timeline: Timeline) -> bool:
         return False
     (result,) = timeline.actions
     return result.action.kind in MOVEMENT_KINDS and result.refusal is None
+
+
+def has_one_move_at_most(timeline: Timeline) -> bool:
+    """Whether the only planned action, if any, is a move. Failures, repairs and a cancellation may disturb it."""
+    kinds = (result.action.kind for result in timeline.actions)
+    planned = [kind for kind in kinds if kind not in FAULT_KINDS and kind is not ActionKind.CANCEL]
+    return len(planned) <= 1 and all(kind in MOVEMENT_KINDS for kind in planned)
 
 
 def is_single_failure(timeline: Timeline) -> bool:

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 
-from designer.assessment.run_kind import needs_headline, told_outcome
+from designer.assessment.run_kind import has_one_move_at_most, needs_headline, told_outcome
 from designer.assessment.run_pause import pause_ending
 from designer.base.texts import Message, msg, msg_n, sentences, sentences_in
 from designer.base.units import duration_text, exact_duration_text, memory_text
@@ -22,7 +22,6 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.narration.results import headline
 from designer.engine.operations.volume_move import volume_moves
-from designer.film.closeup_layout import has_one_move_at_most
 from designer.film.planned_captions import PLANNED_TELLERS
 from designer.film.replica_captions import REPLICA_TELLERS, failover_ending, protection_texts
 from designer.film.storage_captions import STORAGE_TELLERS, new_source_text, redirection_text, separation_caption

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 
+from designer.assessment.run_kind import has_one_move_at_most
 from designer.base.record import record
 from designer.drawing.diagram.placement import places_of
 from designer.drawing.graphics.geometry import Rect, rectangle
@@ -10,7 +11,6 @@ from designer.drawing.graphics.scene import SYMBOL_Z, SceneItem
 from designer.engine.kernel.state import MOVEMENTS, ClusterState, Phase, Procedure, ProcedureKind
 from designer.engine.kernel.timeline import Timeline
 from designer.model.design import Design
-from designer.model.scenario import FAULT_KINDS, MOVEMENT_KINDS, ActionKind
 from designer.planning.auto_layout import witness_site
 
 PADDING = 12.0
@@ -54,13 +54,6 @@ class Migration:
             ),
             None,
         )
-
-
-def has_one_move_at_most(timeline: Timeline) -> bool:
-    """Whether the only planned action, if any, is a move. Failures, repairs and a cancellation may disturb it."""
-    kinds = (result.action.kind for result in timeline.actions)
-    planned = [kind for kind in kinds if kind not in FAULT_KINDS and kind is not ActionKind.CANCEL]
-    return len(planned) <= 1 and all(kind in MOVEMENT_KINDS for kind in planned)
 
 
 def single_migration(timeline: Timeline) -> Migration | None:

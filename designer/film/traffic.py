@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import accumulate, pairwise
 from math import dist
 
+from designer.assessment.run_kind import has_one_move_at_most
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.geometry import Point, circle, joined
 from designer.drawing.graphics.ink import Role, Stroke
@@ -26,6 +27,8 @@ _CHANGE_RADIUS, _HEAD = 4.5, 14.0
 
 def is_about_network(design: Design, timeline: Timeline) -> bool:
     """Whether only switches and routes fail, and the sites stay connected. Replication is told at its arrow."""
+    if not has_one_move_at_most(timeline):
+        return False
     for step in timeline.steps:
         if step.kind is StepKind.PLANNED_FAILOVER_STARTED or (
             step.kind is StepKind.REPLICA_BEHIND and step.state.degraded

@@ -14,7 +14,7 @@ from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, card
 from designer.drawing.graphics.scene import SITE_Z, SceneItem, placed
-from designer.drawing.symbols.display_state import DisplayState, Health
+from designer.drawing.symbols.display_state import DisplayState, Health, down_word
 from designer.drawing.symbols.site import RADIUS, title_text
 from designer.drawing.symbols.witness import arbiter_sign, kind_name, mediator_facts
 from designer.model.design import Design
@@ -26,7 +26,6 @@ from designer.planning.auto_layout import SITE_PADDING, WITNESS_HEIGHT, WITNESS_
 _LEAST_WIDTH, _LEAST_HEIGHT = WITNESS_WIDTH, WITNESS_HEIGHT + 8
 _INSET = 12.0
 _FACTS = Style(11, role=Role.DIM)
-_FAILED = msg_in("state of an element", "failed")
 
 
 @record
@@ -96,10 +95,11 @@ def box_items(
     role = Role.FAILED if len(failed) == len(box.arbiters) else Role.THIRD
     place = title_text(box.site.name, box.site.place) if box.site else msg_in("kind of witness", "cloud")
     state = votes
+    why = down_word(is_switched_off=box.site is not None and box.site.id in condition.switched_off)
     if failed:
-        state = msg("{name}: {value}", name=_kind(failed[0]), value=_FAILED)
+        state = msg("{name}: {value}", name=_kind(failed[0]), value=why)
     if (box.site is not None and condition.health_of(box.site.id) is Health.DOWN) or failed[1:]:
-        state = _FAILED
+        state = why
     texts: tuple[Message | str, ...] = (place,)
     if state is not None:
         texts = (msg("{name} · {facts}", name=place, facts=state), state) if box.ids[1:] else (state,)

@@ -208,6 +208,7 @@ class _SceneBuilder:
                 health=self._site_health(site),
                 caption=self.condition.captions.get(site.id) or architecture_look(self.design).site_caption(site),
                 hardware=self._group_texts(site),
+                is_switched_off=self._is_switched_off(site),
             )
             counts = look.caption or sites.counts_text(look.nodes, look.votes, look.configured)
             title = sites.title_text(site.name, site.place)
@@ -252,7 +253,8 @@ class _SceneBuilder:
         hint = msg("{name} – {facts}", name=witness.name, facts=kind_name(witness.kind, mirrored=witness.mirrored))
         for key, cluster in (cards or {witness.id: self._witnessed}).items():
             votes, health = self._witness_votes(cluster), self.condition.health_of(self._witness_key(cluster))
-            look = WitnessLook(witness.name, witness.kind, *votes, health, witness.mirrored)
+            is_off = witness_site(cluster) in self.condition.switched_off
+            look = WitnessLook(witness.name, witness.kind, *votes, health, witness.mirrored, is_off)
             marks, site_id = witness_card(look, self.lettering), "" if key == witness.id else witness_site(cluster)
             rect = self.placing.cards[key]
             yield placed(
@@ -310,12 +312,15 @@ class _SceneBuilder:
         health = self.condition.health_of(node.id)
         votes = self.votes[node.id], self.configured[node.id]
         drives = node.drives if node.id in self.design.pool_by_node else 0, self.condition.failed_drives.get(node.id, 0)
+        is_off = node.id in self.condition.switched_off
         if self._is_front_only(node):
-            yield _node_item(node, site, rect, None, votes, drives, health, self.lettering)
+            yield _node_item(node, site, rect, None, votes, drives, health, self.lettering, is_switched_off=is_off)
             return
         is_empty = not tenants and not self._replicas[node.id]
         taken = self._memory_used(node, tenants)
-        yield _node_item(node, site, rect, taken, votes, drives, health, self.lettering, is_empty=is_empty)
+        yield _node_item(
+            node, site, rect, taken, votes, drives, health, self.lettering, is_empty=is_empty, is_switched_off=is_off
+        )
         is_calm = all(look.status is VmStatus.RUNNING and not look.moving for _, look in tenants)
         if self._replicas[node.id] and health is not Health.DOWN and is_calm and (self.options.vms or not tenants):
             yield from self._replica_count(node, rect, tenants)
@@ -475,6 +480,11 @@ class _SceneBuilder:
         witness = self.design.witness if witness_site(self.design) == site.id else None
         return sum(votes[node.id] for node in members) + (0 if witness is None else votes[witness.id])
 
+    def _is_switched_off(self, site: Site) -> bool:
+        """Whether the site is off, or all that stands there."""
+        inside = {element.id for element in (*self.design.nodes_in(site.id), *self.design.arrays_in(site.id))}
+        return site.id in self.condition.switched_off or (bool(inside) and inside <= self.condition.switched_off)
+
     def _site_health(self, site: Site) -> Health:
         """Return DOWN if all the site's nodes and arrays are down, else the health from the condition."""
         inside = [self.condition.health_of(node.id) for node in self.design.nodes_in(site.id)]
@@ -495,6 +505,7 @@ def _node_item(  # noqa: PLR0913, PLR0917 - all that a node's card shows
     lettering: Lettering,
     *,
     is_empty: bool = False,
+    is_switched_off: bool = False,
 ) -> SceneItem:
     """Build a node's card without its VMs, or without ``used_mib`` only its front and name.
 
@@ -521,6 +532,7 @@ def _node_item(  # noqa: PLR0913, PLR0917 - all that a node's card shows
         failed_drives=drives[1],
         brief_facts=(_hardware_text(node), memory_text(node.memory_mib)),
         is_empty=is_empty,
+        is_switched_off=is_switched_off,
     )
     where = msg("{place} · {facts}", place=site.place or site.name, facts=sizes)
     hint = msg("{name} – {facts}", name=node.name, facts=where)

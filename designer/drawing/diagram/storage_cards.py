@@ -61,7 +61,11 @@ class StorageCards:
         for mediator in self.design.mediators:
             in_cloud = mediator.site is None
             marks = mediator_card(
-                mediator.name, self.condition.health_of(mediator.id), self.lettering, in_cloud=in_cloud
+                mediator.name,
+                self.condition.health_of(mediator.id),
+                self.lettering,
+                in_cloud=in_cloud,
+                is_switched_off=mediator.site in self.condition.switched_off,
             )
             hint = msg("{name} – {facts}", name=mediator.name, facts=mediator_facts(in_cloud=in_cloud))
             yield placed(mediator.id, marks, self.placing.cards[mediator.id], 8, hint=hint, title=mediator.name)
@@ -113,6 +117,8 @@ class StorageCards:
         is_mixed = is_writable and not all(self._is_written_at(lun, array.id) for lun in data)
         brief_facts = model_name(array) or volumes
         look = arrays.ArrayLook(array.name, facts, role, health, brief_facts, is_writable, is_mixed)
+        if array.id in self.condition.switched_off:
+            look = replace(look, is_switched_off=True)
         if health is Health.UP and (halt := self._halt(array.id, luns)) is not None:
             look = replace(look, role=halt, health=Health.PENDING)
         hint = msg("{name} – {facts}", name=array.name, facts=facts)

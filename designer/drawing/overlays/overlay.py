@@ -115,8 +115,14 @@ def condition_in(
         failed_drives={node.id: 1 for node in state.nodes if node.lost_drive},
         paused=paused_volumes(state),
         planned_off=off,
+        switched_off=_switched_off(state),
     )
     return with_replica(shown, design, state, intervals)
+
+
+def _switched_off(state: ClusterState) -> frozenset[str]:
+    off = {part.id for part in (*state.sites, *state.arrays) if part.is_switched_off}
+    return frozenset(off.union(node.id for node in state.nodes if node.is_switched_off))
 
 
 def off_as_planned_in(

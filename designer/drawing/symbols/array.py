@@ -3,12 +3,12 @@
 from functools import lru_cache
 
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.geometry import Point, Rect, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, area, card
-from designer.drawing.symbols.display_state import Health
+from designer.drawing.symbols.display_state import Health, down_word
 from designer.drawing.symbols.legend import access_name
 from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum
 from designer.model.array import Array, model_name
@@ -37,6 +37,7 @@ class ArrayLook:
     is_writable: bool = True
     is_mixed: bool = False
     """Some of its LUNs are writable, and some are copies."""
+    is_switched_off: bool = False
 
 
 @lru_cache(maxsize=512)
@@ -79,7 +80,7 @@ def _rows(look: ArrayLook, lettering: Lettering) -> list[tuple[tuple[Message | s
 def _role_texts(look: ArrayLook) -> tuple[Message | str, ...]:
     """``R1 · read/write`` and its shorter form, or what is wrong with the array."""
     if look.health is Health.DOWN:
-        return (msg_in("state of an element", "failed"),)
+        return (down_word(is_switched_off=look.is_switched_off),)
     if look.role and look.health is not Health.UP:
         return (look.role,)
     access = access_name(is_writable=look.is_writable)

@@ -31,6 +31,13 @@ class Health(StrEnum):
     DOWN = "down"
 
 
+def down_word(*, is_switched_off: bool) -> Message:
+    """Say why an element is down."""
+    if is_switched_off:
+        return msg_in("state of an element", "switched off")
+    return msg_in("state of an element", "failed")
+
+
 STATUS_ROLE: Mapping[VmStatus, Role] = MappingProxyType(
     {
         VmStatus.RUNNING: Role.ONLINE,
@@ -132,6 +139,7 @@ class DisplayState:
     and ``votes`` the current votes. ``targets`` gives each migrating VM's target node, ``flows`` the transfers in
     progress. ``failed_drives`` counts each node's failed pool drives; a pool's ``progress`` is that of its repair.
     ``paused`` are the LUNs whose I/O stands, and ``planned_off`` the VMs that are off as planned.
+    ``switched_off`` are the elements that are down without having failed.
 
     With Hyper-V Replica, a VM has one entry in ``vms``. While that is at a primary node, its replica is drawn as off at
     its home in ``clusters_of(design).with_replicas``. To start the replica, put the VM on a standby node, PENDING and
@@ -154,6 +162,7 @@ class DisplayState:
     replica_back: ReplicaArrow | None = None
     captions: Mapping[str, Message] = field(default_factory=dict)
     planned_off: frozenset[str] = frozenset()
+    switched_off: frozenset[str] = frozenset()
 
     def health_of(self, element_id: str) -> Health:
         """Return the element's health; UP by default."""

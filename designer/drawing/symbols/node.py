@@ -10,7 +10,7 @@ from designer.drawing.graphics.geometry import Point, Rect, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Anchor, Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, area, card
-from designer.drawing.symbols.display_state import Health
+from designer.drawing.symbols.display_state import Health, down_word
 from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum, label_end, server_front
 from designer.drawing.symbols.pill import Pill, pill
 from designer.drawing.symbols.vm import CHIP_HEIGHT, chip_height
@@ -30,7 +30,6 @@ _FACTS = Style(11, role=Role.DIM)
 _FIGURES = Style(10.5, role=Role.DIM)
 _FULL = Style(10.5, Face.SEMIBOLD, Role.FAILED)
 _STATES = {
-    Health.DOWN: (msg_in("state of an element", "failed"), Role.FAILED, Role.FAILED_TINT),
     Health.PENDING: (msg_in("state of an element", "stopped"), Role.PENDING, Role.PANEL),
     Health.ISOLATED: (msg_in("state of an element", "isolated"), Role.PENDING, Role.PANEL),
 }
@@ -58,6 +57,7 @@ class NodeLook:
     """Shorter forms of ``facts``, longest first."""
     is_empty: bool = False
     """The node has neither VMs nor replicas."""
+    is_switched_off: bool = False
 
 
 def node_card(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
@@ -194,7 +194,9 @@ def _server(look: NodeLook, box: Rect, lettering: Lettering) -> tuple[Mark, ...]
 
 def _label(look: NodeLook, front: Rect, lettering: Lettering) -> Pill | None:
     """Name the node's state or its unusual vote, unless the words would hide the front."""
-    if look.health in _STATES:
+    if look.health is Health.DOWN:
+        text, role, ground = down_word(is_switched_off=look.is_switched_off), Role.FAILED, Role.FAILED_TINT
+    elif look.health in _STATES:
         text, role, ground = _STATES[look.health]
     elif look.votes == look.configured == 1:
         return None

@@ -4,12 +4,12 @@ from functools import lru_cache
 
 from designer.base.default_sites import has_default_name
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.texts import Message, msg, msg_n
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style
 from designer.drawing.graphics.marks import Mark, card
-from designer.drawing.symbols.display_state import Health
+from designer.drawing.symbols.display_state import Health, down_word
 from designer.drawing.symbols.node import votes_text
 from designer.drawing.symbols.pictograms import building
 from designer.model.site import SiteRole
@@ -43,6 +43,7 @@ class SiteLook:
     """Shown in place of the counts."""
     hardware: tuple[Message, ...] = ()
     """``8 × 32 cores · 512 GiB`` and its shorter forms, for nodes that are drawn without their facts."""
+    is_switched_off: bool = False
 
 
 @lru_cache(maxsize=512)
@@ -105,7 +106,7 @@ def _title_and_figures(look: SiteLook, at: Point, style: Style, lettering: Lette
 def _figures(look: SiteLook) -> tuple[Message, ...]:
     """Return what may stand at the end of the header, the preferred first."""
     if look.health is Health.DOWN:
-        return (msg_in("state of an element", "failed"),)
+        return (down_word(is_switched_off=look.is_switched_off),)
     if look.caption is not None:
         both = (msg("{name} · {facts}", name=look.caption, facts=facts) for facts in look.hardware)
         return (*both, look.caption)

@@ -8,7 +8,7 @@ from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, card
-from designer.drawing.symbols.display_state import Health
+from designer.drawing.symbols.display_state import Health, down_word
 from designer.drawing.symbols.node import votes_text
 from designer.drawing.symbols.pictograms import cross, scales
 from designer.model.witness import WitnessKind
@@ -31,22 +31,25 @@ class WitnessLook:
     configured: int
     health: Health = Health.UP
     mirrored: bool = False
+    is_switched_off: bool = False
 
 
 def witness_card(look: WitnessLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a witness, corner at the origin."""
     down = look.health is Health.DOWN
     role = Role.FAILED if down else Role.THIRD
-    state = msg_in("state of an element", "failed") if down else votes_text(look.votes, look.configured)
+    state = down_word(is_switched_off=look.is_switched_off) if down else votes_text(look.votes, look.configured)
     facts = msg("{kind} · {votes}", kind=kind_name(look.kind, mirrored=look.mirrored), votes=state)
     return _small_card((look.name, msg("Witness")), (facts, state), role, lettering=lettering)
 
 
-def mediator_card(name: str, health: Health, lettering: Lettering, *, in_cloud: bool) -> tuple[Mark, ...]:
+def mediator_card(
+    name: str, health: Health, lettering: Lettering, *, in_cloud: bool, is_switched_off: bool = False
+) -> tuple[Mark, ...]:
     """The marks of a mediator, corner at the origin."""
     down = health is Health.DOWN
     role = Role.FAILED if down else Role.REPLICATION
-    facts = msg_in("state of an element", "failed") if down else mediator_facts(in_cloud=in_cloud)
+    facts = down_word(is_switched_off=is_switched_off) if down else mediator_facts(in_cloud=in_cloud)
     return _small_card(
         (name, msg("Mediator")),
         (facts,) if down else (facts, mediator_facts(in_cloud=False)),

@@ -5,10 +5,13 @@ import random
 import pytest
 
 from designer.base.texts import ENGLISH
+from designer.drawing.graphics.marks import texts_of
+from designer.drawing.graphics.ruler import BundledRuler
 from designer.engine.kernel.state import CLUSTER
 from designer.engine.simulation import Simulation
 from designer.film.chapters import told_phases
 from designer.film.closeup import has_closeup
+from designer.film.film import Film
 from designer.film.lateral import compare_with_lateral
 from designer.film.overview_counts import counts_in
 from designer.film.pacing import beats_of
@@ -52,6 +55,17 @@ def test_a_node_that_is_switched_off_is_not_told_as_a_failure():
     assert {"P1 is switched off", "P1 is switched on", "P1 is resumed"} <= set(titles(timeline))
     assert not [title for title in titles(timeline) if "fail" in title.lower() or "down" in title.split()]
     assert {"failure", "detection", "repair"}.isdisjoint(told_phases(timeline))
+
+
+@pytest.mark.every_case
+def test_the_diagram_does_not_call_a_site_failed_that_was_shut_down():
+    film = Film(DESIGN, played(act("shutdown", "site-p")), BundledRuler(), ENGLISH)
+
+    frame = film.frame(film.cue_at(film.length_s))
+
+    words = [text.text for item in frame.items for text, _ in texts_of(item.marks)]
+    assert words.count("switched off") == 4, "the site, two nodes and the array"
+    assert not [word for word in words if "failed" in word]
 
 
 def test_a_wait_takes_the_same_screen_time_however_long_it_is():
