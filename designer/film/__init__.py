@@ -4,7 +4,7 @@ A run may have thousands of steps, which last from microseconds to hours. A film
 
 1. Each *step* of the engine gets a *topic*, such as ``HEARTBEATS`` or ``BOOT`` (``topics.py``).
 2. Consecutive steps on one topic form a *passage*.
-3. The passages from one event of the scenario to the next form an *episode* (``chapters.py``).
+3. The passages from one action or event of the scenario to the next form an *episode* (``chapters.py``).
 4. Within an episode, the passages of a failure belong to *chapters*, such as detection, quorum and start. The passages
    of such a chapter are joined into one, unless the film is a close-up.
 5. Each passage becomes a *beat*, with a caption (``captions.py``) and screen time (``pacing.py``). An opening and a

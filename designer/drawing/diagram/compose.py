@@ -482,7 +482,8 @@ class _SceneBuilder:
 
     def _is_switched_off(self, site: Site) -> bool:
         """Whether the site is off, or all that stands there."""
-        inside = {element.id for element in (*self.design.nodes_in(site.id), *self.design.arrays_in(site.id))}
+        inside = {node.id for node in self.design.nodes_in(site.id)}
+        inside.update(array.id for array in self.design.arrays_in(site.id))
         return site.id in self.condition.switched_off or (bool(inside) and inside <= self.condition.switched_off)
 
     def _site_health(self, site: Site) -> Health:

@@ -156,7 +156,7 @@ def test_what_was_switched_off_is_started_and_not_repaired():
 
     labels, runs = followed(design, sequence("evacuate site-p", "shutdown site-p", "shutdown vm-01"))
 
-    assert labels[:3] == ["Start Primary site", "Start VM-01", "Resume Primary site"]
+    assert labels[:3] == ["Start the primary site", "Start VM-01", "Resume the primary site"]
     assert not any(label.startswith("Repair") for label in labels)
     assert [(vm.node, vm.condition) for vm in runs[-1].end.vms] == [(vm.node, VmCondition.RUNNING) for vm in design.vms]
 
