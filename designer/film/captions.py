@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from designer.assessment.run_kind import has_one_move_at_most, needs_headline, told_outcome
 from designer.assessment.run_pause import pause_ending
-from designer.base.texts import Message, msg, msg_n, sentences, sentences_in
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text, memory_text
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import (
@@ -20,6 +20,7 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome, Timeline
+from designer.engine.narration.replica import replica_warnings
 from designer.engine.narration.results import headline
 from designer.engine.operations.volume_move import volume_moves
 from designer.film.planned_captions import PLANNED_TELLERS
@@ -74,9 +75,8 @@ def _race_text(design: Design, timeline: Timeline) -> Message | None:
 
 def _headline_caption(design: Design, timeline: Timeline) -> Caption:
     title, detail = headline(design, timeline)
-    told = dict.fromkeys(() if detail is None else sentences_in(detail))
-    told.update(dict.fromkeys(protection_texts(timeline.end)))
-    return title, sentences(*told) if told else None
+    warnings = replica_warnings(timeline.end.replica)
+    return title, sentences(detail, *warnings) if warnings else detail
 
 
 def _outcome_caption(design: Design, timeline: Timeline) -> Caption:
