@@ -26,7 +26,7 @@ def due_at_start(start: ClusterState) -> tuple[QueuedEvent, ...]:
 
 
 class OneCluster:
-    """One run of a single cluster, as :class:`designer.engine.sequence.clusters.Clusters` describes it."""
+    """One run of a single cluster, as :class:`designer.engine.sequence.clusters.RunningClusters` describes it."""
 
     next_story_us = None
 

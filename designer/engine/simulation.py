@@ -25,7 +25,7 @@ from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step, Time
 from designer.engine.one_cluster import OneCluster
 from designer.engine.replica.rules import TwoClusterRules
 from designer.engine.replica.run import TwoClusters
-from designer.engine.sequence.clusters import Clusters
+from designer.engine.sequence.clusters import RunningClusters
 from designer.engine.sequence.entries import Entry, entry_of
 from designer.engine.sequence.older_form import last_start_us, outcome_of, timed_entries
 from designer.engine.sequence.results import results_of, sequence_outcome
@@ -33,12 +33,10 @@ from designer.engine.sequence.rules import ActionRules
 from designer.engine.sequence.schedule import Schedule, TimedSchedule
 from designer.engine.totals import longest_outage_us, memory_sent, shorten_interrupted
 from designer.model.design import Design
-from designer.model.scenario import Action, Scenario
+from designer.model.scenario import USUAL_START_MIN, Action, Scenario
 
 STEP_LIMIT = 1_000_000
 """A longer sequence is refused. A scenario in the older form is stopped, and evaluated in the state it has reached."""
-
-_NINE_O_CLOCK_MIN = 9 * 60
 
 
 def rules_for(design: Design) -> ActionRules:
@@ -49,9 +47,7 @@ def rules_for(design: Design) -> ActionRules:
 class Simulation:
     """One run of a design. It raises ``SimulationRefused`` or ``UnknownElement`` for what does not fit the design."""
 
-    def __init__(
-        self, design: Design, begins_at_min: int = _NINE_O_CLOCK_MIN, *, checks_invariants: bool = True
-    ) -> None:
+    def __init__(self, design: Design, begins_at_min: int = USUAL_START_MIN, *, checks_invariants: bool = True) -> None:
         self.design, self._begins_at_min, self._checks_invariants = design, begins_at_min, checks_invariants
         self._begin()
 
@@ -63,7 +59,7 @@ class Simulation:
         self._violations: list[Violation] = []
         self.results: list[ActionResult] = []
 
-    def _new_clusters(self, last_action_us: int | None = None) -> Clusters:
+    def _new_clusters(self, last_action_us: int | None = None) -> RunningClusters:
         if self.design.replica is None:
             return OneCluster(self.design, self._begins_at_min)
         return TwoClusters(self.design, self._begins_at_min, last_action_us)
@@ -199,7 +195,7 @@ class TimedSimulation(Simulation):
         self._scenario = scenario
         super().__init__(design, scenario.begins_at_min, checks_invariants=checks_invariants)
 
-    def _new_clusters(self, last_action_us: int | None = None) -> Clusters:
+    def _new_clusters(self, last_action_us: int | None = None) -> RunningClusters:
         return super()._new_clusters(last_action_us or last_start_us(self._scenario))
 
     def _new_schedule(self) -> Schedule:

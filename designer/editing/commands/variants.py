@@ -18,7 +18,7 @@ from designer.model.project import Project
 from designer.model.project_data.priorities import Weight
 from designer.model.project_data.register import Option, RegisterEntry, RegisterKind, Translation
 from designer.model.requirements import USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE, Requirements
-from designer.model.scenario import Action, Movement, Scenario
+from designer.model.scenario import USUAL_START_MIN, Action, Movement, Scenario
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.labels import label_beside
 
@@ -207,7 +207,7 @@ class AddScenario(BaseCommand):
     movement: Movement | None = None
     actions: tuple[Action, ...] = ()
     note: str = ""
-    begins_at_min: int = 9 * 60
+    begins_at_min: int = USUAL_START_MIN
     sequence: tuple[Action, ...] = ()
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface

@@ -12,7 +12,7 @@ from designer.engine.kernel.events import (
     Event,
     Fail,
     Operate,
-    Power,
+    PowerStep,
     Refuse,
     Repair,
     RequestMovement,
@@ -164,7 +164,7 @@ class TwoClusters:
                 self._cancel(entry, vm_id)
             case Operate(action):
                 self._operate(entry, action)
-            case Power(_, element_id):
+            case PowerStep(_, element_id):
                 self._react_to_power(entry, element_id)
             case Refuse(action, reason):
                 self._refuse(action, reason)

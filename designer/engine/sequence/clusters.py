@@ -11,7 +11,7 @@ from designer.engine.kernel.timeline import Step
 from designer.engine.sequence.rules import ActionRules
 
 
-class Clusters(Protocol):
+class RunningClusters(Protocol):
     """The mutable side of one run. Beside its events, it may have *stories*, which go on at times of their own."""
 
     plan: Plan

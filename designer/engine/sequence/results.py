@@ -7,7 +7,7 @@ from designer.engine.kernel.state import ClusterState, Moved, VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step
 from designer.engine.kernel.tracking.differences import changed_places
-from designer.engine.sequence.schedule import Span
+from designer.engine.sequence.schedule import ActionSpan
 from designer.model.scenario import MOVEMENT_KINDS, ActionKind
 
 _SINGLE_MOVES = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE})
@@ -17,7 +17,7 @@ _MOVING = frozenset({*MOVEMENT_KINDS, ActionKind.EVACUATE, ActionKind.RESUME})
 class _Tally:
     """What has happened so far during one action."""
 
-    def __init__(self, span: Span, before: ClusterState) -> None:
+    def __init__(self, span: ActionSpan, before: ClusterState) -> None:
         self.span, self.before = span, before
         self.outages_us: dict[str, int] = {}
         self.moves: dict[str, RunOutcome] = {}
@@ -81,7 +81,7 @@ class _Tally:
         return RunOutcome.FAILED if is_interrupted or RunOutcome.FAILED in unfinished.values() else RunOutcome.CANCELLED
 
 
-def results_of(spans: Sequence[Span], start: ClusterState, steps: Sequence[Step]) -> list[ActionResult]:
+def results_of(spans: Sequence[ActionSpan], start: ClusterState, steps: Sequence[Step]) -> list[ActionResult]:
     """Return the results of closed spans, in their order. ``start`` and ``steps`` are those of the whole run."""
     if not spans:
         return []

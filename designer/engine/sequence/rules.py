@@ -37,7 +37,7 @@ USUAL_WAIT_MS = 20 * 60 * 1000
 
 
 @record
-class Offer:
+class OfferedAction:
     """An action of an element, with the reason if the state refuses it."""
 
     action: Action
@@ -50,13 +50,13 @@ class ActionRules:
     def __init__(self, plan: Plan) -> None:
         self._plan = plan
 
-    def offers(self, state: ClusterState, element_id: str = CLUSTER) -> tuple[Offer, ...]:
+    def offers(self, state: ClusterState, element_id: str = CLUSTER) -> tuple[OfferedAction, ...]:
         """Return the actions of an element, or of the whole cluster, in the order of a menu."""
         if element_id == CLUSTER:
             actions = self._cluster_actions(state)
         else:
             actions = self._element_actions(state, self._plan.design.by_id[element_id])
-        return tuple(Offer(action, self.refusal(state, action)) for action in actions)
+        return tuple(OfferedAction(action, self.refusal(state, action)) for action in actions)
 
     def refusal(self, state: ClusterState, action: Action) -> Message | None:
         """Return why the state refuses the action, as a clause, or None. The design must have what the action names."""
@@ -121,7 +121,7 @@ class ActionRules:
                 yield Action(kind=ActionKind.REPAIR, target=str(Loss(LossKind.PROMOTE, f"{lun.id}/{array_id}")))
 
     def _failure_or_repair(self, state: ClusterState, element: Element) -> Iterator[Action]:
-        """Offer to fail an element that works, and to repair one that has failed."""
+        """OfferedAction to fail an element that works, and to repair one that has failed."""
         off = {part.id for part in (*state.arrays, *state.sites, state.witness) if part and part.is_switched_off}
         off.update(node.id for node in state.nodes if node.is_switched_off)
         down = self._plan.down(state)

@@ -16,14 +16,14 @@ from designer.base.texts import Message
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.event_queue import Priority, QueuedEvent
 from designer.engine.kernel.events import Event, Refuse, WaitEnds
-from designer.engine.sequence.clusters import Clusters
+from designer.engine.sequence.clusters import RunningClusters
 from designer.engine.sequence.entries import Entry, Rank
 from designer.engine.sequence.older_form import is_ready_for
 from designer.model.scenario import Action
 
 
 @dataclass
-class Span:
+class ActionSpan:
     """The time and the steps of one action. It stays open until the cluster has settled, and a wait has passed."""
 
     action: Action
@@ -37,10 +37,10 @@ class Span:
 class Schedule:
     """The part of a scenario that is not yet in the event queue. Mutable, and owned by a single run."""
 
-    def __init__(self, clusters: Clusters) -> None:
+    def __init__(self, clusters: RunningClusters) -> None:
         self._clusters, self._agenda = clusters, clusters.agenda
-        self.spans: list[Span] = []
-        self._open: list[Span] = []
+        self.spans: list[ActionSpan] = []
+        self._open: list[ActionSpan] = []
         self._unarmed: deque[tuple[int, Entry]] = deque()
         self._timed: list[tuple[int, Rank, int, Entry]] = []
         self._once_settled: tuple[int, Entry] | None = None
@@ -123,7 +123,7 @@ class Schedule:
         self._begun, entry = self._entered.pop(queued.sequence)
         action, now_us = entry.action, queued.time_us
         refusal = self._admit(action)
-        span = Span(action, now_us, step_count, refusal, end_us=now_us + (action.wait_ms or 0) * US_PER_MS)
+        span = ActionSpan(action, now_us, step_count, refusal, end_us=now_us + (action.wait_ms or 0) * US_PER_MS)
         self.spans.append(span)
         self._open.append(span)
         self._arm()
