@@ -16,7 +16,7 @@ from designer.engine.kernel.events import (
     Fail,
     MoveNext,
     Operate,
-    PowerStep,
+    PowerEvent,
     Promote,
     Refuse,
     Repair,
@@ -61,7 +61,7 @@ def react(plan: Plan, state: ClusterState, entry: QueuedEvent, next_n: int) -> E
             request(context, movement)
         case Operate(action):
             operate(context, action)
-        case PowerStep(power_step, element_id):
+        case PowerEvent(power_step, element_id):
             POWER_STEPS[power_step](context, element_id)
         case Refuse(action, reason):
             refuse(context, action, reason)

@@ -51,7 +51,7 @@ class PowerStep(StrEnum):
 
 
 @record
-class PowerStep:
+class PowerEvent:
     """A shutdown or a start goes on with one step for a node or a site."""
 
     step: PowerStep
@@ -128,7 +128,7 @@ Event = (
     | Promote
     | RequestMovement
     | Operate
-    | PowerStep
+    | PowerEvent
     | Refuse
     | WaitEnds
     | CancelMovement

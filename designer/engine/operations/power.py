@@ -13,7 +13,7 @@ from designer.engine.cluster.acts.pair import change_pair
 from designer.engine.cluster.membership import contact, leave, regroup_if_needed
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext, Narration
-from designer.engine.kernel.events import MoveNext, PowerStep
+from designer.engine.kernel.events import MoveNext, PowerEvent, PowerStep
 from designer.engine.kernel.machines.link import PartTrigger
 from designer.engine.kernel.machines.node import NodeTrigger
 from designer.engine.kernel.machines.volume import PairTrigger
@@ -47,23 +47,23 @@ OFF = "switched-off"
 """The state's name in a step."""
 
 
-def later_steps(plan: Plan, action: Action) -> Iterator[PowerStep]:
+def later_steps(plan: Plan, action: Action) -> Iterator[PowerEvent]:
     """Yield what follows the request to shut down or start a node or a site; nothing for any other action."""
     target = action.target
     is_node = target in plan.nodes
     if action.kind is ActionKind.SHUTDOWN and target not in plan.vms:
-        yield PowerStep(PowerStep.STOP_VMS, target)
+        yield PowerEvent(PowerStep.STOP_VMS, target)
         if is_node:
-            yield PowerStep(PowerStep.NODE_OFF, target)
+            yield PowerEvent(PowerStep.NODE_OFF, target)
             return
-        yield from (PowerStep(PowerStep.SITE_NODE_OFF, node_id) for node_id in nodes_of(plan, target))
-        yield from (PowerStep(PowerStep.ARRAYS_OFF, target), PowerStep(PowerStep.SITE_OFF, target))
+        yield from (PowerEvent(PowerStep.SITE_NODE_OFF, node_id) for node_id in nodes_of(plan, target))
+        yield from (PowerEvent(PowerStep.ARRAYS_OFF, target), PowerEvent(PowerStep.SITE_OFF, target))
     elif action.kind is ActionKind.START and target not in plan.vms:
         if not is_node:
             yield from (
-                PowerStep(step, target) for step in (PowerStep.ARRAYS_ON, PowerStep.NODES_ON, PowerStep.RESUME_PAIRS)
+                PowerEvent(step, target) for step in (PowerStep.ARRAYS_ON, PowerStep.NODES_ON, PowerStep.RESUME_PAIRS)
             )
-        yield PowerStep(PowerStep.START_VMS, target)
+        yield PowerEvent(PowerStep.START_VMS, target)
 
 
 def why_not_shut_down(plan: Plan, state: ClusterState, element_id: str) -> Message | None:

@@ -30,7 +30,7 @@ from designer.engine.narration.group import explain_boot, explain_running
 from designer.engine.narration.waiting import explain_planned_off
 from designer.engine.replica.joined import JoinedRun, Side, Story
 from designer.engine.replica.protection import Protection
-from designer.engine.replica.situation import Situation, is_serving
+from designer.engine.replica.situation import ReplicaSituation, is_serving
 from designer.resilience.failover.replica_failover import ReplicaStart, planned_failovers
 from designer.resilience.failover.switch_order import PlannedFailover, switch_order
 
@@ -55,7 +55,7 @@ class ReplicaFailovers:
         for vm_id in self._stopping:
             if self._leaving.vm(vm_id).condition is not VmCondition.STOPPING:
                 self._end_switching(vm_id)
-        run, situation = self._run, Situation.of(self._run)
+        run, situation = self._run, ReplicaSituation.of(self._run)
         for sender in run.sides:
             busy = (task for task in sender.work if task.kind is not ProcedureKind.RETRY)
             if sender.running_nodes and (not sender.quorum.living or any(busy)):
@@ -82,7 +82,7 @@ class ReplicaFailovers:
         run = self._run
         while run.clusters.has_path and (regroup_us := self._regroup_left_us()):
             yield regroup_us
-        situation = Situation.of(run)
+        situation = ReplicaSituation.of(run)
         reason = situation.why_not_failed_over()
         if situation.planned_off and reason not in {narration.NO_PATH, narration.SUBNET_IN_USE}:
             text = msg_n("{n} VM stays off as planned", "{n} VMs stay off as planned", len(situation.planned_off))
@@ -98,7 +98,7 @@ class ReplicaFailovers:
 
     def _regroup_left_us(self) -> int:
         """Return how long a cluster that is to start replicas stays in the present stage of its regroup, or 0."""
-        run, situation = self._run, Situation.of(self._run)
+        run, situation = self._run, ReplicaSituation.of(self._run)
         for sender in [side for side in run.sides if situation.down_vms(side)] or [run.primary]:
             regroup = run.other(sender).state.procedure_of(CLUSTER)
             if regroup is not None and regroup.stage is not None:
@@ -129,7 +129,7 @@ class ReplicaFailovers:
 
     def planned(self) -> None:
         """Move every running VM that a failover recovers to the other cluster, or refuse."""
-        run, situation = self._run, Situation.of(self._run)
+        run, situation = self._run, ReplicaSituation.of(self._run)
         if (reason := situation.why_not_switched()) is not None:
             self.refuse(reason)
             return
@@ -275,7 +275,7 @@ class ReplicaFailovers:
         receiver, old = run.other(sender), sender.vm(vm_id)
         node_id = start.node
         if node_id is not None and not receiver.state.node(node_id).accepts_groups:
-            node_id = next((other.node for other in Situation.of(run).starts(sender, (vm_id,))), None)
+            node_id = next((other.node for other in ReplicaSituation.of(run).starts(sender, (vm_id,))), None)
         if receiver is run.standby:
             run.failed_over.add(vm_id)
         else:

@@ -31,7 +31,7 @@ from designer.engine.narration import replica as narration
 from designer.engine.replica.initial_copy import InitialCopy
 from designer.engine.replica.joined import JoinedRun, Side, Story
 from designer.engine.replica.lag import Lag, backlog_growth
-from designer.engine.replica.situation import Situation, is_serving
+from designer.engine.replica.situation import ReplicaSituation, is_serving
 from designer.model.replica import ReplicaProduct
 from designer.model.workload import VirtualMachine
 from designer.replica.sizing import ReplicaLoad, replica_load
@@ -150,7 +150,7 @@ class Protection:
 
     def reverse(self) -> None:
         """Give the VMs of an unplanned failover a replica again, at the site that they left."""
-        run, situation = self._run, Situation.of(self._run)
+        run, situation = self._run, ReplicaSituation.of(self._run)
         for sender in situation.sides:
             if vm_ids := situation.reversible_vms(sender):
                 unreversed = run.in_order(set(run.replication.unreversed).difference(vm_ids))
@@ -185,7 +185,7 @@ class Protection:
     def follow(self) -> None:
         """Tell what has changed for the replicas."""
         self._advance()
-        run, before, situation = self._run, self._sending, Situation.of(self._run)
+        run, before, situation = self._run, self._sending, ReplicaSituation.of(self._run)
         self.reachable, self._sending = situation.reaching, evolve(self._load, link_mbit=situation.link_mbit)
         is_new_rate = self._sending != before
         is_outrun = self._sending.link_mbit < self._load.link_mbit and not self._sending.keeps_up

@@ -11,7 +11,7 @@ from designer.engine.narration import replica as narration
 from designer.engine.operations.maintenance import NO_QUORUM, away_from_home, why_not_failed_back
 from designer.engine.operations.movement import why_not_cancelled
 from designer.engine.replica.joined import Side, replication_in
-from designer.engine.replica.situation import Situation
+from designer.engine.replica.situation import ReplicaSituation
 from designer.engine.sequence.rules import ActionRules
 from designer.model.design import Design, Element
 from designer.model.scenario import EVERY_MOVEMENT, FAULT_KINDS, Action, ActionKind
@@ -52,13 +52,13 @@ class TwoClusterRules(ActionRules):
                 reason = self._element_refusal(situation, action) if action.target else None
         return reason
 
-    def _situation(self, state: ClusterState) -> Situation:
+    def _situation(self, state: ClusterState) -> ReplicaSituation:
         states = replication_in(state).clusters
         primary = Side(self._plans[0], states[0], CLUSTER)
         standby = Side(self._plans[1], states[1], STANDBY_CLUSTER)
-        return Situation(self._plan, state, (primary, standby))
+        return ReplicaSituation(self._plan, state, (primary, standby))
 
-    def _element_refusal(self, situation: Situation, action: Action) -> Message | None:
+    def _element_refusal(self, situation: ReplicaSituation, action: Action) -> Message | None:
         side, replica = situation.side_of(action.target), situation.replication
         if action.target in replica.switching or action.target in replica.awaiting_turn:
             return narration.FAILOVER_RUNS
@@ -68,7 +68,7 @@ class TwoClusterRules(ActionRules):
             return narration.single_host(side.plan.design.nodes[0].name)
         return ActionRules(side.plan).refusal(side.state, action)
 
-    def _fault_refusal(self, situation: Situation, action: Action) -> Message | None:
+    def _fault_refusal(self, situation: ReplicaSituation, action: Action) -> Message | None:
         """Of several operations at one instant, one that is accepted is enough."""
         first_instant = parse_target(action.target, self._plan.design)[0]
         reasons = [_loss_refusal(situation, action, loss) for loss in first_instant]
@@ -91,19 +91,19 @@ class TwoClusterRules(ActionRules):
                 yield action
 
 
-def cancelling_sides(situation: Situation, vm_id: str | None) -> list[Side]:
+def cancelling_sides(situation: ReplicaSituation, vm_id: str | None) -> list[Side]:
     """Return the clusters in which the VM's migration, or any, can be cancelled."""
     sides = situation.sides if vm_id is None else (situation.side_of(vm_id),)
     return [side for side in sides if why_not_cancelled(_context(side), vm_id) is None]
 
 
-def failback_sides(situation: Situation) -> list[Side]:
+def failback_sides(situation: ReplicaSituation) -> list[Side]:
     """Return the clusters that act on a failback. If no VM is away from its node, one of them says so."""
     able = [side for side in situation.sides if why_not_failed_back(_context(side)) is None]
     return [side for side in able if away_from_home(_context(side))] or able[:1]
 
 
-def _why_not_failed_back(situation: Situation) -> Message | None:
+def _why_not_failed_back(situation: ReplicaSituation) -> Message | None:
     contexts = [context for context in map(_context, situation.sides) if away_from_home(context)]
     if reasons := [why_not_failed_back(context) for context in contexts]:
         return None if None in reasons else reasons[0]
@@ -112,7 +112,7 @@ def _why_not_failed_back(situation: Situation) -> Message | None:
     return None if situation.primary.state.quorum.living else NO_QUORUM
 
 
-def _why_not_cancelled(situation: Situation, vm_id: str | None) -> Message | None:
+def _why_not_cancelled(situation: ReplicaSituation, vm_id: str | None) -> Message | None:
     replica = situation.replication
     if any(vm_id in {None, queued} for queued in replica.awaiting_turn) or cancelling_sides(situation, vm_id):
         return None
@@ -122,13 +122,13 @@ def _why_not_cancelled(situation: Situation, vm_id: str | None) -> Message | Non
     return why_not_cancelled(_context(situation.side_of(vm_id) if vm_id else moving), vm_id)
 
 
-def _why_not_switched(situation: Situation) -> Message | None:
+def _why_not_switched(situation: ReplicaSituation) -> Message | None:
     """A sequence goes on, so it names the resynchronization only once the VMs run again."""
     reason = situation.why_not_switched()
     return narration.VMS_DOWN if reason is narration.RESYNC_DUE else reason
 
 
-def _why_not_failed_over(situation: Situation) -> Message | None:
+def _why_not_failed_over(situation: ReplicaSituation) -> Message | None:
     """A failover that could start no replica would change nothing."""
     reason = situation.why_not_failed_over()
     if reason is narration.NOTHING_DOWN and situation.replication.switching:
@@ -142,7 +142,7 @@ def _why_not_failed_over(situation: Situation) -> Message | None:
     return None if None in reasons else reasons[0]
 
 
-def _loss_refusal(situation: Situation, action: Action, loss: Loss) -> Message | None:
+def _loss_refusal(situation: ReplicaSituation, action: Action, loss: Loss) -> Message | None:
     if loss.kind is LossKind.FAILOVER:
         return _why_not_failed_over(situation)
     if loss.kind not in _OPERATIONS:

@@ -12,7 +12,7 @@ from designer.engine.kernel.events import (
     Event,
     Fail,
     Operate,
-    PowerStep,
+    PowerEvent,
     Refuse,
     Repair,
     RequestMovement,
@@ -33,7 +33,7 @@ from designer.engine.replica.failover import ReplicaFailovers
 from designer.engine.replica.joined import JoinedRun, Side
 from designer.engine.replica.protection import PROTECTIONS
 from designer.engine.replica.rules import TwoClusterRules, cancelling_sides, failback_sides
-from designer.engine.replica.situation import Situation
+from designer.engine.replica.situation import ReplicaSituation
 from designer.engine.sequence.rules import ActionRules
 from designer.engine.sequence.settled import has_settled
 from designer.engine.step import react
@@ -117,7 +117,7 @@ class TwoClusters:
         off = {vm_id for side in run.sides for vm_id in beyond_recovery(side.plan, side.state)}
         planned = off_as_planned(run.design, down_of(end), off)
         if run.failed_over or run.primary.quorum.living or off:  # or else forcing quorum could bring them back
-            planned |= Situation.of(run).planned_off
+            planned |= ReplicaSituation.of(run).planned_off
         return planned - run.failed_over
 
     def _outline(self) -> tuple[object, ...]:
@@ -164,7 +164,7 @@ class TwoClusters:
                 self._cancel(entry, vm_id)
             case Operate(action):
                 self._operate(entry, action)
-            case PowerStep(_, element_id):
+            case PowerEvent(_, element_id):
                 self._react_to_power(entry, element_id)
             case Refuse(action, reason):
                 self._refuse(action, reason)
@@ -175,7 +175,7 @@ class TwoClusters:
 
     def _cancel(self, entry: QueuedEvent, vm_id: str | None) -> None:
         run = self._run
-        sides = cancelling_sides(Situation.of(run), vm_id)
+        sides = cancelling_sides(ReplicaSituation.of(run), vm_id)
         if not self._failovers.cancel(vm_id) and not sides:
             moving = run.standby if any(run.standby.work) else run.primary
             sides = [run.side_of(vm_id) if vm_id else moving]
@@ -276,7 +276,7 @@ class TwoClusters:
             self._failovers.planned()
             return
         if movement.kind is MovementKind.FAILBACK and self._is_sequence:
-            for side in failback_sides(Situation.of(run)):
+            for side in failback_sides(ReplicaSituation.of(run)):
                 self._react(side, entry, entry.event)
             return
         if movement.kind is MovementKind.FAILBACK and run.failed_over:

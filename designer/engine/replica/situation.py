@@ -26,7 +26,7 @@ def is_serving(vm: VmState) -> bool:
     return vm.condition in ON_A_NODE and vm.down_since_us is None
 
 
-class Situation:
+class ReplicaSituation:
     """Two clusters at one instant. ``plan`` is that of the whole design, and the state was joined from the sides."""
 
     def __init__(self, plan: Plan, state: ClusterState, sides: tuple[Side, Side]) -> None:
@@ -35,7 +35,7 @@ class Situation:
         self.primary, self.standby = self.sides = sides
 
     @classmethod
-    def of(cls, run: JoinedRun) -> "Situation":
+    def of(cls, run: JoinedRun) -> "ReplicaSituation":
         return cls(run.plan, run.state, run.sides)
 
     def side_of(self, element_id: str) -> Side:

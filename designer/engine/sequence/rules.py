@@ -121,7 +121,7 @@ class ActionRules:
                 yield Action(kind=ActionKind.REPAIR, target=str(Loss(LossKind.PROMOTE, f"{lun.id}/{array_id}")))
 
     def _failure_or_repair(self, state: ClusterState, element: Element) -> Iterator[Action]:
-        """OfferedAction to fail an element that works, and to repair one that has failed."""
+        """Offer to fail an element that works, and to repair one that has failed."""
         off = {part.id for part in (*state.arrays, *state.sites, state.witness) if part and part.is_switched_off}
         off.update(node.id for node in state.nodes if node.is_switched_off)
         down = self._plan.down(state)
