@@ -20,7 +20,7 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome, Timeline
-from designer.engine.narration.replica import replica_warnings
+from designer.engine.narration.by_architecture import simulation_warnings
 from designer.engine.narration.results import headline
 from designer.engine.operations.volume_move import volume_moves
 from designer.film.planned_captions import PLANNED_TELLERS
@@ -75,7 +75,7 @@ def _race_text(design: Design, timeline: Timeline) -> Message | None:
 
 def _headline_caption(design: Design, timeline: Timeline) -> Caption:
     title, detail = headline(design, timeline)
-    warnings = replica_warnings(timeline.end.replica)
+    warnings = simulation_warnings(timeline.end)
     return title, sentences(detail, *warnings) if warnings else detail
 
 

@@ -123,11 +123,11 @@ def test_5_a_migration_that_loses_its_link_succeeds_at_the_second_try(play):
 def test_6_a_planned_failover_goes_out_and_back(play):
     assert play("planned-failover", design=REPLICA)["replica"]["state"] == "reversed"
 
-    # A planned failover has reversed replication itself.
-    run = play("planned-failover", "planned-failover", design=REPLICA)
-    assert of_actions(run, "outage_s") == [PLANNED_FAILOVER_S] * 2
-    assert of_actions(run, "restarted") == [VMS, VMS]
-    assert of_actions(run, "lost_s") == [0, 0]
+    # A planned failover has reversed replication itself, so "reverse" has nothing to do.
+    run = play("planned-failover", "reverse", "planned-failover", design=REPLICA)
+    assert of_actions(run, "outage_s") == [PLANNED_FAILOVER_S, 0, PLANNED_FAILOVER_S]
+    assert of_actions(run, "restarted") == [VMS, [], VMS]
+    assert of_actions(run, "lost_s") == [0, 0, 0]
     assert (run["outcome"], nodes(run), run["replica"]["state"]) == ("completed", HOME, "replicating")
 
 

@@ -29,7 +29,7 @@ FAILOVER_BEGUN = msg("a failover that has begun is not cancelled")
 ONLY_BACKUP_DOWN = msg("the VMs that are down are in tiers that are restored from backup")
 NO_REPLICA = msg("the VMs that failed over have no replica until replication is reversed")
 NOT_COPIED = msg("the initial replication has not finished")
-NOTHING_TO_REVERSE = msg("no VM has had an unplanned failover; a planned one reverses replication itself")
+NOTHING_TO_REVERSE = msg("no VM has failed over")
 RESYNC_AWAITED = msg("restarted VMs must be resynchronized first, which starts between 18:30 and 06:00")
 SHUT_DOWN = msg("only running VMs are failed over")
 
@@ -217,6 +217,16 @@ def explain_backlog_stands(gb: float) -> Narration:
         msg("The replicas would stay within one interval of the VMs."),
         "assumed",
         StepKind.REPLICA_BACKLOG,
+    )
+
+
+def explain_reversed_already() -> Narration:
+    return Narration(
+        msg("Replication is reversed already"),
+        msg("A planned failover reverses replication itself, so nothing is left to do."),
+        msg("The VM would run without a replica."),
+        _FAILOVER,
+        StepKind.REPLICA_REVERSE_REQUESTED,
     )
 
 

@@ -151,6 +151,8 @@ class Protection:
     def reverse(self) -> None:
         """Give the VMs of an unplanned failover a replica again, at the site that they left."""
         run, situation = self._run, ReplicaSituation.of(self._run)
+        if not run.replication.unreversed:
+            run.tell(narration.explain_reversed_already(), Phase.REPLICATION)
         for sender in situation.sides:
             if vm_ids := situation.reversible_vms(sender):
                 unreversed = run.in_order(set(run.replication.unreversed).difference(vm_ids))

@@ -158,7 +158,7 @@ class ReplicaSituation:
     def why_not_reversed(self) -> Message | None:
         unreversed = self.replication.unreversed
         if not unreversed:
-            return narration.NOTHING_TO_REVERSE
+            return None if self.replication.at_standby else narration.NOTHING_TO_REVERSE
         if self.replication.switching:
             return narration.FAILOVER_RUNS
         if any(map(self.reversible_vms, self.sides)):

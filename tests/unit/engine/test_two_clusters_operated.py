@@ -191,7 +191,7 @@ def test_the_primarys_share_goes_off_and_on_with_its_host_at_the_standby(host, t
         (("migrate vm-01 s1",), "only a planned failover"),
         (("planned-failover", "migrate vm-01 p1"), "only a planned failover"),
         (("planned-failover", "failback"), "only a planned failover"),
-        (("planned-failover", "reverse"), "a planned one reverses replication itself"),
+        (("reverse",), "no VM has failed over"),
         (("planned-failover", "planned-failover@5"), "a failover is in progress"),
         (("planned-failover", "shutdown site-p", "planned-failover"), "the primary site cannot start the replicas"),
         (("drain s1", "drain s2", "planned-failover"), "S1 is paused and S2 is paused"),
