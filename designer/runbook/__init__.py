@@ -11,4 +11,6 @@ or a chapter of the document. Read ``steps`` for the values, and then ``assemble
 ``two_clusters``, with the build steps of ``provisioning`` and the storage steps of ``products``. For a stretched
 cluster, ``timing`` first plays the moves and failures in the engine. The procedure for a lost site, for example, thus
 knows whether quorum must be forced, and how long the recovery takes.
+
+A step also carries the actions that it stands for in a simulation, from which ``scenarios`` are generated.
 """
