@@ -9,7 +9,6 @@ they are shut down. Votes are always given before others are removed.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import replace
 
 from designer.base.grouping import multimap
 from designer.base.ids import replace_by_id
@@ -178,8 +177,9 @@ def _keeps_quorum(design: Design, off: Down, weights: Weights) -> bool:
     votes = settled_votes(design, members, Down(nodes=off.nodes), weights)
     # The witness cannot carry a cluster alone, unless no node has a vote to begin with.
     has_voter = votes.of(members) > 0 or design.cluster.quorum.mode is QuorumMode.DISK_ONLY
-    # A mediator goes off after the array, so it has already left a mirrored witness disk to the other one.
-    return has_voter and bool(count_votes(design, votes, replace(off, mediator=False)).winners)
+    # The site's network and mediator go off last, when the other array already has a mirrored witness disk.
+    counted = Down(nodes=off.nodes, arrays=off.arrays, witness=off.witness)
+    return has_voter and bool(count_votes(design, votes, counted).winners)
 
 
 def _reserve_votes(design: Design, losses: Instant) -> Weights:
