@@ -156,9 +156,7 @@ def hand_volume_over(context: EventContext, procedure: Procedure, stage: Stage) 
         return
     luns = _reversed(plan, context.state, procedure.moved_lun, procedure.target)
     for lun_id in luns:
-        is_async = plan.luns[lun_id].mode is ReplicationMode.ASYNC
-        in_sync = PairTrigger.CAUGHT_UP if is_async else PairTrigger.SYNCHRONIZED
-        for trigger in (PairTrigger.FAIL_OVER, PairTrigger.SWAP, in_sync):
+        for trigger in (PairTrigger.FAIL_OVER, PairTrigger.SWAP, PairTrigger.SYNCHRONIZED):
             change_pair(context, lun_id, trigger, Phase.ROLE_CHANGE)
     for lun_id in luns or (procedure.moved_lun,):
         context.record(

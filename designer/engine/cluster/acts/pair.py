@@ -26,9 +26,6 @@ def change_if_possible(context: EventContext, procedure: Procedure, stage: Stage
     assert stage.trigger is not None
     trigger = PairTrigger(stage.trigger)
     pair = context.pair(stage.pair)
-    is_async = context.plan.luns[pair.id].mode is ReplicationMode.ASYNC
-    if trigger is PairTrigger.SYNCHRONIZED and pair.state is PairState.SYNC_IN_PROGRESS and is_async:
-        trigger = PairTrigger.CAUGHT_UP
     if (pair.state, trigger) not in PAIR.moves:
         return
     if trigger in _TO_OTHER_SIDE and _is_already_failed_over(context, procedure, pair.id):
@@ -114,6 +111,9 @@ def change_pair(
 ) -> None:
     """Apply a transition to a pair and record it with any data loss; ``saying`` overrides the explanation."""
     pair, name, before = context.pair(pair_id), context.plan.name, context.writes(pair_id)
+    is_async = context.plan.luns[pair.id].mode is ReplicationMode.ASYNC
+    if trigger is PairTrigger.SYNCHRONIZED and pair.state is PairState.SYNC_IN_PROGRESS and is_async:
+        trigger = PairTrigger.CAUGHT_UP  # an asynchronous copy always lags
     context.pair_does(pair_id, trigger)
     design, lun = context.plan.design, context.plan.luns[pair_id]
     wording = wording_of(design, lun)

@@ -5,7 +5,7 @@ import pytest
 from designer.engine.kernel.state import MOVEMENTS, ProcedureKind, Waiting
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome
-from designer.model.array import PairState
+from designer.model.array import PairState, ReplicationMode
 from designer.model.era import Era
 from designer.model.storage.catalogue import S2D_CAMPUS, STORAGE_REPLICA
 from designer.model.workload import StartPriority
@@ -153,3 +153,12 @@ def test_automatic_failback_is_a_live_migration_from_2012_on(era, kind):
     assert {it.kind for step in timeline.steps for it in step.state.procedures if it.kind in MOVEMENTS} == {kind}
     assert places(timeline) == ["p1", "p2", "p1", "p2"]
     assert (timeline.actions[1].outage_us < 5 * S) is (kind is ProcedureKind.LIVE)
+
+
+def test_an_asynchronous_pair_still_lags_after_a_promotion():
+    design = changed_all(design_on(STORAGE_REPLICA), "luns", mode=ReplicationMode.ASYNC)
+    lun = next(lun for lun in design.luns if lun.csv)
+
+    pair = played(design, f"repair promote:{lun.id}/array-s").end.pair(lun.id)
+
+    assert (pair.writable, pair.state) == ("array-s", PairState.CONSISTENT)
