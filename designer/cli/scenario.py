@@ -15,7 +15,16 @@ from designer.cli.usage import Options, UsageError, shortened
 from designer.editing.support.stale_scenarios import why_not_playable
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.model.scenario import EVERY_MOVEMENT, MOST_ACTIONS, Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.scenario import (
+    EVERY_MOVEMENT,
+    MOST_ACTIONS,
+    Action,
+    ActionKind,
+    Movement,
+    MovementKind,
+    Scenario,
+    ScenarioName,
+)
 from designer.resilience.cluster.fault_syntax import format_target
 
 _MOVEMENTS = {
@@ -24,8 +33,7 @@ _MOVEMENTS = {
     "move": MovementKind.MOVE,
     "move-volume": MovementKind.MOVE_VOLUME,
 }
-GENERATED_NAMES = ("patch-night", "site-outage", "disaster-and-return")
-"""The values of the runbook's ``ScenarioName``, which takes too long to import for every command."""
+GENERATED_NAMES = tuple(name.value for name in ScenarioName)
 
 
 def add_scenario_options(options: Options) -> None:

@@ -3,11 +3,22 @@
 from collections.abc import Iterator
 
 from designer.base.errors import SimulationRefused
-from designer.base.texts import msg
+from designer.base.record import record
+from designer.base.texts import Message, msg
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.simulation import Simulation, TimedSimulation
 from designer.model.design import Design
 from designer.model.scenario import Scenario
+
+
+@record
+class PlayedScenario:
+    """A scenario with its run. The ``notes`` of a generated one say why an outage remains, or why it turned back."""
+
+    title: Message | str
+    scenario: Scenario
+    timeline: Timeline
+    notes: tuple[Message, ...] = ()
 
 
 def run(design: Design, scenario: Scenario, *, checks_invariants: bool = True) -> Timeline:
@@ -32,6 +43,11 @@ def _simulation(design: Design, scenario: Scenario, *, checks_invariants: bool) 
             design=design.label,
         )
         raise SimulationRefused("scenario-other-design", text)
+    if scenario.from_runbook is not None:
+        text = msg(
+            "The scenario {scenario} is generated from the runbook, and has no actions yet.", scenario=scenario.name
+        )
+        raise SimulationRefused("scenario-not-generated", text)
     if scenario.sequence:
         return Simulation(design, scenario.begins_at_min, checks_invariants=checks_invariants)
     return TimedSimulation(design, scenario, checks_invariants=checks_invariants)

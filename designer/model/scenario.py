@@ -8,7 +8,7 @@ from pydantic import Field, model_validator
 from designer.base.errors import IntegrityBroken, UnknownElement
 from designer.base.frozen import Frozen
 from designer.base.ids import IdText
-from designer.base.texts import msg
+from designer.base.texts import Message, msg
 
 MOST_ACTIONS = 2000
 USUAL_START_MIN = 9 * 60
@@ -162,11 +162,34 @@ def action_of(movement: Movement) -> Action:
     raise UnknownElement("movement-incomplete", msg("The scenario does not say what moves, or where to."))
 
 
+class ScenarioName(StrEnum):
+    """The scenarios that are read from the runbook. The values are the names that ``--scenario`` takes."""
+
+    PATCH_NIGHT = "patch-night"
+    SITE_OUTAGE = "site-outage"
+    DISASTER_AND_RETURN = "disaster-and-return"
+
+    @property
+    def title(self) -> Message:  # type: ignore[override]  # a name is never wanted in title case
+        return _TITLES[self]
+
+
+_TITLES = {
+    ScenarioName.PATCH_NIGHT: msg("Patch night"),
+    ScenarioName.SITE_OUTAGE: msg("Planned site outage"),
+    ScenarioName.DISASTER_AND_RETURN: msg("Disaster and return"),
+}
+
+
 class Scenario(Frozen):
     """A ``sequence`` of actions in order, for one design or (None) for any.
 
     The older form has instead one ``movement``, and faults, repairs and cancellations at absolute times in
     ``actions``. Only :mod:`designer.engine.sequence.older_form` interprets it.
+
+    One that is ``from_runbook`` has no actions of its own: they are generated, so it follows every edit. ``site``
+    is the site that it empties or loses, by default the primary. One that ``is_in_document`` is told in the high-level
+    design and on a slide.
 
     ``begins_at_min`` is the start time in minutes after midnight, which matters for failback windows.
     Without ``is_listed``, the window does not show it: the samples keep such scenarios for scripts that name them.
@@ -181,6 +204,9 @@ class Scenario(Frozen):
     begins_at_min: int = Field(default=USUAL_START_MIN, ge=0, le=24 * 60 - 1)
     is_listed: bool = True
     sequence: tuple[Action, ...] = Field(default=(), max_length=MOST_ACTIONS, fail_fast=True)
+    from_runbook: ScenarioName | None = None
+    site: IdText | None = None
+    is_in_document: bool = False
 
     @model_validator(mode="after")
     def _check_form(self) -> Self:
@@ -191,6 +217,9 @@ class Scenario(Frozen):
                 "The scenario {name} mixes two forms. List all its actions in “sequence”, without “at_ms”.",
                 name=self.name,
             )
+            raise IntegrityBroken("scenario-two-forms", text)
+        if self.from_runbook is not None and (self.sequence or self.movement or self.actions):
+            text = msg("The scenario {name} is generated, so it cannot list actions of its own.", name=self.name)
             raise IntegrityBroken("scenario-two-forms", text)
         return self
 

@@ -1,14 +1,12 @@
 """Generate a scenario from the design's procedures, and play it."""
 
 from collections.abc import Iterable
-from enum import StrEnum
 
 from designer.base.errors import SimulationRefused
-from designer.base.record import record
-from designer.base.texts import Message, msg
-from designer.engine.kernel.timeline import Timeline
+from designer.base.texts import msg
+from designer.engine.run import PlayedScenario, run
 from designer.model.design import Design
-from designer.model.scenario import Action, ActionKind, Scenario
+from designer.model.scenario import USUAL_START_MIN, Action, ActionKind, Scenario, ScenarioName
 from designer.model.site import Site
 from designer.resilience.failover.durations import AWAY_MS
 from designer.runbook.by_architecture.choice import procedures_of
@@ -23,34 +21,6 @@ NODE_OFF_MS = 10 * 60_000
 """How long a node stays off for its updates (assumed)."""
 
 
-class ScenarioName(StrEnum):
-    """The values are the names that ``--scenario`` takes."""
-
-    PATCH_NIGHT = "patch-night"
-    SITE_OUTAGE = "site-outage"
-    DISASTER_AND_RETURN = "disaster-and-return"
-
-    @property
-    def title(self) -> Message:  # type: ignore[override]  # a name is never wanted in title case
-        return _TITLES[self]
-
-
-_TITLES = {
-    ScenarioName.PATCH_NIGHT: msg("Patch night"),
-    ScenarioName.SITE_OUTAGE: msg("Planned site outage"),
-    ScenarioName.DISASTER_AND_RETURN: msg("Disaster and return"),
-}
-
-
-@record
-class GeneratedScenario:
-    """A scenario with its run. ``notes`` say why an outage remains, why it turned back, and what is undocumented."""
-
-    scenario: Scenario
-    timeline: Timeline
-    notes: tuple[Message, ...]
-
-
 def names_for(design: Design) -> tuple[ScenarioName, ...]:
     """Return the scenarios that the design has, without a simulation."""
     if not design.vms:
@@ -59,9 +29,18 @@ def names_for(design: Design) -> tuple[ScenarioName, ...]:
     return tuple(ScenarioName) if has_second_site else (ScenarioName.PATCH_NIGHT,)
 
 
+def play_scenario(design: Design, scenario: Scenario) -> PlayedScenario:
+    """Play a scenario of any form. The result holds a generated one as the sequence that this design gives."""
+    if scenario.from_runbook is None:
+        return PlayedScenario(scenario.name, scenario, run(design, scenario))
+    played = generate(design, scenario.from_runbook, begins_at_min=scenario.begins_at_min, site=scenario.site)
+    sequence = scenario.evolve(from_runbook=None, site=None, sequence=played.scenario.sequence)
+    return PlayedScenario(scenario.name, sequence, played.timeline, played.notes)
+
+
 def generate(
-    design: Design, name: ScenarioName, *, begins_at_min: int = 9 * 60, site: str | None = None
-) -> GeneratedScenario:
+    design: Design, name: ScenarioName, *, begins_at_min: int = USUAL_START_MIN, site: str | None = None
+) -> PlayedScenario:
     """Play a scenario. ``site`` is the id of the site that is emptied or lost, by default the primary.
 
     Raises :class:`SimulationRefused` if the design lacks the scenario, or if that would have too many actions.
@@ -81,7 +60,7 @@ def generate(
     scenario = Scenario(
         id=name.value, name=str(name.title), design=design.id, begins_at_min=begins_at_min, sequence=sequence
     )
-    return GeneratedScenario(scenario, timeline, notes)
+    return PlayedScenario(name.title, scenario, timeline, notes)
 
 
 def _check_name(design: Design, name: ScenarioName) -> None:

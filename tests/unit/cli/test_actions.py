@@ -11,7 +11,6 @@ from designer.model.project import Project
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint
-from designer.runbook.scenarios.generate import ScenarioName
 from tests.support.blueprints import built
 from tests.support.commands import in_process
 from tests.support.shipped import sample_project
@@ -203,10 +202,6 @@ def test_a_bad_action_in_the_file_is_explained(file, action, words, tmp_path):
 
     assert (result.returncode, result.stdout) == (2, b"")
     assert words in result.stderr.decode()
-
-
-def test_the_generated_names_are_the_runbooks():
-    assert tuple(ScenarioName) == GENERATED_NAMES
 
 
 @pytest.mark.every_case

@@ -7,11 +7,12 @@ import pytest
 from designer.base.errors import DesignerError
 from designer.engine.kernel.state import NodeCondition
 from designer.engine.kernel.timeline import RunOutcome
-from designer.engine.run import run
+from designer.engine.run import PlayedScenario, run
 from designer.model.array import PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.products import product_named
+from designer.model.scenario import ScenarioName
 from designer.model.storage.catalogue import OFFERED
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import MediatorPlace, usual_choice
@@ -19,7 +20,7 @@ from designer.resilience.evaluation.matrix import row
 from designer.runbook.assemble import assemble
 from designer.runbook.procedures import moving
 from designer.runbook.scenarios import administrator
-from designer.runbook.scenarios.generate import GeneratedScenario, ScenarioName, generate, names_for
+from designer.runbook.scenarios.generate import generate, names_for
 from designer.runbook.step_actions import resynchronize
 from designer.storage.pair import REPLICATING_STATES
 from tests.support.blueprints import built
@@ -39,11 +40,11 @@ def on(product: str, primary: int, secondary: int, *, dynamic: bool = True, **op
     return with_settings(built(Blueprint(primary, secondary, storage=storage, **options)), "quorum", dynamic=dynamic)
 
 
-def commands(generated: GeneratedScenario) -> list[str]:
+def commands(generated: PlayedScenario) -> list[str]:
     return [action.command for action in generated.scenario.sequence]
 
 
-def told(generated: GeneratedScenario) -> str:
+def told(generated: PlayedScenario) -> str:
     return " ".join(map(str, generated.notes))
 
 
@@ -53,7 +54,7 @@ def procedure_text(design: Design, word: str) -> str:
     return " ".join(map(str, (*procedure.about, *texts)))
 
 
-def assert_ends_as_designed(design: Design, generated: GeneratedScenario) -> None:
+def assert_ends_as_designed(design: Design, generated: PlayedScenario) -> None:
     timeline = generated.timeline
     start, end = timeline.start, timeline.end
     assert (timeline.outcome, timeline.violations) == (RunOutcome.COMPLETED, ())

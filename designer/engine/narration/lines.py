@@ -1,0 +1,120 @@
+"""The lines in which a scenario is read: on the Simulate page, along the film's ruler, and in the document.
+
+A line is one action. Actions of one kind that start together, such as the moves of all volumes, share a line.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+from enum import StrEnum
+
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_n
+from designer.engine.kernel.timeline import ActionResult, Timeline
+from designer.engine.narration.actions import action_title
+from designer.model.design import Design
+from designer.model.scenario import Action, ActionKind
+from designer.model.workload import VirtualMachine
+
+_MOVES_OF_VMS = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE})
+_POWER = frozenset({ActionKind.SHUTDOWN, ActionKind.START})
+
+
+class Harm(StrEnum):
+    NONE = "none"
+    UNFINISHED = "unfinished"
+    """The action was refused, or something stayed behind."""
+    INTERRUPTED = "interrupted"
+    """A VM restarted, was shut down, or stood still for longer than its connections last."""
+    DOWN = "down"
+    """A VM is down at the end other than by an administrator's hand, or changes were lost."""
+
+
+@record
+class ScenarioLine:
+    """``places`` are indices into ``Timeline.actions``. ``result`` covers them all, and has the first one's action."""
+
+    places: range
+    title: Message
+    result: ActionResult
+    harm: Harm
+
+
+def lines_of(design: Design, timeline: Timeline) -> tuple[ScenarioLine, ...]:
+    lines = []
+    for places in _places_by_line(design, [result.action for result in timeline.actions]):
+        results = timeline.actions[places.start : places.stop]
+        result = _combined(results)
+        title = _title(design, [each.action for each in results])
+        lines.append(ScenarioLine(places, title, result, _harm(result, timeline.tcp_tolerance_us)))
+    return tuple(lines)
+
+
+def _places_by_line(design: Design, actions: Sequence[Action]) -> Iterator[range]:
+    first = 0
+    for place in range(1, len(actions) + 1):
+        if place == len(actions) or not _shares_line(design, actions[place - 1], actions[place]):
+            yield range(first, place)
+            first = place
+
+
+def _shares_line(design: Design, earlier: Action, later: Action) -> bool:
+    if later.after_ms != 0 or later.kind is not earlier.kind:
+        return False
+    if later.kind in _POWER:
+        return all(isinstance(design.find(action.target), VirtualMachine) for action in (earlier, later))
+    return later.kind in {*_MOVES_OF_VMS, ActionKind.MOVE_VOLUME}
+
+
+def _title(design: Design, actions: Sequence[Action]) -> Message:
+    kind, count = actions[0].kind, len(actions)
+    if count == 1:
+        return action_title(design, actions[0])
+    if kind is ActionKind.SHUTDOWN:
+        return msg_n("Shut down {n} VM", "Shut down {n} VMs", count)
+    if kind is ActionKind.START:
+        return msg_n("Start {n} VM", "Start {n} VMs", count)
+    nodes = tuple(design.name_of(node_id) for node_id in _unique(action.to or "" for action in actions))
+    if kind is ActionKind.MOVE_VOLUME:
+        return msg_n("Move {n} volume to {nodes}", "Move {n} volumes to {nodes}", count, nodes=nodes)
+    return msg_n("Move {n} VM to {nodes}", "Move {n} VMs to {nodes}", count, nodes=nodes)
+
+
+def _combined(results: Sequence[ActionResult]) -> ActionResult:
+    """The line is refused only if all its actions are. Otherwise the target of a refused one has stayed."""
+    accepted = [result for result in results if result.refusal is None]
+    if len(results) == 1 or not accepted:
+        return replace(results[0], steps=range(results[0].steps.start, results[-1].steps.stop))
+    reasons: dict[str, Message] = {}
+    for result in results:
+        reasons.update(zip(result.stayed, result.why_stayed, strict=True))
+        if result.refusal is not None:
+            reasons[result.action.target] = msg("Refused: {reason}", reason=result.refusal)
+    losses_us = [result.lost_us for result in results]
+    last = max(accepted, key=lambda result: result.steps.stop)
+    return replace(
+        last,
+        action=results[0].action,
+        start_us=results[0].start_us,
+        steps=range(results[0].steps.start, last.steps.stop),
+        moved=_unique(key for result in results for key in result.moved),
+        stayed=tuple(reasons),
+        why_stayed=tuple(reasons.values()),
+        restarted=_unique(key for result in results for key in result.restarted),
+        outage_us=max(result.outage_us for result in results),
+        io_pause_us=max(result.io_pause_us for result in results),
+        lost_us=None if None in losses_us else max(lost_us or 0 for lost_us in losses_us),
+    )
+
+
+def _harm(result: ActionResult, tcp_tolerance_us: int) -> Harm:
+    if result.lost_us != 0 or set(result.vms_down) - set(result.shut_down):
+        return Harm.DOWN
+    if result.refusal is not None or result.stayed:
+        return Harm.UNFINISHED
+    if result.restarted or result.shut_down or max(result.outage_us, result.io_pause_us) > tcp_tolerance_us:
+        return Harm.INTERRUPTED
+    return Harm.NONE
+
+
+def _unique(ids: Iterable[str]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(ids))
