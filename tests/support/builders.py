@@ -133,7 +133,7 @@ from designer.model.project_data.reliability import (
     TypedReliability,
 )
 from designer.model.project_data.text_basis import TextBasis
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario, ScenarioName
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, S2D_CAMPUS, STORAGE_REPLICA
 from designer.model.surroundings import BoxIcon
@@ -243,6 +243,13 @@ def full_project() -> Project:
                     Action(kind=ActionKind.FAIL, target="link:link-lan", after_ms=1500),
                     Action(kind=ActionKind.WAIT, wait_ms=60_000),
                 ),
+            ),
+            Scenario(
+                id="scenario-4",
+                name="Power work",
+                from_runbook=ScenarioName.SITE_OUTAGE,
+                site="site-s",
+                is_in_document=True,
             ),
         ),
         registers=(

@@ -18,7 +18,7 @@ from designer.model.project import Project
 from designer.model.project_data.priorities import Weight
 from designer.model.project_data.register import Option, RegisterEntry, RegisterKind, Translation
 from designer.model.requirements import USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE, Requirements
-from designer.model.scenario import USUAL_START_MIN, Action, Movement, Scenario
+from designer.model.scenario import USUAL_START_MIN, Action, Movement, Scenario, ScenarioName
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.labels import label_beside
 
@@ -209,6 +209,9 @@ class AddScenario(BaseCommand):
     note: str = ""
     begins_at_min: int = USUAL_START_MIN
     sequence: tuple[Action, ...] = ()
+    from_runbook: ScenarioName | None = None
+    site: str | None = None
+    is_in_document: bool = False
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add scenario {name}", name=shortened(self.name))
@@ -224,6 +227,9 @@ class AddScenario(BaseCommand):
             note=self.note,
             begins_at_min=self.begins_at_min,
             sequence=self.sequence,
+            from_runbook=self.from_runbook,
+            site=self.site,
+            is_in_document=self.is_in_document,
         )
         return project.evolve(scenarios=(*project.scenarios, scenario))
 
