@@ -1,9 +1,10 @@
-"""The units of a film: a beat has one caption, and a cue is a position in the film."""
+"""The units of a film: an act tells one line of the scenario, a beat has one caption, and a cue is a position."""
 
 from enum import StrEnum
 
 from designer.base.record import record
 from designer.base.texts import Message
+from designer.engine.narration.lines import ScenarioLine
 
 
 class BeatKind(StrEnum):
@@ -24,6 +25,15 @@ class Beat:
     steps: range
     title: Message
     detail: Message | None
+    start_s: float
+    length_s: float
+
+
+@record
+class Act:
+    """The screen time in which one line of the scenario is the latest to have begun."""
+
+    line: ScenarioLine
     start_s: float
     length_s: float
 

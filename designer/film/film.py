@@ -1,6 +1,7 @@
 """The film of a run: the one description that the canvas, the exports and the storyboard draw."""
 
 from bisect import bisect_right
+from collections.abc import Sequence
 from copy import copy
 from dataclasses import replace
 from functools import cache
@@ -16,7 +17,8 @@ from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene, SceneItem
 from designer.drawing.graphics.whole_names import with_shrunk_names
 from designer.engine.kernel.timeline import Timeline
-from designer.film.beat import BeatKind, Cue
+from designer.engine.narration.lines import lines_of
+from designer.film.beat import Act, BeatKind, Cue
 from designer.film.caption_bar import bar_rect, caption_bar
 from designer.film.closeup import CloseUp, has_closeup
 from designer.film.finale import finale_caption, finale_scene, has_visible_difference
@@ -44,6 +46,8 @@ class Film:
         *,
         options: PictureOptions = DEFAULT_OPTIONS,
         with_finale: bool = True,
+        notes: Sequence[Message] = (),
+        earlier: "Film | None" = None,  # noqa: ARG002
     ) -> None:
         """Unless ``with_finale`` is off, a migration to the other site ends on a comparison with a local one."""
         self.design, self.timeline, self.ruler, self.translator = design, timeline, ruler, translator
@@ -54,6 +58,10 @@ class Film:
         self._starts_s = step_starts(self.beats, self._times_us)
         self._beat_of = tuple(number for number, beat in enumerate(self.beats) for _ in beat.steps)
         self.length_s = self.beats[-1].start_s + self.beats[-1].length_s
+        self.notes = tuple(notes)
+        lines = lines_of(design, timeline)
+        starts_s = [*(self._starts_s[line.result.steps.start] for line in lines), self._starts_s[-1]]
+        self.acts = tuple(Act(line, starts_s[n], starts_s[n + 1] - starts_s[n]) for n, line in enumerate(lines))
         self.is_closeup = has_closeup(timeline)
         self._diagram = NetworkFrames if is_about_network(design, timeline) else FilmOverview
         self._options = options
