@@ -1,0 +1,1 @@
+"""Choosing the next action: on the picture, or by keyboard."""
