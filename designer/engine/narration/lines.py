@@ -9,8 +9,11 @@ from enum import StrEnum
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
+from designer.base.units import duration_text
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
+from designer.help.role_texts import counted
+from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.model.workload import VirtualMachine
@@ -47,6 +50,54 @@ def lines_of(design: Design, timeline: Timeline) -> tuple[ScenarioLine, ...]:
         title = _title(design, [each.action for each in results])
         lines.append(ScenarioLine(places, title, result, _harm(result, timeline.tcp_tolerance_us)))
     return tuple(lines)
+
+
+def brief_text(design: Design, line: ScenarioLine) -> Message | None:
+    """Give the one fact of a line's result that matters most, without a full stop. A quiet wait has none."""
+    result = line.result
+    if result.refusal is not None:
+        return msg("Refused: {reason}", reason=result.refusal)
+    fact = _interruption(design, result) or _moves(design, result) or _pause(result)
+    if result.lost_us != 0:
+        return msg("Changes are lost") if fact is None else msg("{fact}; changes are lost", fact=fact)
+    if fact is not None or result.action.kind is ActionKind.WAIT:
+        return fact
+    if result.shut_down:
+        return msg("Off as planned: {what}", what=_vms(design, result.shut_down))
+    return msg("No interruption")
+
+
+def _interruption(design: Design, result: ActionResult) -> Message | None:
+    if down := [vm_id for vm_id in result.vms_down if vm_id not in result.shut_down]:
+        return msg("Down: {what}", what=_vms(design, down))
+    if result.stayed:
+        names = design.name_of(result.stayed[0]) if len(result.stayed) == 1 else len(result.stayed)
+        return msg("Not moved: {what}", what=names)
+    if result.restarted:
+        what, time = _vms(design, result.restarted), duration_text(result.outage_us)
+        return msg("{what} back after {time}", what=what, time=time)
+    return None
+
+
+def _moves(design: Design, result: ActionResult) -> Message | None:
+    vm_ids = [key for key in result.moved if isinstance(design.find(key), VirtualMachine)]
+    volume_count = sum(isinstance(design.find(key), LunPair) for key in result.moved)
+    if not (vm_ids or volume_count):
+        return None
+    what = _vms(design, vm_ids) if vm_ids else msg_n("{n} volume", "{n} volumes", volume_count)
+    return msg("Moved {what} in {time}", what=what, time=duration_text(result.end_us - result.start_us))
+
+
+def _pause(result: ActionResult) -> Message | None:
+    if result.io_pause_us > result.outage_us:
+        return msg("I/O pauses for {time}", time=duration_text(result.io_pause_us))
+    return msg("Outage of {time}", time=duration_text(result.outage_us)) if result.outage_us else None
+
+
+def _vms(design: Design, vm_ids: Sequence[str]) -> Message | str:
+    if len(vm_ids) == 1:
+        return design.name_of(vm_ids[0])
+    return counted(len(vm_ids), roles=not all(design.vm(vm_id).is_vm for vm_id in vm_ids))
 
 
 def _places_by_line(design: Design, actions: Sequence[Action]) -> Iterator[range]:
