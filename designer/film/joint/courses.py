@@ -32,7 +32,8 @@ from designer.engine.run import run
 from designer.engine.scripted_failover import with_failover
 from designer.engine.sequence.older_form import single_failure
 from designer.film.joint.census import Census
-from designer.film.joint.events import JointEvent, counterpart, failure_name
+from designer.film.joint.counterparts import counterpart
+from designer.film.joint.events import JointEvent, failure_name
 from designer.film.joint.shared_failure import shared_failure
 from designer.film.joint.verdict_counts import counts_of_verdict
 from designer.film.next_action import next_action

@@ -1,7 +1,6 @@
-"""What can be played in all variants, and its counterpart in each of them."""
+"""What can be played in all variants."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from designer.assessment.effects import FailureKind
 from designer.base.errors import UnknownElement
@@ -9,13 +8,13 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.engine.narration.actions import action_title
 from designer.engine.sequence.older_form import actions_in_order
+from designer.film.joint.counterparts import design_with_targets, parsed_fault
 from designer.film.titles import sequence_title
 from designer.help.choice_labels import movement_kind_name
-from designer.model.design import Design, Element
-from designer.model.scenario import FAULT_KINDS, MOVEMENT_KINDS, Action, ActionKind, Scenario
+from designer.model.design import Design
+from designer.model.scenario import FAULT_KINDS, MOVEMENT_KINDS, ActionKind, Scenario
 from designer.model.site import SiteRole
-from designer.resilience.cluster.action_targets import check_targets
-from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, describe, format_target, parse_target
+from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe
 
 _LONGEST_TARGET = 300
 """Leaves room in an action's target for the winner of a race."""
@@ -50,7 +49,7 @@ def joint_events(designs: Sequence[Design]) -> tuple[JointEvent, ...]:
 
 def joint_failure(designs: Sequence[Design], target: str) -> JointEvent:
     title = msg("Failure: {what}", what=target)
-    if found := _parsed(designs, target):
+    if found := parsed_fault(designs, target):
         design, instants = found
         first, *others = (loss for instant in instants for loss in instant)
         if first.kind is LossKind.SITE and not others:
@@ -70,8 +69,7 @@ def joint_scenario(designs: Sequence[Design], scenario: Scenario) -> JointEvent:
     if len(actions) == 1 and actions[0].kind in MOVEMENT_KINDS:
         return JointEvent(scenario.id, movement_kind_name(MOVEMENT_KINDS[actions[0].kind]), scenario)
     if any(action.kind not in FAULT_KINDS for action in actions):
-        having_all = (design for design in designs if _has_targets(design, actions))
-        if (design := next(having_all, None)) is None:
+        if (design := design_with_targets(designs, actions)) is None:
             return by_name
         return JointEvent(scenario.id, sequence_title([action_title(design, action) for action in actions]), scenario)
 
@@ -88,58 +86,12 @@ def joint_scenario(designs: Sequence[Design], scenario: Scenario) -> JointEvent:
     return event if is_plain else JointEvent(scenario.id, event.title, scenario)
 
 
-def _has_targets(design: Design, actions: Sequence[Action]) -> bool:
-    try:
-        for action in actions:
-            check_targets(design, action)
-    except UnknownElement:
-        return False
-    return True
-
-
-def counterpart(target: str, design: Design, designs: Sequence[Design]) -> str:
-    """Word a fault for this design: an element that it lacks is its own one in the same position.
-
-    That must not be an element which both designs have: a variant that has only LAN B does not lose it for LAN A.
-    """
-    if (found := _parsed((design, *designs), target)) is None:
-        return target
-    source, instants = found
-    own = _positions(design)
-    ids = {}
-    for position, key in _positions(source).items():
-        if key not in design.by_id and position in own and own[position] not in source.by_id:
-            ids[key] = own[position]
-    return format_target(tuple(tuple(replace(it, id=ids.get(it.id, it.id)) for it in instant) for instant in instants))
-
-
 def failure_name(designs: Sequence[Design], target: str) -> Message:
     """Name what fails, as the first design that has it does."""
-    if (found := _parsed(designs, target)) is None:
+    if (found := parsed_fault(designs, target)) is None:
         return msg("{name}", name=target)
     design, instants = found
     first, *others = (loss for instant in instants for loss in instant)
     if first.kind is LossKind.NODE and not others:
         return msg("{name}", name=design.name_of(first.id))
     return describe(design, instants)
-
-
-def _positions(design: Design) -> dict[tuple[str, int], str]:
-    """Return the elements' ids by their list and their number in it."""
-    lists: dict[str, Sequence[Element]] = {"links": design.network_links, "replication": design.replication_links}
-    for site in design.sites:
-        lists[f"{site.role} site"] = (site,)
-        lists[f"{site.role} nodes"] = design.nodes_in(site.id)
-        lists[f"{site.role} arrays"] = design.arrays_in(site.id)
-        lists[f"{site.role} switches"] = design.switches_in(site.id)
-    return {(name, number): element.id for name, elements in lists.items() for number, element in enumerate(elements)}
-
-
-def _parsed(designs: Sequence[Design], target: str) -> tuple[Design, tuple[Instant, ...]] | None:
-    """Parse a fault in the first design that has its elements."""
-    for design in designs:
-        try:
-            return design, parse_target(target, design)
-        except UnknownElement:
-            continue
-    return None

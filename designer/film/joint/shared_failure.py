@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind, SingleEffects
-from designer.film.joint.events import counterpart
+from designer.film.joint.counterparts import counterpart
 from designer.model.design import Design
 
 AssessedDesign = tuple[Design, SingleEffects]

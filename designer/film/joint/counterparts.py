@@ -1,0 +1,163 @@
+"""A scenario that was written for one variant, as another variant plays it.
+
+An element that the variant lacks is replaced by its own one in the same position, such as the first node of the
+secondary site. Where there is none, the action is skipped: 1+1 has no second node to drain. The other actions keep
+their times. One that was to begin 30 s after a skipped one begins 30 s after the skipped one would have begun.
+"""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+
+from designer.base.errors import SimulationRefused, UnknownElement
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.engine.narration.actions import action_title
+from designer.engine.sequence.entries import movement_of
+from designer.model.design import Design, Element
+from designer.model.scenario import FAULT_KINDS, LONGEST_MS, Action, ActionKind, Scenario, action_of
+from designer.resilience.cluster.action_targets import check_targets
+from designer.resilience.cluster.fault_syntax import Instant, format_target, parse_target
+
+
+@record
+class ScenarioCounterpart:
+    """``skipped`` has the titles of the actions that ``scenario`` leaves out."""
+
+    scenario: Scenario
+    skipped: tuple[Message, ...] = ()
+
+
+def scenario_counterpart(scenario: Scenario, design: Design, designs: Sequence[Design]) -> ScenarioCounterpart:
+    """Return the scenario for this design. ``designs`` are the variants in which to look up what it names.
+
+    A generated scenario stays generated, for the site with the same role. Raises ``UnknownElement`` if nothing but
+    waits would be left, and ``SimulationRefused`` if the design has no such site.
+    """
+    sources = sorted(designs, key=lambda source: source.id != scenario.design)
+    if scenario.from_runbook is not None:
+        return ScenarioCounterpart(scenario.evolve(design=design.id, site=_own_site(scenario.site, design, sources)))
+
+    own: dict[Action, Action] = {}
+    errors: dict[Action, UnknownElement] = {}
+    for action in dict.fromkeys(scenario.every_action()):
+        try:
+            own[action] = _own_action(action, design, sources)
+        except UnknownElement as error:
+            errors[action] = error
+    if errors and all(action.kind is ActionKind.WAIT for action in own):
+        raise next(iter(errors.values()))
+
+    move = None if scenario.movement is None else own.get(action_of(scenario.movement))
+    played = scenario.evolve(
+        design=design.id,
+        movement=None if move is None else movement_of(move),
+        actions=tuple(own[action] for action in scenario.actions if action in own),
+        sequence=_own_sequence(scenario.sequence, own),
+    )
+    skipped = dict.fromkeys(_title(action, sources) for action in errors)
+    return ScenarioCounterpart(played, tuple(skipped))
+
+
+def counterpart(target: str, design: Design, designs: Sequence[Design]) -> str:
+    """Word a fault for this design."""
+    if (found := parsed_fault((design, *designs), target)) is None:
+        return target
+    source, instants = found
+    ids = _own_ids(source, design)
+    return format_target(tuple(tuple(replace(it, id=ids.get(it.id, it.id)) for it in instant) for instant in instants))
+
+
+def parsed_fault(designs: Sequence[Design], target: str) -> tuple[Design, tuple[Instant, ...]] | None:
+    """Parse a fault in the first design that has its elements."""
+    for design in designs:
+        try:
+            return design, parse_target(target, design)
+        except UnknownElement:
+            continue
+    return None
+
+
+def design_with_targets(designs: Iterable[Design], actions: Sequence[Action]) -> Design | None:
+    """Return the first design that has everything that the actions name."""
+    for design in designs:
+        try:
+            for action in actions:
+                check_targets(design, action)
+        except UnknownElement:
+            continue
+        return design
+    return None
+
+
+def _own_site(site_id: str | None, design: Design, sources: Sequence[Design]) -> str | None:
+    named = next((site for source in sources for site in source.sites if site.id == site_id), None)
+    if named is None:
+        return site_id
+    if (own := design.site_with_role(named.role)) is None:
+        raise SimulationRefused("scenario-site-unknown", msg("This variant has no {names}.", names=(named.name,)))
+    return own.id
+
+
+def _own_action(action: Action, design: Design, sources: Sequence[Design]) -> Action:
+    """Raises ``UnknownElement`` if the action has no counterpart."""
+    if action.kind in FAULT_KINDS:
+        action = action.evolve(target=counterpart(action.target, design, sources))
+    elif source := design_with_targets((design, *sources), (action,)):
+        ids = _own_ids(source, design)
+        action = action.evolve(target=ids.get(action.target, action.target), to=ids.get(action.to or "", action.to))
+    check_targets(design, action)
+    return action
+
+
+def _own_sequence(sequence: Sequence[Action], own: dict[Action, Action]) -> tuple[Action, ...]:
+    """Leave out the actions that are not in ``own``, and hand their start times on to the next one."""
+    kept: list[Action] = []
+    skipped_ms = 0
+    counts_from_settled = False
+    for action in sequence:
+        if action.after_ms is None:
+            skipped_ms, counts_from_settled = 0, True
+        delay_ms = min(skipped_ms + (action.after_ms or 0), LONGEST_MS)
+        if action not in own:
+            skipped_ms = delay_ms
+            continue
+        if counts_from_settled and delay_ms and kept:
+            # Only a wait can count from the moment at which the cluster has settled.
+            kept.append(Action(kind=ActionKind.WAIT, wait_ms=delay_ms))
+        is_timed = delay_ms > 0 or not counts_from_settled
+        kept.append(own[action].evolve(after_ms=delay_ms if is_timed else None))
+        skipped_ms, counts_from_settled = 0, False
+    return tuple(kept)
+
+
+def _title(action: Action, sources: Sequence[Design]) -> Message:
+    source = design_with_targets(sources, (action,))
+    return msg("{name}", name=action.command) if source is None else action_title(source, action)
+
+
+def _own_ids(source: Design, design: Design) -> dict[str, str]:
+    """Map each element that only the source has to the design's one in the same position.
+
+    That must not be an element which both designs have: a variant that has only LAN B does not lose it for LAN A.
+    """
+    own = _positions(design)
+    ids = {}
+    for position, key in _positions(source).items():
+        if key not in design.by_id and position in own and own[position] not in source.by_id:
+            ids[key] = own[position]
+    return ids
+
+
+def _positions(design: Design) -> dict[tuple[str, int], str]:
+    """Return the elements' ids by their list and their number in it."""
+    lists: dict[str, Sequence[Element]] = {
+        "links": design.network_links,
+        "replication": design.replication_links,
+        "volumes": design.luns,
+    }
+    for site in design.sites:
+        lists[f"{site.role} site"] = (site,)
+        lists[f"{site.role} nodes"] = design.nodes_in(site.id)
+        lists[f"{site.role} arrays"] = design.arrays_in(site.id)
+        lists[f"{site.role} switches"] = design.switches_in(site.id)
+    return {(name, number): element.id for name, elements in lists.items() for number, element in enumerate(elements)}
