@@ -7,20 +7,22 @@ from designer.base.errors import DesignerError
 from designer.base.texts import msg
 from designer.cli.console import Console
 from designer.cli.pictures import add_theme_option, unknown_format
-from designer.cli.playing import play, play_generated
+from designer.cli.playing import play
 from designer.cli.projects import PreparedOutput, add_project_options, open_design, refuse_onto_input, write_deliverable
 from designer.cli.scenario import add_scenario_options, generated_name, has_scenario_options, scenario_from
 from designer.cli.usage import Options, UsageError
 from designer.drawing.graphics.ink import PALETTES
 from designer.film.film import Film
-from designer.film.joint.courses import JointCourses, VariantCourse, joint_courses
-from designer.film.joint.events import JointEvent, joint_events, joint_scenario
+from designer.film.joint.courses import joint_courses
+from designer.film.joint.events import JointEvent, joint_events, joint_generated, joint_saved, joint_scenario
 from designer.film.joint.film import JointFilm
 from designer.film.playable import Playable
 from designer.model.project import Project
+from designer.model.scenario import USUAL_START_MIN, ScenarioName
 from designer.report.animation.export import KINDS, animation
 from designer.report.animation.video import find_ffmpeg
 from designer.report.fonts.ruler import FallbackRuler
+from designer.runbook.scenarios.generate import play_scenario
 
 
 def add_options(options: Options) -> None:
@@ -66,7 +68,7 @@ def _film_of_one(arguments: Namespace, console: Console, ruler: FallbackRuler) -
     project, design = open_design(arguments.file, arguments.design, console)
     played = play(arguments, project, design)
     title = design.label if arguments.scenario is None else f"{design.label}: {console.text(played.title)}"
-    return Film(design, played.timeline, ruler, console.translator), title
+    return Film(design, played.timeline, ruler, console.translator, notes=played.notes), title
 
 
 def _film_of_all(arguments: Namespace, console: Console, ruler: FallbackRuler) -> tuple[Playable, str]:
@@ -74,41 +76,29 @@ def _film_of_all(arguments: Namespace, console: Console, ruler: FallbackRuler) -
         raise UsageError("designs-mixed", msg("--all-designs cannot be combined with --design."))
     project, _ = open_design(arguments.file, None)
     working = msg("Simulating")
-    if all(generated_name(arguments, project, design) for design in project.designs):
-        courses = _generated_courses(arguments, project)
-    else:
-        courses = joint_courses(
-            project.designs, _event(arguments, project), lambda share: console.progress(working, share)
-        )
+    event = _event(arguments, project)
+    courses = joint_courses(project.designs, event, lambda share: console.progress(working, share), play_scenario)
     if not courses.is_playable:
         message = msg("No variant can play this scenario. {reason}", reason=courses.courses[0].ending)
         raise UsageError("scenario-no-design", message)
     return JointFilm(courses, ruler, console.translator), " · ".join(design.label for design in project.designs)
 
 
-def _generated_courses(arguments: Namespace, project: Project) -> JointCourses:
-    """Let each variant play the scenario of its own runbook."""
-    title, courses = msg("{value}", value=arguments.scenario), []
-    for design in project.designs:
-        try:
-            played = play_generated(arguments.scenario, design, arguments.clock)
-        except DesignerError as error:
-            courses.append(VariantCourse(design, error.message))
-        else:
-            title = msg("{value}", value=played.title)
-            courses += joint_courses((design,), JointEvent(played.scenario.id, title, played.scenario)).courses
-    return JointCourses(title, tuple(courses))
-
-
 def _event(arguments: Namespace, project: Project) -> JointEvent:
     """Read the options for the first variant that has what they name."""
+    if all(generated_name(arguments, project, design) for design in project.designs):
+        begins_at_min = USUAL_START_MIN if arguments.clock is None else arguments.clock
+        return joint_generated(ScenarioName(arguments.scenario), begins_at_min)
     listed = next((event for event in joint_events(project.designs) if arguments.fail == [event.key]), None)
     if listed and not has_scenario_options(Namespace(**vars(arguments) | {"fail": []})):
         return listed
     errors = []
     for design in project.designs:
         try:
-            return joint_scenario(project.designs, scenario_from(arguments, project, design))
+            scenario = scenario_from(arguments, project, design)
         except DesignerError as error:
             errors.append(error)
+        else:
+            is_named = arguments.scenario is not None and bool(scenario.sequence)
+            return (joint_saved if is_named else joint_scenario)(project.designs, scenario)
     raise errors[0]

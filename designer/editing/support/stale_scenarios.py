@@ -4,11 +4,14 @@ An edit never removes a scenario, even if it deletes an element that the scenari
 again, makes it playable again.
 """
 
+from collections.abc import Sequence
+
 from designer.base.errors import UnknownElement
 from designer.base.texts import Message, msg, msg_n
 from designer.model.design import Design
-from designer.model.scenario import Scenario
+from designer.model.scenario import Scenario, ScenarioName
 from designer.resilience.cluster.action_targets import check_targets
+from designer.resilience.cluster.second_site import copies_any_data
 
 _MOST_NAMED = 5
 _MISSING_BY_ERROR = {
@@ -20,6 +23,8 @@ _MISSING_BY_ERROR = {
 
 def why_not_playable(scenario: Scenario, design: Design) -> Message | None:
     """Return a sentence that says what the scenario needs and the design lacks, or None if it lacks nothing."""
+    if scenario.from_runbook is not None:
+        return _needs_text(scenario, design, _missing_for_generated(scenario, design))
     try:
         actions = dict.fromkeys(scenario.every_action())
     except UnknownElement as error:
@@ -35,6 +40,25 @@ def why_not_playable(scenario: Scenario, design: Design) -> Message | None:
                 missing[msg("“{name}”", name=error.subjects[0])] = None
             else:  # a target that was mistyped in the file
                 return error.message
+    return _needs_text(scenario, design, list(missing))
+
+
+def _missing_for_generated(scenario: Scenario, design: Design) -> list[Message]:
+    if not design.vms:
+        return [msg("VMs")]
+    if scenario.from_runbook is ScenarioName.PATCH_NIGHT:
+        return []
+    sites_with_nodes = {node.site for node in design.nodes}
+    if len(sites_with_nodes) <= 1 or not copies_any_data(design):
+        return [msg("nodes and a copy of the VMs at a second site")]
+    if scenario.site is None or scenario.site in sites_with_nodes:
+        return []
+    return [
+        msg("nodes at “{site}”", site=design.name_of(scenario.site) if scenario.site in design.by_id else scenario.site)
+    ]
+
+
+def _needs_text(scenario: Scenario, design: Design, missing: Sequence[Message]) -> Message | None:
     if not missing:
         return None
     named = list(missing)

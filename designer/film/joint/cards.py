@@ -3,18 +3,18 @@
 from collections.abc import Iterator
 
 from designer.assessment.outcome_words import Judgement
-from designer.base.texts import Message, capitalised, msg, msg_n
+from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.base.units import duration_text
-from designer.drawing.diagram.miniature import Miniature
+from designer.drawing.diagram.miniature import Miniature, ServerPlace
 from designer.drawing.graphics.geometry import Point, Rect, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Mark, area
-from designer.drawing.symbols.display_state import Health
+from designer.drawing.graphics.marks import Group, Mark, area
+from designer.drawing.symbols.display_state import Health, down_word
 from designer.drawing.symbols.pictograms import switch_front
 from designer.film.joint.census import Census
 from designer.film.joint.connections import connections, cross
-from designer.film.joint.courses import VariantCourse
+from designer.film.joint.variant_course import VariantCourse
 from designer.model.design import Design
 from designer.model.site import Site
 from designer.topology.down import Down
@@ -23,6 +23,8 @@ TONE_ROLES = {Judgement.GOOD: Role.ONLINE, Judgement.DOUBTFUL: Role.PENDING, Jud
 _INSET, _SITES_Y, _SITE_HEIGHT, _COUNT_Y = 16.0, 44.0, 120.0, 216.0
 _COUNT_EMS = 2.2
 _SMALL, _NOTE = Style(12, role=Role.DIM), Style(14, role=Role.DIM)
+_SAID = Style(15, Face.MEDIUM)
+_VEIL_OPACITY = 0.7
 
 
 def card_content(
@@ -46,11 +48,9 @@ def card_content(
     if course.cause and (rest := room - name.width - _INSET) > 6 * _SMALL.size:
         yield lettering.line(course.cause, Point(right, 30), _SMALL, anchor="end", room=rest)
     yield from _sites(course.design, now, lettering, room)
-    yield from connections(course.design, now.down, lettering, Rect(_INSET, _SITES_Y, room, _SITE_HEIGHT))
+    yield from connections(course.design, now, lettering, Rect(_INSET, _SITES_Y, room, _SITE_HEIGHT))
     count_y = _COUNT_Y + links_height
-    role = TONE_ROLES[course.tone]
-    if doing:
-        role = Role.ONLINE if now.running >= course.counts[0].running else Role.PENDING if now.running else Role.FAILED
+    role = _count_role(now, course.counts[0].running) if doing else TONE_ROLES[course.tone]
     running = msg("{value}", value=now.running)
     yield (count := lettering.line(running, Point(_INSET, count_y), Style(46, Face.SEMIBOLD, role)))
     x, has_time = _INSET + count.width + 10, bool(course.recovery_us and not doing)
@@ -59,14 +59,42 @@ def card_content(
     if has_time:
         after = msg("after {time}", time=duration_text(course.recovery_us))
         yield lettering.line(after, Point(x, count_y), Style(20, Face.SEMIBOLD, role), room=right - x)
+    if course.lines:
+        yield from _scenario_words(course, now, doing, lettering, box=Rect(_INSET, count_y + 30, room, 0))
+        return
     at, note = Point(_INSET, count_y + 30), course.data_note if doing else course.note
-    said = lettering.block(
-        doing or course.ending, at, Style(15, Face.MEDIUM), room=room, leading=19, lines=2 if note or doing else 4
-    )
+    said = lettering.block(doing or course.ending, at, _SAID, room=room, leading=19, lines=2 if note or doing else 4)
     yield from said
     if note and now.time_us >= 0:
         at = Point(_INSET, said[-1].origin.y + 22)
         yield from lettering.block(capitalised(note), at, _NOTE, room=room, leading=18, lines=5 - len(said))
+
+
+def _count_role(now: Census, usual_count: int) -> Role:
+    if now.running >= usual_count:
+        return Role.ONLINE
+    if now.is_as_planned(usual_count):
+        return Role.DIM
+    return Role.PENDING if now.running or now.is_starting else Role.FAILED
+
+
+def _scenario_words(
+    course: VariantCourse, now: Census, doing: Message | None, lettering: Lettering, *, box: Rect
+) -> Iterator[Mark]:
+    """Name the action that plays. At the end, give the headline and every note in full."""
+    took = msg("Took {time}.", time=duration_text(course.settled_us)) if course.settled_us else None
+    notes = [sentences(took, course.note), *course.remarks, course.skipped]
+    if doing:
+        shut_down = msg_n("{n} VM shut down as planned", "{n} VMs shut down as planned", now.shut_down_count)
+        notes = [shut_down if now.shut_down_count else None, course.skipped]
+    most_lines = 2 if doing else None
+    at = Point(box.x, box.y)
+    said = lettering.block(doing or course.ending, at, _SAID, room=box.width, leading=19, lines=most_lines)
+    yield from said
+    for note in filter(None, notes):
+        at = Point(box.x, said[-1].origin.y + 20)
+        said = lettering.block(note, at, _SMALL, room=box.width, leading=15, lines=most_lines)
+        yield from said
 
 
 def _sites(design: Design, now: Census, lettering: Lettering, width: float) -> Iterator[Mark]:
@@ -78,12 +106,41 @@ def _sites(design: Design, now: Census, lettering: Lettering, width: float) -> I
     running = {node.id: count for node, count in zip(design.nodes, now.by_node, strict=True)}
     for site, frame in miniature.frames.items():
         for place in miniature.server_places(site):
-            if place.nodes[0].id not in now.down.nodes:
-                yield from _vm_count(sum(running[node.id] for node in place.nodes), place.label, lettering)
+            yield from _server_state(place, sum(running[node.id] for node in place.nodes), now, lettering)
         if site in miniature.stores and _is_degraded(design, site, now.down):
             _, store = miniature.stores[site]
             yield from cross(Point(store.x, store.centre.y), 6)
         yield from _switches(design, site, now.down, frame)
+        if site.id in now.off.sites:
+            yield _veil(frame.grown(6))
+            at = Point(frame.centre.x, frame.bottom - 48)
+            yield lettering.line(down_word(is_switched_off=True), at, _SAID, anchor="middle", room=frame.width - 8)
+        elif site in miniature.stores and miniature.stores[site][0] in now.off.arrays:
+            yield _veil(miniature.stores[site][1])
+
+
+def _server_state(place: ServerPlace, running: int, now: Census, lettering: Lettering) -> Iterator[Mark]:
+    """A server that is switched off is pale. One that is paused has the pause sign once its VMs have left."""
+    node_ids = {node.id for node in place.nodes}
+    if node_ids <= now.down.nodes:
+        return
+    if node_ids <= now.off.nodes:
+        yield _veil(place.front)
+    elif node_ids <= now.paused and not running:
+        yield from _pause_sign(place.label)
+    else:
+        yield from _vm_count(running, place.label, lettering)
+
+
+def _veil(box: Rect) -> Mark:
+    return Group((area(rounded_rectangle(box, 1), Role.PANEL),), opacity=_VEIL_OPACITY)
+
+
+def _pause_sign(room: Rect) -> Iterator[Mark]:
+    height = 0.75 * room.height
+    for left in (-0.4 * height, 0.1 * height):
+        bar = Rect(room.centre.x + left, room.centre.y - height / 2, 0.3 * height, height)
+        yield area(rounded_rectangle(bar, 0.5), Role.PENDING)
 
 
 def _vm_count(running: int, room: Rect, lettering: Lettering) -> Iterator[Mark]:

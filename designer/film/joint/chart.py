@@ -1,10 +1,11 @@
 """The number of running VMs over time, with one strip for each variant.
 
 The strips share a time axis that starts at the event, and one scale of VMs. Each has its own zero line, so equal
-courses need no offset to be told apart, and the chart needs no colour.
+courses need no offset to be told apart, and the chart needs no colour. In a whole scenario the axis may be
+out of scale, as ``outages.py`` explains, and each outage has its own label.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import count, pairwise
 
 from designer.base.texts import Message, msg, msg_n
@@ -15,7 +16,9 @@ from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, area, dot, line
 from designer.drawing.graphics.scene import Scene, placed
 from designer.film.joint.cards import TONE_ROLES
-from designer.film.joint.courses import JointCourses, VariantCourse
+from designer.film.joint.courses import JointCourses
+from designer.film.joint.outages import Outage, TimeScale, outages_of
+from designer.film.joint.variant_course import VariantCourse
 
 _AXIS, _NAME, _RESULT = Style(12, role=Role.DIM), Style(13, Face.SEMIBOLD), Style(12, Face.SEMIBOLD)
 _TITLE = msg("VMs running")
@@ -27,6 +30,8 @@ _LEAST_PITCH = 42.0
 _RUN_OUT = 1.05
 """The time axis goes on after the last step, to show the last level."""
 _SMALLEST_STEP = 2.0
+_LABEL_GAP = 12.0
+_NOT_TO_SCALE = msg("Not to scale")
 
 
 def joint_chart(courses: JointCourses, lettering: Lettering, width: float) -> Scene:
@@ -49,11 +54,16 @@ class RunningChart:
         played = [course for course in courses.courses if course.counts]
         self._lettering = lettering
         self._rect = rect
+        self._end_us = courses.end_us
         self._span_us = round(courses.end_us * _RUN_OUT)
+        self._outages = [tuple(outages_of(course)) if course.lines else () for course in played]
+        self._scale = TimeScale([outage for outages in self._outages for outage in outages], courses.end_us)
         self._most = max((len(course.design.vms) for course in played), default=1)
 
         widest_name = max((lettering.width(course.design.label, _NAME) for course in played), default=0)
-        self._name_room = min(max(widest_name, lettering.width(_TITLE, _AXIS)) + 1, rect.width / 4)
+        captions = (_TITLE,) if self._scale.is_linear else (_TITLE, _NOT_TO_SCALE)
+        widest_caption = max(lettering.width(caption, _AXIS) for caption in captions)
+        self._name_room = min(max(widest_name, widest_caption) + 1, rect.width / 4)
         left = rect.x + self._name_room + lettering.width(str(self._most), _AXIS) + 22
         right = rect.right - 20  # half of the last time on the axis
         pitch = (rect.height - _AXIS_HEIGHT) / max(len(played), 1)
@@ -77,7 +87,7 @@ class RunningChart:
     def curves(self, time_us: int, *, is_finished: bool = False) -> Iterator[Mark]:
         """Draw up to this time, which is negative before the event. A finished curve runs on to the axis's end."""
         until_us = self._span_us if is_finished else time_us
-        for course, strip in self._strips:
+        for (course, strip), outages in zip(self._strips, self._outages, strict=True):
             role = TONE_ROLES[course.tone]
             points = self._corners(course, strip, until_us)
             tip = points[-1]
@@ -88,7 +98,9 @@ class RunningChart:
                 yield line(polyline(points), role, 2.0)
             if not is_finished:
                 yield dot(tip, 3.5, role)
-            if until_us >= course.settled_us:
+            if outages:
+                yield from self._outage_labels(outages, strip, until_us)
+            elif until_us >= course.settled_us:
                 yield from self._result(course, strip)
 
     def _levels(self, course: VariantCourse, strip: Rect) -> Iterator[Mark]:
@@ -101,10 +113,39 @@ class RunningChart:
 
     def _time_axis(self, strip: Rect) -> Iterator[Mark]:
         y = self._rect.bottom - 4
-        for time_us, text in _ticks(self._span_us):
+        if not self._scale.is_linear:
+            yield self._lettering.line(_NOT_TO_SCALE, Point(self._rect.x, y), _AXIS, room=self._name_room)
+        for time_us, text in _ticks(self._span_us) if self._scale.is_linear else self._turn_ticks(strip):
             foot = self._point(strip, time_us, 0)
             yield line(polyline((foot, Point(foot.x, foot.y + 4))), Role.DIM)
             yield self._lettering.line(text, Point(foot.x, y), _AXIS, anchor="middle")
+
+    def _turn_ticks(self, strip: Rect) -> Iterator[tuple[int, Message]]:
+        """Give the time of the start, the end, and each turn of the scale that has room and reads differently."""
+        taken: list[tuple[float, float]] = []
+        texts: set[str] = set()
+        for time_us in (0, self._end_us, *self._scale.turns_us):
+            text = duration_text(time_us)
+            shown = self._lettering.shown(text, _AXIS.face)
+            middle, reach = self._point(strip, time_us, 0).x, self._lettering.width(text, _AXIS) / 2
+            if shown not in texts and _is_free(middle - reach, middle + reach, taken):
+                taken.append((middle - reach, middle + reach))
+                texts.add(shown)
+                yield time_us, text
+
+    def _outage_labels(self, outages: Sequence[Outage], strip: Rect, until_us: int) -> Iterator[Mark]:
+        """Label the outages that have ended. The gravest have the first right to the room; a time alone may do."""
+        taken: list[tuple[float, float]] = []
+        for outage in sorted(outages, key=lambda outage: -outage.vm_count * outage.longest_us):
+            begins, ends = (self._point(strip, outage.turns_us[place], 0).x for place in (0, -1))
+            for text in (_outage_text(outage), duration_text(outage.longest_us)):
+                width = min(self._lettering.width(text, _RESULT) + 1, strip.width)
+                left = min(max((begins + ends - width) / 2, strip.x + 4), self._rect.right - width)
+                if _is_free(left, left + width, taken):
+                    taken.append((left, left + width))
+                    if until_us >= outage.turns_us[-1]:
+                        yield self._lettering.line(text, Point(left, strip.y - 6), _RESULT, room=width)
+                    break
 
     def _result(self, course: VariantCourse, strip: Rect) -> Iterator[Mark]:
         """Write the result above the last step, and point to the step if VMs return there."""
@@ -136,8 +177,24 @@ class RunningChart:
         return points
 
     def _point(self, strip: Rect, time_us: int, running: int) -> Point:
-        x = strip.x + strip.width * time_us / self._span_us
+        share = self._scale.share(time_us) if time_us < self._end_us else time_us / self._end_us
+        x = strip.x + strip.width * share * self._end_us / self._span_us
         return Point(x, strip.bottom - strip.height * running / self._most)
+
+
+def _is_free(left: float, right: float, taken: Sequence[tuple[float, float]]) -> bool:
+    return all(right + _LABEL_GAP <= begins or ends + _LABEL_GAP <= left for begins, ends in taken)
+
+
+def _outage_text(outage: Outage) -> Message:
+    vm_count, time = outage.vm_count, duration_text(outage.longest_us)
+    if not outage.is_over and outage.is_planned:
+        return msg_n("{n} VM shut down as planned", "{n} VMs shut down as planned", vm_count)
+    if not outage.is_over:
+        return msg_n("{n} VM down, not back by the end", "{n} VMs down, not all back by the end", vm_count)
+    if outage.is_planned:
+        return msg_n("{n} VM shut down for {time}", "{n} VMs shut down for up to {time}", vm_count, time=time)
+    return msg_n("{n} VM down for {time}", "{n} VMs down for up to {time}", vm_count, time=time)
 
 
 def _last_step(course: VariantCourse) -> tuple[int, bool]:

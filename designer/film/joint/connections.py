@@ -13,6 +13,7 @@ from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, card, dot, line
 from designer.drawing.symbols.pictograms import scales
+from designer.film.joint.census import Census
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.products import mediator_of
@@ -41,19 +42,19 @@ def connections_height(design: Design) -> float:
     return len(_rows(design, Down())) * _ROW_PITCH
 
 
-def connections(design: Design, down: Down, lettering: Lettering, sites: Rect) -> Iterator[Mark]:
+def connections(design: Design, now: Census, lettering: Lettering, sites: Rect) -> Iterator[Mark]:
     """Draw below ``sites``, the box around both sites."""
     rails = {}
     for role, x in ((SiteRole.PRIMARY, sites.x + _RAIL_INSET), (SiteRole.SECONDARY, sites.right - _RAIL_INSET)):
         if site := design.site_with_role(role):
             rails[site.id] = x
     labels: list[Mark] = []
-    for number, row in enumerate(_rows(design, down)):
+    for number, row in enumerate(_rows(design, now.down)):
         middle = Point(sites.centre.x, sites.bottom + _FIRST_ROW + number * _ROW_PITCH)
         for site_id, x in rails.items():
             if site_id in row.ends:
                 yield line(polyline((Point(x, sites.bottom), Point(x, middle.y))), Role.LINE, 1.5)
-                yield _half_line(row, site_id, down, polyline((Point(x, middle.y), middle)))
+                yield _half_line(row, site_id, now.down.sites | now.off.sites, polyline((Point(x, middle.y), middle)))
             if site_id in row.cut_ends:
                 labels += cross(Point(x, middle.y), _CROSS_RADIUS)
         labels += _label(row, lettering, middle, room=sites.width - 6 * _RAIL_INSET)
@@ -93,10 +94,10 @@ def _arbiter_row(design: Design, down: Down, name: Message, home: str | None, *,
     return _Row(name, Role.THIRD, has_failed, data_sites, cut_ends, is_arbiter=True)
 
 
-def _half_line(row: _Row, site_id: str, down: Down, course: Curve) -> Mark:
+def _half_line(row: _Row, site_id: str, dark_sites: frozenset[str], course: Curve) -> Mark:
     if row.has_failed or site_id in row.cut_ends:
         return line(course, Role.FAILED, 2, _BROKEN)
-    if site_id in down.sites:
+    if site_id in dark_sites:
         return line(course, Role.LINE, 2, _BROKEN)
     return line(course, row.role, 2)
 

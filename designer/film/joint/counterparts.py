@@ -10,13 +10,15 @@ from dataclasses import replace
 
 from designer.base.errors import SimulationRefused, UnknownElement
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, msg_n
 from designer.engine.narration.actions import action_title
 from designer.engine.sequence.entries import movement_of
 from designer.model.design import Design, Element
 from designer.model.scenario import FAULT_KINDS, LONGEST_MS, Action, ActionKind, Scenario, action_of
 from designer.resilience.cluster.action_targets import check_targets
 from designer.resilience.cluster.fault_syntax import Instant, format_target, parse_target
+
+_MOST_NAMED = 5
 
 
 @record
@@ -56,6 +58,16 @@ def scenario_counterpart(scenario: Scenario, design: Design, designs: Sequence[D
     )
     skipped = dict.fromkeys(_title(action, sources) for action in errors)
     return ScenarioCounterpart(played, tuple(skipped))
+
+
+def skipped_text(titles: Sequence[Message]) -> Message | None:
+    """Name the skipped actions in a sentence; None if there are none."""
+    if not titles:
+        return None
+    named = [msg("“{name}”", name=title) for title in titles]
+    if len(named) > _MOST_NAMED + 1:
+        named[_MOST_NAMED:] = [msg_n("{n} more", "{n} more", len(named) - _MOST_NAMED)]
+    return msg("Skipped, with no counterpart in this variant: {actions}.", actions=tuple(named))
 
 
 def counterpart(target: str, design: Design, designs: Sequence[Design]) -> str:

@@ -3,10 +3,8 @@
 A film takes its counts from a run of the engine. The document's chart needs no run, and reads them from the verdict.
 """
 
-from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
-from functools import partial
 from math import inf
 
 from designer.analysis.single_verdicts import verdicts_of
@@ -20,29 +18,24 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import microseconds
 from designer.comparison.joint_run import JointRun, refusal_text
-from designer.drawing.by_architecture import architecture_look
-from designer.drawing.overlays.storage_state import pair_look
-from designer.drawing.symbols.volume_look import look_of
-from designer.engine.kernel.compile import down_of
-from designer.engine.kernel.state import ClusterState, VmCondition, VmState
 from designer.engine.kernel.timeline import Timeline
-from designer.engine.kernel.tracking.differences import GroupIndex
 from designer.engine.narration.results import headline
-from designer.engine.run import run
+from designer.engine.run import PlayedScenario, run
 from designer.engine.scripted_failover import with_failover
 from designer.engine.sequence.older_form import single_failure
-from designer.film.joint.census import Census
-from designer.film.joint.counterparts import counterpart
+from designer.film.joint.counterparts import counterpart, scenario_counterpart
 from designer.film.joint.events import JointEvent, failure_name
+from designer.film.joint.run_counts import counts_of_run
+from designer.film.joint.scenario_course import scenario_course
 from designer.film.joint.shared_failure import shared_failure
+from designer.film.joint.variant_course import VariantCourse
 from designer.film.joint.verdict_counts import counts_of_verdict
 from designer.film.next_action import next_action
 from designer.model.design import Design
-from designer.model.scenario import FAULT_KINDS, Action, Scenario
+from designer.model.scenario import MOVEMENT_KINDS, Scenario
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, parse_target
 from designer.resilience.evaluation.verdict import Verdict, evaluate_in_turn
-from designer.topology.down import Down
 
 _BY_HAND = {
     LossKind.QUORUM: msg("An administrator forces quorum"),
@@ -51,56 +44,6 @@ _BY_HAND = {
     LossKind.VM: msg("An administrator starts the VMs"),
 }
 _DOES_NOT_APPLY = msg("This event does not apply to this variant.")
-_DRAWN = ("nodes", "arrays", "sites", "links", "switches", "drives", "paths", "fabrics", "witness", "mediator")
-"""The failures that a card shows."""
-_NOT_UP = frozenset({VmCondition.OFF, VmCondition.FAILED, VmCondition.SAVED, VmCondition.STARTING})
-
-
-@record
-class VariantCourse:
-    """One variant's part. The first of ``counts`` precedes the event; without any, ``ending`` says why.
-
-    ``acts`` are the administrator's, with their times. ``recovery_us`` is the assessed time until the VMs run again,
-    and ``cause`` is its own name for what fails, if the title has another. ``data_note`` stands until ``note``
-    replaces it. ``work`` says what goes on throughout a run without a failure.
-    """
-
-    design: Design
-    ending: Message
-    note: Message | None = None
-    tone: Judgement | None = None
-    counts: tuple[Census, ...] = ()
-    acts: tuple[tuple[int, Message], ...] = ()
-    recovery_us: int = 0
-    cause: Message | None = None
-    data_note: Message | None = None
-    work: Message | None = None
-    scenario: Scenario | None = None
-
-    @property
-    def refusal(self) -> Message | None:
-        return None if self.counts else self.ending
-
-    @property
-    def settled_us(self) -> int:
-        return max(0, self.counts[-1].time_us) if self.counts else 0
-
-    def at(self, time_us: int) -> Census:
-        """A negative time is before the event."""
-        return self.counts[max(0, bisect_right(self.counts, time_us, key=lambda census: census.time_us) - 1)]
-
-    def doing(self, time_us: int) -> Message:
-        """Say what goes on at a time before the ending."""
-        now = self.at(time_us)
-        if self.work is not None and time_us >= 0:
-            return self.work
-        if now.running >= self.counts[0].running:
-            return msg("The VMs are running")
-        if done := [text for at_us, text in self.acts if at_us <= time_us]:
-            return done[-1]
-        if now.is_starting:
-            return msg("The cluster restarts the VMs")
-        return msg("Waiting for an administrator") if self.acts else msg("VMs are down")
 
 
 @record
@@ -113,6 +56,11 @@ class JointCourses:
         return any(course.counts for course in self.courses)
 
     @property
+    def is_scenario(self) -> bool:
+        """Whether the variants play a whole scenario, line by line, and not one failure or move."""
+        return any(course.lines for course in self.courses)
+
+    @property
     def end_us(self) -> int:
         """When the last variant has settled; a minute where nothing changes after the event."""
         return max((course.settled_us for course in self.courses), default=0) or microseconds(60)
@@ -120,22 +68,33 @@ class JointCourses:
 
 _Endings = Callable[[Design, Effect, Verdict], Iterator[VariantCourse]]
 """Yields the course of a failure; of a race, one for each ending."""
+_Play = Callable[[Design, Scenario], PlayedScenario]
+
+
+def _play_as_written(design: Design, scenario: Scenario) -> PlayedScenario:
+    return PlayedScenario(scenario.name, scenario, run(design, scenario, checks_invariants=False))
 
 
 def joint_courses(
-    designs: Sequence[Design], event: JointEvent, progress: Callable[[float], None] = lambda _share: None
+    designs: Sequence[Design],
+    event: JointEvent,
+    progress: Callable[[float], None] = lambda _share: None,
+    play: _Play = _play_as_written,
 ) -> JointCourses:
-    """Run the event in each design. ``progress`` gets the share that is done, and may raise to cancel."""
-    return _joint(designs, event, _played_endings, progress)
+    """Run the event in each design. ``progress`` gets the share that is done, and may raise to cancel.
+
+    A generated scenario needs the runbook's ``play_scenario`` as ``play``.
+    """
+    return _joint(designs, event, _played_endings, progress, play)
 
 
 def estimated_courses(designs: Sequence[Design], event: JointEvent) -> JointCourses:
     """Return enough of the courses for their chart, with Compare's times. Only a script needs the engine."""
-    return _joint(designs, event, _estimated_endings, lambda _share: None)
+    return _joint(designs, event, _estimated_endings, lambda _share: None, _play_as_written)
 
 
 def _joint(
-    designs: Sequence[Design], event: JointEvent, endings_of: _Endings, progress: Callable[[float], None]
+    designs: Sequence[Design], event: JointEvent, endings_of: _Endings, progress: Callable[[float], None], play: _Play
 ) -> JointCourses:
     title = event.title
     if isinstance(event.what, FailureKind):
@@ -147,7 +106,7 @@ def _joint(
     for number, design in enumerate(designs):
         progress(number / len(designs))
         try:
-            courses.append(_course(design, event, designs, endings_of))
+            courses.append(_course(design, event, designs, endings_of, play))
         except DesignerError as error:
             courses.append(VariantCourse(design, _why_not(design, error, designs)))
     progress(1.0)
@@ -174,13 +133,14 @@ def _why_not(design: Design, error: DesignerError, designs: Sequence[Design]) ->
     return refusal_text(error, designs)
 
 
-def _course(design: Design, event: JointEvent, designs: Sequence[Design], endings_of: _Endings) -> VariantCourse:
+def _course(
+    design: Design, event: JointEvent, designs: Sequence[Design], endings_of: _Endings, play: _Play
+) -> VariantCourse:
     what = event.what
     if not _runs_vms(design):
         return VariantCourse(design, msg("VMs cannot run") if design.vms else msg("No VMs yet"))
     if isinstance(what, Scenario):
-        own = partial(_with_own_faults, design, designs)
-        return _played(design, what.evolve(actions=own(what.actions), sequence=own(what.sequence)))
+        return _of_scenario(design, what, designs, play)
     target = event.target if isinstance(what, FailureKind) else what
     if target is None:
         return VariantCourse(design, _DOES_NOT_APPLY)
@@ -196,11 +156,13 @@ def _course(design: Design, event: JointEvent, designs: Sequence[Design], ending
     return course if own_name == failure_name(designs, target) else replace(course, cause=own_name)
 
 
-def _with_own_faults(design: Design, designs: Sequence[Design], actions: Sequence[Action]) -> tuple[Action, ...]:
-    return tuple(
-        action.evolve(target=counterpart(action.target, design, designs)) if action.kind in FAULT_KINDS else action
-        for action in actions
-    )
+def _of_scenario(design: Design, scenario: Scenario, designs: Sequence[Design], play: _Play) -> VariantCourse:
+    """A single move has its own words for how it ends."""
+    own = scenario_counterpart(scenario, design, designs)
+    actions = scenario.every_action()
+    if len(actions) == 1 and actions[0].kind in MOVEMENT_KINDS:
+        return _played(design, own.scenario)
+    return scenario_course(design, play(design, own.scenario), own.skipped)
 
 
 def _assessed(design: Design, kind: FailureKind, instants: tuple[Instant, ...], endings_of: _Endings) -> VariantCourse:
@@ -256,7 +218,7 @@ def _run_with_administrator(design: Design, scenario: Scenario) -> tuple[Scenari
 
 def _played(design: Design, scenario: Scenario) -> VariantCourse:
     scenario, timeline = _run_with_administrator(design, scenario)
-    counts = tuple(_counts(design, timeline))
+    counts = counts_of_run(design, timeline)
     done = (result for result in timeline.actions if result.refusal is None)
     acts = {result.start_us: _BY_HAND[step] for result in done if (step := recovery_step(result.action))}
     tone = Judgement.GOOD if told_outcome(timeline).is_favourable and not acts else Judgement.DOUBTFUL
@@ -267,50 +229,6 @@ def _played(design: Design, scenario: Scenario) -> VariantCourse:
         tone=Judgement.BAD if timeline.left_down else tone,
         counts=counts,
         acts=tuple(sorted(acts.items())),
-        work=_work(timeline),
+        work=msg("The move is in progress") if is_single_move(timeline) else None,
         scenario=scenario,
     )
-
-
-def _work(timeline: Timeline) -> Message | None:
-    if is_single_move(timeline):
-        return msg("The move is in progress")
-    if any(result.action.kind in FAULT_KINDS for result in timeline.actions):
-        return None
-    return msg("Planned work is in progress")
-
-
-def _counts(design: Design, timeline: Timeline) -> Iterator[Census]:
-    index, last = GroupIndex(_place), None
-    pairs, pair_copies = None, frozenset[str]()
-    states: dict[int, ClusterState] = {-1: timeline.start} | {step.time_us: step.state for step in timeline.steps}
-    for time_us, state in states.items():
-        count, down = partial(index.count, state.vms), down_of(state)
-        shown = Down(**{part: getattr(down, part) for part in _DRAWN})
-        now = tuple(count(node.id) for node in design.nodes), shown, count(None) > 0
-        if now != last:
-            if state.pairs is not pairs:
-                pairs, pair_copies = state.pairs, _unwritten_sites(design, state)
-            busy_nodes = (node.id for node in design.nodes if count(node.id))
-            yield Census(time_us, *now, pair_copies | architecture_look(design).idle_standby_sites(busy_nodes))
-        last = now
-
-
-def _unwritten_sites(design: Design, state: ClusterState) -> frozenset[str]:
-    """Return the sites that have copies of replicated volumes, none of them writable."""
-    stores: set[str] = set()
-    written: set[str | None] = set()
-    for pair in state.pairs:
-        lun = design.lun(pair.id)
-        if lun.r2 is not None:
-            stores |= lun.arrays
-            written |= look_of(design, lun).written_at(pair_look(design, pair))
-    written_sites = {design.site_of(store) for store in stores if store in written}
-    return frozenset(design.site_of(store) for store in stores) - written_sites
-
-
-def _place(vm: VmState) -> str | None:
-    """Return the node on which the VM serves its users; None while it starts, and else an empty text."""
-    if vm.down_since_us is None and vm.condition not in _NOT_UP:
-        return vm.node
-    return None if vm.condition is VmCondition.STARTING else ""

@@ -1,6 +1,7 @@
 """What can be played in all variants."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from designer.assessment.effects import FailureKind
 from designer.base.errors import UnknownElement
@@ -12,7 +13,7 @@ from designer.film.joint.counterparts import design_with_targets, parsed_fault
 from designer.film.titles import sequence_title
 from designer.help.choice_labels import movement_kind_name
 from designer.model.design import Design
-from designer.model.scenario import FAULT_KINDS, MOVEMENT_KINDS, ActionKind, Scenario
+from designer.model.scenario import FAULT_KINDS, MOVEMENT_KINDS, USUAL_START_MIN, ActionKind, Scenario, ScenarioName
 from designer.model.site import SiteRole
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe
 
@@ -22,7 +23,7 @@ _LONGEST_TARGET = 300
 
 @record
 class JointEvent:
-    """``what`` is a kind of failure, a fault expression, or a script that runs as it stands.
+    """``what`` is a kind of failure, a fault expression, or a scenario.
 
     All variants play the same failure of a kind: ``target``, or else the one that ``shared_failure`` chooses.
     """
@@ -59,9 +60,22 @@ def joint_failure(designs: Sequence[Design], target: str) -> JointEvent:
     return JointEvent(target, title, target)
 
 
+def joint_generated(name: ScenarioName, begins_at_min: int = USUAL_START_MIN) -> JointEvent:
+    """Let each variant play the scenario of its own runbook."""
+    scenario = Scenario(id=name.value, name=str(name.title), from_runbook=name, begins_at_min=begins_at_min)
+    return JointEvent(name.value, name.title, scenario)
+
+
+def joint_saved(designs: Sequence[Design], scenario: Scenario) -> JointEvent:
+    """A saved scenario goes by its name."""
+    return replace(joint_scenario(designs, scenario), title=msg("{name}", name=scenario.name))
+
+
 def joint_scenario(designs: Sequence[Design], scenario: Scenario) -> JointEvent:
     """Faults that all come at once are one failure, which the assessment can judge."""
     by_name = JointEvent(scenario.id, msg("{value}", value=scenario.name), scenario)
+    if scenario.from_runbook is not None:
+        return by_name
     try:
         actions = actions_in_order(scenario)
     except UnknownElement:  # each variant's card gives the reason

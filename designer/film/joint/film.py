@@ -21,12 +21,16 @@ from designer.film.joint.cards import card_content
 from designer.film.joint.census import Census
 from designer.film.joint.chart import RunningChart, least_chart_height
 from designer.film.joint.connections import connections_height
-from designer.film.joint.courses import JointCourses, VariantCourse
+from designer.film.joint.courses import JointCourses
+from designer.film.joint.scenario_pace import scenario_lengths_s, scenario_turns_us
+from designer.film.joint.variant_course import VariantCourse
 
 _OPENING_S, _FAULT_S, _ACTION_S, _CLOSING_S = 2.0, 1.5, 21.0, 6.0
 _LONGEST_BEAT_S = 8.0
 _SLIDE_WIDTH, _NARROWEST_CARD, _HEAD, _GAP = 1076.0, 256.0, 48.0, 16.0
 _SLIDE_COLUMNS, _LOWEST_CARD = 4, 286.0
+_LOWEST_SCENARIO_CARD = 332.0
+"""Has room for an action and its notes while it plays."""
 
 
 class JointFilm:
@@ -46,9 +50,10 @@ class JointFilm:
         title = self._lettering.line(self.title, Point(0, 30), Style(24, Face.SEMIBOLD), room=self.bounds.width - 140)
         self._fixed = item("title", "", (title,)), item("axes", "", self._chart.axes())
         self._card = cache(self._drawn_card)
-        turns = _turns_us(courses)
+        turns = scenario_turns_us(courses) if courses.is_scenario else _turns_us(courses)
+        turn_lengths = scenario_lengths_s(courses, turns) if courses.is_scenario else _lengths_s(courses, turns)
         self._times_us = (-1, 0, *turns, courses.end_us)
-        lengths = (_OPENING_S, _FAULT_S, *_lengths_s(courses, turns), _CLOSING_S)
+        lengths = (_OPENING_S, _FAULT_S, *turn_lengths, _CLOSING_S)
         kinds = (BeatKind.OPENING, *[BeatKind.ACTION] * len(turns), BeatKind.CLOSING)
         self.beats = tuple(
             Beat(kind, range(0), courses.title, self._told(time_us), end_s - length_s, length_s)
@@ -95,6 +100,8 @@ class JointFilm:
             time = duration_text(course.recovery_us) if course.recovery_us else None
             words = (joined(count, doing) if doing else joined(count, course.ending, time, course.note)) or ""
             told.append(msg("{label} ({note})", label=course.design.label, note=words))
+            if not doing:
+                told += filter(None, (*course.remarks, course.skipped))
         return sentences(*told)
 
     def _drawn_card(self, number: int, now: Census | None, doing: Message | None) -> SceneItem:
@@ -108,7 +115,8 @@ class JointFilm:
         courses, end_us = self.courses.courses, self.courses.end_us
         draw = partial(card_content, lettering=self._lettering, width=width, links_height=self._links_height)
         endings = (draw(course, *_state(course, end_us)) for course in courses)
-        return max(_LOWEST_CARD + self._links_height, *(ceil(bounds_of(marks).bottom) + _GAP for marks in endings))
+        lowest = _LOWEST_SCENARIO_CARD if self.courses.is_scenario else _LOWEST_CARD
+        return max(lowest + self._links_height, *(ceil(bounds_of(marks).bottom) + _GAP for marks in endings))
 
 
 def _state(course: VariantCourse, time_us: int) -> tuple[Census | None, Message | None]:

@@ -16,8 +16,9 @@ from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Path, flattened, text_bounds, texts_of
 from designer.film.joint.chart import joint_chart
+from designer.film.joint.counterparts import counterpart
 from designer.film.joint.courses import joint_courses
-from designer.film.joint.events import counterpart, joint_events, joint_failure, joint_scenario
+from designer.film.joint.events import joint_events, joint_failure, joint_scenario
 from designer.film.joint.film import JointFilm
 from designer.model.design import Design
 from designer.model.policy import FailoverPolicy

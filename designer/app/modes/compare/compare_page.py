@@ -35,8 +35,9 @@ from designer.costs.total import comparable_prices
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.variants import RecommendDesign
 from designer.film.joint.deciding import deciding_event, has_joint_film
-from designer.film.joint.events import joint_failure
+from designer.film.joint.events import joint_failure, joint_saved, joint_scenario
 from designer.model.design import Design
+from designer.model.scenario import Scenario
 
 _DEBOUNCE_MS = 250
 _IRRELEVANT_FIELDS = frozenset(
@@ -412,6 +413,15 @@ class ComparePage(QWidget):
         if self._debounce.isActive() or not self.again.isHidden():
             self.refresh()
         self.player.play(designs, None if self._ranking is None else deciding_event(self._ranking.assessments))
+
+    def play_scenario(self, scenario: Scenario) -> None:
+        """Play a scenario of Simulate in the compared variants, and in the one that it was written for."""
+        if self._debounce.isActive():
+            self.refresh()  # now, because a later one would close the player
+        project = self._controller.project
+        designs = tuple(design for design in project.designs if design.id in {*self._chosen, scenario.design})
+        is_saved = any(saved.name == scenario.name for saved in project.scenarios)
+        self.player.play(designs, (joint_saved if is_saved else joint_scenario)(designs, scenario))
 
     def _play_failure(self, event: str) -> None:
         self.player.play(self._designs(), joint_failure(self._designs(), event))

@@ -1,4 +1,4 @@
-"""The player of one failure in all compared variants."""
+"""The player of one failure or scenario in all compared variants."""
 
 from collections.abc import Sequence
 from functools import partial
@@ -17,13 +17,14 @@ from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.services.notices import notice_of
 from designer.app.widgets.parts import PADDING, EmptyState, named, push_button
-from designer.base.record import evolve
 from designer.base.texts import msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.film.joint.courses import JointCourses, joint_courses
-from designer.film.joint.events import JointEvent, joint_events, joint_scenario
+from designer.film.joint.events import JointEvent, joint_events, joint_generated, joint_saved
 from designer.film.joint.film import JointFilm
 from designer.model.design import Design
+from designer.model.scenario import ScenarioName
+from designer.runbook.scenarios.generate import names_for, play_scenario
 
 CHANNEL = "joint run"
 _NAME = msg("Simulating all variants")
@@ -63,7 +64,7 @@ class JointPlayer(QFrame):
         """Open the player and play the event; without one, wait for another call."""
         self._open(designs, event)
         if event is not None:
-            job = partial(joint_courses, designs, event, progress=report_progress)
+            job = partial(joint_courses, designs, event, progress=report_progress, play=play_scenario)
             is_heavy = sum(len(design.vms) for design in designs) > _MANY_VMS
             self._context.tasks.submit(CHANNEL, job, self._on_result, name=_NAME, heavy=is_heavy)
 
@@ -120,8 +121,9 @@ class JointPlayer(QFrame):
         self.slider.valueChanged.connect(self._name_button)
         self.button = push_button(context, msg("Play"), self.toggle, accent=True)
         self.button.setMinimumWidth(120)
-        self.choice = named(QComboBox(), "jointEvent", context.text(msg("Failure")))
+        self.choice = named(QComboBox(), "jointEvent", context.text(msg("Scenario")))
         self.choice.setFixedWidth(260)
+        self.choice.setMaxVisibleItems(20)
         self.choice.activated.connect(self._choose)
         close = push_button(context, msg("Close"), self.stop)
         parts = (self.button, grows(self.slider), self.choice, close)
@@ -153,11 +155,11 @@ class JointPlayer(QFrame):
         self._set_playing(playing=self.isVisible())
 
     def _list_events(self, played: JointEvent) -> None:
-        saved = (
-            evolve(joint_scenario(self.designs, scenario), title=msg("{name}", name=scenario.name))
-            for scenario in self._controller.project.listed_scenarios
-        )
-        by_title = {self._context.text(event.title): event for event in (*joint_events(self.designs), *saved, played)}
+        names = {name for design in self.designs for name in names_for(design)}
+        generated = (joint_generated(name) for name in ScenarioName if name in names)
+        saved = (joint_saved(self.designs, scenario) for scenario in self._controller.project.listed_scenarios)
+        events = (*joint_events(self.designs), *generated, *saved, played)
+        by_title = {self._context.text(event.title): event for event in events}
         self._events = list(by_title.values())
         self.choice.clear()
         self.choice.addItems(list(by_title))

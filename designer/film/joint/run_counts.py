@@ -1,0 +1,101 @@
+"""The number of running VMs over time, read from a run of the engine."""
+
+from dataclasses import replace
+
+from designer.drawing.by_architecture import architecture_look
+from designer.drawing.overlays.storage_state import pair_look
+from designer.drawing.symbols.volume_look import look_of
+from designer.engine.kernel.compile import down_of
+from designer.engine.kernel.state import ClusterState, VmCondition, VmState
+from designer.engine.kernel.timeline import Timeline
+from designer.engine.kernel.tracking.differences import GroupIndex
+from designer.film.joint.census import Census
+from designer.model.design import Design
+from designer.model.products import mediator_of
+from designer.topology.down import Down
+
+_DRAWN = ("nodes", "arrays", "sites", "links", "switches", "drives", "paths", "fabrics", "witness", "mediator")
+"""The failures that a card shows."""
+_NOT_UP = frozenset({VmCondition.OFF, VmCondition.FAILED, VmCondition.SAVED, VmCondition.STARTING})
+_STARTING, _SHUT_DOWN, _DOWN = "(starting)", "(shut down)", "(down)"
+"""Where a VM is counted that runs on no node. No id has brackets."""
+
+
+def counts_of_run(design: Design, timeline: Timeline, *, shows_blackouts: bool = True) -> tuple[Census, ...]:
+    """Return the census before the run, and whenever it changes.
+
+    Without ``shows_blackouts``, a VM counts as running throughout its live migration.
+    """
+    index = GroupIndex(_place if shows_blackouts else _place_despite_blackout)
+    counts: list[Census] = []
+    pairs, pair_copies = None, frozenset[str]()
+    states: dict[int, ClusterState] = {-1: timeline.start} | {step.time_us: step.state for step in timeline.steps}
+    for time_us, state in states.items():
+        if state.pairs is not pairs:
+            pairs, pair_copies = state.pairs, _unwritten_sites(design, state)
+        by_node = {node.id: index.count(state.vms, node.id) for node in design.nodes}
+        busy_nodes = (node_id for node_id, running in by_node.items() if running)
+        off = _switched_off(design, state)
+        census = Census(
+            time_us,
+            tuple(by_node.values()),
+            _failed(state, off),
+            is_starting=index.count(state.vms, _STARTING) > 0,
+            copies=pair_copies | architecture_look(design).idle_standby_sites(busy_nodes),
+            off=off,
+            paused=frozenset(node.id for node in state.nodes if node.paused),
+            shut_down_count=index.count(state.vms, _SHUT_DOWN),
+        )
+        if not counts or replace(counts[-1], time_us=time_us) != census:
+            counts.append(census)
+    return tuple(counts)
+
+
+def _switched_off(design: Design, state: ClusterState) -> Down:
+    sites = frozenset(site.id for site in state.sites if site.is_switched_off)
+    mediator = mediator_of(design)
+    return Down(
+        nodes=frozenset(node.id for node in state.nodes if node.is_switched_off),
+        arrays=frozenset(array.id for array in state.arrays if array.is_switched_off),
+        sites=sites,
+        witness=state.witness is not None and state.witness.is_switched_off,
+        mediator=mediator is not None and mediator.site in sites,
+    )
+
+
+def _failed(state: ClusterState, off: Down) -> Down:
+    down = down_of(state)
+    return replace(
+        Down(**{part: getattr(down, part) for part in _DRAWN}),
+        nodes=down.nodes - off.nodes,
+        arrays=down.arrays - off.arrays,
+        sites=down.sites - off.sites,
+        witness=down.witness and not off.witness,
+        mediator=down.mediator and not off.mediator,
+    )
+
+
+def _unwritten_sites(design: Design, state: ClusterState) -> frozenset[str]:
+    """Return the sites that have copies of replicated volumes, none of them writable."""
+    stores: set[str] = set()
+    written: set[str | None] = set()
+    for pair in state.pairs:
+        lun = design.lun(pair.id)
+        if lun.r2 is not None:
+            stores |= lun.arrays
+            written |= look_of(design, lun).written_at(pair_look(design, pair))
+    written_sites = {design.site_of(store) for store in stores if store in written}
+    return frozenset(design.site_of(store) for store in stores) - written_sites
+
+
+def _place(vm: VmState) -> str:
+    """Return the node on which the VM serves its users, or else why it does not."""
+    if vm.down_since_us is None and vm.condition not in _NOT_UP:
+        return vm.node
+    if vm.condition is VmCondition.STARTING:
+        return _STARTING
+    return _SHUT_DOWN if vm.is_shut_down else _DOWN
+
+
+def _place_despite_blackout(vm: VmState) -> str:
+    return vm.node if vm.condition is VmCondition.PAUSED else _place(vm)

@@ -1,0 +1,42 @@
+"""The course of a whole scenario in one variant. It is played as it stands, and ends on Simulate's headline."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from designer.assessment.outcome_words import Judgement
+from designer.base.texts import Message
+from designer.engine.kernel.timeline import Timeline
+from designer.engine.narration.lines import Harm, ScenarioLine, lines_of
+from designer.engine.narration.results import headline
+from designer.engine.run import PlayedScenario
+from designer.film.joint.counterparts import skipped_text
+from designer.film.joint.run_counts import counts_of_run
+from designer.film.joint.variant_course import VariantCourse
+from designer.model.design import Design
+
+
+def scenario_course(design: Design, played: PlayedScenario, skipped: Sequence[Message] = ()) -> VariantCourse:
+    """``skipped`` has the titles of the actions without a counterpart in this design."""
+    timeline = played.timeline
+    counts = counts_of_run(design, timeline, shows_blackouts=False)
+    if counts[-1].time_us < timeline.total_us:
+        counts = (*counts, replace(counts[-1], time_us=timeline.total_us))
+    lines = lines_of(design, timeline)
+    title, detail = headline(design, timeline)
+    return VariantCourse(
+        design,
+        title,
+        note=detail,
+        tone=_tone(timeline, lines),
+        counts=counts,
+        scenario=played.scenario,
+        lines=lines,
+        remarks=played.notes,
+        skipped=skipped_text(skipped),
+    )
+
+
+def _tone(timeline: Timeline, lines: Sequence[ScenarioLine]) -> Judgement:
+    if timeline.left_down:
+        return Judgement.BAD
+    return Judgement.GOOD if all(line.harm is Harm.NONE for line in lines) else Judgement.DOUBTFUL

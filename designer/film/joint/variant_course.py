@@ -1,0 +1,77 @@
+"""What one variant goes through in the film of all variants."""
+
+from bisect import bisect_right
+
+from designer.assessment.outcome_words import Judgement
+from designer.base.record import record
+from designer.base.texts import Message, msg, with_semicolons
+from designer.engine.narration.lines import ScenarioLine
+from designer.film.joint.census import Census
+from designer.model.design import Design
+from designer.model.scenario import Scenario
+
+
+@record
+class VariantCourse:
+    """One variant's part. The first of ``counts`` precedes the event; without any, ``ending`` says why.
+
+    ``acts`` are the administrator's, with their times. ``recovery_us`` is the assessed time until the VMs run again,
+    and ``cause`` is its own name for what fails, if the title has another. ``data_note`` stands until ``note``
+    replaces it. ``work`` says what goes on throughout a single move.
+
+    A whole scenario has ``lines``, the runbook's ``remarks``, and a sentence on what was ``skipped``.
+    """
+
+    design: Design
+    ending: Message
+    note: Message | None = None
+    tone: Judgement | None = None
+    counts: tuple[Census, ...] = ()
+    acts: tuple[tuple[int, Message], ...] = ()
+    recovery_us: int = 0
+    cause: Message | None = None
+    data_note: Message | None = None
+    work: Message | None = None
+    scenario: Scenario | None = None
+    lines: tuple[ScenarioLine, ...] = ()
+    remarks: tuple[Message, ...] = ()
+    skipped: Message | None = None
+
+    @property
+    def refusal(self) -> Message | None:
+        return None if self.counts else self.ending
+
+    @property
+    def settled_us(self) -> int:
+        return max(0, self.counts[-1].time_us) if self.counts else 0
+
+    def at(self, time_us: int) -> Census:
+        """A negative time is before the event."""
+        return self.counts[max(0, bisect_right(self.counts, time_us, key=lambda census: census.time_us) - 1)]
+
+    def doing(self, time_us: int) -> Message:
+        """Say what goes on at a time before the ending."""
+        now = self.at(time_us)
+        if self.lines and time_us >= 0:
+            return self._playing(time_us)
+        if self.work is not None and time_us >= 0:
+            return self.work
+        if now.running >= self.counts[0].running:
+            return msg("The VMs are running")
+        if done := [text for at_us, text in self.acts if at_us <= time_us]:
+            return done[-1]
+        if now.is_starting:
+            return msg("The cluster restarts the VMs")
+        return msg("Waiting for an administrator") if self.acts else msg("VMs are down")
+
+    def begun_count(self, time_us: int) -> int:
+        """Return how many lines have begun by this time."""
+        return bisect_right(self.lines, time_us, key=lambda line: line.result.start_us)
+
+    def _playing(self, time_us: int) -> Message:
+        """Name the latest line, after one that began with it: a line that takes no time would never be seen alone."""
+        begun = self.lines[: self.begun_count(time_us)]
+        if not begun:
+            return msg("The VMs are running")
+        titles = [line.title for line in begun[-2:] if line.result.start_us == begun[-1].result.start_us]
+        return with_semicolons(*titles)
