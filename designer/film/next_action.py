@@ -68,7 +68,7 @@ def next_action(design: Design, scenario: Scenario, timeline: Timeline) -> NextA
         allowed = [action for action in proposal.actions if rules.refusal(timeline.end, action) is None]
         if not allowed or len(timeline.actions) + len(allowed) > MOST_ACTIONS:
             continue
-        delay_ms = _delay_ms(timeline, proposal.earliest_ms)
+        delay_ms = delay_after_run_ms(timeline, proposal.earliest_ms)
         at_us = timeline.total_us if delay_ms is None else timeline.actions[-1].start_us + delay_ms * US_PER_MS
         actions = (allowed[0].evolve(after_ms=delay_ms), *(action.evolve(after_ms=0) for action in allowed[1:]))
         played = as_sequence(scenario, timeline.actions)
@@ -76,7 +76,7 @@ def next_action(design: Design, scenario: Scenario, timeline: Timeline) -> NextA
     return None
 
 
-def _delay_ms(timeline: Timeline, earliest_ms: int) -> int | None:
+def delay_after_run_ms(timeline: Timeline, earliest_ms: int = 0) -> int | None:
     """Return the time after the last action's start; None if the next can follow as soon as the cluster has settled.
 
     The run of an older scenario may have gone on after that, until its timers had run out.

@@ -2,15 +2,14 @@
 
 from designer.app.action_handlers.applicability import refusals
 from designer.app.commands.actions import ActionState
-from designer.app.document.document_controller import DocumentController, Mode
+from designer.app.document.document_controller import DocumentController, HistoryState, Mode
 from designer.editing.layout import bounds
 
 
-def action_state_of(controller: DocumentController, *, plays_jointly: bool) -> ActionState:
+def action_state_of(controller: DocumentController, state: HistoryState, *, plays_jointly: bool) -> ActionState:
     """Return the current state; ``plays_jointly`` is true while Compare plays runs of all variants."""
     design = controller.design
     chosen = () if design is None else tuple(design.by_id[element_id] for element_id in controller.selection)
-    state = controller.history_state()
     return ActionState(
         is_open=controller.is_open,
         has_design=design is not None,

@@ -66,8 +66,6 @@ class EditHandlers(QObject):
         self._port = None
 
     def bind(self, actions: ActionSet) -> None:
-        actions.bind("edit.undo", self._controller.undo)
-        actions.bind("edit.redo", self._controller.redo)
         actions.bind("edit.cut", self.cut)
         actions.bind("edit.copy", self.copy)
         actions.bind("edit.copy_table", self.copy_table)

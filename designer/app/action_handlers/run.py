@@ -41,7 +41,7 @@ class RunHandlers(QObject):
         actions.bind("simulate.reset", lambda: self._playback().to_start())
         actions.bind("simulate.step", lambda: self._playback().step_forward())
         actions.bind("simulate.back", lambda: self._playback().step_back())
-        actions.bind("simulate.fork", lambda: self._simulate().ask_inject_event())
+        actions.bind("simulate.fork", lambda: self._simulate().ask_next_action())
         for name in ("states", "ending", "branches"):
             actions.bind(f"simulate.{name}", partial(self._show_tab, name))
 

@@ -12,6 +12,7 @@ from designer.app.action_handlers.canvas import CanvasHandlers
 from designer.app.action_handlers.edit import EditHandlers
 from designer.app.action_handlers.file import FileHandlers
 from designer.app.action_handlers.help import HelpHandlers
+from designer.app.action_handlers.history import HistoryHandlers
 from designer.app.action_handlers.importing import ImportHandlers
 from designer.app.action_handlers.price_files import PriceFileHandlers
 from designer.app.action_handlers.problem import ProblemHandlers
@@ -118,14 +119,15 @@ class MainWindow(QMainWindow):
         self.tool_bar.title.setText(name and (controller.project.title or name))
         self.setWindowModified(controller.is_open and not controller.is_clean)
         self._enable_actions()
-        state = controller.history_state()
+        state = self._history.state()
         undo, redo = msg_in("action", "Undo"), msg_in("action", "Redo")
         self.actions_set.set_text("edit.undo", undo if state.undo is None else msg("Undo: {step}", step=state.undo))
         self.actions_set.set_text("edit.redo", redo if state.redo is None else msg("Redo: {step}", step=state.redo))
         self._update_empty_hint()
 
     def _enable_actions(self) -> None:
-        self.actions_set.refresh(action_state_of(self._controller, plays_jointly=self.pages.plays_jointly))
+        state = action_state_of(self._controller, self._history.state(), plays_jointly=self.pages.plays_jointly)
+        self.actions_set.refresh(state)
         self.rail.show_design(self._controller.design)
 
     def _update_empty_hint(self) -> None:
@@ -254,6 +256,8 @@ class MainWindow(QMainWindow):
     def _bind_actions(self) -> None:
         bind = self.actions_set.bind
         RemovalGuard(self.actions_set, self)
+        self._history = HistoryHandlers(self._controller, self.pages)
+        self._history.bind(self.actions_set)
         self._edit = EditHandlers(self._controller, self._context, self.canvas, self)
         self._variant = VariantHandlers(self._controller, self._context, self)
         self._view = ViewHandlers(

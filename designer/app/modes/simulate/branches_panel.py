@@ -9,7 +9,7 @@ from designer.app.modes.simulate.scenarios.forking import Branches, ForkedRun, i
 from designer.app.modes.simulate.scenarios.standard_scenarios import scenario_title
 from designer.app.modes.simulate.views.run_facts import outcome_role, outcome_text
 from designer.app.services.context import AppContext
-from designer.app.widgets.parts import PADDING, named, plain_label, push_button
+from designer.app.widgets.parts import PADDING, named, plain_label
 from designer.assessment.run_kind import told_outcome
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text
@@ -26,12 +26,8 @@ class BranchesPanel(QWidget):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
-        text = msg(
-            "Inject a fault at any point in a run: right-click an element in the diagram or press Ctrl+Shift+B. Each "
-            "branch is kept here for comparison and replay."
-        )
-        self.inject = push_button(context, msg("Inject fault…"), icon="git-fork")
-        head = row(grows(plain_label(context, text, points=9.5, role=Role.DIM, wrap=True)), self.inject)
+        text = msg("When you act in the middle of a run, the run as it was is kept here.")
+        head = row(plain_label(context, text, points=9.5, role=Role.DIM, wrap=True))
         self._items: list[QTreeWidgetItem] = []
         self.tree = named(QTreeWidget(), "branches", context.text(msg("Branches")))
         self.tree.setHeaderHidden(True)

@@ -20,11 +20,10 @@ from designer.app.modes.simulate.views.step_card import StepCard
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, plain_area, push_button, section_head, separator, tool_button
-from designer.base.texts import msg, msg_in
+from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.timeline import Moment
 from designer.film.film import Film
-from designer.film.next_action import NextAction, next_action
 from designer.model.scenario import Scenario
 
 _CARD_HEIGHT = 112
@@ -33,7 +32,7 @@ _LIST_KEYS = frozenset({Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_Home, Qt.Key.
 
 
 class RunView(QWidget):
-    """Keeps all its parts at the playback's cursor. The owner connects the buttons that start another run."""
+    """Keeps all its parts at the playback's cursor."""
 
     def __init__(self, context: AppContext, playback: FilmPlayback) -> None:
         super().__init__()
@@ -41,7 +40,6 @@ class RunView(QWidget):
         self._playback = playback
         self._facts: RunFacts | None = None
         self._step: int | None = None
-        self._next_action: NextAction | None = None
         self.moment: Moment | None = None
         self.title = ""
         self.film_screen = FilmScreen(context, playback)
@@ -62,17 +60,21 @@ class RunView(QWidget):
         self.film_screen.canvas.installEventFilter(self)
         self.tabs.events.table.installEventFilter(self)
 
-    def show_run(self, facts: RunFacts, scenario: Scenario) -> None:
-        """Show a run at its opening."""
+    def show_run(
+        self, facts: RunFacts, scenario: Scenario, notes: tuple[Message, ...] = (), *, continues: bool = False
+    ) -> Film:
+        """Show a run at its opening. If it ``continues`` the one shown, that film's finished acts are reused."""
         self._facts, self._step = facts, None
-        self._next_action = next_action(facts.design, scenario, facts.timeline)
         self.ending.show_run(facts)
         self.tabs.show_run(facts)
         title = self._context.text(scenario_title(facts.design, scenario))
         self.title = title[:1].upper() + title[1:]
-        film = Film(facts.design, facts.timeline, self._context.lettering.ruler, self._context.translator)
+        ruler, translator = self._context.lettering.ruler, self._context.translator
+        earlier = self._playback.film if continues else None
+        film = Film(facts.design, facts.timeline, ruler, translator, notes=notes, earlier=earlier)
         self._playback.set_film(film, facts.track)
         self.film_screen.canvas.fit()
+        return film
 
     def show_tab(self, name: str) -> None:
         """Open the details on one of the tabs that are hidden at first."""
@@ -82,7 +84,7 @@ class RunView(QWidget):
         self.tabs.setCurrentWidget(page)
 
     def forget_run(self) -> None:
-        self._facts = self.moment = self._next_action = None
+        self._facts = self.moment = None
 
     def focus_default(self) -> None:
         """Set the focus so that Space plays the run."""
@@ -91,11 +93,6 @@ class RunView(QWidget):
     @property
     def facts(self) -> RunFacts | None:
         return self._facts
-
-    @property
-    def offered_action(self) -> NextAction | None:
-        """The administrator's next action, once playback has reached the last step."""
-        return self._next_action if self._step == self._playback.track.last else None
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Apply the playback shortcuts in the canvas and in lists, which keep the keys that move between rows."""
@@ -149,6 +146,9 @@ class RunView(QWidget):
         facts = self._facts
         if facts is None:
             return
+        if not facts.timeline.steps:
+            self._show_no_steps()
+            return
         timeline, step = facts.timeline, self._playback.pace.step_of(cursor)
         opening = Moment(0, timeline.steps[0], timeline.start, ())
         self.moment = moment = opening if step < 0 else timeline.moment(step, cursor.time_us)
@@ -156,6 +156,12 @@ class RunView(QWidget):
         if step != self._step:
             self._step = step
             self._show_step(facts, moment, step)
+
+    def _show_no_steps(self) -> None:
+        self.moment = None
+        self.numbers.show_figures(())
+        self.card.show_opening()
+        self.ending.reveal(is_reached=False)
 
     def _show_step(self, facts: RunFacts, moment: Moment, step: int) -> None:
         if step < 0:
@@ -165,8 +171,6 @@ class RunView(QWidget):
             self._announce(facts, step)
         self.tabs.show_step(facts, moment, step)
         self.ending.reveal(is_reached=step == facts.track.last)
-        action = self.offered_action
-        self.film_screen.caption.offer_action(None if action is None else action.label)
 
     def _announce(self, facts: RunFacts, place: int) -> None:
         """Announce the step to screen readers; during playback only if reduced motion is on."""

@@ -1,59 +1,64 @@
-"""The Simulate page: choose a scenario, play it on the diagram and read the explanation of each step."""
+"""The Simulate page: choose or compose a scenario, play it on the diagram and read the explanation of each step."""
 
 from functools import partial
 
-from PySide6.QtCore import QPoint, Qt, Signal
+from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController, Mode
-from designer.app.layouts import column, grows, row, stack
+from designer.app.layouts import grows, row, stack
 from designer.app.modes.simulate.animation_export import AnimationExport
 from designer.app.modes.simulate.film_playback import FilmPlayback
+from designer.app.modes.simulate.operating.operator import Operator
 from designer.app.modes.simulate.playback import Clock
 from designer.app.modes.simulate.run_view import RunView
-from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
-from designer.app.modes.simulate.scenarios.fork_chooser import ForkChooser
-from designer.app.modes.simulate.scenarios.forking import Branches, Fork, ForkedRun, forked
-from designer.app.modes.simulate.scenarios.saved_scenarios import SavedScenarios
-from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
+from designer.app.modes.simulate.scenario_column import ScenarioColumn
+from designer.app.modes.simulate.scenarios import edits
+from designer.app.modes.simulate.scenarios.forking import Branches, Fork, ForkedRun
+from designer.app.modes.simulate.scenarios.history import HistoryStep, ScenarioHistory
+from designer.app.modes.simulate.scenarios.line_rows import LineRow
 from designer.app.modes.simulate.scenarios.standard_scenarios import AD_HOC_ID, assessed_failure, scenario_title
-from designer.app.modes.simulate.simulation_job import run_with_fingerprint
+from designer.app.modes.simulate.simulation_job import Runner, RunNews, RunOrder, play_in_worker
 from designer.app.modes.simulate.views.run_facts import RunFacts, outcome_text
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice
-from designer.app.widgets.parts import EmptyState, page_style, plain_area, push_button
+from designer.app.widgets.parts import EmptyState, page_style, push_button
 from designer.base.errors import DesignerError
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import US_PER_MS
-from designer.drawing.graphics.geometry import Point
 from designer.editing.support.stale_scenarios import why_not_playable
-from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Moment, Timeline
+from designer.engine.narration.actions import action_title
 from designer.film.film import Film
 from designer.model.design import Design
 from designer.model.scenario import MOST_ACTIONS, MOVEMENT_KINDS, Action, Scenario
 
 CHANNEL = "simulation"
-_LIST_WIDTH = 220
 _MANY_VMS = 150
 """Above this many VMs a run is computed in a worker process, to keep the window responsive."""
+_EMPTY = Scenario(id=AD_HOC_ID, name=AD_HOC_ID)
 
 
 @record
 class RunRequest:
-    """A requested run. ``fork`` says where it branches off the run that is shown."""
+    """A requested run. ``fork`` says where it branches off the run that is shown.
+
+    After an edit, ``place`` is the index of the action that the film plays from, or else rests after.
+    """
 
     design: Design
     scenario: Scenario
     plays: bool = False
     fork: Fork | None = None
+    place: int | None = None
 
 
 class SimulatePage(QWidget):
     move_played = Signal()
     """The film of a planned move, such as a live migration, has begun to play."""
+    all_variants_asked = Signal(Scenario)
 
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -65,8 +70,11 @@ class SimulatePage(QWidget):
         self._request: RunRequest | None = None
         self._facts: RunFacts | None = None
         self._branches = Branches()
+        self._runner = Runner()
+        self._is_computing = False
+        self.history = ScenarioHistory()
         self.is_chosen = False
-        """Whether the user chose the scenario; until then it is the first in the list."""
+        """Whether the user chose the scenario; until then it is the chooser's first."""
         self.playback = FilmPlayback(self)
         self.playback.set_reduced_motion(context.preferences.reduced_motion)
         self._build()
@@ -80,35 +88,26 @@ class SimulatePage(QWidget):
     def run_scenario(self, scenario: Scenario) -> None:
         """Play a scenario in the current variant, discarding any computation in progress."""
         design = self._controller.design
-        if design is not None:
-            self.is_chosen = True
-            self._compute(RunRequest(design, scenario, plays=True))
-
-    def ask_inject_event(self) -> None:
-        """Ask for an event to inject at the playhead, and fork the run there."""
-        if self._facts is not None:
-            self.playback.pause()
-            self.forks.ask(self._facts.design, self._state_now(self._facts), self._now_ms())
-
-    def _compute(self, request: RunRequest) -> None:
-        design, scenario = request.design, request.scenario
-        self.playback.pause()
-        self._request = request
-        self.scenarios.select(request.scenario)
-        if scenario.id != AD_HOC_ID and (lack := why_not_playable(scenario, design)) is not None:
-            self._context.tasks.forget(CHANNEL)
-            self._show_message(msg("This scenario cannot be simulated"), lack)
+        if design is None:
             return
-        self._stack.setCurrentWidget(self._waiting)
-        self._waiting.set_text(self._context, msg("Simulating…"), scenario_title(design, scenario))
-        self._context.tasks.submit(
-            CHANNEL,
-            partial(run_with_fingerprint, design, scenario),
-            self._on_result,
-            name=msg("Simulating"),
-            heavy=len(design.vms) > _MANY_VMS,
-            automatic=not request.plays,
-        )
+        if self.history.has_edits:
+            self._remember(msg("Choose a scenario"), None)
+        self.is_chosen = True
+        self._compute(RunRequest(design, scenario, plays=True))
+
+    def ask_next_action(self) -> None:
+        """Offer the actions for the state at the playhead, the suggested one first."""
+        suggestion = self.column.suggestion
+        actions = suggestion.actions if suggestion is not None and self._is_at_last_step() else ()
+        self.operator.ask_next(self.column.then, actions[0] if len(actions) == 1 else None)
+
+    def undo(self) -> None:
+        if self._request is not None:
+            self._go_back(self._request, self.history.undo(self._request.scenario))
+
+    def redo(self) -> None:
+        if self._request is not None:
+            self._go_back(self._request, self.history.redo(self._request.scenario))
 
     def play_event(self, target: str) -> None:
         """Simulate the failure of a target given as a fault expression."""
@@ -116,16 +115,17 @@ class SimulatePage(QWidget):
             self.run_scenario(assessed_failure(design, target))
 
     def focus_default(self) -> None:
-        """Set the focus so that Space plays the run and Enter the selected scenario."""
-        self.scenarios.rows.setFocus(Qt.FocusReason.OtherFocusReason)
+        """Set the focus so that Space plays the run, and the arrow keys go from line to line."""
+        self.column.focus_default()
 
     def copy_state_from(self, former: "SimulatePage") -> None:
         """Copy the run and playback position from a window that is replaced after a language or theme change."""
-        if former.facts is not None and former.request is not None and former.shows_run:
+        self.history = former.history
+        if former.facts is not None and former.request is not None and former.shows_run and not former.is_computing:
             self._context.tasks.forget(CHANNEL)
             self._request, self._facts, self._branches = former.request, former.facts, former.branches
             self.is_chosen = True
-            self._show_run(former.facts, former.request)
+            self._show_run(former.branches.rows[former.branches.shown], former.request)
             self.playback.go_to(former.playback.cursor)
             if former.playback.is_playing:
                 self.playback.play()
@@ -157,7 +157,7 @@ class SimulatePage(QWidget):
 
     @property
     def is_computing(self) -> bool:
-        return self._stack.currentWidget() is self._waiting
+        return self._is_computing
 
     @property
     def shows_run(self) -> bool:
@@ -173,18 +173,16 @@ class SimulatePage(QWidget):
     # Building
 
     def _build(self) -> None:
-        self.scenarios = ScenarioList(self._context)
-        self.saved_scenarios = SavedScenarios(self._controller, self._context, self.scenarios)
-        self._side = plain_area(column(grows(self.scenarios), self.saved_scenarios, spacing=0))
-        self._side.setFixedWidth(_LIST_WIDTH)
+        self.column = ScenarioColumn(self._controller, self._context, self.playback)
         self._waiting = EmptyState(self._context, "hourglass", msg("Simulating…"))
         stop = push_button(self._context, msg_in("action", "Cancel"), self.cancel)
         self._waiting.buttons.addWidget(stop)
         self.message = EmptyState(self._context, "info-circle", msg("Choose a scenario"))
         self.view = RunView(self._context, self.playback)
         self.canvas = self.view.film_screen.canvas
+        self.operator = Operator(self._context, self.view.film_screen, self.playback, self)
         self._stack = stack(self.message, self._waiting, self.view)
-        self.setLayout(row(self._side, grows(self._stack), spacing=1))
+        self.setLayout(row(self.column, grows(self._stack), spacing=1))
 
     def _keep_pace(self) -> None:
         settings = self._context.settings
@@ -199,93 +197,184 @@ class SimulatePage(QWidget):
         self._context.settings.playback_clock = self.playback.pace.clock.value
 
     def _connect(self) -> None:
-        self.scenarios.chosen.connect(self.run_scenario)
-        self.scenarios.rows.installEventFilter(self.view)
+        column, menu, saving = self.column, self.column.line_menu, self.column.saving
+        column.chooser.chosen.connect(self.run_scenario)
+        column.lines.installEventFilter(self.view)
+        column.suggested.clicked.connect(self._add_suggested)
+        column.then.clicked.connect(self.ask_next_action)
+        menu.deletion_asked.connect(self._delete_line)
+        menu.start_chosen.connect(self._change_start)
+        menu.wait_chosen.connect(self._change_wait)
+        saving.start_again.clicked.connect(self._start_again)
+        saving.renamed.connect(self._rename)
+        saving.retimed.connect(self._change_start_time)
+        saving.all_variants_asked.connect(self.all_variants_asked)
+        self.operator.chosen.connect(self.add_action)
         self.playback.playing_changed.connect(self._report_move)
-        view = self.view
-        view.film_screen.caption.next_action.clicked.connect(self._take_next_action)
-        view.branch_list.chosen.connect(self._show_branch)
+        self.view.branch_list.chosen.connect(self._show_branch)
         self.canvas.clicked.connect(self._select_clicked)
-        self.canvas.menu_asked.connect(self._open_fault_menu)
-        self.forks = ForkChooser(self._context, self)
-        self.forks.chosen.connect(self._inject)
-        view.branch_list.inject.clicked.connect(self.ask_inject_event)
         self._controller.document_opened.connect(self._forget_run)
         for signal in (self._controller.design_shown, self._controller.document_changed, self._controller.mode_changed):
             signal.connect(self._follow_project)
 
+    # Edits
+
+    def add_action(self, action: Action) -> None:
+        """Add an action at the playhead. In the past, the run as it was is kept as a branch."""
+        facts, request = self._facts, self._request
+        if facts is None or request is None or self._is_computing:
+            return
+        timeline, cursor, suggestion = facts.timeline, self.playback.cursor, self.column.suggestion
+        step, title = self.playback.pace.step_of(cursor), action_title(facts.design, action)
+        if step < 0 and self.column.chooser.current is not None:  # a standard scenario that has not begun
+            self._edit(title, edits.with_actions(request.scenario, (action,)), 0, plays=True)
+        elif suggestion is not None and suggestion.actions == (action,) and self._is_at_last_step():
+            self._add_suggested()
+        elif len(timeline.actions) >= MOST_ACTIONS:
+            self._controller.notify(Notice(msg("A scenario can have at most {most} actions.", most=MOST_ACTIONS)))
+        else:
+            place = edits.begun_count(timeline, step)
+            scenario = edits.with_action_at(request.scenario, timeline, action, step=step, time_us=cursor.time_us)
+            fork = Fork(self._branches.shown, -(-cursor.time_us // US_PER_MS), title, place)
+            self._edit(title, scenario, place, plays=True, fork=None if self._is_at_last_step() else fork)
+
+    def _is_at_last_step(self) -> bool:
+        step = self.playback.pace.step_of(self.playback.cursor)
+        return self._facts is not None and step >= len(self._facts.timeline.steps) - 1
+
+    def _add_suggested(self) -> None:
+        """Play what the runbook has the administrator do after the last line."""
+        suggestion, sequence = self.column.suggestion, self._sequence()
+        if suggestion is not None and sequence is not None:
+            scenario = edits.with_actions(sequence, suggestion.scenario.sequence)
+            self._edit(suggestion.label, scenario, len(sequence.sequence), plays=True)
+
+    def _delete_line(self, line: LineRow) -> None:
+        if (sequence := self._sequence()) is not None:
+            label = msg("Delete “{line}”", line=line.title)
+            self._edit(label, edits.without(sequence, line.places), line.places.start)
+
+    def _change_start(self, line: LineRow, after_ms: int | None) -> None:
+        if (sequence := self._sequence()) is not None:
+            label = msg("Change “{line}”", line=line.title)
+            self._edit(label, edits.with_start(sequence, line.places.start, after_ms), line.places.start)
+
+    def _change_wait(self, line: LineRow, wait_ms: int) -> None:
+        if (sequence := self._sequence()) is not None:
+            label = msg("Change “{line}”", line=line.title)
+            self._edit(label, edits.with_wait(sequence, line.places.start, wait_ms), line.places.start)
+
+    def _change_start_time(self, scenario: Scenario) -> None:
+        self._edit(msg("Start time"), scenario, None)
+
+    def _start_again(self) -> None:
+        self._edit(msg("Start again"), _EMPTY, None)
+        self.column.then.setFocus()
+
+    def _sequence(self) -> Scenario | None:
+        """Return the scenario whose lines are shown, as a sequence; None while they are out of date."""
+        if self._request is None or self._is_computing:
+            return None
+        return edits.editable(self._request.scenario, None if self._facts is None else self._facts.timeline)
+
+    def _edit(
+        self, label: Message, scenario: Scenario, place: int | None, *, plays: bool = False, fork: Fork | None = None
+    ) -> None:
+        if self._request is not None and scenario != self._request.scenario:
+            self._remember(label, place)
+            self.is_chosen = True
+            self._compute(RunRequest(self._request.design, scenario, plays, fork, place))
+
+    def _remember(self, label: Message, place: int | None) -> None:
+        if self._request is not None:
+            self.history.add(HistoryStep(label, self._request.scenario, place, self._controller.project.scenarios))
+
+    def _go_back(self, shown: RunRequest, step: HistoryStep) -> None:
+        self._compute(RunRequest(shown.design, step.scenario, place=step.place))
+
+    def _rename(self, scenario: Scenario) -> None:
+        if self._request is not None:
+            self.is_chosen = True
+            self._request = evolve(self._request, scenario=scenario)
+            self._name_scenario(self._request)
+
     # Runs
 
-    def _on_result(self, outcome: JobOutcome[Timeline]) -> None:
-        request = self._request
+    def _compute(self, request: RunRequest) -> None:
+        design, scenario = request.design, request.scenario
+        self.playback.pause()
+        order = RunOrder(design, scenario, self._known_count(request))
+        self._request, self._is_computing = request, True
+        self._name_scenario(request)
+        if scenario.id != AD_HOC_ID and (lack := why_not_playable(scenario, design)) is not None:
+            self._context.tasks.forget(CHANNEL)
+            self._show_message(msg("This scenario cannot be simulated"), lack)
+            return
+        self.operator.forget_run()
+        is_large = len(design.vms) > _MANY_VMS
+        if request.place is None or not self.shows_run:  # after an edit, the picture stays until the new one is ready
+            self._stack.setCurrentWidget(self._waiting)
+            self._waiting.set_text(self._context, msg("Simulating…"), scenario_title(design, scenario))
+        self._context.tasks.submit(
+            CHANNEL,
+            partial(play_in_worker if is_large else self._runner.play, order),
+            self._on_result,
+            name=msg("Simulating"),
+            heavy=is_large,
+            automatic=not request.plays,
+        )
+
+    def _known_count(self, request: RunRequest) -> int:
+        """Count the actions of the run shown, if the request only adds to them."""
+        facts, shown = self._facts, self._request
+        if facts is None or shown is None or self._is_computing or facts.design is not request.design:
+            return 0
+        known = shown.scenario.sequence
+        has_same_start = shown.scenario.begins_at_min == request.scenario.begins_at_min
+        return len(known) if has_same_start and request.scenario.sequence[: len(known)] == known else 0
+
+    def _on_result(self, outcome: JobOutcome[RunNews]) -> None:
+        request, news = self._request, outcome.value
         if request is None:
             return
         if outcome.is_cancelled:
             self.cancel()
             return
-        if outcome.value is None:
+        if news is None:
             self._show_error(outcome.refusal)
             return
-        self._facts = RunFacts(request.design, outcome.value)
-        self._branches = self._branches.added(ForkedRun(request.scenario, self._facts, request.fork))
-        self._show_run(self._facts, request)
-        if request.fork is not None:
-            self._go_to_fork()
-        if request.plays and self.shows_run and not self.playback.is_at_end:
+        timeline = news.timeline(() if self._facts is None else self._facts.timeline.steps)
+        run = ForkedRun(request.scenario, RunFacts(request.design, timeline), request.fork, news.notes)
+        is_edit = request.place is not None and request.fork is None
+        self._branches = self._branches.edited(run) if is_edit else self._branches.added(run)
+        self._show_run(run, request, continues=news.known_steps > 0)
+        if self.shows_run and timeline.actions:
+            self._go_to_change(request, timeline)
+
+    def _go_to_change(self, request: RunRequest, timeline: Timeline) -> None:
+        if request.place is not None and request.plays:
+            self.playback.go_to_step(timeline.actions[request.place].steps.start)
+        elif request.place is not None:
+            self.column.go_to_action(request.place)
+        if request.plays and not self.playback.is_at_end:
             self.playback.play()
 
-    # Forks
-
-    def _now_ms(self) -> int:
-        """Return the playhead time rounded up to milliseconds, so that an injected event follows the steps shown."""
-        return -(-self.playback.cursor.time_us // US_PER_MS)
-
-    def _state_now(self, facts: RunFacts) -> ClusterState:
-        """Return the state that an injected event would find, after all steps of its instant."""
-        return facts.timeline.at(self._now_ms() * US_PER_MS).state
-
-    def _go_to_fork(self) -> None:
-        """Show the first step of the injected action."""
-        self.playback.go_to_step(self._branches.first_new_step())
-
-    def _open_fault_menu(self, position: QPoint, at: Point) -> None:
-        facts = self._facts
-        if facts is None:
-            return
-        self.playback.pause()
-        element_id = self.canvas.canvas.element_at(at) or ""
-        self.forks.offer(facts.design, self._state_now(facts), element_id, self._now_ms(), position=position)
-
-    def _inject(self, action: Action, at_ms: int) -> None:
-        facts, request = self._facts, self._request
-        if facts is None or request is None:
-            return
-        if len(facts.timeline.actions) >= MOST_ACTIONS:
-            self._controller.notify(Notice(msg("A scenario can have at most {most} actions.", most=MOST_ACTIONS)))
-            return
-        scenario = forked(request.scenario, facts.timeline, action, at_ms)
-        self._fork(facts.design, scenario, at_ms, describe_action(facts.design, action))
-
-    def _fork(self, design: Design, scenario: Scenario, at_ms: int, what: Message) -> None:
-        self.is_chosen = True
-        self._compute(RunRequest(design, scenario, plays=True, fork=Fork(self._branches.shown, at_ms, what)))
-
-    def _take_next_action(self) -> None:
-        """Play what the runbook has the administrator do next."""
-        offered, facts = self.view.offered_action, self._facts
-        if offered is not None and facts is not None:
-            self._fork(facts.design, offered.scenario, -(-offered.at_us // US_PER_MS), offered.label)
-
     def _show_branch(self, place: int) -> None:
-        """Show an earlier run, at its start or at its fork point."""
+        """Show an earlier run, at its start or at the action with which it branches off."""
         if place == self._branches.shown:
             return
+        self._context.tasks.forget(CHANNEL)
+        self._remember(msg("Choose a scenario"), None)
         self._branches = self._branches.showing(place)
         branch = self._branches.rows[place]
-        self._facts, self._request = branch.facts, RunRequest(branch.facts.design, branch.scenario)
-        self._show_run(branch.facts, self._request)
+        self._request = RunRequest(branch.facts.design, branch.scenario)
+        self._show_run(branch, self._request)
         if branch.fork is not None:
-            self._go_to_fork()
+            self.column.go_to_action(branch.fork.place)
+
+    def _name_scenario(self, request: RunRequest) -> None:
+        self.column.chooser.select(request.scenario)
+        self.column.saving.show_scenario(request.design, request.scenario, is_playable=self._facts is not None)
 
     def _show_error(self, refusal: DesignerError | None) -> None:
         """Show why the scenario cannot be simulated."""
@@ -295,24 +384,38 @@ class SimulatePage(QWidget):
         self._show_message(msg("This scenario cannot be simulated"), text)
 
     def _show_message(self, title: Message, text: Message | None = None) -> None:
-        self._facts = None
+        self._facts, self._is_computing = None, False
         self.view.forget_run()
+        self.operator.forget_run()
+        self.column.forget_run()
+        if self._request is not None:
+            self.column.show_unplayed(self._request.design, self._request.scenario)
+            self._name_scenario(self._request)
         self.message.set_text(self._context, title, text)
         self._stack.setCurrentWidget(self.message)
+        self._controller.set_timeline(None)
 
-    def _show_run(self, facts: RunFacts, request: RunRequest) -> None:
-        if not facts.timeline.steps:
+    def _show_run(self, run: ForkedRun, request: RunRequest, *, continues: bool = False) -> None:
+        facts, focused = run.facts, self.window().focusWidget()
+        if facts.timeline.actions and not facts.timeline.steps:
             self._show_message(outcome_text(facts.design, facts.timeline), msg("The run has no steps."))
             return
-        self.scenarios.select(request.scenario)
+        self._facts, self._is_computing = facts, False
+        self._name_scenario(request)
         self._stack.setCurrentWidget(self.view)
         self._controller.set_timeline(facts.timeline)
-        self.view.show_run(facts, request.scenario)
-        self.animation.offered = partial(Film, facts.design, facts.timeline), self.view.title
+        film = self.view.show_run(facts, request.scenario, run.notes, continues=continues)
+        self.column.show_run(request.scenario, film)
+        self.operator.show_run(facts.design, facts.timeline)
+        self.animation.offered = partial(Film, facts.design, facts.timeline, notes=run.notes), self.view.title
         self.view.branch_list.show_branches(self._branches)
         if any(branch.fork is not None for branch in self._branches.rows):
             self.view.tabs.reveal(self.view.branch_list)
-        if not self._side.isAncestorOf(self.window().focusWidget()):
+        if focused is self.column.chooser.button or (focused is self.column.lines and not film.acts):
+            self.column.focus_default()
+        elif focused is not None and self.column.isAncestorOf(focused) and not focused.isHidden():
+            return
+        elif request.place is None:
             self.view.focus_default()
 
     # Events and signals
@@ -324,13 +427,14 @@ class SimulatePage(QWidget):
     def _follow_project(self) -> None:
         """List the variant's scenarios, and simulate again if the design has changed since the last attempt.
 
-        Until the user chooses a scenario, the first in the list is loaded.
+        Until the user chooses a scenario, the chooser's first is loaded.
         """
         design, request = self._controller.design, self._request
         if self._controller.mode is not Mode.SIMULATE:
             self.playback.pause()
             return
         if design is None:
+            self._request = None
             self._show_message(
                 msg("Nothing to simulate yet"), msg("The project has no variant. Create one in Design mode.")
             )
@@ -338,13 +442,13 @@ class SimulatePage(QWidget):
         saved = tuple(
             scenario for scenario in self._controller.project.listed_scenarios if scenario.design in {None, design.id}
         )
-        self.scenarios.set_design(design, saved)
+        self.column.chooser.set_design(design, saved)
         if request is not None and request.design is design:
-            self.scenarios.select(request.scenario)
+            self._name_scenario(request)
         elif request is not None and self.is_chosen:
             self._compute(RunRequest(design, request.scenario))
-        elif self.scenarios.offers:
-            self._compute(RunRequest(design, self.scenarios.offers[0].scenario))
+        elif self.column.chooser.offers:
+            self._compute(RunRequest(design, self.column.chooser.offers[0].scenario))
         else:
             self._request = None
             self._show_message(msg("Nothing to simulate yet"), msg("Add a node in Design mode."))
@@ -353,6 +457,7 @@ class SimulatePage(QWidget):
         self.playback.pause()
         self._context.tasks.forget(CHANNEL)
         self._request, self._branches, self.is_chosen = None, Branches(), False
+        self._runner, self.history = Runner(), ScenarioHistory()
         self._show_message(msg("Choose a scenario"))
         self._follow_project()
 

@@ -18,7 +18,6 @@ class OneSiteScenarios:
     links_title = msg("The LAN")
     site_moves: tuple[ActionKind, ...] = ()
     """The moves of all VMs that need no cluster."""
-    cluster_moves: tuple[ActionKind, ...] = (ActionKind.FAILBACK,)
     impossible_losses = frozenset({LossKind.FAILOVER, LossKind.RACE, LossKind.FABRIC_SHARED})
 
     def degradable_links(self, design: Design) -> tuple[NetworkLink, ...]:
@@ -68,7 +67,6 @@ class StretchedScenarios(OneSiteScenarios):
 class TwoClustersScenarios(OneSiteScenarios):
     links_title = msg("The link between the sites")
     site_moves = (ActionKind.PLANNED_FAILOVER,)
-    cluster_moves = ()
     impossible_losses = frozenset({LossKind.RACE, LossKind.FABRIC_SHARED})
 
     def degradable_links(self, design: Design) -> tuple[NetworkLink, ...]:

@@ -1,4 +1,4 @@
-"""The moves and failures that every design offers, and the titles of scenarios."""
+"""The moves, failures and generated scenarios that every design offers, and the titles of scenarios."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
@@ -18,12 +18,15 @@ from designer.help.choice_labels import movement_kind_name
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.products import mediator_of
-from designer.model.scenario import MOVEMENT_KINDS, Action, ActionKind, Scenario
+from designer.model.scenario import MOVEMENT_KINDS, Action, ActionKind, Scenario, ScenarioName
 from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.action_targets import check_targets
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, format_target, parse_target
 from designer.resilience.evaluation.single_failures import worse_ending
 from designer.resilience.evaluation.verdict import evaluate_in_turn
+from designer.runbook.by_architecture.choice import procedures_of
+from designer.runbook.dialect import dialect_of
+from designer.runbook.scenarios.generate import names_for
 
 AD_HOC_ID = "run"
 """The id of a scenario that is not saved."""
@@ -57,7 +60,7 @@ class ParameterChoice:
 
 @record
 class Offer:
-    """A row of the scenario list. ``lack`` says why a saved scenario cannot be played."""
+    """An entry of the chooser. ``lack`` says why a saved scenario cannot be played."""
 
     title: Message | str
     scenario: Scenario
@@ -79,7 +82,26 @@ def standard_moves(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]
         to = _choice(ScenarioParameter.TO, _node_names(design), wanted, _usual_target(design, design.nodes[0].id))
         move = Action(kind=ActionKind.MOVE_VOLUME, target=volume.value, to=to.value)
         yield _move(msg("Move a volume"), move, volume, to)
-    yield from (_move(_move_name(kind), Action(kind=kind)) for kind in scenarios_of(design).cluster_moves)
+
+
+def generated_scenarios(design: Design) -> Iterator[Offer]:
+    """Yield the scenarios that are read from the runbook. The primary site is not named, so that any variant has it."""
+    for name in names_for(design):
+        scenario = Scenario(id=AD_HOC_ID, name=name.value, from_runbook=name)
+        site_ids = [] if name is ScenarioName.PATCH_NIGHT else _replaceable_site_ids(design)
+        for each in (scenario, *(scenario.evolve(site=site_id) for site_id in site_ids[1:])):
+            yield Offer(_generated_title(design, name, each.site), each)
+
+
+def _replaceable_site_ids(design: Design) -> list[str]:
+    return [site.id for site in procedures_of(design, dialect_of(design)).replaceable_sites()]
+
+
+def _generated_title(design: Design, name: ScenarioName, site_id: str | None) -> Message:
+    site_ids = [site_id] if site_id else _replaceable_site_ids(design)
+    if name is ScenarioName.PATCH_NIGHT or not site_ids:
+        return name.title
+    return msg("{scenario}: {site}", scenario=name.title, site=design.name_of(site_ids[0]))
 
 
 def standard_failures(design: Design, wanted: Mapping[str, str]) -> Iterator[Offer]:
@@ -156,10 +178,20 @@ def parameters_of(scenario: Scenario) -> dict[str, str]:
 
 def has_same_events(first: Scenario, second: Scenario) -> bool:
     """Whether two scenarios do the same, whatever their names and their form."""
+    if (first.begins_at_min, first.from_runbook, first.site) != (
+        second.begins_at_min,
+        second.from_runbook,
+        second.site,
+    ):
+        return False
     try:
-        return first.begins_at_min == second.begins_at_min and actions_in_order(first) == actions_in_order(second)
+        return actions_in_order(first) == actions_in_order(second)
     except UnknownElement:  # an incomplete move in a file
         return first == second
+
+
+def is_empty(scenario: Scenario) -> bool:
+    return not (scenario.sequence or scenario.actions or scenario.movement or scenario.from_runbook)
 
 
 def scenario_title(design: Design, scenario: Scenario) -> Message:
@@ -196,11 +228,13 @@ def _with_worse_winner(design: Design, target: str) -> str:
 
 
 def _summary(design: Design, scenario: Scenario) -> Message:
+    if scenario.from_runbook is not None:
+        return _generated_title(design, scenario.from_runbook, scenario.site)
     actions = actions_in_order(scenario)
     for action in actions:
         check_targets(design, action)
     if not actions:
-        return msg("{name}", name=scenario.name)
+        return msg("New scenario")
     first, *later = actions
     if not later and first.kind in MOVEMENT_KINDS:
         return move_title(design, first)

@@ -8,6 +8,7 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 
 from designer.app import layouts
 from designer.app.layouts import grows
+from designer.app.modes.simulate.simulation_job import shared_count
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
@@ -33,6 +34,7 @@ class EventTable(QWidget):
     def __init__(self, context: AppContext) -> None:
         super().__init__()
         self._context = context
+        self._steps: tuple[Step, ...] = ()
         self._rows: tuple[FactRow, ...] = ()
         self._shown: tuple[int, ...] = ()
         self._place = -1
@@ -56,7 +58,9 @@ class EventTable(QWidget):
 
     def show_run(self, facts: RunFacts) -> None:
         self._place = -1
-        self._rows = tuple(self._row(facts, step) for step in facts.timeline.steps)
+        kept = shared_count(self._steps, facts.timeline.steps)
+        self._steps = facts.timeline.steps
+        self._rows = (*self._rows[:kept], *(self._row(facts, step) for step in self._steps[kept:]))
         if _STEP_RANGE.search(self.filter.text()):  # the numbers belong to the previous run
             self.filter.clear()
         self._apply_filter()

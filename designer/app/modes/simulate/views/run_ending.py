@@ -42,7 +42,6 @@ def ending_texts(facts: RunFacts) -> tuple[Message, ...]:
         if not timeline.violations
         else msg("safety violation: please report this as a bug")
     )
-    texts.append(msg("run {fingerprint}", fingerprint=timeline.fingerprint[:8]))
     return tuple(texts)
 
 

@@ -1,0 +1,150 @@
+"""The left column of Simulate: the chooser, the scenario's lines, what comes next, and saving."""
+
+from bisect import bisect_right
+from collections.abc import Sequence
+from contextlib import suppress
+
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtWidgets import QSizePolicy, QWidget
+
+from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import STRETCH, column, grows, row, scroll_area
+from designer.app.modes.simulate.film_playback import FilmPlayback
+from designer.app.modes.simulate.scenarios.edits import editable
+from designer.app.modes.simulate.scenarios.line_list import LineList
+from designer.app.modes.simulate.scenarios.line_menu import LineMenu
+from designer.app.modes.simulate.scenarios.line_rows import played_row, unplayed_row
+from designer.app.modes.simulate.scenarios.saved_scenarios import SavedScenarios
+from designer.app.modes.simulate.scenarios.scenario_chooser import ScenarioChooser
+from designer.app.services.context import AppContext
+from designer.app.widgets.parts import PADDING, Scrolled, hint_label, push_button
+from designer.base.errors import UnknownElement
+from designer.base.texts import Message, msg
+from designer.drawing.graphics.ink import Role
+from designer.film.film import Film
+from designer.film.next_action import NextAction, next_action
+from designer.model.design import Design
+from designer.model.scenario import Scenario
+
+_WIDTH = 288
+_NOTES_HEIGHT = 120
+_BUTTON_MARGINS = 28
+_LINES_SHARE = 1000
+"""The lines take all the height that they need, before any is left empty."""
+
+
+class ScenarioColumn(QWidget):
+    """Marks the line at the playhead, and moves the playhead to a chosen line. The page makes the edits."""
+
+    def __init__(self, controller: DocumentController, context: AppContext, playback: FilmPlayback) -> None:
+        super().__init__()
+        self._context, self._playback = context, playback
+        self._first_steps: list[int] = []
+        self.suggestion: NextAction | None = None
+        self.setObjectName("plainArea")
+        self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
+        self.setFixedWidth(_WIDTH)
+        self.chooser = ScenarioChooser(context)
+        self.lines = LineList(context)
+        self.line_menu = LineMenu(context, self)
+        self.suggested = push_button(context, msg("Play"), accent=True)
+        self.suggested.setObjectName("nextAction")
+        self.suggested.setAccessibleDescription(context.text(msg("Play the administrator's next action")))
+        self.then = push_button(context, msg("Then…"), tip=msg("Add an action at the moment shown"))
+        self.hint = hint_label(context, msg("Or drag a VM to a node, or right-click anything in the picture."))
+        self.hint.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Preferred)
+        self.notes = hint_label(context, role=Role.TEXT)
+        self.notes.setAlignment(Qt.AlignmentFlag.AlignTop)
+        self._notes_area = scroll_area(Scrolled(column(self.notes)), framed=False, name=context.text(msg("Notes")))
+        self.saving = SavedScenarios(controller, context)
+        self._buttons = row(grows(self.suggested, 2), grows(self.then), spacing=6)
+        middle = (grows(self.lines, _LINES_SHARE), self._buttons, self.hint, self._notes_area)
+        self.setLayout(column(self.chooser, *middle, STRETCH, self.saving, margins=PADDING, spacing=8))
+        self.lines.chosen.connect(self.go_to_line)
+        self.lines.menu_asked.connect(self._offer_menu)
+        self.lines.deletion_asked.connect(self._ask_deletion)
+        playback.cursor_changed.connect(self._mark_line)
+        self.forget_run()
+
+    def show_run(self, scenario: Scenario, film: Film) -> None:
+        design, sequence = film.design, editable(scenario, film.timeline)
+        lines = [act.line for act in film.acts]
+        self._first_steps = [line.result.steps.start for line in lines]
+        self.lines.show_rows([played_row(design, line, sequence.sequence[line.places.start]) for line in lines])
+        self._suggest(next_action(design, sequence, film.timeline))
+        self._show_notes(film.notes)
+        self.then.setEnabled(True)
+        self.hint.setVisible(not film.notes)
+        self._mark_line()
+
+    def show_unplayed(self, design: Design, scenario: Scenario) -> None:
+        """List the actions without results, so that those which the design lacks can be deleted."""
+        with suppress(UnknownElement):  # an incomplete move in a file
+            actions = editable(scenario, None).sequence
+            self.lines.show_rows([unplayed_row(design, place, action) for place, action in enumerate(actions)])
+
+    def forget_run(self) -> None:
+        self._first_steps = []
+        self.lines.show_rows(())
+        self._suggest(None)
+        self._show_notes(())
+        self.then.setEnabled(False)
+        self.hint.hide()
+
+    def focus_default(self) -> None:
+        target = self.lines if self.lines.rows else self.then if self.then.isEnabled() else self.chooser.button
+        target.setFocus(Qt.FocusReason.OtherFocusReason)
+
+    def go_to_line(self, number: int) -> None:
+        """Show the state that a line leaves behind."""
+        if not self._first_steps:
+            self.lines.mark(number)
+        elif number + 1 < len(self._first_steps):
+            self._playback.go_to_step(self._first_steps[number + 1] - 1)
+        else:
+            self._playback.to_end()
+        self._mark_line()
+
+    def go_to_action(self, place: int) -> None:
+        """Go to the line that has the action with this index, or else to the last line."""
+        self.go_to_line(sum(line.places.stop <= place for line in self.lines.rows))
+
+    def _mark_line(self) -> None:
+        if self._first_steps:
+            step = self._playback.pace.step_of(self._playback.cursor)
+            self.lines.mark(bisect_right(self._first_steps, step) - 1)
+            self._show_suggested(is_shown=self.suggestion is not None and step >= 0)
+
+    def _suggest(self, suggestion: NextAction | None) -> None:
+        self.suggestion = suggestion
+        if suggestion is None:
+            self._show_suggested(is_shown=False)
+            return
+        whole, metrics = self._context.text(suggestion.label), self.suggested.fontMetrics()
+        room = _WIDTH - 2 * PADDING - _BUTTON_MARGINS
+        self.suggested.setText(metrics.elidedText(whole, Qt.TextElideMode.ElideRight, room).replace("&", "&&"))
+        self.suggested.setToolTip(whole)
+        fits_beside = metrics.horizontalAdvance(whole) + self.then.sizeHint().width() + PADDING < room
+        directions = self._buttons.Direction
+        self._buttons.setDirection(directions.LeftToRight if fits_beside else directions.TopToBottom)
+        self._buttons.setStretch(0, 2 if fits_beside else 0)
+        self._buttons.setStretch(1, 1 if fits_beside else 0)
+
+    def _show_suggested(self, *, is_shown: bool) -> None:
+        if not is_shown and self.suggested.hasFocus():
+            self.then.setFocus()
+        self.suggested.setVisible(is_shown)
+
+    def _show_notes(self, notes: Sequence[Message]) -> None:
+        self.notes.setText("\n\n".join(self._context.text(note) for note in notes))
+        self._notes_area.setFixedHeight(
+            min(self.notes.heightForWidth(_WIDTH - 2 * PADDING), _NOTES_HEIGHT) if notes else 0
+        )
+        self._notes_area.setVisible(bool(notes))
+
+    def _offer_menu(self, number: int, position: QPoint) -> None:
+        self._playback.pause()
+        self.line_menu.offer(self.lines.rows[number], position)
+
+    def _ask_deletion(self, number: int) -> None:
+        self.line_menu.deletion_asked.emit(self.lines.rows[number])
