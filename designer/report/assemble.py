@@ -41,6 +41,7 @@ from designer.report.sections.hld.chapters import HLD_WRITERS, OPENS_PAGE
 from designer.report.sections.hld.implementation import implementation_chapter
 from designer.report.sections.hld.move import current_state_chapter
 from designer.report.sections.hld.outages import outages_chapter
+from designer.report.sections.hld.scenarios import scenarios_chapter
 from designer.report.sections.inventory import infrastructure
 from designer.report.sections.inventory.addresses import addresses_section
 from designer.report.sections.inventory.dependencies import with_dependencies
@@ -313,6 +314,7 @@ _WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.ARCHITECTURE: HLD_WRITERS[Chapter.ARCHITECTURE],
     Chapter.CRITERIA: _criteria,
     Chapter.OUTAGES: outages_chapter,
+    Chapter.SCENARIOS: scenarios_chapter,
     Chapter.NETWORKS: _networks,
     Chapter.DIRECTORY: lambda evidence: operations.directory_section(evidence.chosen.design),
     Chapter.SECURITY: lambda evidence: operations.security_section(evidence.chosen.design),

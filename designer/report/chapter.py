@@ -33,6 +33,7 @@ class Chapter(StrEnum):
     MONITORING = "monitoring"
     MIGRATION = "migration"
     OUTAGES = "outages"
+    SCENARIOS = "scenarios"
     FAILURES = "failures"
     FINDINGS = "findings"
     CAPACITY = "capacity"
@@ -80,6 +81,7 @@ _TITLES = {
     Chapter.MONITORING: msg("Monitoring"),
     Chapter.MIGRATION: msg("Live migration to the other site"),
     Chapter.OUTAGES: msg("When something fails"),
+    Chapter.SCENARIOS: msg("Scenarios"),
     Chapter.FAILURES: msg("Failure modes and effects"),
     Chapter.FINDINGS: msg("Findings"),
     Chapter.CAPACITY: msg("Capacity"),
@@ -116,6 +118,7 @@ _CHAPTERS = {
         Chapter.SETTINGS,
         Chapter.MIGRATION,
         Chapter.OUTAGES,
+        Chapter.SCENARIOS,
         Chapter.SINGLE_POINTS,
         Chapter.FAILURES,
         Chapter.AVAILABILITY,

@@ -172,6 +172,7 @@ class DocumentWriter:
 
         deck = build_deck(self.evidence, progress, self._passages_for_slides(), frame)
         self._warnings += overfull_warnings(deck)
+        self._warnings += self.subject.scenarios.warnings
         return deck
 
     def passages(self, profile: Profile) -> tuple[PassageState, ...]:
@@ -217,7 +218,7 @@ class DocumentWriter:
         return self.evidence.chosen.runbook(on)
 
     def warnings(self) -> tuple[Message, ...]:
-        """Name the unprintable characters, replaced Word fields and overfull slides in all that was written."""
+        """Name the unprintable characters, replaced Word fields, overfull slides and unplayable scenarios."""
         return *self.ruler.warnings(), *dict.fromkeys(self._warnings)
 
     def _passages_for_slides(self) -> tuple[PassageState, ...]:
@@ -235,6 +236,8 @@ class DocumentWriter:
             self._trees[profile, sheet] = assemble_chapters(
                 evidence, profile, date, printed, generated=generated, progress=middle
             )
+            if Chapter.SCENARIOS in printed:
+                self._warnings += self.subject.scenarios.warnings
         return self._trees[profile, sheet]
 
     def _workbook(self, progress: Progress) -> bytes:

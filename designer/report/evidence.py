@@ -21,6 +21,7 @@ from designer.model.design import Design
 from designer.model.project import Project
 from designer.report.paper import Sheet
 from designer.report.subject import DocumentSubject, find_subject
+from designer.report.ticked_scenarios import NONE_TICKED, TickedScenarios
 from designer.resilience.evaluation.matrix import Row, events_of
 from designer.resilience.evaluation.verdict import Verdict
 from designer.runbook.acceptance.migration import simulate_migration
@@ -121,6 +122,7 @@ class Evidence:
     sheet: Sheet | None = None
     """The portrait page of a Word template, if it replaces the paper's."""
     out_of_date: tuple[Design, ...] = ()
+    scenarios: TickedScenarios = NONE_TICKED
 
     @property
     def compared(self) -> Comparison | Ranking:
@@ -154,7 +156,15 @@ def evidence_for(subject: DocumentSubject, translator: Translator, ruler: TextRu
     results = tuple(analysed(variant, translator, ruler, on=on) for variant in subject.variants)
     chosen = next(result for result in results if result.design.id == subject.design.id)
     return Evidence(
-        subject.project, results, chosen, subject.comparison, translator, ruler, on, out_of_date=subject.out_of_date
+        subject.project,
+        results,
+        chosen,
+        subject.comparison,
+        translator,
+        ruler,
+        on,
+        out_of_date=subject.out_of_date,
+        scenarios=subject.scenarios,
     )
 
 

@@ -11,6 +11,7 @@ from designer.comparison.ranking.order import can_be_ranked, ranked
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.persistence.clock import local_date
+from designer.report.ticked_scenarios import NONE_TICKED, TickedScenarios, ticked_scenarios
 from designer.requirements.out_of_date import out_of_date_designs
 
 
@@ -27,6 +28,7 @@ class DocumentSubject:
     comparison: Ranking | None
     warning: Message | None
     out_of_date: tuple[Design, ...] = ()
+    scenarios: TickedScenarios = NONE_TICKED
 
     @property
     def assessment(self) -> Assessment:
@@ -57,7 +59,10 @@ def find_subject(
     first = _first(project, variants, comparison) if design_id is None and needs_ranking(project) else None
     design = (chosen_design(project, first) if design_id is None else None) or designs[0]
     out_of_date = out_of_date_designs(project, design_id)
-    return DocumentSubject(project, design, variants, comparison, unexplained_choice(project, first), out_of_date)
+    warning = unexplained_choice(project, first)
+    return DocumentSubject(
+        project, design, variants, comparison, warning, out_of_date, ticked_scenarios(project, design)
+    )
 
 
 def documented_design(project: Project) -> Design:

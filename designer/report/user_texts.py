@@ -10,6 +10,7 @@ from designer.assets.translations import others_than
 from designer.base.texts import Translator, msg, msg_in
 from designer.model.defaults.names import default_names_in
 from designer.model.project import Project
+from designer.model.scenario import ScenarioName
 from designer.model.site import SiteRole
 
 _LETTERS = ("P", "S")
@@ -42,6 +43,7 @@ def _names(translator: Translator) -> tuple[str, ...]:
         *map(words.array_at, _LETTERS),
         *map(translator.render, (*links, *arbiters)),
         words.document_title,
+        *(translator.render(name.title) for name in ScenarioName),
     )
 
 
@@ -60,6 +62,9 @@ def _texts(project: Project) -> Iterator[str]:
         yield from (arrow.name for arrow in design.shown_arrows)
         for waiver in design.waivers:
             yield from (waiver.reason, waiver.owner)
+    for scenario in project.scenarios:
+        if scenario.is_in_document:
+            yield from (scenario.name, scenario.note)
     for entry in project.registers:
         yield from (getattr(entry, name) for name in _ENTRY_TEXTS)
         for option in entry.options:

@@ -22,7 +22,7 @@ from designer.model.project_data.register import (
     Translation,
 )
 from designer.model.requirements import USUAL_GROWTH_PERCENT, AcceptedStorage, Tier, TierTargets
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario, ScenarioName
 from designer.model.storage.catalogue import (
     ACTIVECLUSTER,
     HYPER_V_REPLICA,
@@ -259,6 +259,24 @@ def three_variants() -> Project:
             "Každý zápis se zrcadlí do Kolína, který s witness udrží quorum.",
         ),
         priority="must",
+    )
+    made.scenario(
+        "praha-lost",
+        ("Praha is lost for a working day", "Praha vypadne na celý pracovní den"),
+        from_runbook=ScenarioName.DISASTER_AND_RETURN,
+        is_in_document=True,
+        note=made.text(
+            (
+                (
+                    "The data centre in Praha loses power without warning. The VMs restart in Kolín by themselves, "
+                    "and return once Praha is back and its copy of the data has caught up."
+                ),
+                (
+                    "Datové centrum v Praze bez varování přijde o napájení. VM se samy restartují v Kolíně a vrátí "
+                    "se, jakmile je Praha opět v provozu a její kopie dat je aktuální."
+                ),
+            )
+        ),
     )
     project = made.project(
         "two-plus-one",

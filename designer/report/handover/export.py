@@ -71,7 +71,8 @@ def export_handover(
         progress(done)
         start, done = done, done + step * _EFFORTS.get(path.suffix, 1)
         contents[path] = generate(scaled_progress(progress, start, done))
-    warnings = documents.warnings()
+    # A scenario that is left out is among the open items.
+    warnings = tuple(warning for warning in documents.warnings() if warning not in subject.scenarios.warnings)
     if order.ticks.get(Deliverable.ANIMATIONS) and not any(path.stem == "failover" for path in planned):
         warnings += (msg("The animation of {label} is left out: it cannot be played.", label=subject.design.label),)
     if any(path.name in DOCUMENTS and path.suffix == ".pdf" for path in planned) and _has_own_pages(project, order):

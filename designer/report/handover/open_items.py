@@ -30,6 +30,7 @@ class CheckPlace(Enum):
     PRICES = auto()
     REQUIREMENTS = auto()
     COMPARE = auto()
+    SIMULATE = auto()
     DOCUMENT = auto()
     VERSIONS = auto()
     PASSAGE = auto()
@@ -90,6 +91,8 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
         yield OpenItem(text, CheckPlace.COMPARE)
     if subject.warning is not None:
         yield OpenItem(subject.warning, CheckPlace.COMPARE)
+    for warning in subject.scenarios.warnings:
+        yield OpenItem(warning, CheckPlace.SIMULATE)
     yield from _text_items(subject)
     yield from _empty_field_items(project.document)
     own = {baseline.id for baseline in history(project)}

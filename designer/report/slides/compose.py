@@ -1,4 +1,4 @@
-"""The deck on the documented variant: title, need, options, design, migration, the loss of a site, risks, decision.
+"""The deck on one variant: title, need, options, design, migration, a site's loss, scenarios, risks, decision.
 
 A slide's title is a headline of ``sections.story``, with which a chapter of the document also opens. A slide that
 has no headline does not apply, and is left out: one variant has no options, and one site no migration.
@@ -12,12 +12,13 @@ from designer.report.evidence import Evidence
 from designer.report.sections.control import watermark
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.slides.decision import decision_slide, risks_slide
-from designer.report.slides.deck import Deck, Slide
+from designer.report.slides.deck import Deck, Slide, SlideTopic
 from designer.report.slides.diagrams import design_slide, title_slide
 from designer.report.slides.films import failure_slide, migration_slide
 from designer.report.slides.frame import OWN_FRAME, SlideFrame
 from designer.report.slides.need import need_slide
 from designer.report.slides.options import options_slide
+from designer.report.slides.scenarios import scenario_slide
 from designer.report.slides.typesetter import SlideTypesetter
 from designer.report.slides.wording import SlideWording
 from designer.report.terms import STATUS
@@ -55,6 +56,8 @@ def build_deck(
         if (slide := make_slide(advice, wording, typesetter)) is not None:
             slides.append(slide)
         progress(number / len(_SLIDES))
+    slides += [scenario_slide(told, wording, typesetter) for told in evidence.scenarios.told]
+    slides.sort(key=lambda slide: list(SlideTopic).index(slide.topic))
     slides[1:] = _with_even_titles(slides[1:])
     details = evidence.project.document
     footer = _footer(evidence, typesetter)

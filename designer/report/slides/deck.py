@@ -44,6 +44,7 @@ class SlideTopic(StrEnum):
     DESIGN = "design"
     MIGRATION = "migration"
     FAILURE = "failure"
+    SCENARIO = "scenario"
     RISKS = "risks"
     DECISION = "decision"
 

@@ -18,7 +18,14 @@ from designer.report.slides.deck import (
     SlideTopic,
     VerticalAnchor,
 )
-from designer.report.slides.fitting import READABLE_SIZE, fitted_in, fitted_table, fitted_text, least_text_height
+from designer.report.slides.fitting import (
+    READABLE_SIZE,
+    fitted_in,
+    fitted_table,
+    fitted_text,
+    least_text_height,
+    text_height,
+)
 from designer.report.slides.frame import BODY_SIZE, DETAIL_SIZE, OWN_FRAME, MasterRuler, SlideFrame, TextPlace
 from designer.report.typesetting.typography import with_no_break_spaces
 
@@ -61,6 +68,9 @@ class SlideTypesetter:
         self, box: Rect, paragraphs: Iterable[SlideText], anchor: VerticalAnchor = VerticalAnchor.TOP
     ) -> SlideTextBox:
         return fitted_text(SlideTextBox(box, tuple(paragraphs), anchor), self._body_ruler)
+
+    def height(self, paragraphs: Sequence[SlideText], width: float) -> float:
+        return text_height(paragraphs, width, self._body_ruler)
 
     def least_height(self, paragraphs: Sequence[SlideText], width: float) -> float:
         """Return the height of the paragraphs in the smallest readable size."""

@@ -13,6 +13,7 @@ from designer.comparison.questions.question import TO_CONFIRM_TITLE
 from designer.report.content import NestedList, Prose, Section, Text, plain_text, texts_in, walk
 from designer.report.sections.story import headlines
 from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.scenario_texts import scenario_result
 from designer.report.sections.story.told_risks import leading_risks, other_tiers_text
 from designer.report.sections.story.variant_figures import VariantFigures
 from designer.report.slides.deck import SlideTopic
@@ -30,6 +31,7 @@ PLAIN_TITLES = {
     SlideTopic.DESIGN: msg("Architecture"),
     SlideTopic.MIGRATION: msg("Planned move"),
     SlideTopic.FAILURE: msg("When something fails"),
+    SlideTopic.SCENARIO: msg("Scenario"),
     SlideTopic.RISKS: msg("Risks"),
     SlideTopic.DECISION: msg("Decision requested"),
 }
@@ -63,11 +65,12 @@ class SlideWording:
     def passages(self) -> tuple[PassageState, ...]:
         return tuple(self._states[f"{SLIDES}/{name}"] for name in self._forms)
 
-    def title(self, topic: SlideTopic) -> Text | None:
-        """Return None if the slide does not apply."""
-        if f"{topic}/title" not in self._forms:
+    def title(self, topic: SlideTopic, key: str = "") -> Text | None:
+        """Return None if the slide does not apply. The ``key`` tells several slides of one topic apart."""
+        name = f"{topic}/{key}/title" if key else f"{topic}/title"
+        if name not in self._forms:
             return None
-        return " ".join(map(self._translator.render, self.lines(f"{topic}/title"))) or PLAIN_TITLES[topic]
+        return " ".join(map(self._translator.render, self.lines(name))) or PLAIN_TITLES[topic]
 
     def lines(self, name: str) -> list[Text]:
         """Return the paragraphs or the items of one of the slides' passages; none if it is hidden or does not apply."""
@@ -103,6 +106,7 @@ def _short_forms(advice: ClientAdvice, document: Sequence[PassageState]) -> Iter
     if advice.chosen.design.vms and (remark := need_remark(advice.chosen.design)):
         yield _ShortForm("need/remark", "", (remark,))
     yield from _of_options(advice)
+    yield from _of_scenarios(advice)
     for risk in leading_risks(advice.evidence.project, advice.chosen):
         yield _ShortForm(f"risks/{risk.key}", f"summary/{risk.passage}", (risk.consequence,), label=risk.title)
     if other_tiers := other_tiers_text(advice.evidence.project, advice.chosen):
@@ -142,6 +146,15 @@ def _of_options(advice: ClientAdvice) -> Iterator[_ShortForm]:
     yield _ShortForm("options/reasons", "summary/reasons", (sentences(deciding, *advice.ranking_caveats),))
     if caveats := VariantFigures(advice).caveats:
         yield _ShortForm("options/caveats", "summary/variants/note", (sentences(*caveats),))
+
+
+def _of_scenarios(advice: ClientAdvice) -> Iterator[_ShortForm]:
+    for told in advice.evidence.scenarios.told:
+        slide, section = f"scenario/{told.scenario.id}", f"scenarios/{told.scenario.id}"
+        yield _ShortForm(f"{slide}/title", f"{section}/heading", (told.title,), PassageKind.HEADING)
+        yield _ShortForm(f"{slide}/result", f"{section}/result", (scenario_result(told),))
+        if told.notes:
+            yield _ShortForm(f"{slide}/remarks", f"{section}/remarks", (sentences(*told.notes),))
 
 
 def _of_decision(advice: ClientAdvice, document: Sequence[PassageState]) -> Iterator[_ShortForm]:

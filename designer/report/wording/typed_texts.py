@@ -1,6 +1,7 @@
 """List all that the architect has typed for the document, wherever the project stores it.
 
-Names and the cover's particulars are left out, as are the history of versions and the sentences that an import wrote.
+The names of equipment and the cover's particulars are left out, as are the history of versions and the sentences that
+an import wrote.
 """
 
 from collections.abc import Iterator
@@ -59,6 +60,7 @@ class TypedText:
 def typed_texts(project: Project) -> list[TypedText]:
     """Return each text once."""
     found = [*_statements(project), *_chapter_texts(project), *_passages(project), *_register_texts(project)]
+    found += _scenario_texts(project)
     found += _cost_names(project.prices.named_costs, ("prices",))
     for index, design in enumerate(project.designs):
         path = ("designs", index)
@@ -142,6 +144,13 @@ def _register_texts(project: Project) -> Iterator[TypedText]:
         yield from place.texts(entry, path, "mitigation", "verified_by")
         for number, option in enumerate(entry.options):
             yield from place.texts(option, (*path, "options", number), "speaks_for", "speaks_against")
+
+
+def _scenario_texts(project: Project) -> Iterator[TypedText]:
+    for index, scenario in enumerate(project.scenarios):
+        if scenario.is_in_document:
+            place = _Place(f"scenario:{scenario.id}", msg("Scenario “{name}”", name=scenario.name))
+            yield from place.texts(scenario, ("scenarios", index), "name", "note")
 
 
 def _cost_names(costs: tuple[NamedCost, ...], path: FieldPath) -> Iterator[TypedText]:

@@ -1,0 +1,149 @@
+"""What the high-level design and the slides say of a scenario: its result, and the cells of each line."""
+
+from collections.abc import Iterator, Sequence
+
+from designer.base.texts import Message, msg, msg_in, sentences
+from designer.base.units import US_PER_MIN, duration_text, exact_duration_text
+from designer.engine.kernel.timeline import ActionResult
+from designer.engine.narration.lines import Harm, ScenarioLine
+from designer.engine.narration.results import headline
+from designer.help.role_texts import counted
+from designer.model.design import Design
+from designer.model.scenario import ActionKind
+from designer.report.content import Cell, Tone
+from designer.report.ticked_scenarios import ToldScenario
+
+START, ACTION, DURATION = msg("Start (h:min)"), msg("Action"), msg("Duration")
+OUTAGE, DATA_LOST = msg("Outage"), msg("Data lost")
+
+_TONES = {Harm.NONE: Tone.PLAIN, Harm.UNFINISHED: Tone.CAUTION, Harm.INTERRUPTED: Tone.CAUTION, Harm.DOWN: Tone.BAD}
+_INTACT = msg(
+    "What is repaired here still has its data. If it were destroyed, the outage and the loss could be greater."
+)
+_MEANINGS = {
+    ActionKind.DRAIN: msg("Draining a server moves its VMs to the others."),
+    ActionKind.EVACUATE: msg("Evacuating a site moves its VMs and their storage to the other site."),
+    ActionKind.RESUME: msg("Resuming brings the VMs back."),
+    ActionKind.FAILBACK: msg("Failing back returns the VMs to their usual servers."),
+    ActionKind.REVERSE: msg("Reversing replication copies changes in the other direction."),
+    ActionKind.VOTE: msg("The cluster runs while it has a majority of the votes."),
+}
+
+
+def scenario_result(told: ToldScenario) -> Message:
+    """Tell the final state, and the worst on the way."""
+    final_state, detail = headline(told.design, told.timeline)
+    return sentences(msg("At the end: {state}.", state=final_state), detail)
+
+
+def chart_caption(told: ToldScenario) -> Message:
+    return msg("{name}: VMs running, with estimated times", name=told.scenario.name)
+
+
+def table_caption(told: ToldScenario) -> Message:
+    return msg("{name}: each action in {label}", name=told.scenario.name, label=told.design.label)
+
+
+def table_note(told: ToldScenario) -> Message:
+    """Explain the table to a reader who is no engineer."""
+    kinds = {line.result.action.kind for line in told.lines}
+    tolerance = exact_duration_text(told.timeline.tcp_tolerance_us)
+    has_pause = any(0 < _interruption_us(line.result) <= told.timeline.tcp_tolerance_us for line in told.lines)
+    return sentences(
+        msg("The times are estimates from a simulation of this one course of events."),
+        msg("An outage is the longest time for which a VM does not answer, counted from when it stopped."),
+        msg("Users' connections are assumed to survive up to {time}.", time=tolerance) if has_pause else None,
+        _INTACT if {ActionKind.FAIL, ActionKind.REPAIR} <= kinds else None,
+        *(meaning for kind, meaning in _MEANINGS.items() if kind in kinds),
+    )
+
+
+def start_cell(line: ScenarioLine) -> Cell:
+    """Give the time since the scenario began. Two digits would not tell apart the actions after a long wait."""
+    hours, minutes = divmod(round(line.result.start_us / US_PER_MIN), 60)
+    return Cell(f"{hours}:{minutes:02}")
+
+
+def duration_cell(line: ScenarioLine) -> Cell:
+    result = line.result
+    if result.action.kind is ActionKind.WAIT or result.end_us == result.start_us:
+        return Cell("–")  # a wait has its time in its title
+    return Cell(duration_text(result.end_us - result.start_us))
+
+
+def outage_cell(told: ToldScenario, line: ScenarioLine, *, with_reason: bool = True) -> Cell:
+    """``with_reason`` adds why the action was refused, or why something stayed behind."""
+    result = line.result
+    facts = list(_interruptions(told, result))
+    if result.refusal is not None:
+        facts.insert(0, msg("Refused: {reason}", reason=result.refusal) if with_reason else msg("Refused"))
+    elif result.why_stayed:
+        facts.append(result.why_stayed[0] if with_reason else msg("not completed"))
+    if not facts:
+        return Cell(msg_in("outage", "none"))
+    text = facts[0]
+    for fact in facts[1:]:
+        text = msg("{first}; {second}", first=text, second=fact)
+    return Cell(text, _TONES[line.harm])
+
+
+def loss_cell(told: ToldScenario, line: ScenarioLine) -> Cell:
+    lost_us = line.result.lost_us
+    if lost_us is None:
+        return Cell(msg("changes of an unknown time"), Tone.BAD)
+    if lost_us:
+        return Cell(msg("up to {time} of changes", time=duration_text(lost_us)), Tone.BAD)
+    earlier = told.timeline.actions[: line.places.start]
+    if any(result.lost_us != 0 for result in earlier):
+        return Cell(msg("nothing more"))
+    if line.harm is Harm.DOWN:  # what it costs to get the VMs back is not known yet
+        return Cell(msg("none so far"))
+    return Cell(msg_in("loss of data", "none"))
+
+
+def worst_lines(lines: Sequence[ScenarioLine], count: int) -> list[ScenarioLine]:
+    """Return at most so many lines in their order of time: all if they fit, or else the worst that affect a VM."""
+    if len(lines) <= count:
+        return list(lines)
+    noticed = [line for line in lines if line.harm is not Harm.NONE or _interruption_us(line.result)]
+    worst = sorted(noticed, key=_severity, reverse=True)[:count] or lines[:count]
+    return sorted(worst, key=lambda line: line.places.start)
+
+
+def _severity(line: ScenarioLine) -> tuple[bool, bool, int, int]:
+    """Of equal harm, a wait counts least: it only continues what an action began."""
+    result = line.result
+    is_action = result.action.kind is not ActionKind.WAIT
+    return result.lost_us != 0, is_action, list(Harm).index(line.harm), _interruption_us(result)
+
+
+def _interruption_us(result: ActionResult) -> int:
+    return max(result.outage_us, result.io_pause_us)
+
+
+def _interruptions(told: ToldScenario, result: ActionResult) -> Iterator[Message]:
+    design = told.design
+    down = [vm_id for vm_id in result.vms_down if vm_id not in result.shut_down]
+    if result.restarted:
+        time = duration_text(_restart_outage_us(told, result))
+        yield msg("{time}, restart of {vms}", time=time, vms=_counted(design, result.restarted))
+    elif result.outage_us and not down:
+        yield duration_text(result.outage_us)
+    if down:
+        # The time is left out: an outage that goes on is only as long as the action happens to be.
+        yield msg("{vms} down", vms=_counted(design, down))
+    if result.io_pause_us > result.outage_us:
+        yield msg("disks pause for {time}", time=duration_text(result.io_pause_us))
+    if result.shut_down:
+        yield msg("{vms} off as planned", vms=_counted(design, result.shut_down))
+
+
+def _restart_outage_us(told: ToldScenario, result: ActionResult) -> int:
+    """The action's outage also covers the VMs that stay down, which may have stopped long before those that restart."""
+    state = told.timeline.steps[result.steps[-1]].state
+    restarted = set(result.restarted)
+    return min(result.outage_us, max(vm.outage_us for vm in state.vms if vm.id in restarted))
+
+
+def _counted(design: Design, vm_ids: Sequence[str]) -> Message:
+    return counted(len(vm_ids), roles=not all(design.vm(vm_id).is_vm for vm_id in vm_ids))

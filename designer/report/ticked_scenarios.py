@@ -1,0 +1,91 @@
+"""Play the scenarios that are ticked for the high-level design and the slides.
+
+Each is played in the variant that the document describes, unless it belongs to another one. One that cannot be played
+is left out, with a warning for the architect.
+"""
+
+from dataclasses import dataclass
+
+from designer.base.errors import DesignerError
+from designer.base.lazy import cached_property
+from designer.base.record import record
+from designer.base.texts import Message, msg, sentences
+from designer.editing.support.stale_scenarios import why_not_playable
+from designer.engine.kernel.timeline import Timeline
+from designer.engine.narration.lines import ScenarioLine, lines_of
+from designer.film.joint.courses import JointCourses
+from designer.film.joint.scenario_course import scenario_course
+from designer.model.design import Design
+from designer.model.project import Project
+from designer.model.scenario import Scenario
+from designer.runbook.scenarios.generate import play_scenario
+
+
+@record
+class ToldScenario:
+    """A scenario as it went in ``design``, which ``is_other_variant`` than the document describes, or that one."""
+
+    scenario: Scenario
+    design: Design
+    is_other_variant: bool
+    timeline: Timeline
+    lines: tuple[ScenarioLine, ...]
+    notes: tuple[Message, ...]
+    courses: JointCourses
+
+    @property
+    def title(self) -> Message | str:
+        if self.is_other_variant:
+            return msg("{name} (variant {label})", name=self.scenario.name, label=self.design.label)
+        return self.scenario.name
+
+
+@dataclass(frozen=True)
+class TickedScenarios:
+    """They are played when they are first asked for, and once for all files of an export."""
+
+    scenarios: tuple[Scenario, ...] = ()
+    designs: tuple[Design, ...] = ()
+    documented_id: str = ""
+
+    @property
+    def told(self) -> tuple[ToldScenario, ...]:
+        return tuple(outcome for outcome in self._outcomes if isinstance(outcome, ToldScenario))
+
+    @property
+    def warnings(self) -> tuple[Message, ...]:
+        return tuple(outcome for outcome in self._outcomes if isinstance(outcome, Message))
+
+    @cached_property
+    def _outcomes(self) -> tuple[ToldScenario | Message, ...]:
+        return tuple(self._play(scenario) for scenario in self.scenarios)
+
+    def _play(self, scenario: Scenario) -> ToldScenario | Message:
+        design_id = scenario.design or self.documented_id
+        design = next((design for design in self.designs if design.id == design_id), None)
+        if design is None:
+            return _left_out(scenario, msg("Its variant no longer exists."))
+        if lack := why_not_playable(scenario, design):
+            return _left_out(scenario, lack)
+        try:
+            played = play_scenario(design, scenario)
+        except DesignerError as error:
+            return _left_out(scenario, error.message)
+        lines = lines_of(design, played.timeline)
+        if not lines:
+            return _left_out(scenario, msg("It has no actions."))
+        is_other_variant = design.id != self.documented_id
+        courses = JointCourses(msg("“{name}”", name=scenario.name), (scenario_course(design, played),))
+        return ToldScenario(scenario, design, is_other_variant, played.timeline, lines, played.notes, courses)
+
+
+NONE_TICKED = TickedScenarios()
+
+
+def ticked_scenarios(project: Project, documented: Design) -> TickedScenarios:
+    ticked = tuple(scenario for scenario in project.scenarios if scenario.is_in_document)
+    return TickedScenarios(ticked, project.designs, documented.id) if ticked else NONE_TICKED
+
+
+def _left_out(scenario: Scenario, reason: Message) -> Message:
+    return sentences(msg("The scenario “{name}” is left out of the documents.", name=scenario.name), reason)
