@@ -52,11 +52,13 @@ class ActionRules:
 
     def offers(self, state: ClusterState, element_id: str = CLUSTER) -> tuple[OfferedAction, ...]:
         """Return the actions of an element, or of the whole cluster, in the order of a menu."""
+        return tuple(OfferedAction(action, self.refusal(state, action)) for action in self.actions(state, element_id))
+
+    def actions(self, state: ClusterState, element_id: str = CLUSTER) -> Iterator[Action]:
+        """Yield the actions of :meth:`offers` without judging them, which takes most of its time."""
         if element_id == CLUSTER:
-            actions = self._cluster_actions(state)
-        else:
-            actions = self._element_actions(state, self._plan.design.by_id[element_id])
-        return tuple(OfferedAction(action, self.refusal(state, action)) for action in actions)
+            return self._cluster_actions(state)
+        return self._element_actions(state, self._plan.design.by_id[element_id])
 
     def refusal(self, state: ClusterState, action: Action) -> Message | None:
         """Return why the state refuses the action, as a clause, or None. The design must have what the action names."""

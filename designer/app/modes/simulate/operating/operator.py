@@ -1,18 +1,29 @@
-"""Lets the user choose an action for the state at the playhead."""
+"""Lets the user choose an action for the state at the playhead: by a drag, from a menu, or by its name."""
 
 from functools import partial
 
-from PySide6.QtCore import QObject, Signal
+from PySide6.QtCore import QEvent, QObject, QPoint, Signal
+from PySide6.QtGui import QContextMenuEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
+from designer.app.canvas.overlays.bubble import Tip
 from designer.app.modes.simulate.film_playback import FilmPlayback
+from designer.app.modes.simulate.operating.choices import Choice, Choices
+from designer.app.modes.simulate.operating.faults import FaultTargets
+from designer.app.modes.simulate.operating.menus import ActionMenus
+from designer.app.modes.simulate.operating.pointing import elements_at
+from designer.app.modes.simulate.operating.then_dialog import ThenDialog
+from designer.app.modes.simulate.operating.vm_drag import VmDrag
 from designer.app.modes.simulate.views.film_screen import FilmScreen
 from designer.app.services.context import AppContext
+from designer.base.texts import msg
+from designer.drawing.graphics.geometry import Point
 from designer.engine.kernel.timeline import Timeline
-from designer.engine.narration.actions import action_title
+from designer.engine.sequence.rules import USUAL_WAIT_MS
 from designer.engine.simulation import rules_for
 from designer.model.design import Design
-from designer.model.scenario import Action
+from designer.model.scenario import Action, ActionKind
+from designer.model.workload import VirtualMachine
 
 
 class Operator(QObject):
@@ -24,22 +35,137 @@ class Operator(QObject):
         super().__init__(parent)
         self._context, self._canvas, self._playback = context, film_screen.canvas, playback
         self._run: tuple[Design, Timeline] | None = None
+        self._choices: Choices | None = None
+        self.menu: QMenu | None = None
+        self.dialog: ThenDialog | None = None
+        self.drag = VmDrag(context, self._canvas, self._choices_now)
+        self.drag.begun.connect(playback.pause)
+        self.drag.dropped.connect(self.chosen)
+        self._tip = Tip(self._canvas)
+        self._canvas.tip_asked.connect(self._name_vm)
+        self._canvas.tip_ended.connect(self._tip.hide)
+        self._canvas.pointer_moved.connect(self._follow_pointer)
+        self._canvas.menu_asked.connect(self._open_menu_at)
+        self._canvas.installEventFilter(self)
 
     def show_run(self, design: Design, timeline: Timeline) -> None:
+        self._close_all()
         self._run = design, timeline
 
     def forget_run(self) -> None:
-        self._run = None
+        self._close_all()
+        self._run = self._choices = None
 
     def ask_next(self, button: QWidget, suggested: Action | None) -> None:
-        """Offer every action, below the button."""
-        if self._run is None:
-            return
-        self._playback.pause()
+        """Offer every action in a list that can be searched, the suggested one first."""
+        self._open_dialog(button, suggested)
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """The menu key has no pointer, so it opens the cluster's menu, which leads to every element."""
+        if isinstance(event, QContextMenuEvent) and event.reason() is QContextMenuEvent.Reason.Keyboard:
+            self._open_menu(self._canvas.mapToGlobal(self._canvas.rect().center()), ())
+            return True
+        return False
+
+    def _choices_now(self) -> Choices | None:
+        """Return the choices in the state that the picture shows."""
+        cue = self._playback.cue
+        if self._run is None or cue is None:
+            return None
         design, timeline = self._run
-        actions = [offer.action for offer in rules_for(design).offers(timeline.end) if offer.refusal is None]
-        menu = QMenu(button)
-        for action in actions if suggested is None else (suggested, *actions):
-            entry = menu.addAction(self._context.text(action_title(design, action)))
-            entry.triggered.connect(partial(self.chosen.emit, action))
-        menu.popup(button.mapToGlobal(button.rect().bottomLeft()))
+        state = timeline.state_after(min(cue.step, len(timeline.steps) - 1))
+        if self._choices is None or self._choices.design is not design:
+            self._choices = Choices(design, rules_for(design), FaultTargets(design), state)
+        elif self._choices.state is not state:
+            self._choices = self._choices.in_state(state)
+        return self._choices
+
+    def _close_all(self) -> None:
+        """What was offered for one run must not be added to another."""
+        self.drag.cancel()
+        if self.menu is not None:
+            self.menu.close()
+        if self.dialog is not None:
+            self.dialog.reject()
+
+    def _name_vm(self, position: QPoint, at: Point) -> None:
+        """A square has no name of its own."""
+        choices = self._choices_now()
+        if choices is None:
+            return
+        for element_id in elements_at(self._canvas.canvas, choices, at):
+            if isinstance(vm := choices.design.by_id[element_id], VirtualMachine):
+                self._tip.show_hint(vm.name, self._canvas.mapFromGlobal(position))
+
+    def _follow_pointer(self, at: Point | None) -> None:
+        self._tip.follow(None if at is None else self._canvas.mapFromScene(*at))
+
+    # Menus
+
+    def _open_menu_at(self, position: QPoint, at: Point) -> None:
+        if (choices := self._choices_now()) is not None:
+            self._open_menu(position, elements_at(self._canvas.canvas, choices, at))
+
+    def _open_menu(self, position: QPoint, element_ids: tuple[str, ...]) -> None:
+        self._playback.pause()
+        choices = self._choices_now()
+        if choices is None:
+            return
+        if self.menu is not None:
+            self.menu.deleteLater()
+        self.menu = menu = QMenu(self._canvas)
+        menus = ActionMenus(self._context, choices, self._choose)
+        if element_ids:
+            self._fill_for_element(menu, menus, choices, element_ids)
+        else:
+            self._fill_for_cluster(menu, menus, choices)
+        menu.popup(position)
+
+    def _fill_for_element(self, menu: QMenu, menus: ActionMenus, choices: Choices, ids: tuple[str, ...]) -> None:
+        name, drawn = choices.design.name_of(ids[0]), self._canvas.canvas.value.by_key
+        menu.setAccessibleName(name)
+        if ids[0] not in drawn and isinstance(choices.design.by_id[ids[0]], VirtualMachine):
+            menu.addAction(name.replace("&", "&&")).setEnabled(False)
+            menu.addSeparator()
+        menus.fill(menu, ids, lists_vms=any(vm_id not in drawn for vm_id in choices.vms_on(ids[0])))
+        menus.explain_if_empty(menu)
+
+    def _fill_for_cluster(self, menu: QMenu, menus: ActionMenus, choices: Choices) -> None:
+        text = self._context.text
+        menu.setAccessibleName(text(msg("Next action")))
+        wait = choices.plain(Action(kind=ActionKind.WAIT, wait_ms=USUAL_WAIT_MS))
+        menu.addAction(text(msg("Wait…"))).triggered.connect(partial(self._ask_details, wait))
+        menus.fill_for_cluster(menu)
+        menu.addSeparator()
+        menus.list_equipment(menu)
+        menu.addSeparator()
+        menu.addAction(text(msg("Find an action…"))).triggered.connect(partial(self.ask_next, self._canvas, None))
+
+    def _choose(self, choice: Choice) -> None:
+        if choice.degrades:
+            self._ask_details(choice)
+        else:
+            self.chosen.emit(choice.action)
+
+    # The dialog
+
+    def _ask_details(self, choice: Choice) -> None:
+        """Open the dialog at a choice that needs figures."""
+        if (dialog := self._open_dialog(self._canvas, None)) is not None:
+            dialog.go_to(choice)
+
+    def _open_dialog(self, parent: QWidget, suggested: Action | None) -> ThenDialog | None:
+        self._playback.pause()
+        choices = self._choices_now()
+        if choices is None:
+            return None
+        if suggested is not None and choices.refusal(suggested) is not None:
+            suggested = None
+        self.dialog = dialog = ThenDialog(self._context, choices, suggested, parent.window())
+        dialog.finished.connect(self._forget_dialog)
+        dialog.chosen.connect(self.chosen)
+        dialog.open_once()
+        return dialog
+
+    def _forget_dialog(self) -> None:
+        self.dialog = None

@@ -1,0 +1,177 @@
+"""What the user can do to each element in one state. The menus and the search both list these choices."""
+
+from collections.abc import Iterator, Sequence
+
+from designer.app.modes.simulate.operating.faults import FaultTargets
+from designer.base.lazy import cached_property
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.engine.kernel.state import CLUSTER, ON_A_NODE, ClusterState, NodeCondition, PartHealth, Waiting
+from designer.engine.narration.actions import action_title
+from designer.engine.sequence.rules import ActionRules
+from designer.film.failed_parts import FailedParts
+from designer.model.design import Design
+from designer.model.node import Node
+from designer.model.scenario import FAULT_KINDS, KINDS_WITH_DESTINATION, Action, ActionKind
+from designer.model.site import Site
+from designer.model.workload import VirtualMachine
+from designer.resilience.cluster.fault_syntax import (
+    ONLY_FAULTS,
+    ONLY_REPAIRS,
+    Instant,
+    Loss,
+    LossKind,
+    describe,
+    format_target,
+)
+from designer.storage.pair import REPLICATING_STATES
+
+_OPERATIONS = ONLY_REPAIRS | {LossKind.PAIR}
+"""What an administrator does, although it is written as a failure or a repair."""
+_WITHOUT_QUORUM = frozenset({LossKind.QUORUM, LossKind.PREVENT_QUORUM})
+_ONLY_IF_ALLOWED = FAULT_KINDS | {ActionKind.CANCEL}
+
+
+@record
+class Choice:
+    """An action with its name. A failure has ``what`` fails; one that ``degrades`` a link still needs its figures."""
+
+    action: Action
+    title: Message
+    what: Message | None = None
+    degrades: bool = False
+
+
+class Choices:
+    """Leaves out what is obviously pointless, such as starting a node that runs. The rules judge the rest."""
+
+    def __init__(self, design: Design, rules: ActionRules, targets: FaultTargets, state: ClusterState) -> None:
+        self.design, self.state, self.targets = design, state, targets
+        self._rules = rules
+
+    def in_state(self, state: ClusterState) -> "Choices":
+        return Choices(self.design, self._rules, self.targets, state)
+
+    @cached_property
+    def _failed(self) -> FailedParts:
+        return FailedParts(self.design, self.state)
+
+    def refusal(self, action: Action) -> Message | None:
+        return self._rules.refusal(self.state, action)
+
+    def plain(self, action: Action) -> Choice:
+        return Choice(action, action_title(self.design, action))
+
+    def vms_on(self, node_id: str) -> list[str]:
+        return [vm.id for vm in self.state.vms if vm.node == node_id]
+
+    def planned(self, element_id: str = CLUSTER) -> list[Choice]:
+        """Return the planned work on an element, or on the whole cluster. A wait is left to the caller."""
+        actions = self._rules.actions(self.state, element_id)
+        planned = (action for action in actions if action.kind not in FAULT_KINDS | {ActionKind.WAIT})
+        return [self.plain(action) for action in planned if not self._is_pointless(action)]
+
+    def faults(self, element_ids: Sequence[str]) -> list[Choice]:
+        """Return the failures, repairs and manual operations of the elements, each once."""
+        events = dict.fromkeys(event for element_id in element_ids for event in self.targets.of(element_id))
+        choices = [self._fault(kind, (event,)) for event in events for kind in self._kinds_together(event)]
+        choices += filter(None, map(self._degradation, element_ids))
+        return [choice for choice in choices if not self._is_pointless(choice.action)]
+
+    def combined(self) -> Iterator[Choice]:
+        """Yield the combined failures of the failure matrix, as far as all their parts still work."""
+        for instants in self.targets.combined:
+            if all(ActionKind.FAIL in self._kinds_together(instant) for instant in instants):
+                yield self._fault(ActionKind.FAIL, instants)
+
+    def _fault(self, kind: ActionKind, instants: tuple[Instant, ...]) -> Choice:
+        action, first = Action(kind=kind, target=format_target(instants)), instants[0][0]
+        title = self._special_title(kind, first) or action_title(self.design, action)
+        is_failure = kind is ActionKind.FAIL and first.kind not in _OPERATIONS
+        return Choice(action, title, describe(self.design, instants) if is_failure else None)
+
+    def _special_title(self, kind: ActionKind, loss: Loss) -> Message | None:
+        """Name the choices that are neither a failure nor a repair, and have no name as a line."""
+        name = self.design.name_of(loss.element)
+        match loss.kind:
+            case LossKind.UPDATE:
+                return msg("Update R1 of {pair} from R2", pair=name)
+            case LossKind.PREVENT_QUORUM:
+                return msg("Start {node} with PreventQuorum", node=name)
+            case LossKind.RACE if kind is ActionKind.REPAIR:
+                return msg("The race for the witness has its default winner")
+            case LossKind.RACE:
+                return msg("{site} wins the race for the witness", site=name)
+            case _:
+                return None
+
+    def _degradation(self, link_id: str) -> Choice | None:
+        loss = Loss(LossKind.LINK, link_id)
+        if link_id not in self.targets.degradable or ActionKind.FAIL not in self._kinds(loss):
+            return None
+        title = msg("Link {name} is degraded (packet loss or latency)", name=self.design.name_of(link_id))
+        return Choice(Action(kind=ActionKind.FAIL, target=str(loss)), title, title, degrades=True)
+
+    def _kinds_together(self, instant: Instant) -> list[ActionKind]:
+        """Whether the faults can all happen, or all be repaired."""
+        kinds = [self._kinds(loss) for loss in instant]
+        return [kind for kind in kinds[0] if all(kind in others for others in kinds)]
+
+    def _kinds(self, loss: Loss) -> tuple[ActionKind, ...]:
+        if loss.kind in _OPERATIONS:
+            return self._operation_kinds(loss)
+        if loss.kind is LossKind.VM:
+            vm = self.state.vm(loss.id)
+            crash = (ActionKind.FAIL,) if vm.condition in ON_A_NODE else ()
+            return (ActionKind.REPAIR,) if vm.waits_for is Waiting.START else crash
+        if self._failed.is_switched_off(loss):
+            return ()
+        if self._failed.has_failed(loss):
+            return () if loss.kind in ONLY_FAULTS else (ActionKind.REPAIR,)
+        is_degraded = loss.kind is LossKind.LINK and self._failed.needs_repair(loss)
+        return (ActionKind.FAIL, ActionKind.REPAIR) if is_degraded else (ActionKind.FAIL,)
+
+    def _operation_kinds(self, loss: Loss) -> tuple[ActionKind, ...]:
+        if loss.kind is LossKind.PAIR:
+            is_replicating = self.state.pair(loss.id).state in REPLICATING_STATES
+            return (ActionKind.FAIL,) if is_replicating else (ActionKind.REPAIR, ActionKind.FAIL)
+        has_quorum = all(quorum.living for quorum in self.state.quorums)
+        return () if has_quorum and loss.kind in _WITHOUT_QUORUM else (ActionKind.REPAIR,)
+
+    def _is_pointless(self, action: Action) -> bool:
+        if action.kind in _ONLY_IF_ALLOWED:
+            return self.refusal(action) is not None
+        match self.design.find(action.target):
+            case VirtualMachine():
+                return self._is_pointless_for_vm(action)
+            case Node() | Site():
+                return self._is_pointless_for_hosts(action) and self.refusal(action) is not None
+            case _:
+                return False
+
+    def _is_pointless_for_vm(self, action: Action) -> bool:
+        vm = self.state.vm(action.target)
+        is_on = vm.condition in ON_A_NODE
+        if action.kind in KINDS_WITH_DESTINATION:
+            return not is_on or action.to == vm.node
+        return is_on == (action.kind is ActionKind.START) and self.refusal(action) is not None
+
+    def _is_pointless_for_hosts(self, action: Action) -> bool:
+        """Whether the picture already shows why a node or a site would refuse the action."""
+        target = action.target
+        nodes = [node for node in self.state.nodes if target in {node.id, self.design.node(node.id).site}]
+        sites = [site for site in self.state.sites if site.id == target]
+        working = [node for node in nodes if node.condition is not NodeCondition.DOWN]
+        match action.kind:
+            case ActionKind.START:
+                return not any(part.is_switched_off for part in (*nodes, *sites))
+            case ActionKind.SHUTDOWN:
+                return sites[0].health is PartHealth.DOWN if sites else not working
+            case ActionKind.RESUME:
+                return not any(node.paused for node in nodes)
+            case ActionKind.DRAIN:
+                return all(node.paused for node in working)
+            case ActionKind.EVACUATE:
+                return self.design.replica is not None or all(node.paused for node in working)
+            case _:
+                return not working

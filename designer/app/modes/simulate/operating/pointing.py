@@ -1,0 +1,50 @@
+"""What a point of a film's frame stands for."""
+
+from collections.abc import Iterable
+
+from designer.app.canvas.rendering.canvas_scene import CanvasScene
+from designer.app.modes.simulate.operating.choices import Choices
+from designer.drawing.graphics.geometry import Point
+from designer.drawing.graphics.scene import Scene, SceneItem
+from designer.drawing.symbols.vm_tally import square_at
+from designer.engine.kernel.state import VmCondition
+from designer.model.workload import VirtualMachine
+
+
+def elements_at(canvas: CanvasScene, choices: Choices, point: Point) -> tuple[str, ...]:
+    """Return the element at the point, and after it any that share its line or card; nothing on empty canvas."""
+    item = canvas.pickable_at(point)
+    if item is None:
+        return ()
+    if (vm_id := _vm_of_square(item, choices, point)) is not None:
+        return (vm_id,)
+    element_ids = dict.fromkeys((item.element_id, *canvas.value.items_of(item.element_id)[0].members, *item.members))
+    return tuple(element_id for element_id in element_ids if element_id in choices.design.by_id)
+
+
+def vm_to_drag(canvas: CanvasScene, choices: Choices, point: Point) -> str | None:
+    """Return the VM at the point. In a close-up, the memory in a node's card is that of its one VM."""
+    element_id = next(iter(elements_at(canvas, choices, point)), "")
+    if isinstance(choices.design.find(element_id), VirtualMachine):
+        return element_id
+    stack = canvas.value.by_key.get("resource:vm")
+    if stack is not None and choices.state.vm(stack.element_id).node == element_id:
+        return stack.element_id
+    return None
+
+
+def node_at(scene: Scene, node_ids: Iterable[str], point: Point) -> str | None:
+    """Return the node whose card holds the point, whatever is drawn on it."""
+    cards = ((node_id, scene.symbol_of(node_id)) for node_id in node_ids)
+    return next((node_id for node_id, card in cards if card is not None and card.outline.bounds().holds(point)), None)
+
+
+def _vm_of_square(item: SceneItem, choices: Choices, point: Point) -> str | None:
+    """A node that counts its VMs draws a square for each, as long as they all run."""
+    if item.key != f"{item.part_of}:more":
+        return None
+    vm_ids, place = choices.vms_on(item.part_of), square_at(item.marks, point)
+    if place is None or place >= len(vm_ids):
+        return None
+    do_all_run = all(choices.state.vm(vm_id).condition is VmCondition.RUNNING for vm_id in vm_ids)
+    return vm_ids[place] if do_all_run else None

@@ -1,0 +1,164 @@
+"""Dragging a VM onto a node, in any frame of a film."""
+
+from collections.abc import Callable
+
+from PySide6.QtCore import QEvent, QObject, QPoint, Qt, QTimer, Signal
+from PySide6.QtGui import QKeyEvent, QMouseEvent
+from PySide6.QtWidgets import QApplication
+
+from designer.app.canvas.canvas_view import CanvasView
+from designer.app.canvas.overlays.adornments import Adornments
+from designer.app.canvas.overlays.bubble import Bubble
+from designer.app.modes.simulate.operating.choices import Choices
+from designer.app.modes.simulate.operating.pointing import node_at, vm_to_drag
+from designer.app.services.announcements import announce
+from designer.app.services.context import AppContext
+from designer.base.record import record
+from designer.base.texts import Message, msg
+from designer.drawing.graphics.ink import Role
+from designer.model.scenario import Action, ActionKind
+
+_GHOST_OFFSET, _REASON_OFFSET = QPoint(6, -26), QPoint(12, 20)
+_REASON_MS = 6000
+
+
+@record
+class _Carried:
+    """The VM in the hand, with its move to each other node and the reason for each that is refused."""
+
+    vm_id: str
+    moves: dict[str, Action]
+    refusals: dict[str, Message]
+    adornments_before: Adornments
+
+
+class VmDrag(QObject):
+    """Watches the canvas. A press beside the VMs is left to it, so it pans as before."""
+
+    begun = Signal()
+    dropped = Signal(Action)
+
+    def __init__(self, context: AppContext, canvas: CanvasView, choices_now: Callable[[], Choices | None]) -> None:
+        super().__init__(canvas)
+        self._context, self._canvas, self._choices_now = context, canvas, choices_now
+        self._pressed: tuple[str, QPoint] | None = None
+        self._carried: _Carried | None = None
+        self.ghost, self.reason = Bubble(canvas, "ghost"), Bubble(canvas)
+        self.ghost.setStyleSheet(
+            f"background: #{context.ink[Role.PRIMARY]}; color: #{context.ink[Role.ON_SOLID]};"
+            "border-radius: 5px; padding: 4px 9px;"
+        )
+        self.ghost.setWordWrap(False)
+        self._reason_timer = QTimer(self, singleShot=True, interval=_REASON_MS)
+        self._reason_timer.timeout.connect(self.reason.hide)
+        canvas.installEventFilter(self)
+        canvas.viewport().installEventFilter(self)
+
+    def cancel(self) -> None:
+        carried, self._carried, self._pressed = self._carried, None, None
+        self.ghost.hide()
+        self.reason.hide()
+        self._reason_timer.stop()
+        if carried is not None:
+            self._canvas.set_adornments(carried.adornments_before)
+            self._canvas.viewport().setCursor(Qt.CursorShape.ArrowCursor)
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        if isinstance(event, QMouseEvent):
+            return watched is self._canvas.viewport() and self._handle_mouse(event)
+        if self._carried is None:
+            return False
+        if isinstance(event, QKeyEvent):
+            event.accept()  # no shortcut may change the run under the VM
+            if event.type() is QEvent.Type.KeyPress and event.key() == Qt.Key.Key_Escape:
+                self.cancel()
+            return True
+        if event.type() in {QEvent.Type.Hide, QEvent.Type.FocusOut}:
+            self.cancel()
+        return False
+
+    def _handle_mouse(self, event: QMouseEvent) -> bool:
+        position, is_left = event.position().toPoint(), event.button() is Qt.MouseButton.LeftButton
+        was_carrying = self._carried is not None
+        if event.type() is QEvent.Type.MouseMove:
+            self._move(position, event.buttons())
+        elif event.type() is QEvent.Type.MouseButtonRelease:
+            if is_left:
+                self._release(position)
+        else:
+            self.cancel()
+            vm_id = self._vm_at(position) if is_left else None
+            self._pressed = None if vm_id is None else (vm_id, position)
+        return was_carrying
+
+    def _vm_at(self, position: QPoint) -> str | None:
+        choices = self._choices_now()
+        return None if choices is None else vm_to_drag(self._canvas.canvas, choices, self._canvas.point_at(position))
+
+    def _move(self, position: QPoint, buttons: Qt.MouseButton) -> None:
+        if buttons == Qt.MouseButton.NoButton:
+            self._hover(position)
+        elif self._pressed is not None:
+            vm_id, start = self._pressed
+            if (position - start).manhattanLength() >= QApplication.startDragDistance():
+                self._pick_up(vm_id)
+        if self._carried is not None:
+            self._carry(self._carried, position)
+
+    def _hover(self, position: QPoint) -> None:
+        if self._carried is not None:  # the release went elsewhere
+            self.cancel()
+        is_over_vm = self._vm_at(position) is not None
+        self._canvas.viewport().setCursor(Qt.CursorShape.OpenHandCursor if is_over_vm else Qt.CursorShape.ArrowCursor)
+
+    def _pick_up(self, vm_id: str) -> None:
+        self._pressed = None
+        self.begun.emit()
+        choices = self._choices_now()
+        if choices is None:
+            return
+        kind = ActionKind.MIGRATE if choices.design.vm(vm_id).is_vm else ActionKind.MOVE
+        others = (node.id for node in choices.design.nodes if node.id != choices.state.vm(vm_id).node)
+        moves = {node_id: Action(kind=kind, target=vm_id, to=node_id) for node_id in others}
+        refusals = {}
+        for node_id, move in moves.items():
+            if (reason := choices.refusal(move)) is not None:
+                vm, node = choices.design.name_of(vm_id), choices.design.name_of(node_id)
+                refusals[node_id] = msg("{vm} cannot move to {node}: {reason}.", vm=vm, node=node, reason=reason)
+        self._carried = _Carried(vm_id, moves, refusals, self._canvas.adornments)
+        self.ghost.setText(choices.design.name_of(vm_id))
+
+    def _carry(self, carried: _Carried, position: QPoint) -> None:
+        node_id = self._node_at(carried, position)
+        refusal = carried.refusals.get(node_id or "")
+        able = tuple(node for node in carried.moves if node not in carried.refusals)
+        marks = Adornments(
+            flashed=able, refused=frozenset(carried.refusals), target=node_id, is_target_allowed=refusal is None
+        )
+        self._canvas.set_adornments(marks)
+        cursor = Qt.CursorShape.ClosedHandCursor if refusal is None else Qt.CursorShape.ForbiddenCursor
+        self._canvas.viewport().setCursor(cursor)
+        self.ghost.set_text(self.ghost.text(), position + _GHOST_OFFSET)
+        if refusal is None:
+            self.reason.hide()
+        else:
+            self.reason.set_text(self._context.text(refusal), position + _REASON_OFFSET)
+
+    def _release(self, position: QPoint) -> None:
+        carried = self._carried
+        self.cancel()
+        node_id = None if carried is None else self._node_at(carried, position)
+        if carried is None or node_id is None:
+            return
+        if node_id not in carried.refusals:
+            self.dropped.emit(carried.moves[node_id])
+            return
+        text = self._context.text(carried.refusals[node_id])
+        self.reason.set_text(text, position + _REASON_OFFSET)
+        self._reason_timer.start()
+        announce(self._canvas, text)
+
+    def _node_at(self, carried: _Carried, position: QPoint) -> str | None:
+        if not self._canvas.viewport().rect().contains(position):
+            return None
+        return node_at(self._canvas.canvas.value, carried.moves, self._canvas.point_at(position))
