@@ -11,14 +11,15 @@ from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import column, grows, row
 from designer.app.modes.simulate.film_playback import FilmPlayback
 from designer.app.modes.simulate.views.count_bar import CountBar
+from designer.app.modes.simulate.views.node_tray import with_node_tray
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.parts import PADDING, push_button, styled_label
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import msg, msg_n
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.scene import Scene
-from designer.film.beat import Beat, Cue
+from designer.film.beat import Beat, BeatKind, Cue
 from designer.film.clocks import ClockReading, clock_readings
 from designer.film.film import Film
 from designer.film.overview_counts import counts_in
@@ -27,7 +28,6 @@ _MAX_ZOOM = 3.0
 _FIT_MARGIN = 10.0
 _FAR_SCALE = 0.3
 """A frame tells its story in figures and states, so it keeps small text longer than the editor does."""
-_MAX_ACTION_WIDTH = 280
 _TITLE_POINTS, _DETAIL_POINTS = 14.0, 10.0
 _USUAL_STAGE = QSize(1146, 600)
 """Caption and counters grow on a larger stage, as the picture does."""
@@ -77,14 +77,11 @@ class CaptionBar(QWidget):
         self.detail.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self.clocks = (NamedClock(context), NamedClock(context))
         self.open_steps = push_button(context, msg("Events"), icon="list")
-        self.next_action = push_button(context, msg("Play"), icon="player-play", accent=True)
-        self.next_action.setObjectName("nextAction")
-        self.next_action.setAccessibleDescription(context.text(msg("Play the administrator's next action")))
         texts = column(self.title, self.detail, spacing=1)
-        buttons = (self.open_steps, self.next_action)
-        for button in buttons:
-            button.hide()
-        self.setLayout(row(grows(texts), *buttons, *self.clocks, margins=(PADDING + 4, 7, PADDING, 4), spacing=PADDING))
+        self.open_steps.hide()
+        self.setLayout(
+            row(grows(texts), self.open_steps, *self.clocks, margins=(PADDING + 4, 7, PADDING, 4), spacing=PADDING)
+        )
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
         self.set_scale(1.0)
 
@@ -112,15 +109,6 @@ class CaptionBar(QWidget):
             self.detail.setText(self._context.text(beat.detail or ""))
             self.detail.setToolTip(self.detail.text())
             self._offer_steps()
-
-    def offer_action(self, label: Message | None) -> None:
-        """Show the button for the administrator's next action; None hides it."""
-        if label is not None:
-            button, whole = self.next_action, self._context.text(label)
-            shown = button.fontMetrics().elidedText(whole, Qt.TextElideMode.ElideRight, _MAX_ACTION_WIDTH)
-            button.setText(shown.replace("&", "&&"))
-            button.setToolTip(button.accessibleDescription() if shown == whole else whole)
-        self.next_action.setVisible(label is not None)
 
     def _offer_steps(self) -> None:
         count = 0 if self._beat is None else len(self._beat.steps)
@@ -150,6 +138,8 @@ class FilmScreen(QWidget):
         self.caption.open_steps.clicked.connect(self._open_beat)
         playback.cursor_changed.connect(self._show_frame)
         self._fitted: tuple[Film, QSize, Film] | None = None
+        self._finale: tuple[Scene, Scene] | None = None
+        """The film's closing comparison, and the same as it is shown."""
         self.canvas.resized.connect(self._show_frame)
         context.preferences.changed.connect(self._on_preference_changed)
 
@@ -182,8 +172,16 @@ class FilmScreen(QWidget):
                 self.canvas.extent = film.bounds
                 if self.canvas.view_state is None:
                     self.canvas.fit()
-            self.canvas.show_scene(film.frame(cue, reduced_motion=self._context.preferences.reduced_motion))
+            self.canvas.show_scene(self._frame_of(film, cue))
             self.caption.show_beat(film.beats[cue.beat])
+
+    def _frame_of(self, film: Film, cue: Cue) -> Scene:
+        frame = film.frame(cue, reduced_motion=self._context.preferences.reduced_motion)
+        if film.beats[cue.beat].kind is not BeatKind.CLOSING or frame is not film.finale:
+            return frame
+        if self._finale is None or self._finale[0] is not frame:
+            self._finale = frame, with_node_tray(film, frame)
+        return self._finale[1]
 
     def _show_counts(self, film: Film, cue: Cue) -> None:
         """Show the counters and the clocks, except with a close-up, which draws its own clocks."""
