@@ -21,6 +21,7 @@ if TYPE_CHECKING:
     from designer.app.modes.simulate.simulate_page import SimulatePage
     from designer.app.panels.tables.vm_sheet import VmSheet
     from designer.assessment.assess import Assessment
+    from designer.model.scenario import Scenario
 
 _LAZY_PAGES = ("welcome", "requirements", "vm_sheet", "compare", "simulate", "document")
 
@@ -146,6 +147,10 @@ class Pages(QStackedWidget):
     def show_prices(self, part_kind: str = "") -> None:
         self._controller.set_mode(Mode.COMPARE)
         self.compare.show_prices(part_kind)
+
+    def play_in_all_variants(self, scenario: "Scenario") -> None:
+        self._controller.set_mode(Mode.COMPARE)
+        self.compare.play_scenario(scenario)
 
     def switch_to(self, page: QWidget) -> None:
         """Show the page, ignoring the size hints of hidden pages so that they do not shrink the docks."""

@@ -82,18 +82,24 @@ def _scenario_words(
     course: VariantCourse, now: Census, doing: Message | None, lettering: Lettering, *, box: Rect
 ) -> Iterator[Mark]:
     """Name the action that plays. At the end, give the headline and every note in full."""
-    took = msg("Took {time}.", time=duration_text(course.settled_us)) if course.settled_us else None
-    notes = [sentences(took, course.note), *course.remarks, course.skipped]
+    detail = course.note
     if doing:
         shut_down = msg_n("{n} VM shut down as planned", "{n} VMs shut down as planned", now.shut_down_count)
-        notes = [shut_down if now.shut_down_count else None, course.skipped]
+        detail = shut_down if now.shut_down_count else None
+    elif course.settled_us and course.tone is not Judgement.BAD:
+        detail = sentences(detail, msg("The scenario took {time}.", time=duration_text(course.settled_us)))
+    remarks = (course.skipped,) if doing else (*course.remarks, course.skipped)
     most_lines = 2 if doing else None
     at = Point(box.x, box.y)
     said = lettering.block(doing or course.ending, at, _SAID, room=box.width, leading=19, lines=most_lines)
     yield from said
-    for note in filter(None, notes):
+    if detail:
+        at = Point(box.x, said[-1].origin.y + 22)
+        said = lettering.block(detail, at, _NOTE, room=box.width, leading=18, lines=most_lines)
+        yield from said
+    for remark in filter(None, remarks):
         at = Point(box.x, said[-1].origin.y + 20)
-        said = lettering.block(note, at, _SMALL, room=box.width, leading=15, lines=most_lines)
+        said = lettering.block(remark, at, _SMALL, room=box.width, leading=15, lines=most_lines)
         yield from said
 
 

@@ -98,6 +98,8 @@ class RunningChart:
                 yield line(polyline(points), role, 2.0)
             if not is_finished:
                 yield dot(tip, 3.5, role)
+            if course.lines and until_us >= course.settled_us:
+                yield dot(self._point(strip, course.settled_us, course.counts[-1].running), 3.5, role)
             if outages:
                 yield from self._outage_labels(outages, strip, until_us)
             elif until_us >= course.settled_us:
@@ -115,16 +117,26 @@ class RunningChart:
         y = self._rect.bottom - 4
         if not self._scale.is_linear:
             yield self._lettering.line(_NOT_TO_SCALE, Point(self._rect.x, y), _AXIS, room=self._name_room)
+            yield from self._breaks(strip)
         for time_us, text in _ticks(self._span_us) if self._scale.is_linear else self._turn_ticks(strip):
             foot = self._point(strip, time_us, 0)
             yield line(polyline((foot, Point(foot.x, foot.y + 4))), Role.DIM)
             yield self._lettering.line(text, Point(foot.x, y), _AXIS, anchor="middle")
 
+    def _breaks(self, strip: Rect) -> Iterator[Mark]:
+        """Put two slashes under each stretch that has less than half the room that its time would take."""
+        for begins, ends in pairwise(self._scale.turns_us):
+            if 2 * (self._scale.share(ends) - self._scale.share(begins)) < (ends - begins) / self._end_us:
+                middle = self._point(strip, (begins + ends) // 2, 0)
+                for x in (middle.x - 2, middle.x + 2):
+                    yield line(polyline((Point(x - 2, middle.y + 7), Point(x + 2, middle.y - 3))), Role.TEXT)
+
     def _turn_ticks(self, strip: Rect) -> Iterator[tuple[int, Message]]:
-        """Give the time of the start, the end, and each turn of the scale that has room and reads differently."""
+        """Give the time of each turn that has room and reads differently, first of those that end a long stretch."""
+        longest_first = sorted(pairwise(self._scale.turns_us), key=lambda stretch: stretch[0] - stretch[1])
         taken: list[tuple[float, float]] = []
         texts: set[str] = set()
-        for time_us in (0, self._end_us, *self._scale.turns_us):
+        for time_us in (0, *(ends for _, ends in longest_first)):
             text = duration_text(time_us)
             shown = self._lettering.shown(text, _AXIS.face)
             middle, reach = self._point(strip, time_us, 0).x, self._lettering.width(text, _AXIS) / 2
@@ -136,9 +148,10 @@ class RunningChart:
     def _outage_labels(self, outages: Sequence[Outage], strip: Rect, until_us: int) -> Iterator[Mark]:
         """Label the outages that have ended. The gravest have the first right to the room; a time alone may do."""
         taken: list[tuple[float, float]] = []
-        for outage in sorted(outages, key=lambda outage: -outage.vm_count * outage.longest_us):
+        for outage in sorted(outages, key=lambda outage: (-outage.left_count, -outage.vm_count * outage.longest_us)):
             begins, ends = (self._point(strip, outage.turns_us[place], 0).x for place in (0, -1))
-            for text in (_outage_text(outage), duration_text(outage.longest_us)):
+            briefly = () if outage.left_count else (duration_text(outage.longest_us),)
+            for text in (_outage_text(outage), *briefly):
                 width = min(self._lettering.width(text, _RESULT) + 1, strip.width)
                 left = min(max((begins + ends - width) / 2, strip.x + 4), self._rect.right - width)
                 if _is_free(left, left + width, taken):
@@ -188,13 +201,17 @@ def _is_free(left: float, right: float, taken: Sequence[tuple[float, float]]) ->
 
 def _outage_text(outage: Outage) -> Message:
     vm_count, time = outage.vm_count, duration_text(outage.longest_us)
-    if not outage.is_over and outage.is_planned:
-        return msg_n("{n} VM shut down as planned", "{n} VMs shut down as planned", vm_count)
-    if not outage.is_over:
-        return msg_n("{n} VM down, not back by the end", "{n} VMs down, not all back by the end", vm_count)
+    if outage.left_count and outage.is_planned:
+        return msg_n("{n} VM shut down as planned", "{n} VMs shut down as planned", outage.left_count)
+    if outage.left_count:
+        return msg_n("{n} VM is still down at the end", "{n} VMs are still down at the end", outage.left_count)
+    if outage.is_level and outage.is_planned:
+        return msg_n("{n} VM shut down for {time}", "{n} VMs shut down for {time}", vm_count, time=time)
+    if outage.is_level:
+        return msg_n("{n} VM interrupted for {time}", "{n} VMs interrupted for {time}", vm_count, time=time)
     if outage.is_planned:
-        return msg_n("{n} VM shut down for {time}", "{n} VMs shut down for up to {time}", vm_count, time=time)
-    return msg_n("{n} VM down for {time}", "{n} VMs down for up to {time}", vm_count, time=time)
+        return msg("VMs shut down: up to {count} at once, the longest for {time}", count=vm_count, time=time)
+    return msg("VMs interrupted: up to {count} at once, the longest for {time}", count=vm_count, time=time)
 
 
 def _last_step(course: VariantCourse) -> tuple[int, bool]:

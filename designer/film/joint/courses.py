@@ -85,16 +85,21 @@ def joint_courses(
 
     A generated scenario needs the runbook's ``play_scenario`` as ``play``.
     """
-    return _joint(designs, event, _played_endings, progress, play)
+    return _joint(designs, event, _played_endings, progress, play=play)
 
 
 def estimated_courses(designs: Sequence[Design], event: JointEvent) -> JointCourses:
     """Return enough of the courses for their chart, with Compare's times. Only a script needs the engine."""
-    return _joint(designs, event, _estimated_endings, lambda _share: None, _play_as_written)
+    return _joint(designs, event, _estimated_endings, lambda _share: None, play=_play_as_written)
 
 
 def _joint(
-    designs: Sequence[Design], event: JointEvent, endings_of: _Endings, progress: Callable[[float], None], play: _Play
+    designs: Sequence[Design],
+    event: JointEvent,
+    endings_of: _Endings,
+    progress: Callable[[float], None],
+    *,
+    play: _Play,
 ) -> JointCourses:
     title = event.title
     if isinstance(event.what, FailureKind):
@@ -106,7 +111,7 @@ def _joint(
     for number, design in enumerate(designs):
         progress(number / len(designs))
         try:
-            courses.append(_course(design, event, designs, endings_of, play))
+            courses.append(_course(design, event, designs, endings_of, play=play))
         except DesignerError as error:
             courses.append(VariantCourse(design, _why_not(design, error, designs)))
     progress(1.0)
@@ -134,7 +139,7 @@ def _why_not(design: Design, error: DesignerError, designs: Sequence[Design]) ->
 
 
 def _course(
-    design: Design, event: JointEvent, designs: Sequence[Design], endings_of: _Endings, play: _Play
+    design: Design, event: JointEvent, designs: Sequence[Design], endings_of: _Endings, *, play: _Play
 ) -> VariantCourse:
     what = event.what
     if not _runs_vms(design):

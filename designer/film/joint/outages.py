@@ -23,14 +23,17 @@ _LEAST_SHARE = 0.03
 class Outage:
     """A time in which fewer VMs run than at the start. ``turns_us`` has its start, its long levels and its end.
 
-    ``longest_us`` is the longest outage of one VM in it, as the lines of the scenario tell it.
+    ``vm_count`` is the most that are missing at once, and ``left_count`` those still missing when the scenario ends.
+    ``longest_us`` is the longest outage of one VM in it, as the lines of the scenario tell it. If it ``is_level``,
+    all its VMs stop and return together.
     """
 
     turns_us: tuple[int, ...]
     vm_count: int
     longest_us: int
     is_planned: bool
-    is_over: bool
+    is_level: bool
+    left_count: int
 
 
 def outages_of(course: VariantCourse) -> Iterator[Outage]:
@@ -49,14 +52,17 @@ def outages_of(course: VariantCourse) -> Iterator[Outage]:
             if until_us - census.time_us > _LONG_LEVEL * (end_us - start_us):
                 turns_us |= {census.time_us, until_us}
         lowest = min((census for census, _ in levels), key=lambda census: census.running)
+        last = course.at(end_us)
+        left_count = max(0, usual - last.running)
         results = (line.result for line in course.lines)
         told_us = [result.outage_us for result in results if result.start_us <= end_us and result.end_us > start_us]
         yield Outage(
             tuple(sorted(turns_us)),
             vm_count=usual - lowest.running,
             longest_us=min(max(told_us, default=0), end_us - start_us) or end_us - start_us,
-            is_planned=course.at(lowest.time_us).is_as_planned(usual),
-            is_over=course.at(end_us).running >= usual,
+            is_planned=(last if left_count else lowest).is_as_planned(usual),
+            is_level=len(levels) == 1,
+            left_count=left_count,
         )
 
 

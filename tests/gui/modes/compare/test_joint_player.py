@@ -8,6 +8,7 @@ from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.editing.commands.properties import SetVote
 from designer.model.project import Project
+from designer.model.scenario import Action, ActionKind, Scenario
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 
@@ -105,3 +106,20 @@ def test_the_film_is_exported(page, tmp_path):
     page.player.animation.write(str(tmp_path / "film.html"))
 
     assert "<title>A node fails" in (tmp_path / "film.html").read_text(encoding="utf-8")
+
+
+def test_the_list_plays_a_generated_scenario_in_each_variant(page):
+    page.play_deciding()
+    choice = page.player.choice
+    choice.activated.emit(choice.findText("Patch night"))
+
+    assert choice.currentText() == "Patch night"
+    assert all(course.lines for course in page.player.courses.courses)
+
+
+def test_a_scenario_of_one_variant_plays_in_all(controller, page):
+    actions = (Action(kind=ActionKind.DRAIN, target="p2"), Action(kind=ActionKind.DRAIN, target="p1"))
+    page.play_scenario(Scenario(id="a", name="A", design=controller.project.designs[1].id, sequence=actions))
+
+    assert page.player.is_playing
+    assert [len(course.lines) for course in page.player.courses.courses] == [1, 2]
