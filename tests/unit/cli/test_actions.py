@@ -8,7 +8,7 @@ from designer.cli.actions import typed_action
 from designer.cli.scenario import GENERATED_NAMES
 from designer.editing.commands.elements import renamed
 from designer.model.project import Project
-from designer.model.scenario import Action, ActionKind, Scenario
+from designer.model.scenario import Action, ActionKind, Scenario, ScenarioName
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
@@ -245,5 +245,20 @@ def test_all_variants_play_a_sequence_side_by_side(options, tmp_path):
     save(Project(designs=(built(Blueprint(2, 1, vms=1)), built(Blueprint(1, 0, vms=1)))), tmp_path / "a.geocluster")
 
     result = in_process("animate", "a.geocluster", "--all-designs", *options, "-o", "out.html", cwd=tmp_path)
+
+    assert result.returncode == 0, result.stderr
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize(
+    "command",
+    [("simulate",), ("draw", "--at", "3600", "-o", "out.svg"), ("animate", "--all-designs", "-o", "out.html")],
+)
+def test_the_commands_play_a_saved_scenario_from_the_runbook(command, tmp_path):
+    saved = Scenario(id="power", name="Power work", from_runbook=ScenarioName.SITE_OUTAGE, site="site-s")
+    designs = (built(Blueprint(2, 1, vms=1)), built(Blueprint(1, 0, vms=1)))
+    save(Project(designs=designs, scenarios=(saved,)), tmp_path / "a.geocluster")
+
+    result = in_process(command[0], "a.geocluster", "--scenario", "power", *command[1:], cwd=tmp_path)
 
     assert result.returncode == 0, result.stderr

@@ -105,7 +105,7 @@ def test_a_variant_without_the_generated_scenario_says_so():
 
 
 def test_no_administrator_is_added_to_a_scenario_and_the_skipped_action_is_named():
-    courses = played(scenario_of(do("drain", "p2"), do("fail", "witness"), do("fail", "site:site-p")))
+    courses = played(scenario_of(do("drain", "p2"), do("fail", "site:site-p")))
     film = JointFilm(courses, RULER, translator("en"))
     small, large = courses.courses
 
