@@ -15,28 +15,33 @@ _BASE_WIDTH = 760.0
 _GAP, _HEIGHT, _PADDING, _RADIUS = 14.0, 64.0, 20.0, 8.0
 _TITLE_SIZE, _DETAIL_SIZE, _SMALL_SIZE = 19.0, 13.0, 11.0
 _SMALLEST_TITLE = 14.0
+_LEADING = 1.3
+_USUAL_LINES = 2
 
 
-def bar_rect(frame: Rect) -> Rect:
-    """Return the place of the bar below a frame with these bounds."""
+def bar_rect(frame: Rect, closing: Beat, lettering: Lettering) -> Rect:
+    """Return the place of the bar below a frame with these bounds. It is high enough for all of the closing."""
     scale = frame.width / _BASE_WIDTH
-    return Rect(frame.x, frame.bottom + _GAP * scale, frame.width, _HEIGHT * scale)
+    rows = lettering.rows(closing.detail or "", Style(_SMALL_SIZE * scale), frame.width - 2 * _PADDING * scale)
+    height = _HEIGHT + max(0, len(rows) - _USUAL_LINES) * _LEADING * _SMALL_SIZE
+    return Rect(frame.x, frame.bottom + _GAP * scale, frame.width, height * scale)
 
 
 def caption_bar(beat: Beat, rect: Rect, lettering: Lettering) -> SceneItem:
     """Draw the bar as a scene item."""
-    outline = rounded_rectangle(rect, _RADIUS * rect.height / _HEIGHT)
+    outline = rounded_rectangle(rect, _RADIUS * rect.width / _BASE_WIDTH)
     return SceneItem("caption", "", BADGE_Z, (area(outline, Role.TEXT), *_texts(beat, rect, lettering)), outline, rect)
 
 
 def _texts(beat: Beat, rect: Rect, lettering: Lettering) -> Sequence[Text]:
     """Set long texts smaller, then in two lines; a title of two lines displaces the detail."""
-    scale = rect.height / _HEIGHT
+    scale = rect.width / _BASE_WIDTH
+    lines = _USUAL_LINES + round((rect.height / scale - _HEIGHT) / (_LEADING * _SMALL_SIZE))
     room = rect.width - 2 * _PADDING * scale
 
     def block(text: Message, top: float, style: Style) -> Sequence[Text]:
         at = Point(rect.x + _PADDING * scale, rect.y + top * scale)
-        return lettering.block(text, at, style, room=room, leading=1.3 * style.size, lines=2)
+        return lettering.block(text, at, style, room=room, leading=_LEADING * style.size, lines=lines)
 
     fitting = room / (lettering.width(beat.title, Style(scale, Face.SEMIBOLD)) + 0.1)
     title = Style(min(max(fitting, _SMALLEST_TITLE), _TITLE_SIZE) * scale, Face.SEMIBOLD, Role.PANEL)

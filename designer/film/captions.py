@@ -1,6 +1,6 @@
 """Captions in plain words: a title and one line of detail for the opening, each passage and the closing."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from designer.assessment.run_kind import has_one_move_at_most, needs_headline, told_outcome
@@ -40,8 +40,8 @@ _NAMES_LISTED = 4
 
 def opening_caption(design: Design, timeline: Timeline) -> Caption:
     """Describe the state before the first step."""
-    moving = moving_vms(timeline.steps)
-    if len(moving) == 1 and has_one_move_at_most(timeline):
+    moving = moving_vms(timeline.steps) if has_one_move_at_most(timeline) else {}
+    if len(moving) == 1:
         (movement,) = moving.values()
         vm = timeline.start.vm(movement.subject)
         if vm.condition is VmCondition.RUNNING and timeline.steps[0].subject == vm.id:
@@ -52,24 +52,24 @@ def opening_caption(design: Design, timeline: Timeline) -> Caption:
                 node=target.name,
                 site=design.name_of(target.site),
             )
-    return _running(timeline.start, roles=not has_only_vms(design)), msg(
+    return running_text(timeline.start, roles=not has_only_vms(design)), msg(
         "The starting point: {design}.", design=design.label
     )
 
 
-def closing_caption(design: Design, timeline: Timeline) -> Caption:
-    """Tell the outcome, and whether it was only one ending of a race."""
+def closing_caption(design: Design, timeline: Timeline, notes: Sequence[Message] = ()) -> Caption:
+    """Tell the outcome, whether it was only one ending of a race, and the notes of a generated scenario."""
     tell = _headline_caption if needs_headline(timeline) else _outcome_caption
     title, detail = tell(design, timeline)
     race = _race_text(design, timeline)
-    return title, sentences(detail, race) if race else detail
+    return title, sentences(detail, race, *notes) if race or notes else detail
 
 
 def _race_text(design: Design, timeline: Timeline) -> Message | None:
     rivals = timeline.end.quorum.rivals
     if len(rivals) < 2:
         return None
-    winners = _names(design, rivals[0])
+    winners = listed_names(design, rivals[0])
     return msg("The race for the witness can also end the other way, with {nodes} out of the cluster.", nodes=winners)
 
 
@@ -98,7 +98,7 @@ def _outcome_caption(design: Design, timeline: Timeline) -> Caption:
         return title, sentences(*_why_down(timeline), planned_off_text(planned) if planned else None, lost)
     if planned:
         others = downtime if timeline.blackout_us else None
-        return _running(end, roles=roles), sentences(others, planned_off_text(planned), lost)
+        return running_text(end, roles=roles), sentences(others, planned_off_text(planned), lost)
     volume = _volume_ending(design, timeline)
     if volume is not None:
         return volume, sentences(downtime, lost)
@@ -147,7 +147,7 @@ def _volume_ending(design: Design, timeline: Timeline) -> Message | None:
     """Tell where a volume has gone, if the run moves exactly one and no VM fails to follow."""
     refused = [moved.vm for moved in timeline.end.moved if isinstance(design.find(moved.vm), LunPair)]
     if refused:
-        return msg("{volumes}: not moved", volumes=_names(design, refused))
+        return msg("{volumes}: not moved", volumes=listed_names(design, refused))
     moves = {(move.moved_lun, move.target) for step in timeline.steps for move in volume_moves(step.state)}
     if len(moves) != 1 or timeline.outcome is not RunOutcome.COMPLETED:
         return None
@@ -164,7 +164,7 @@ def caption_of(design: Design, passage: Passage) -> Caption:
     return _own_words(passage) if passage.topic is Topic.OTHER else _movement(design, passage)
 
 
-def _running(state: ClusterState, *, roles: bool) -> Message:
+def running_text(state: ClusterState, *, roles: bool) -> Message:
     if not state.vms:
         return msg("The design has no VMs")
     running = sum(vm.condition is VmCondition.RUNNING for vm in state.vms)
@@ -181,7 +181,7 @@ def _outcome(timeline: Timeline, *, roles: bool) -> Message:
     if timeline.end.moved:
         return _ending({moved.outcome for moved in timeline.end.moved}, timeline.outcome, roles=roles)
     if not timeline.blackout_us:
-        return _running(timeline.end, roles=roles)
+        return running_text(timeline.end, roles=roles)
     if timeline.end.quorum.by_hand:
         return (
             msg("The roles are back after manual intervention")
@@ -190,7 +190,7 @@ def _outcome(timeline: Timeline, *, roles: bool) -> Message:
         )
     if told_outcome(timeline) is RunOutcome.RECOVERED:
         return msg("The roles recovered automatically") if roles else msg("The VMs recovered automatically")
-    return _running(timeline.end, roles=roles)
+    return running_text(timeline.end, roles=roles)
 
 
 def _ending(results: set[str], outcome: str, *, roles: bool) -> Message:
@@ -210,7 +210,7 @@ def _own_words(passage: Passage) -> Caption:
     return first.text, sentences(first.why, msg_n("{n} similar step follows.", "{n} similar steps follow.", more))
 
 
-def _names(design: Design, ids: Iterable[str]) -> tuple[str | Message, ...]:
+def listed_names(design: Design, ids: Iterable[str]) -> tuple[str | Message, ...]:
     names = [design.name_of(element) for element in dict.fromkeys(ids)]
     if len(names) <= _NAMES_LISTED:
         return tuple(names)
@@ -230,7 +230,7 @@ def _vms(passage: Passage, *kinds: StepKind) -> tuple[str, ...]:
 
 def _hosts(design: Design, state: ClusterState, vms: Iterable[str]) -> tuple[str | Message, ...]:
     wanted = set(vms)
-    return _names(design, (vm.node for vm in state.vms if vm.id in wanted))
+    return listed_names(design, (vm.node for vm in state.vms if vm.id in wanted))
 
 
 def _outage_us(passage: Passage, vm_id: str) -> int:
@@ -364,7 +364,7 @@ def _moves(design: Design, passage: Passage) -> Caption:
     moving = moving_vms(passage.steps)
     if not moving:
         return _own_words(passage)
-    targets = _names(design, (movement.target for movement in moving.values()))
+    targets = listed_names(design, (movement.target for movement in moving.values()))
     count = len(moving)
     title = msg_n(
         "{who} moves to {nodes}",
@@ -400,7 +400,7 @@ def _fault(design: Design, passage: Passage) -> Caption:
     nodes = zip(passage.before.nodes, passage.after.nodes, strict=True)
     lost = [new.id for old, new in nodes if new.condition is NodeCondition.DOWN and old.condition is not new.condition]
     if lost and lost != [first.subject]:
-        return first.text, msg("Nodes lost: {nodes}.", nodes=_names(design, lost))
+        return first.text, msg("Nodes lost: {nodes}.", nodes=listed_names(design, lost))
     is_watched = any(len(quorum.votes) > 1 and first.subject in dict(quorum.votes) for quorum in passage.after.quorums)
     return first.text, msg("The cluster has not noticed it yet.") if lost and is_watched else _detour(design, passage)
 
@@ -419,8 +419,8 @@ def _switch_effect(design: Design, passage: Passage) -> Message:
     cut += [node.id for node in nodes if not links.has_uplink(node)]
     routes = [link.id for link in design.network_links if switch.id in link.switches]
     return sentences(
-        msg("Nodes without a network: {nodes}.", nodes=_names(design, cut)) if cut else None,
-        msg("Routes lost: {routes}.", routes=_names(design, routes)) if routes else None,
+        msg("Nodes without a network: {nodes}.", nodes=listed_names(design, cut)) if cut else None,
+        msg("Routes lost: {routes}.", routes=listed_names(design, routes)) if routes else None,
         _detour(design, passage) or (None if cut else msg("Every node still has a cable to a working switch.")),
     )
 
@@ -462,7 +462,7 @@ def _replication(design: Design, passage: Passage) -> Caption:
         return caption
     if passage.topic is Topic.IN_SYNC:
         return titles[passage.topic], passage.steps[-1].text
-    return titles[passage.topic], msg("This affects {luns}.", luns=_names(design, _subjects(passage)))
+    return titles[passage.topic], msg("This affects {luns}.", luns=listed_names(design, _subjects(passage)))
 
 
 def _heartbeats(_design: Design, passage: Passage) -> Caption:
@@ -483,7 +483,7 @@ def _quorum(design: Design, passage: Passage) -> Caption:
     living = [node_id for subject, quorum in quorums if subject in _subjects(passage) for node_id in quorum.living]
     if not living:
         return msg("Quorum is lost: the cluster stops"), msg("No group of nodes has enough votes to run VMs.")
-    return msg("The cluster has quorum"), msg("It runs on {nodes}.", nodes=_names(design, living))
+    return msg("The cluster has quorum"), msg("It runs on {nodes}.", nodes=listed_names(design, living))
 
 
 def _forced_quorum(design: Design, passage: Passage) -> Caption:
@@ -511,17 +511,17 @@ def _promotion(design: Design, passage: Passage) -> Caption:
     promoted = {new.id: new.writable for old, new in pairs if new.writable is not None and new.writable != old.writable}
     if not promoted:
         return _own_words(passage)
-    title = msg("An administrator promotes the storage on {arrays}", arrays=_names(design, promoted.values()))
-    return title, msg("This makes {luns} writable there.", luns=_names(design, promoted))
+    title = msg("An administrator promotes the storage on {arrays}", arrays=listed_names(design, promoted.values()))
+    return title, msg("This makes {luns} writable there.", luns=listed_names(design, promoted))
 
 
 def _resumption(design: Design, passage: Passage) -> Caption:
-    luns = _names(design, _subjects(passage))
+    luns = listed_names(design, _subjects(passage))
     return msg("An administrator resumes replication"), msg("This affects {luns}.", luns=luns)
 
 
 def _failback(design: Design, passage: Passage) -> Caption:
-    vms = _names(design, passage.after.queue)
+    vms = listed_names(design, passage.after.queue)
     return msg("The failback begins"), (
         msg("These roles are to return to their home nodes: {vms}.", vms=vms)
         if passage.has_roles
@@ -530,13 +530,13 @@ def _failback(design: Design, passage: Passage) -> Caption:
 
 
 def _nodes_awaited(design: Design, passage: Passage) -> Caption:
-    return msg("The cluster waits for {nodes}", nodes=_names(design, _subjects(passage))), msg(
+    return msg("The cluster waits for {nodes}", nodes=listed_names(design, _subjects(passage))), msg(
         "A node has {time} to return before its VMs fail over.", time=exact_duration_text(passage.steps[0].duration_us)
     )
 
 
 def _nodes_given_up(design: Design, passage: Passage) -> Caption:
-    title = msg("The cluster stops waiting for {nodes}", nodes=_names(design, _subjects(passage)))
+    title = msg("The cluster stops waiting for {nodes}", nodes=listed_names(design, _subjects(passage)))
     if not passage.after.quorum.living:
         return title, msg("Without quorum, the cluster starts nothing.")
     return title, msg("The VMs may now start on other nodes.")

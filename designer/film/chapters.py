@@ -136,10 +136,10 @@ def _beats(parts: tuple[Passage, ...]) -> Iterator[Passage]:
     """Join a chapter's passages. After an administrator's action, the next wait for one is told apart."""
     is_action = parts[0].topic in _EVENTS
     cut = next((at for at, part in enumerate(parts) if is_action and part.topic is Topic.DECISION), len(parts))
-    yield from (_joined(some) for some in (parts[:cut], parts[cut:]) if some)
+    yield from (joined(some) for some in (parts[:cut], parts[cut:]) if some)
 
 
-def _joined(parts: tuple[Passage, ...]) -> Passage:
+def joined(parts: tuple[Passage, ...]) -> Passage:
     first = parts[0]
     steps = tuple(step for part in parts for step in part.steps)
     return replace(first, indices=range(first.indices.start, parts[-1].indices.stop), steps=steps, parts=parts)

@@ -17,15 +17,15 @@ from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene, SceneItem
 from designer.drawing.graphics.whole_names import with_shrunk_names
 from designer.engine.kernel.timeline import Timeline
-from designer.engine.narration.lines import lines_of
-from designer.film.beat import Act, BeatKind, Cue
+from designer.film.act_heading import act_heading, heading_rect
+from designer.film.beat import BeatKind, Cue
 from designer.film.caption_bar import bar_rect, caption_bar
 from designer.film.closeup import CloseUp, has_closeup
 from designer.film.finale import finale_caption, finale_scene, has_visible_difference
 from designer.film.lateral import compare_with_lateral
 from designer.film.network_frames import NetworkFrames
 from designer.film.overview import FilmOverview
-from designer.film.pacing import beats_of, step_starts
+from designer.film.script import script_of
 from designer.film.traffic import is_about_network
 from designer.model.design import Design
 from designer.resilience.network.migration_options import saving_percent
@@ -37,7 +37,7 @@ _SLIDE = (1100.0, 520.0, 14.0)
 class Film:
     """Maps screen time to cues, and cues to frames."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 - all but four are options
         self,
         design: Design,
         timeline: Timeline,
@@ -47,21 +47,29 @@ class Film:
         options: PictureOptions = DEFAULT_OPTIONS,
         with_finale: bool = True,
         notes: Sequence[Message] = (),
-        earlier: "Film | None" = None,  # noqa: ARG002
+        earlier: "Film | None" = None,
     ) -> None:
-        """Unless ``with_finale`` is off, a migration to the other site ends on a comparison with a local one."""
+        """Unless ``with_finale`` is off, a migration to the other site ends on a comparison with a local one.
+
+        ``notes`` are those of a generated scenario. ``earlier`` is the film of a run that this one continues; what it
+        has told already is not worked out again.
+        """
         self.design, self.timeline, self.ruler, self.translator = design, timeline, ruler, translator
         self.title: Message | str = design.label
         self.comparison = compare_with_lateral(design, timeline) if with_finale else None
-        self.beats = beats_of(design, timeline, finale_caption(self.comparison) if self.comparison else None)
-        self._times_us = (*timeline.times_us, timeline.total_us)
-        self._starts_s = step_starts(self.beats, self._times_us)
-        self._beat_of = tuple(number for number, beat in enumerate(self.beats) for _ in beat.steps)
-        self.length_s = self.beats[-1].start_s + self.beats[-1].length_s
         self.notes = tuple(notes)
-        lines = lines_of(design, timeline)
-        starts_s = [*(self._starts_s[line.result.steps.start] for line in lines), self._starts_s[-1]]
-        self.acts = tuple(Act(line, starts_s[n], starts_s[n + 1] - starts_s[n]) for n, line in enumerate(lines))
+        self.script = script_of(
+            design,
+            timeline,
+            finale=finale_caption(self.comparison) if self.comparison else None,
+            notes=notes,
+            earlier=earlier.script if earlier is not None and earlier.design is design else None,
+        )
+        self.acts, self.beats, self._starts_s = self.script.acts, self.script.beats, self.script.starts_s
+        self.named_acts = self.acts if self.script.stretches and len(self.acts) > 1 else ()
+        """The acts, if the film names them as it plays. A single move or failure is told by its phases instead."""
+        self._times_us = (*timeline.times_us, timeline.total_us)
+        self.length_s = self.beats[-1].start_s + self.beats[-1].length_s
         self.is_closeup = has_closeup(timeline)
         self._diagram = NetworkFrames if is_about_network(design, timeline) else FilmOverview
         self._options = options
@@ -77,7 +85,7 @@ class Film:
         shown = self.design, self.timeline, self.ruler, self.translator
         if self.is_closeup:
             return CloseUp(*shown, options=self._options)
-        return self._diagram(*shown, options=self._options, has_counters=self._has_counters)
+        return self._diagram(*shown, options=self._options, has_counters=self._has_counters, script=self.script)
 
     def fitted(
         self, width: float, height: float, readable: float = SCREEN_TEXT, *, has_counters: bool = True
@@ -102,12 +110,21 @@ class Film:
     @property
     def bounds(self) -> Rect:
         """Encloses every frame, so that the view never has to move."""
-        return self._frames.bounds
+        diagram = self._frames.bounds
+        return diagram.united(heading_rect(diagram, self._frame_lettering)) if self.named_acts else diagram
+
+    @property
+    def _frame_lettering(self) -> Lettering:
+        return Lettering(self.ruler, self.translator, self._options.least_text)
+
+    @property
+    def _bar_rect(self) -> Rect:
+        return bar_rect(self.bounds, self.beats[-1], Lettering(self.ruler, self.translator))
 
     @property
     def captioned_bounds(self) -> Rect:
         """Encloses every frame and the caption bar below it."""
-        return self.bounds.united(bar_rect(self.bounds))
+        return self.bounds.united(self._bar_rect)
 
     def cue_at(self, screen_s: float) -> Cue:
         """Return the cue at a screen time, clamped to the film."""
@@ -115,12 +132,15 @@ class Film:
         if step < 0:
             return Cue(0, -1, 0, max(screen_s / self.beats[0].length_s, 0.0))
         start = self._starts_s[step]
-        if step == len(self._beat_of):
+        if step == len(self.timeline.steps):
             progress = 1.0 if screen_s >= self.length_s else (screen_s - start) / self.beats[-1].length_s
             return Cue(len(self.beats) - 1, step - 1, self.timeline.total_us, progress)
         progress = (screen_s - start) / (self._starts_s[step + 1] - start)
         begins, ends = self._times_us[step : step + 2]
-        return Cue(self._beat_of[step], step, begins + round(progress * (ends - begins)), progress)
+        return Cue(self._beat_of(step), step, begins + round(progress * (ends - begins)), progress)
+
+    def _beat_of(self, step: int) -> int:
+        return bisect_right(self.beats, step, key=lambda beat: beat.steps.start) - 1
 
     def screen_time(self, step: int, time_us: int | None = None) -> float:
         """Return the screen time at which the step with this index begins, or reaches ``time_us``.
@@ -137,7 +157,7 @@ class Film:
 
     def step_cue(self, step: int) -> Cue:
         """Return the cue at the end of the step with this index, at rest; the index -1 stands for the opening."""
-        return Cue(self._beat_of[step], step, self._times_us[step + 1]) if step >= 0 else Cue(0, -1, 0)
+        return Cue(self._beat_of(step), step, self._times_us[step + 1]) if step >= 0 else Cue(0, -1, 0)
 
     @cached_property
     def finale(self) -> Scene | None:
@@ -151,12 +171,15 @@ class Film:
         """Return the diagram at a cue, without its caption. With ``reduced_motion`` nothing glides or flows."""
         if self.beats[cue.beat].kind is BeatKind.CLOSING and self.finale is not None:
             return self.finale
-        return self._frames.frame(cue, reduced_motion=reduced_motion)
+        frame = self._frames.frame(cue, reduced_motion=reduced_motion)
+        if not self.named_acts or self.beats[cue.beat].kind is not BeatKind.ACTION:
+            return frame
+        return frame.with_items((act_heading(self.acts, cue.step, self._frames.bounds, self._frame_lettering),))
 
     def captioned(self, cue: Cue, *, reduced_motion: bool = False) -> Scene:
         """Return the frame with the beat's caption in a bar below it, and with no name cut."""
         if cue.beat not in self._bars:
             lettering = Lettering(self.ruler, self.translator)
-            self._bars[cue.beat] = caption_bar(self.beats[cue.beat], bar_rect(self.bounds), lettering)
+            self._bars[cue.beat] = caption_bar(self.beats[cue.beat], self._bar_rect, lettering)
         frame = self.frame(cue, reduced_motion=reduced_motion).with_items((self._bars[cue.beat],))
         return with_shrunk_names(frame, self.ruler)

@@ -17,6 +17,7 @@ from designer.engine.kernel.timeline import Timeline
 from designer.film.beat import Cue
 from designer.film.overview_counts import CountStrip
 from designer.film.overview_glides import Glides
+from designer.film.script import Script, script_of
 from designer.film.traffic import POSITIONS, traffic_items
 from designer.model.design import Design
 
@@ -27,7 +28,7 @@ _CACHED = 64
 class NetworkFrames:
     """The sites with their switches, cables and traffic. ``bounds`` encloses every frame of the run."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 - all but four are options
         self,
         design: Design,
         timeline: Timeline,
@@ -36,10 +37,11 @@ class NetworkFrames:
         *,
         options: PictureOptions,
         has_counters: bool = True,
+        script: Script | None = None,
     ) -> None:
         self._design, self._timeline, self._options = design, timeline, replace(options, is_on_screen=True)
         self._lettering = Lettering(ruler, translator, options.least_text).unweighted()
-        self._glides = Glides(design, timeline)
+        self._glides = Glides(timeline, script or script_of(design, timeline))
         self._still, self._flowing = lru_cache(_CACHED)(self._compose), lru_cache(_CACHED)(self._with_traffic)
         faults = (at for at, step in enumerate(timeline.steps) if step.kind is StepKind.FAULT)
         whole = around(item.bounds for at in (-1, *faults) for item in self._still(self._failed(at)))

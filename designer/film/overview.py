@@ -12,6 +12,7 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene, SceneItem, ordered
 from designer.drawing.overlays.overlay import condition_in
+from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import MOVEMENTS, ProcedureKind
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Interval, Timeline
@@ -19,7 +20,8 @@ from designer.film.beat import Cue
 from designer.film.overview_counts import CountStrip
 from designer.film.overview_glides import Glides
 from designer.film.overview_partitions import partition_items
-from designer.film.overview_vms import VmLayer
+from designer.film.overview_vms import VmLayer, visitors_of
+from designer.film.script import Script, script_of
 from designer.film.traffic import POSITIONS, change_items
 from designer.model.design import Design
 
@@ -34,7 +36,7 @@ _MARGIN = 8.0
 class FilmOverview:
     """The diagram with the state of every VM, link and partition. ``bounds`` encloses every frame of the run."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 - all but four are options
         self,
         design: Design,
         timeline: Timeline,
@@ -43,6 +45,7 @@ class FilmOverview:
         *,
         options: PictureOptions,
         has_counters: bool = True,
+        script: Script | None = None,
     ) -> None:
         self._design, self._timeline, self._lettering = (
             design,
@@ -50,12 +53,14 @@ class FilmOverview:
             Lettering(ruler, translator, options.least_text),
         )
         self._cards = places_of(design).cards
-        self._vms = VmLayer(design, timeline, self._cards, self._lettering)
-        self._glides = Glides(design, timeline)
+        script = script or script_of(design, timeline)
+        self._vms = VmLayer(design, visitors_of(timeline.start, script.visits), self._cards, self._lettering)
+        self._glides = Glides(timeline, script)
         self._options = replace(options, legend=False, vms=False)
         failed = {step.time_us: step.state for step in timeline.steps if step.kind is StepKind.FAULT}
+        distinct = {down_of(state): state for state in failed.values()}
         reversals = [step.state for step in timeline.steps if step.kind is StepKind.REPLICATION_REVERSED]
-        conditions = (condition_in(design, state) for state in (timeline.start, *failed.values(), *reversals[:1]))
+        conditions = (condition_in(design, state) for state in (timeline.start, *distinct.values(), *reversals[:1]))
         whole = around(
             compose(design, ruler, translator, options=self._options, condition=condition).bounds
             for condition in conditions

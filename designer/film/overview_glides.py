@@ -1,29 +1,32 @@
 """When the overview's VMs glide between nodes. A step can be too short to see, so a glide may outlast its step."""
 
+from collections.abc import Iterator
+
 from designer.engine.kernel.timeline import Timeline
-from designer.film.beat import BeatKind, Cue
-from designer.film.pacing import beats_of, step_starts
-from designer.model.design import Design
+from designer.film.beat import Beat, BeatKind, Cue
+from designer.film.script import Script
 
 _GLIDE_S = 0.8
+_Glide = tuple[str, str, float, float]
+"""A VM, the node that it leaves, and the start and the end of its way."""
 
 
 class Glides:
     """The changes of node in a run, in screen time. Each ends within its beat."""
 
-    def __init__(self, design: Design, timeline: Timeline) -> None:
-        self._beats = beats_of(design, timeline)
-        self._starts_s = step_starts(self._beats, (*timeline.times_us, timeline.total_us))
-        self._glides: list[tuple[str, str, float, float]] = []
-        before = timeline.start.vms
-        for beat in self._beats:
-            for index in beat.steps:
-                after, start_s = timeline.steps[index].state.vms, self._starts_s[index]
-                if after is not before:
-                    end_s = min(start_s + _GLIDE_S, beat.start_s + beat.length_s)
-                    moved = (old for old, new in zip(before, after, strict=True) if old.node != new.node)
-                    self._glides += ((vm.id, vm.node, start_s, end_s) for vm in moved)
-                before = after
+    def __init__(self, timeline: Timeline, script: Script) -> None:
+        self._timeline, self._beats, self._starts_s = timeline, script.beats, script.starts_s
+        self._by_beat: dict[int, list[_Glide]] = {}
+
+    def _glides_in(self, beat: Beat) -> Iterator[_Glide]:
+        before = self._timeline.state_after(beat.steps.start - 1).vms
+        for index in beat.steps:
+            after, start_s = self._timeline.steps[index].state.vms, self._starts_s[index]
+            if after is not before:
+                end_s = min(start_s + _GLIDE_S, beat.start_s + beat.length_s)
+                moved = (old for old, new in zip(before, after, strict=True) if old.node != new.node)
+                yield from ((vm.id, vm.node, start_s, end_s) for vm in moved)
+            before = after
 
     def screen_time(self, cue: Cue) -> float:
         beat = self._beats[cue.beat]
@@ -36,9 +39,11 @@ class Glides:
         """Map each VM in flight to the node that it left and the share of the way done; none at the end of a step."""
         if cue.progress >= 1 or self._beats[cue.beat].kind is not BeatKind.ACTION:
             return {}
+        if cue.beat not in self._by_beat:
+            self._by_beat[cue.beat] = list(self._glides_in(self._beats[cue.beat]))
         now_s = self.screen_time(cue)
         return {
             vm_id: (node_id, (now_s - start_s) / (end_s - start_s))
-            for vm_id, node_id, start_s, end_s in self._glides
+            for vm_id, node_id, start_s, end_s in self._by_beat[cue.beat]
             if start_s <= now_s < end_s
         }

@@ -1,6 +1,6 @@
 """The VMs of the overview. Each VM keeps one slot on every node that it visits, so nothing shifts when others move."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from designer.drawing.diagram.compose import chip_item, vms_text, widest_chip
@@ -12,19 +12,27 @@ from designer.drawing.symbols.display_state import DisplayState, VmStatus
 from designer.drawing.symbols.node import chip_slots, vm_area
 from designer.drawing.symbols.vm import ChipLook
 from designer.drawing.symbols.vm_tally import tally_marks
-from designer.engine.kernel.state import MOVEMENTS
-from designer.engine.kernel.timeline import Timeline
+from designer.engine.kernel.state import MOVEMENTS, ClusterState
+from designer.engine.kernel.timeline import Step
 from designer.model.design import Design
+
+Visit = tuple[str, str]
+"""The ids of a node and of a VM."""
 
 
 class VmLayer:
     """Draws VMs as named chips, or as a count on each node if a node gets more VMs than it has room for."""
 
-    def __init__(self, design: Design, timeline: Timeline, cards: Mapping[str, Rect], lettering: Lettering) -> None:
+    def __init__(
+        self,
+        design: Design,
+        visitors: Mapping[str, list[str]],
+        cards: Mapping[str, Rect],
+        lettering: Lettering,
+    ) -> None:
         self._design, self._lettering = design, lettering
         self._slots: dict[tuple[str, str], Rect] = {}
         self._items: dict[tuple[str, str, VmStatus, bool, bool], SceneItem] = {}
-        visitors = _visitors(timeline)
         slots = {node_id: self._chip_slots(vm_ids) for node_id, vm_ids in visitors.items()}
         self._cards = cards
         self._is_counted = any(len(slots[node_id]) < len(vm_ids) for node_id, vm_ids in visitors.items())
@@ -81,18 +89,24 @@ class VmLayer:
         return item
 
 
-def _visitors(timeline: Timeline) -> dict[str, list[str]]:
-    """Return the VMs that are on each node or migrating to it at any time, in order of arrival."""
-    visits = dict.fromkeys((vm.node, vm.id) for vm in timeline.start.vms)
-    seen = timeline.start.vms
-    for step in timeline.steps:
+def visits_in(before: ClusterState, steps: Sequence[Step]) -> tuple[Visit, ...]:
+    """Return the VMs that come to a node or migrate to it in these steps, in order of arrival."""
+    visits: dict[Visit, None] = {}
+    seen = before.vms
+    for step in steps:
         visits.update({(move.target, move.subject): None for move in step.state.procedures if move.kind in MOVEMENTS})
         if step.state.vms is not seen:
             visits.update(
                 {(vm.node, vm.id): None for vm, old in zip(step.state.vms, seen, strict=True) if vm is not old}
             )
             seen = step.state.vms
+    return tuple(visits)
+
+
+def visitors_of(start: ClusterState, visits: Sequence[Visit]) -> dict[str, list[str]]:
+    """Return the VMs that are on each node at any time."""
+    at_home = ((vm.node, vm.id) for vm in start.vms)
     visitors: dict[str, list[str]] = {}
-    for node_id, vm_id in visits:
+    for node_id, vm_id in dict.fromkeys((*at_home, *visits)):
         visitors.setdefault(node_id, []).append(vm_id)
     return visitors

@@ -1,8 +1,9 @@
 """Gives the beats of a run, and the steps within them, their screen time."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from math import log2
 
+from designer.base.texts import Message
 from designer.engine.kernel.state import REPLICA
 from designer.engine.kernel.timeline import Timeline
 from designer.film.beat import Beat, BeatKind
@@ -13,7 +14,7 @@ from designer.film.closeup import has_closeup
 from designer.film.topics import Caption, Passage, Topic, passages_of
 from designer.model.design import Design
 
-_OPENING_S, _CLOSING_S, _FINALE_S = 2.0, 4.0, 7.0
+OPENING_S, _CLOSING_S, _FINALE_S = 2.0, 4.0, 7.0
 _READING_S = 2.5
 """The screen time of a beat, unless its topic needs more or less."""
 _SECONDS = {
@@ -58,49 +59,58 @@ _EVEN_SHARE = 0.6
 """The part of a beat that its steps share equally; the rest goes by simulated time."""
 
 
-def beats_of(design: Design, timeline: Timeline, finale: Caption | None = None) -> tuple[Beat, ...]:
-    """Return the opening, the beats of all steps in order, and the closing, which a ``finale`` captions."""
+def opening_beat(design: Design, timeline: Timeline) -> Beat:
+    return Beat(BeatKind.OPENING, range(0), *opening_caption(design, timeline), 0.0, OPENING_S)
+
+
+def action_beats(design: Design, timeline: Timeline) -> Iterator[Beat]:
+    """Yield the beats of all steps of a single move or failure."""
     passages = passages_of(timeline)
     if not has_closeup(timeline):
         passages = tuple(one_per_chapter(passages))
-    beats = [Beat(BeatKind.OPENING, range(0), *opening_caption(design, timeline), 0.0, _OPENING_S)]
-    now = _OPENING_S
+    now = OPENING_S
     for passage, length in zip(passages, _lengths(passages), strict=True):
-        beats.append(Beat(BeatKind.ACTION, passage.indices, *chapter_caption(design, passage), now, length))
+        yield Beat(BeatKind.ACTION, passage.indices, *chapter_caption(design, passage), now, length)
         now += length
+
+
+def closing_beat(
+    design: Design, timeline: Timeline, last: Beat, *, finale: Caption | None, notes: Sequence[Message]
+) -> Beat:
+    """Return the beat after the ``last`` one. A ``finale`` captions it, and each note adds the time to read it."""
     count = len(timeline.steps)
-    caption = finale or closing_caption(design, timeline)
-    return (*beats, Beat(BeatKind.CLOSING, range(count, count), *caption, now, _FINALE_S if finale else _CLOSING_S))
+    caption = finale or closing_caption(design, timeline, notes)
+    length_s = _FINALE_S if finale else _CLOSING_S * (1 + len(notes))
+    return Beat(BeatKind.CLOSING, range(count, count), *caption, last.start_s + last.length_s, length_s)
 
 
-def step_starts(beats: Sequence[Beat], times_us: Sequence[int]) -> tuple[float, ...]:
-    """Return the screen time at which each step begins, then that of the closing.
-
-    ``times_us`` holds the simulated time of each step, then that of the run's end.
-    """
-    starts = []
-    for beat in beats:
-        first = beat.steps.start
-        span = times_us[beat.steps.stop] - times_us[first]
-        for index in beat.steps:
-            even = (index - first) / len(beat.steps)
-            timed = (times_us[index] - times_us[first]) / span if span else even
-            starts.append(beat.start_s + beat.length_s * (_EVEN_SHARE * even + (1 - _EVEN_SHARE) * timed))
-    return (*starts, beats[-1].start_s)
+def starts_within(beat: Beat, timeline: Timeline) -> Iterator[float]:
+    """Yield the screen time at which each step of the beat begins."""
+    steps, first = timeline.steps, beat.steps.start
+    if not beat.steps:
+        return
+    end_us = steps[beat.steps.stop].time_us if beat.steps.stop < len(steps) else timeline.total_us
+    span = end_us - steps[first].time_us
+    for index in beat.steps:
+        even = (index - first) / len(beat.steps)
+        timed = (steps[index].time_us - steps[first].time_us) / span if span else even
+        yield beat.start_s + beat.length_s * (_EVEN_SHARE * even + (1 - _EVEN_SHARE) * timed)
 
 
 def _lengths(passages: Sequence[Passage]) -> list[float]:
     """Return the screen time of each passage; a blackout gets at least as much as the copying before it."""
-    timed = [(passage.topic, _length(passage)) for passage in passages]
+    timed = [(passage.topic, passage_length(passage)) for passage in passages]
     copying = sum(length for topic, length in timed if topic in _COPYING)
     blackout = sum(length for topic, length in timed if topic in _BLACKOUT)
     return [length * max(1.0, copying / blackout) if topic in _BLACKOUT else length for topic, length in timed]
 
 
-def _length(passage: Passage) -> float:
+def passage_length(passage: Passage) -> float:
     count = len(passage.steps)
     if passage.parts[1:]:
-        return max(_CHAPTER_S, sum(_length(part) for part in passage.parts if part.topic in _SECONDS_PER_DOUBLING) / 2)
+        return max(
+            _CHAPTER_S, sum(passage_length(part) for part in passage.parts if part.topic in _SECONDS_PER_DOUBLING) / 2
+        )
     if passage.steps[0].subject == REPLICA:
         return _CHAPTER_S
     if passage.topic in {Topic.OFFLINE, Topic.ONLINE, Topic.ROLL_BACK}:

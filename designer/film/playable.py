@@ -5,7 +5,7 @@ from typing import Protocol
 from designer.base.texts import Message, Translator
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.scene import Scene
-from designer.film.beat import Beat, Cue
+from designer.film.beat import Act, Beat, Cue
 
 
 class Playable(Protocol):
@@ -14,6 +14,7 @@ class Playable(Protocol):
     title: Message | str
     translator: Translator
     beats: tuple[Beat, ...]
+    named_acts: tuple[Act, ...]
     length_s: float
 
     @property

@@ -265,24 +265,27 @@ _TOLD_SINGLY = frozenset({Topic.POOL, Topic.REQUEST, Topic.OPERATION, Topic.WAIT
 
 
 def passages_of(timeline: Timeline) -> tuple[Passage, ...]:
-    """Split the run into passages that cover all steps in order."""
-    steps = timeline.steps
-    vms = {vm.id for vm in timeline.start.vms}
-    pairs = {pair.id for pair in timeline.start.pairs}
-    vms_and_pairs = vms | pairs
+    """Split the run into passages that cover all steps. A migration's parts are told only if it is the only one."""
     spans = spans_between_rests(timeline)
-    rests = {span.start for span in spans}
-    topics = _step_topics(timeline, spans, vms, pairs)
+    move_count = sum(len(moving_vms(timeline.steps[span.start : span.stop])) for span in spans)
+    return tuple(passage for span in spans for passage in passages_in(timeline, span, has_several_moves=move_count > 1))
+
+
+def passages_in(timeline: Timeline, span: range, *, has_several_moves: bool) -> tuple[Passage, ...]:
+    """Split the steps with these indices into passages. No other step has a bearing on them."""
+    steps = timeline.steps[span.start : span.stop]
+    before = timeline.state_after(span.start - 1)
+    vms_and_pairs = {element.id for element in (*before.vms, *before.pairs)}
+    topics = _step_topics(steps, before, has_several_moves=has_several_moves)
 
     passages = []
     start = 0
-    before = timeline.start
     for end in range(1, len(steps) + 1):
         topic = topics[start]
-        has_same_topic = end < len(steps) and end not in rests and topics[end] is topic
+        has_same_topic = end < len(steps) and topics[end] is topic
         if has_same_topic and _share_passage(topic, steps[start], steps[end], vms_and_pairs):
             continue
-        passage = Passage(topic, range(start, end), steps[start:end], before, follows_rest=start in rests)
+        passage = Passage(topic, span[start:end], steps[start:end], before, follows_rest=start == 0)
         passages.append(passage)
         start = end
         before = passage.after
@@ -336,33 +339,28 @@ def _share_passage(topic: Topic, first: Step, later: Step, vms_and_pairs: set[st
     return topic not in _TOLD_SINGLY
 
 
-def _step_topics(timeline: Timeline, spans: list[range], vms: set[str], pairs: set[str]) -> list[Topic]:
-    """Return the topic of each step. The parts of a migration are told only if it is the run's only one."""
-    steps_by_span = [timeline.steps[span.start : span.stop] for span in spans]
-    moving_counts = [len(moving_vms(steps)) for steps in steps_by_span]
-    has_several_moves = sum(moving_counts) > 1
-    volume_switch_times = {step.end_us for step in timeline.steps if step.kind is StepKind.VOLUME_PAUSED}
+def _step_topics(steps: tuple[Step, ...], before: ClusterState, *, has_several_moves: bool) -> list[Topic]:
+    vms = {vm.id for vm in before.vms}
+    pairs = {pair.id for pair in before.pairs}
+    has_moves = bool(moving_vms(steps))
+    volume_switch_times = {step.end_us for step in steps if step.kind is StepKind.VOLUME_PAUSED}
     failover_starts = {StepKind.FAILOVER_STARTED, StepKind.PLANNED_FAILOVER_STARTED}
 
-    all_topics = []
-    before = timeline.start
-    for steps, moving_count in zip(steps_by_span, moving_counts, strict=True):
-        # First, each step by itself.
-        topics = []
-        for step in steps:
-            topic = None
-            if step.time_us in volume_switch_times and step.subject in pairs and _is_swap(step):
-                topic = Topic.VOLUME_SWITCH
-            elif moving_count:
-                topic = _topic_in_move(step, before, several=has_several_moves)
-            topics.append(topic or _topic(step, before, vms))
-            before = step.state
+    # First, each step by itself.
+    topics = []
+    for step in steps:
+        topic = None
+        if step.time_us in volume_switch_times and step.subject in pairs and _is_swap(step):
+            topic = Topic.VOLUME_SWITCH
+        elif has_moves:
+            topic = _topic_in_move(step, before, several=has_several_moves)
+        topics.append(topic or _topic(step, before, vms))
+        before = step.state
 
-        # Then common topics for the interleaved steps of many VMs.
-        if not moving_count and any(step.kind in failover_starts for step in steps):
-            topics = _join_failover(topics, steps)
-        all_topics += _join_bulk(topics, steps, vms, pairs)
-    return all_topics
+    # Then common topics for the interleaved steps of many VMs.
+    if not has_moves and any(step.kind in failover_starts for step in steps):
+        topics = _join_failover(topics, steps)
+    return _join_bulk(topics, steps, vms, pairs)
 
 
 def _is_swap(step: Step) -> bool:

@@ -18,6 +18,18 @@
   let shownBeat = -1;
   let shownItems = new Map();
 
+  // One segment for each action of a scenario. A click goes to its start.
+  const segments = film.acts.map(([title, start, duration, role]) => {
+    const segment = document.createElement("button");
+    segment.type = "button";
+    segment.textContent = segment.title = title;
+    segment.style.flexGrow = duration;
+    segment.style.setProperty("--act", `var(--${role})`);
+    segment.addEventListener("click", () => pauseAt(start + 1));
+    return segment;
+  });
+  document.getElementById("acts").append(...segments);
+
   // Opacity multiplies into each mark; a group is not flattened first.
   function markup(number, outerOpacity) {
     const part = film.parts[number];
@@ -66,6 +78,8 @@
       [headline.textContent, detail.textContent] = film.beats[beat];
       scrubber.setAttribute("aria-valuetext", headline.textContent);
     }
+    const act = film.acts.findLastIndex(([, start]) => start < time);
+    segments.forEach((segment, number) => segment.setAttribute("aria-current", number === act));
     scrubber.value = time;
     clock.textContent = `${minutes(time)} / ${minutes(length)}`;
     play.textContent = stopAt === null ? play.dataset.play : play.dataset.pause;

@@ -91,28 +91,30 @@ def box_items(
     box: ArbiterBox, rect: Rect, condition: DisplayState, lettering: Lettering, *, votes: Message | None
 ) -> Iterator[SceneItem]:
     """Yield the frame with the place and the ``votes``, and the name of each arbiter."""
-    failed = [arbiter for arbiter in box.arbiters if condition.health_of(arbiter.id) is Health.DOWN]
-    role = Role.FAILED if len(failed) == len(box.arbiters) else Role.THIRD
+    failed = [arbiter for arbiter in box.arbiters if condition.health_of(arbiter.id).is_down]
+    is_off = all(condition.health_of(arbiter.id) is Health.OFF for arbiter in failed)
+    health = Health.OFF if is_off else Health.DOWN
+    role = health.role_or(Role.THIRD) if len(failed) == len(box.arbiters) else Role.THIRD
     place = title_text(box.site.name, box.site.place) if box.site else msg_in("kind of witness", "cloud")
     state = votes
-    why = down_word(is_switched_off=box.site is not None and box.site.id in condition.switched_off)
+    why = down_word(health)
     if failed:
         state = msg("{name}: {value}", name=_kind(failed[0]), value=why)
-    if (box.site is not None and condition.health_of(box.site.id) is Health.DOWN) or failed[1:]:
+    if (box.site is not None and condition.health_of(box.site.id).is_down) or failed[1:]:
         state = why
     texts: tuple[Message | str, ...] = (place,)
     if state is not None:
         texts = (msg("{name} · {facts}", name=place, facts=state), state) if box.ids[1:] else (state,)
     indent, side = _sign_room(lettering), _sign_room(lettering) - _INSET / 2
-    style, room = replace(_FACTS, role=Role.FAILED) if failed else _FACTS, rect.width - indent - _INSET
+    style, room = replace(_FACTS, role=health.role_or(Role.DIM)) if failed else _FACTS, rect.width - indent - _INSET
     at = Point((indent + rect.width) / 2, baseline(0.7 * rect.height, lettering.size(style)))
-    tint = Role.FAILED_TINT if role is Role.FAILED else TINT_OF[role]
+    tint = TINT_OF[role] if role is Role.THIRD else health.tint_or(Role.TRACK)
     frame = (
         card(Rect(0, 0, rect.width, rect.height), RADIUS, tint, Stroke(role, lettering.weight)),
         *arbiter_sign(Rect(_INSET, (rect.height - side) / 2, side, side), role),
         lettering.line(lettering.fitting(texts, style, room), at, style, anchor="middle", room=room),
     )
-    first, *others = _names(box, rect, [arbiter.id for arbiter in failed], lettering)
+    first, *others = _names(box, rect, condition, lettering)
     if box.site is None:
         name = Group(first.marks, translation(-rect.x, -rect.y))
         yield replace(first, marks=placed("", (*frame, name), rect, RADIUS).marks, title=box.arbiters[0].name)
@@ -124,7 +126,7 @@ def box_items(
     yield from (replace(other, part_of=first.key) for other in others)
 
 
-def _names(box: ArbiterBox, rect: Rect, failed: Sequence[str], lettering: Lettering) -> Iterator[SceneItem]:
+def _names(box: ArbiterBox, rect: Rect, condition: DisplayState, lettering: Lettering) -> Iterator[SceneItem]:
     """Set the names in one centred line. The first stands for the whole box, and the second for itself."""
     style, words, space = _name_style(lettering), _words(box), _space(lettering)
     room = rect.width - _sign_room(lettering)
@@ -133,7 +135,7 @@ def _names(box: ArbiterBox, rect: Rect, failed: Sequence[str], lettering: Letter
     middle = rect.y + 0.34 * rect.height
     for number, (arbiter, text, width) in enumerate(zip(box.arbiters, words, widths, strict=True)):
         part = Rect(left, middle - 0.6 * style.size, width, 1.2 * style.size) if number else rect
-        own = replace(style, role=Role.FAILED) if arbiter.id in failed else style
+        own = replace(style, role=condition.health_of(arbiter.id).role_or(style.role))
         at = Point(left - part.x, baseline(middle, style.size) - part.y)
         hint = msg("{name} – {facts}", name=arbiter.name, facts=_facts(arbiter))
         yield placed(

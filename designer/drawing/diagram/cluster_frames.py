@@ -102,7 +102,7 @@ def disk_items(design: Design, placing: Placing, condition: DisplayState, letter
         at = Point(box.x + indent, baseline(box.centre.y, lettering.size(style)))
         sign = Rect(box.x + _DISKS_INSET, box.centre.y - drum_height / 2, DRUM_ASPECT * drum_height, drum_height)
         is_writable = host.site not in idle_standby(design, condition)
-        health = Health.DOWN if condition.health_of(host.id) is Health.DOWN else Health.UP
+        health = condition.health_of(host.id) if condition.health_of(host.id).is_down else Health.UP
         marks = (
             Path(stem, None, stroke_of(LinkKind.DRIVES, weight=lettering.weight)),
             card(box, RADIUS, Role.PANEL, Stroke(Role.LINE, lettering.weight)),

@@ -144,7 +144,7 @@ def compose(
     wiring.placing = placing  # arrows end at a node itself, also in a group
     items = [*artist.sites(), *wiring.items, *artist.cards()]
     items += (*disk_items(design, placing, condition, lettering), *arrow_items(wiring, condition))
-    dark = {site.id for site in design.sites if condition.health_of(site.id) is Health.DOWN}
+    dark = {site.id for site in design.sites if condition.health_of(site.id).is_down}
     plain = _plain_wiring(wiring, groups) if design.arrows else wiring
     items += surrounding_items(wiring, plain, tuple(items), dark)
     items += flow_items(wiring, condition)
@@ -208,12 +208,11 @@ class _SceneBuilder:
                 health=self._site_health(site),
                 caption=self.condition.captions.get(site.id) or architecture_look(self.design).site_caption(site),
                 hardware=self._group_texts(site),
-                is_switched_off=self._is_switched_off(site),
             )
             counts = look.caption or sites.counts_text(look.nodes, look.votes, look.configured)
             title = sites.title_text(site.name, site.place)
             hint = msg("{name} – {facts}", name=title, facts=counts) if counts else title
-            role = Role.FAILED if look.health is Health.DOWN else sites.ROLE_OF[site.role]
+            role = look.health.role_or(sites.ROLE_OF[site.role])
             frame = frame_marks(self.design, site, self.placing, role, lettering=self.lettering)
             marks = (*sites.site_container(look, self.lettering), *frame)
             yield placed(site.id, marks, rect, sites.RADIUS, z=SITE_Z, hint=hint, title=site.name)
@@ -253,8 +252,7 @@ class _SceneBuilder:
         hint = msg("{name} – {facts}", name=witness.name, facts=kind_name(witness.kind, mirrored=witness.mirrored))
         for key, cluster in (cards or {witness.id: self._witnessed}).items():
             votes, health = self._witness_votes(cluster), self.condition.health_of(self._witness_key(cluster))
-            is_off = witness_site(cluster) in self.condition.switched_off
-            look = WitnessLook(witness.name, witness.kind, *votes, health, witness.mirrored, is_off)
+            look = WitnessLook(witness.name, witness.kind, *votes, health, witness.mirrored)
             marks, site_id = witness_card(look, self.lettering), "" if key == witness.id else witness_site(cluster)
             rect = self.placing.cards[key]
             yield placed(
@@ -290,7 +288,7 @@ class _SceneBuilder:
             access.add(host.site not in idle_standby(self.design, self.condition))
         if False in access:
             entries += [legend.drum_entry(is_writable=it) for it in (True, False) if it in access]
-        running = (node for node in self.design.nodes if self.condition.health_of(node.id) is not Health.DOWN)
+        running = (node for node in self.design.nodes if not self.condition.health_of(node.id).is_down)
         if any(not self.configured[node.id] for node in running):
             entries.append(legend.no_vote_entry())
         return entries
@@ -312,17 +310,17 @@ class _SceneBuilder:
         health = self.condition.health_of(node.id)
         votes = self.votes[node.id], self.configured[node.id]
         drives = node.drives if node.id in self.design.pool_by_node else 0, self.condition.failed_drives.get(node.id, 0)
-        is_off = node.id in self.condition.switched_off
+        is_paused = node.id in self.condition.paused_nodes
         if self._is_front_only(node):
-            yield _node_item(node, site, rect, None, votes, drives, health, self.lettering, is_switched_off=is_off)
+            yield _node_item(node, site, rect, None, votes, drives, health, self.lettering, is_paused=is_paused)
             return
         is_empty = not tenants and not self._replicas[node.id]
         taken = self._memory_used(node, tenants)
         yield _node_item(
-            node, site, rect, taken, votes, drives, health, self.lettering, is_empty=is_empty, is_switched_off=is_off
+            node, site, rect, taken, votes, drives, health, self.lettering, is_empty=is_empty, is_paused=is_paused
         )
         is_calm = all(look.status is VmStatus.RUNNING and not look.moving for _, look in tenants)
-        if self._replicas[node.id] and health is not Health.DOWN and is_calm and (self.options.vms or not tenants):
+        if self._replicas[node.id] and not health.is_down and is_calm and (self.options.vms or not tenants):
             yield from self._replica_count(node, rect, tenants)
         elif tenants and self.options.vms:
             yield from self._chips(node, rect, tenants)
@@ -474,24 +472,18 @@ class _SceneBuilder:
 
     def _votes_at(self, site: Site, votes: Mapping[str, int]) -> int:
         """Sum the votes of the site's running nodes and of a witness that it hosts."""
-        members = [
-            node for node in self.design.nodes_in(site.id) if self.condition.health_of(node.id) is not Health.DOWN
-        ]
+        members = [node for node in self.design.nodes_in(site.id) if not self.condition.health_of(node.id).is_down]
         witness = self.design.witness if witness_site(self.design) == site.id else None
         return sum(votes[node.id] for node in members) + (0 if witness is None else votes[witness.id])
 
-    def _is_switched_off(self, site: Site) -> bool:
-        """Whether the site is off, or all that stands there."""
-        inside = {node.id for node in self.design.nodes_in(site.id)}
-        inside.update(array.id for array in self.design.arrays_in(site.id))
-        return site.id in self.condition.switched_off or (bool(inside) and inside <= self.condition.switched_off)
-
     def _site_health(self, site: Site) -> Health:
-        """Return DOWN if all the site's nodes and arrays are down, else the health from the condition."""
+        """Return DOWN or OFF if all the site's nodes and arrays are down, else the health from the condition."""
         inside = [self.condition.health_of(node.id) for node in self.design.nodes_in(site.id)]
         inside += [self.condition.health_of(array.id) for array in self.design.arrays_in(site.id)]
-        lost = inside and all(health is Health.DOWN for health in inside)
-        return Health.DOWN if lost else self.condition.health_of(site.id)
+        own = self.condition.health_of(site.id)
+        if own.is_down or not inside or not all(health.is_down for health in inside):
+            return own
+        return Health.DOWN if Health.DOWN in inside else Health.OFF
 
 
 @lru_cache(maxsize=_CACHE_SIZE)
@@ -506,7 +498,7 @@ def _node_item(  # noqa: PLR0913, PLR0917 - all that a node's card shows
     lettering: Lettering,
     *,
     is_empty: bool = False,
-    is_switched_off: bool = False,
+    is_paused: bool = False,
 ) -> SceneItem:
     """Build a node's card without its VMs, or without ``used_mib`` only its front and name.
 
@@ -533,7 +525,7 @@ def _node_item(  # noqa: PLR0913, PLR0917 - all that a node's card shows
         failed_drives=drives[1],
         brief_facts=(_hardware_text(node), memory_text(node.memory_mib)),
         is_empty=is_empty,
-        is_switched_off=is_switched_off,
+        is_paused=is_paused,
     )
     where = msg("{place} · {facts}", place=site.place or site.name, facts=sizes)
     hint = msg("{name} – {facts}", name=node.name, facts=where)

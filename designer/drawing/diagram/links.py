@@ -147,8 +147,13 @@ class LinkPainter:
         )
 
     def is_down(self, *element_ids: str) -> bool:
-        """Whether any of these elements has failed."""
-        return any(self.condition.health_of(key) is Health.DOWN for key in element_ids)
+        """Whether any of these elements has failed or is switched off."""
+        return any(self.condition.health_of(key).is_down for key in element_ids)
+
+    def down_health(self, *element_ids: str) -> Health:
+        """Return the look of a line that needs all these elements: failed, switched off, or up."""
+        healths = {self.condition.health_of(key) for key in element_ids}
+        return next((health for health in (Health.DOWN, Health.OFF) if health in healths), Health.UP)
 
     def waypoints(self, link_id: str) -> tuple[Point, ...]:
         return self.drawn.get(link_id, ())

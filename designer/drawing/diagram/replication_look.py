@@ -89,11 +89,11 @@ class ReplicationLook:
         if not moved:
             return ()
         states = {words_of(self.design, lun).state(self.condition.pair_of(lun).state) for lun in moved}
-        state = states.pop() if len(states) == 1 else PairState.MIXED.value
-        short: Message | str = state
         # A product's own word, such as "Waiting for Destination", can be wider than the gap between two stores.
         is_copying = any(self.condition.pair_of(lun).state in _COPYING for lun in moved)
         shortest = msg_in("state of a line", "resync") if is_copying else msg_in("state of an element", "stopped")
+        state: Message | str = states.pop() if len(states) == 1 else shortest
+        short = state
         if len(moved) < len(self.luns):
             shortest = msg("{n} of {total} {state}", n=len(moved), total=len(self.luns), state=shortest)
             name = moved[0].name if len(moved) == 1 else msg_n("{n} LUN", "{n} LUNs", len(moved))

@@ -162,7 +162,9 @@ def _wire_trunk(wiring: LinkPainter, arrays: tuple[str, str], junction: Point, l
         flat = wiring.router.route([(start, end)])
         curve = rounded_polyline(flat, CORNER)
     is_down = all(wiring.is_down(link.id) for link in links)
-    stroke = wiring.stroke(LinkKind.REMOTE_SAN, Health.DOWN if is_down else Health.UP)
+    stroke = wiring.stroke(
+        LinkKind.REMOTE_SAN, wiring.down_health(*(link.id for link in links)) if is_down else Health.UP
+    )
     trunk = line_marks(curve, stroke)
     hint = msg_n("Host paths of {n} node to the other site", "Host paths of {n} nodes to the other site", len(links))
     for link in links:

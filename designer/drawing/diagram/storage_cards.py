@@ -17,7 +17,7 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.scene import SceneItem, placed
 from designer.drawing.symbols import array as arrays
 from designer.drawing.symbols import pool as pools
-from designer.drawing.symbols.display_state import DisplayState, Health
+from designer.drawing.symbols.display_state import DisplayState, Health, down_word
 from designer.drawing.symbols.volume_look import look_of
 from designer.drawing.symbols.witness import mediator_card, mediator_facts
 from designer.model.array import Array, LunPair, model_name
@@ -65,7 +65,6 @@ class StorageCards:
                 self.condition.health_of(mediator.id),
                 self.lettering,
                 in_cloud=in_cloud,
-                is_switched_off=mediator.site in self.condition.switched_off,
             )
             hint = msg("{name} – {facts}", name=mediator.name, facts=mediator_facts(in_cloud=in_cloud))
             yield placed(mediator.id, marks, self.placing.cards[mediator.id], 8, hint=hint, title=mediator.name)
@@ -117,8 +116,6 @@ class StorageCards:
         is_mixed = is_writable and not all(self._is_written_at(lun, array.id) for lun in data)
         brief_facts = model_name(array) or volumes
         look = arrays.ArrayLook(array.name, facts, role, health, brief_facts, is_writable, is_mixed)
-        if array.id in self.condition.switched_off:
-            look = replace(look, is_switched_off=True)
         if health is Health.UP and (halt := self._halt(array.id, luns)) is not None:
             look = replace(look, role=halt, health=Health.PENDING)
         hint = msg("{name} – {facts}", name=array.name, facts=facts)
@@ -174,7 +171,7 @@ class StorageCards:
         members = (node for node in self.design.nodes_in(rack.id) if node.drives)
         columns = tuple(cards[node.id].centre.x - cards[pool.id].x for node in members)
         health = self.condition.health_of(pool.id)
-        if health is not Health.DOWN:
+        if not health.is_down:
             health = self.condition.health_of(path_key(pool.id, rack.id))
         return pools.RackLook(shelf, columns, self._rack_caption(pool, rack), health)
 
@@ -195,6 +192,8 @@ class StorageCards:
 
     def _pool_state(self, pool: StoragePool) -> Message:
         health, done = self.condition.health_of(pool.id), self.condition.progress.get(pool.id)
+        if health is Health.OFF:
+            return down_word(health)
         if health is Health.DOWN:
             return msg_in("state of a pool", "offline")
         if done is not None:

@@ -156,13 +156,13 @@ def _add(wiring: LinkPainter, kind: LinkKind, ends: tuple[str, str], points: Seq
     if kind is not LinkKind.DRIVES:
         wiring.whole_paths[key] = tuple(points)
         points = wiring.outside_arbiters(points)
-    is_cut = wiring.condition.health_of(key) is Health.DOWN
-    is_orphaned = any(wiring.condition.health_of(end) is Health.DOWN for end in ends)
-    is_red = (is_cut or is_orphaned) and not (is_orphaned and kind is LinkKind.DRIVES)
-    stroke = wiring.stroke(kind, Health.DOWN if is_red else Health.UP)
+    is_cut = wiring.condition.health_of(key).is_down
+    is_orphaned = any(wiring.condition.health_of(end).is_down for end in ends)
+    is_broken = (is_cut or is_orphaned) and not (is_orphaned and kind is LinkKind.DRIVES)
+    stroke = wiring.stroke(kind, wiring.down_health(key, *ends) if is_broken else Health.UP)
     curve = rounded_polyline(points, CORNER)
     marks: tuple[Mark, ...] = (*line_marks(curve, stroke), dot(points[-1], 3.0, stroke.role))
-    if is_cut and not is_orphaned:
+    if wiring.condition.health_of(key) is Health.DOWN and not is_orphaned:
         marks += cross(point_along(points, 0.5))
     wiring.items.append(
         SceneItem(key, ends[0], LINE_Z, marks, curve, bounds_of(marks), is_line=True, hint=hint, ends=ends)

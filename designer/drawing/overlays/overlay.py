@@ -13,6 +13,7 @@ from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.replica_state import with_replica
 from designer.drawing.overlays.storage_state import pair_look, paused_volumes, redirected_flows, storage_healths
+from designer.drawing.overlays.switched_on import with_all_switched_on
 from designer.drawing.symbols.display_state import (
     DisplayState,
     Health,
@@ -106,7 +107,7 @@ def condition_in(
     shown = DisplayState(
         vms={vm.id: VmDisplayState(vm.node, statuses[vm.id]) for vm in state.vms},
         memory_mib={vm.id: vm.assigned_mib for vm in state.vms},
-        health=dict(_healths(design, state)),
+        health=_shown_healths(design, state),
         pairs={pair.id: pair_look(design, pair) for pair in state.pairs},
         progress=_resync_progress(design, intervals),
         votes=_votes(design, state),
@@ -115,14 +116,20 @@ def condition_in(
         failed_drives={node.id: 1 for node in state.nodes if node.lost_drive},
         paused=paused_volumes(state),
         planned_off=off,
-        switched_off=_switched_off(state),
+        paused_nodes=frozenset(node.id for node in state.nodes if node.paused),
     )
     return with_replica(shown, design, state, intervals)
 
 
-def _switched_off(state: ClusterState) -> frozenset[str]:
-    off = {part.id for part in (*state.sites, *state.arrays) if part.is_switched_off}
-    return frozenset(off.union(node.id for node in state.nodes if node.is_switched_off))
+def _shown_healths(design: Design, state: ClusterState) -> dict[str, Health]:
+    """Return the healths. Whatever would work if the equipment that is switched off were on is OFF, and not DOWN."""
+    healths = dict(_healths(design, state))
+    all_on = with_all_switched_on(design, state)
+    if all_on is state:
+        return healths
+    failed = {key for key, health in dict(_healths(design, all_on)).items() if health is Health.DOWN}
+    off = (key for key, health in healths.items() if health is Health.DOWN and key not in failed)
+    return healths | dict.fromkeys(off, Health.OFF)
 
 
 def off_as_planned_in(

@@ -23,7 +23,8 @@ def with_replica(
     if (replica := state.replica) is None:
         return shown
     if (witness := replica.standby_witness) is not None and witness.health is PartHealth.DOWN:
-        shown = replace(shown, health={**shown.health, standby_key(witness.id): Health.DOWN})
+        health = Health.OFF if witness.is_switched_off else Health.DOWN
+        shown = replace(shown, health={**shown.health, standby_key(witness.id): health})
     clusters = clusters_of(design)
     replicated = {vm.id for vm in clusters.replicated}
     at_primary = replicated.difference(replica.at_standby)
@@ -74,7 +75,7 @@ def _both_ends_work(clusters: Clusters, shown: DisplayState) -> bool:
     ends = (clusters.primary, clusters.standby)
     stores = [{array.id for array in end.arrays} | {pool.id for pool in end.pools} for end in ends]
     hosts = [] if clusters.copies_volumes else [set(end.node_ids) for end in ends]
-    down = {key for key, health in shown.health.items() if health is Health.DOWN}
+    down = {key for key, health in shown.health.items() if health.is_down}
     return all(parts - down for parts in stores + hosts if parts)
 
 

@@ -37,14 +37,13 @@ class ArrayLook:
     is_writable: bool = True
     is_mixed: bool = False
     """Some of its LUNs are writable, and some are copies."""
-    is_switched_off: bool = False
 
 
 @lru_cache(maxsize=512)
 def array_card(look: ArrayLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of an array without its LUNs, corner at the origin."""
-    is_down = look.health is Health.DOWN
-    outline = Stroke(Role.FAILED, 1.6 * lettering.weight) if is_down else Stroke(Role.LINE, lettering.weight)
+    has_failed = look.health is Health.DOWN
+    outline = Stroke(Role.FAILED, 1.6 * lettering.weight) if has_failed else Stroke(Role.LINE, lettering.weight)
     marks: list[Mark] = [
         card(Rect(0, 0, ARRAY_WIDTH, ARRAY_HEIGHT), RADIUS, Role.PANEL, outline),
         Group(drum(_DRUM, is_writable=look.is_writable, health=look.health)),
@@ -72,15 +71,15 @@ def _rows(look: ArrayLook, lettering: Lettering) -> list[tuple[tuple[Message | s
     if lettering.least <= _FACTS_UP_TO:
         rows.append(((look.facts, look.brief_facts or look.facts), _FACTS))
     if lettering.least <= _ROLE_UP_TO:
-        role = {Health.UP: Role.REPLICATION, Health.DOWN: Role.FAILED}.get(look.health, Role.PENDING)
+        role = Role.REPLICATION if look.health is Health.UP else look.health.role_or(Role.PENDING)
         rows.append((_role_texts(look), Style(11, Face.MEDIUM, role)))
     return rows
 
 
 def _role_texts(look: ArrayLook) -> tuple[Message | str, ...]:
     """``R1 · read/write`` and its shorter form, or what is wrong with the array."""
-    if look.health is Health.DOWN:
-        return (down_word(is_switched_off=look.is_switched_off),)
+    if look.health.is_down:
+        return (down_word(look.health),)
     if look.role and look.health is not Health.UP:
         return (look.role,)
     access = access_name(is_writable=look.is_writable)
@@ -103,7 +102,7 @@ def lun_segment(width: float, *, writable: bool, replicating: bool, health: Heal
     """Draw a LUN on the strip: solid if writable, outlined if a copy, dashed if also not replicating."""
     box = Rect(0, 0, width, _STRIP.height)
     radius = min(2.0, width / 3)
-    role = Role.OFFLINE if health is Health.DOWN else Role.REPLICATION
+    role = Role.OFFLINE if health.is_down else Role.REPLICATION
     if not replicating and not writable:
         return (card(box.grown(-0.5), radius, Role.PANEL, Stroke(role, 1.0, (2.0, 1.5))),)
     if writable:

@@ -29,11 +29,25 @@ class Health(StrEnum):
     PENDING = "pending"
     ISOLATED = "isolated"
     DOWN = "down"
+    OFF = "off"
+    """Switched off as planned. It is drawn grey and unlit, where what has failed is red and crossed out."""
+
+    @property
+    def is_down(self) -> bool:
+        """Whether the element has failed or is switched off."""
+        return self in {Health.DOWN, Health.OFF}
+
+    def role_or(self, working: Role) -> Role:
+        """Return the colour of an element that is down, and ``working`` for any other."""
+        return {Health.DOWN: Role.FAILED, Health.OFF: Role.OFFLINE}.get(self, working)
+
+    def tint_or(self, working: Role) -> Role:
+        return {Health.DOWN: Role.FAILED_TINT, Health.OFF: Role.TRACK}.get(self, working)
 
 
-def down_word(*, is_switched_off: bool) -> Message:
+def down_word(health: Health) -> Message:
     """Say why an element is down."""
-    if is_switched_off:
+    if health is Health.OFF:
         return msg_in("state of an element", "switched off")
     return msg_in("state of an element", "failed")
 
@@ -139,7 +153,7 @@ class DisplayState:
     and ``votes`` the current votes. ``targets`` gives each migrating VM's target node, ``flows`` the transfers in
     progress. ``failed_drives`` counts each node's failed pool drives; a pool's ``progress`` is that of its repair.
     ``paused`` are the LUNs whose I/O stands, and ``planned_off`` the VMs that are off as planned.
-    ``switched_off`` are the elements that are down without having failed.
+    ``paused_nodes`` accept no VMs.
 
     With Hyper-V Replica, a VM has one entry in ``vms``. While that is at a primary node, its replica is drawn as off at
     its home in ``clusters_of(design).with_replicas``. To start the replica, put the VM on a standby node, PENDING and
@@ -162,7 +176,7 @@ class DisplayState:
     replica_back: ReplicaArrow | None = None
     captions: Mapping[str, Message] = field(default_factory=dict)
     planned_off: frozenset[str] = frozenset()
-    switched_off: frozenset[str] = frozenset()
+    paused_nodes: frozenset[str] = frozenset()
 
     def health_of(self, element_id: str) -> Health:
         """Return the element's health; UP by default."""

@@ -57,6 +57,8 @@ def stroke_of(kind: LinkKind, health: Health = Health.UP, *, replicating: bool =
     stroke = STROKES[kind]
     if health is Health.DOWN:
         stroke = Stroke(Role.FAILED, max(1.4, stroke.width * 0.7), _DOWN_DASH)
+    elif health is Health.OFF:
+        stroke = Stroke(Role.OFFLINE, max(1.4, stroke.width * 0.7), _DOWN_DASH)
     elif not replicating:
         stroke = Stroke(Role.PENDING, stroke.width, (10.0, 5.0))
     return Stroke(stroke.role, stroke.width * weight, tuple(length * weight for length in stroke.dash))

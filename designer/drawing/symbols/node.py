@@ -33,6 +33,7 @@ _STATES = {
     Health.PENDING: (msg_in("state of an element", "stopped"), Role.PENDING, Role.PANEL),
     Health.ISOLATED: (msg_in("state of an element", "isolated"), Role.PENDING, Role.PANEL),
 }
+_PAUSED = msg_in("state of a node", "paused")
 _NO_VMS = msg_in("on a node", "no VMs")
 _WHOLE_GIB_FROM = 10 * MIB_PER_GIB
 
@@ -57,7 +58,7 @@ class NodeLook:
     """Shorter forms of ``facts``, longest first."""
     is_empty: bool = False
     """The node has neither VMs nor replicas."""
-    is_switched_off: bool = False
+    is_paused: bool = False
 
 
 def node_card(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
@@ -65,8 +66,8 @@ def node_card(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
     if lettering.is_bare:
         front = Rect(_GAP, 0, NODE_WIDTH - 2 * _GAP, _bare_front_height(lettering))
         return (*_named_front(look, front, lettering), *_no_vms(look, lettering))
-    is_down = look.health is Health.DOWN
-    outline = Stroke(Role.FAILED, 1.6 * lettering.weight) if is_down else Stroke(Role.LINE, lettering.weight)
+    has_failed = look.health is Health.DOWN
+    outline = Stroke(Role.FAILED, 1.6 * lettering.weight) if has_failed else Stroke(Role.LINE, lettering.weight)
     return (
         card(Rect(0, 0, NODE_WIDTH, NODE_HEIGHT), RADIUS, Role.PANEL, outline),
         *_name_and_facts(look, lettering),
@@ -129,7 +130,7 @@ def chip_slots(count: int, widest: float, lettering: Lettering | None = None) ->
 def memory_bar(box: Rect, used_mib: int, available_mib: int, health: Health = Health.UP) -> tuple[Mark, ...]:
     """Draw how much of the memory is used."""
     share = min(1.0, used_mib / available_mib) if available_mib else float(used_mib > 0)
-    role = Role.OFFLINE if health is Health.DOWN else Role.FAILED if used_mib > available_mib else Role.ONLINE
+    role = Role.OFFLINE if health.is_down else Role.FAILED if used_mib > available_mib else Role.ONLINE
     filled = Rect(box.x, box.y, max(box.height / 2, box.width * share), box.height)
     bar = (area(rounded_rectangle(filled, box.height / 2), role),) if share > 0 else ()
     return (area(rounded_rectangle(box, box.height / 2), Role.TRACK), *bar)
@@ -166,7 +167,7 @@ def _bar(lettering: Lettering) -> Rect:
 
 
 def _front_name_style(health: Health, lettering: Lettering) -> Style:
-    return Style(lettering.least, Face.SEMIBOLD, Role.FAILED if health is Health.DOWN else Role.TEXT)
+    return Style(lettering.least, Face.SEMIBOLD, health.role_or(Role.TEXT))
 
 
 def _named_front(look: NodeLook, front: Rect, lettering: Lettering) -> tuple[Mark, ...]:
@@ -188,16 +189,21 @@ def _server(look: NodeLook, box: Rect, lettering: Lettering) -> tuple[Mark, ...]
     has_vote = look.configured > 0
     label = _label(look, front, lettering)
     blank = 0.0 if label is None else label.rect.width + _GAP / 2
-    pictogram = Group((*server_front(front, look.health, has_vote=has_vote, blank=blank), *drives))
+    lamp = Health.PENDING if look.is_paused and look.health is Health.UP else look.health
+    pictogram = Group((*server_front(front, lamp, has_vote=has_vote, blank=blank), *drives))
     return (pictogram,) if label is None else (pictogram, *label.marks)
 
 
 def _label(look: NodeLook, front: Rect, lettering: Lettering) -> Pill | None:
     """Name the node's state or its unusual vote, unless the words would hide the front."""
     if look.health is Health.DOWN:
-        text, role, ground = down_word(is_switched_off=look.is_switched_off), Role.FAILED, Role.FAILED_TINT
+        text, role, ground = down_word(look.health), Role.FAILED, Role.FAILED_TINT
+    elif look.health is Health.OFF:
+        text, role, ground = down_word(look.health), Role.DIM, Role.TRACK
     elif look.health in _STATES:
         text, role, ground = _STATES[look.health]
+    elif look.is_paused:
+        text, role, ground = _PAUSED, Role.PENDING, Role.PANEL
     elif look.votes == look.configured == 1:
         return None
     else:
@@ -238,9 +244,15 @@ def _memory(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
 
 
 def _no_vms(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
+    """Say that the node is empty, or why it is. A small front has no room for that."""
     if not look.is_empty or look.health is Health.DOWN:
         return ()
+    text, style = _NO_VMS, _FACTS
+    if look.health is Health.OFF:
+        text = down_word(look.health) if lettering.is_bare else _NO_VMS
+    elif look.is_paused and lettering.is_bare:
+        text, style = _PAUSED, Style(_FACTS.size, Face.MEDIUM, Role.PENDING)
     room = vm_area(lettering)
     anchor: Anchor = "middle" if lettering.is_bare else "end"
     at = Point(room.centre.x if lettering.is_bare else room.right, baseline(room.centre.y, lettering.size(_FACTS)))
-    return (lettering.line(_NO_VMS, at, _FACTS, anchor=anchor, room=room.width),)
+    return (lettering.line(text, at, style, anchor=anchor, room=room.width),)

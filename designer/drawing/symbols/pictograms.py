@@ -45,6 +45,8 @@ def server_front(
     """
     if health is Health.DOWN:
         return _failed_chassis(box)
+    if health is Health.OFF:
+        return _unlit_chassis(box)
     unit = box.height
     lamp = Point(box.right - 0.45 * unit, box.centre.y)
     vote = Point(lamp.x - 0.7 * unit, box.centre.y)
@@ -74,6 +76,8 @@ def switch_front(box: Rect, health: Health = Health.UP) -> tuple[Mark, ...]:
     """Draw a switch from the front: two rows of small, light ports, which tell it from a server."""
     if health is Health.DOWN:
         return _failed_chassis(box)
+    if health is Health.OFF:
+        return _unlit_chassis(box)
     unit = box.height
     lamp = Point(box.right - 0.45 * unit, box.centre.y)
     left = box.x + 0.25 * unit
@@ -91,6 +95,8 @@ def drum(box: Rect, *, is_writable: bool = True, health: Health = Health.UP) -> 
     body, rims = _drum_body(inner), _drum_rims(inner)
     if health is Health.DOWN:
         return Path(body, Role.FAILED_TINT, Stroke(Role.FAILED, width)), cross(box.centre, 0.22 * box.height)
+    if health is Health.OFF:
+        return Path(body, Role.TRACK, Stroke(Role.OFFLINE, width)), line(rims, Role.OFFLINE, width)
     if health is not Health.UP:
         dashed = Stroke(Role.PENDING, width, (3 * width, 2 * width))
         return Path(body, Role.PANEL, dashed), line(rims, Role.PENDING, width)
@@ -126,6 +132,13 @@ def _lamp(centre: Point, radius: float, health: Health) -> Mark:
     if health is Health.UP:
         return dot(centre, radius, Role.LAMP)
     return line(circle(centre, 1.2 * radius), Role.ON_CHASSIS, 0.55 * radius)
+
+
+def _unlit_chassis(box: Rect) -> tuple[Mark, ...]:
+    width = 0.05 * box.height
+    lamp = circle(Point(box.right - 0.45 * box.height, box.centre.y), 0.13 * box.height)
+    outline = card(box.grown(-width / 2), 0.14 * box.height, Role.TRACK, Stroke(Role.OFFLINE, width))
+    return outline, line(lamp, Role.OFFLINE, width)
 
 
 def _failed_chassis(box: Rect) -> tuple[Mark, ...]:

@@ -57,7 +57,7 @@ class PoolLook:
 
 def pool_band(look: PoolLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a pool without its volumes, corner at the origin. PENDING health means that copies are missing."""
-    role = {Health.UP: Role.REPLICATION, Health.DOWN: Role.FAILED}.get(look.health, Role.PENDING)
+    role = Role.REPLICATION if look.health is Health.UP else look.health.role_or(Role.PENDING)
     weight = lettering.weight**0.75
     outline = Stroke(role, 1.2 * weight, (5 * weight, 4 * weight))
     drums: list[Mark] = []
@@ -127,7 +127,7 @@ def _mirror(look: PoolLook, role: Role, lettering: Lettering) -> tuple[Mark, ...
     left, right = (rack.shelf for rack in look.racks)
     is_whole = look.health is Health.UP
     y = left.centre.y if has_volumes(lettering) else _TOP + _LARGE_DRUM_HEIGHT / 2
-    health = Health.DOWN if look.health is Health.DOWN else Health.UP
+    health = look.health if look.health.is_down else Health.UP
     stroke = stroke_of(LinkKind.TWO_WAY, health, replicating=is_whole, weight=lettering.weight**0.75)
     ends = (Point(left.right + _PADDING, y), Point(right.x - _PADDING, y))
     arrow = directed(ends, stroke, forward=is_whole, backward=is_whole)

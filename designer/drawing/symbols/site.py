@@ -43,17 +43,16 @@ class SiteLook:
     """Shown in place of the counts."""
     hardware: tuple[Message, ...] = ()
     """``8 × 32 cores · 512 GiB`` and its shorter forms, for nodes that are drawn without their facts."""
-    is_switched_off: bool = False
 
 
 @lru_cache(maxsize=512)
 def site_container(look: SiteLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a container, corner at the origin."""
-    down = look.health is Health.DOWN
-    role = Role.FAILED if down else ROLE_OF[look.role]
-    stroke = Stroke(role, (1.6 if down else 1.0) * lettering.weight)
+    role = look.health.role_or(ROLE_OF[look.role])
+    tint = look.health.tint_or(TINT_OF[ROLE_OF[look.role]])
+    stroke = Stroke(role, (1.6 if look.health is Health.DOWN else 1.0) * lettering.weight)
     return (
-        card(Rect(0, 0, look.width, look.height), RADIUS, Role.FAILED_TINT if down else TINT_OF[role], stroke),
+        card(Rect(0, 0, look.width, look.height), RADIUS, tint, stroke),
         *_header(look, Style(min(max(14, 1.2 * lettering.least), _LARGEST_NAME), Face.SEMIBOLD, role), lettering),
     )
 
@@ -83,13 +82,13 @@ def _title_and_figures(look: SiteLook, at: Point, style: Style, lettering: Lette
     The word for a failed site outlasts the location, and so does the hardware of a large site.
     """
     room, whole = look.width - _PADDING - at.x, title_text(look.name, look.place)
-    is_down = look.health is Health.DOWN
+    is_down = look.health.is_down
     titles = (whole, *name_forms(look.name, lettering))
     if look.place and has_default_name([look.name]):  # "Kolín" says more than "Secondary site"
         titles = (whole, look.place, *titles[1:])
     title = lettering.fitting(titles if lettering.is_brief else titles[:1], style, room)
     beside = titles if is_down or look.hardware else (title,)
-    figures_style = _FAILED_STYLE if is_down else _COUNTS
+    figures_style = _FAILED_STYLE if look.health is Health.DOWN else _COUNTS
     for shown in beside:
         for figures in _figures(look):
             if lettering.width(shown, style) + _COUNTS_GAP + lettering.width(figures, figures_style) <= room:
@@ -105,8 +104,8 @@ def _title_and_figures(look: SiteLook, at: Point, style: Style, lettering: Lette
 
 def _figures(look: SiteLook) -> tuple[Message, ...]:
     """Return what may stand at the end of the header, the preferred first."""
-    if look.health is Health.DOWN:
-        return (down_word(is_switched_off=look.is_switched_off),)
+    if look.health.is_down:
+        return (down_word(look.health),)
     if look.caption is not None:
         both = (msg("{name} · {facts}", name=look.caption, facts=facts) for facts in look.hardware)
         return (*both, look.caption)

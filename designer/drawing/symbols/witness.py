@@ -31,25 +31,22 @@ class WitnessLook:
     configured: int
     health: Health = Health.UP
     mirrored: bool = False
-    is_switched_off: bool = False
 
 
 def witness_card(look: WitnessLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a witness, corner at the origin."""
-    down = look.health is Health.DOWN
-    role = Role.FAILED if down else Role.THIRD
-    state = down_word(is_switched_off=look.is_switched_off) if down else votes_text(look.votes, look.configured)
+    down = look.health.is_down
+    role = look.health.role_or(Role.THIRD)
+    state = down_word(look.health) if down else votes_text(look.votes, look.configured)
     facts = msg("{kind} · {votes}", kind=kind_name(look.kind, mirrored=look.mirrored), votes=state)
     return _small_card((look.name, msg("Witness")), (facts, state), role, lettering=lettering)
 
 
-def mediator_card(
-    name: str, health: Health, lettering: Lettering, *, in_cloud: bool, is_switched_off: bool = False
-) -> tuple[Mark, ...]:
+def mediator_card(name: str, health: Health, lettering: Lettering, *, in_cloud: bool) -> tuple[Mark, ...]:
     """The marks of a mediator, corner at the origin."""
-    down = health is Health.DOWN
-    role = Role.FAILED if down else Role.REPLICATION
-    facts = down_word(is_switched_off=is_switched_off) if down else mediator_facts(in_cloud=in_cloud)
+    down = health.is_down
+    role = health.role_or(Role.REPLICATION)
+    facts = down_word(health) if down else mediator_facts(in_cloud=in_cloud)
     return _small_card(
         (name, msg("Mediator")),
         (facts,) if down else (facts, mediator_facts(in_cloud=False)),

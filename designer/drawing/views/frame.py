@@ -86,7 +86,7 @@ class Frame:
         return cables_of(self.design)
 
     def is_down(self, element_id: str) -> bool:
-        return self.condition.health_of(element_id) is Health.DOWN
+        return self.condition.health_of(element_id).is_down
 
     def node_sets(self, site: Site, key: Callable[[Node], Hashable] | None = None) -> tuple[NodeSet, ...]:
         """Return the site's cards. Nodes share one if their health and ``key`` (by default their class) are equal."""
@@ -106,7 +106,9 @@ class Frame:
         nodes = self.design.nodes_in(site.id)
         inside = [node.id for node in nodes] + [array.id for array in self.design.arrays_in(site.id)]
         is_lost = nodes and all(map(self.is_down, inside))
-        health = Health.DOWN if is_lost else self.condition.health_of(site.id)
+        health = self.condition.health_of(site.id)
+        if is_lost and not health.is_down:
+            health = Health.DOWN
         look = sites.SiteLook(site.name, site.place, site.role, rect.width, rect.height, 0, 0, 0, health)
         look = replace(look, caption=architecture_look(self.design).site_caption(site))
         marks, hint = sites.site_container(look, self.lettering), sites.title_text(site.name, site.place)

@@ -15,6 +15,7 @@ from designer.drawing.graphics.geometry import Point
 from designer.drawing.graphics.ink import Face, Palette, Role
 from designer.drawing.graphics.marks import Text
 from designer.drawing.graphics.xml_text import xml_safe
+from designer.film.act_heading import act_role
 from designer.film.playable import Playable
 from designer.report.animation.parts import Parts
 from designer.report.animation.sampling import samples
@@ -44,9 +45,13 @@ def page(film: Playable, palette: Palette, *, title: str, progress: Callable[[fl
     parts = Parts(palette)
     moving, still = _tracks(film, parts, progress)
     beats = [(rendered(beat.title), rendered(beat.detail)) for beat in film.beats]
-    data = {"parts": parts.table, "moving": moving, "still": still, "beats": beats}
+    acts = [
+        (rendered(act.line.title), round(1000 * act.start_s), round(1000 * act.length_s), str(act_role(act.line)))
+        for act in film.named_acts
+    ]
+    data = {"parts": parts.table, "moving": moving, "still": still, "beats": beats, "acts": acts}
     labels = {name: rendered(label) for name, label in _LABELS.items()} | {"title": rendered(title or film.title)}
-    characters = "".join((*labels.values(), *map("".join, beats), "0123456789:/ "))
+    characters = "".join((*labels.values(), *map("".join, beats), *(act[0] for act in acts), "0123456789:/ "))
     page_texts = [Text(Point(0, 0), characters, 0, 0, face) for face in (Face.REGULAR, Face.SEMIBOLD)]
     colours = "".join(f"--{role}:#{palette[role]};" for role in Role)
     hidden = _SPOKEN_CAPTION if film.captioned_bounds == film.bounds else ""

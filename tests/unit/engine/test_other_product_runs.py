@@ -9,8 +9,8 @@ from designer.base.units import US_PER_MIN
 from designer.drawing.views.view import View, compose_view
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.run import run
-from designer.film.pacing import beats_of
 from designer.model.replica import ReplicaProduct, ReplicaSettings
+from tests.support.film_beats import beats_of
 from tests.support.pictures import RULER, texts_in
 from tests.support.unstretched import PLANNED, replicated, script
 

@@ -8,9 +8,9 @@ from designer.base.texts import ENGLISH
 from designer.engine.kernel.state import VmCondition
 from designer.engine.run import run
 from designer.film.chapters import FilmChapter, told_phases
-from designer.film.pacing import beats_of
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED
+from tests.support.film_beats import beats_of
 from tests.support.product_designs import design_on
 
 PRODUCTS = pytest.mark.parametrize("product", OFFERED, ids=lambda product: product.id)

@@ -14,8 +14,8 @@ from designer.film.closeup import has_closeup
 from designer.film.film import Film
 from designer.film.lateral import compare_with_lateral
 from designer.film.overview_counts import counts_in
-from designer.film.pacing import beats_of
 from designer.model.scenario import Action, ActionKind
+from tests.support.film_beats import beats_of
 from tests.support.replica import replicated
 
 DESIGN = replicated(product="activecluster")

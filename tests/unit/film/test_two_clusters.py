@@ -9,8 +9,8 @@ from designer.drawing.overlays.overlay import condition_at
 from designer.engine.run import run
 from designer.film.chapters import told_phases
 from designer.film.next_action import next_action
-from designer.film.pacing import beats_of
 from designer.model.scenario import Movement, MovementKind
+from tests.support.film_beats import beats_of
 from tests.support.unstretched import PLANNED, replicated, script, single_site
 
 

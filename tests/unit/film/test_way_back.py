@@ -4,7 +4,7 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.drawing.overlays.overlay import condition_at
-from designer.film.pacing import beats_of
+from tests.support.film_beats import beats_of
 from tests.support.operating import played
 from tests.support.unstretched import replicated
 

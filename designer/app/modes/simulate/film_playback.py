@@ -5,8 +5,27 @@ from itertools import pairwise
 
 from designer.app.modes.simulate.playback import Clock, Cursor, Pace, Playback, Track
 from designer.base.lazy import cached_property
+from designer.engine.kernel.timeline import Timeline
+from designer.engine.narration.lines import lines_of
 from designer.film.beat import BeatKind, Cue
+from designer.film.chapters import told_phases
 from designer.film.film import Film
+from designer.film.script import is_told_by_action
+from designer.film.topics import spans_between_rests
+from designer.model.design import Design
+
+
+def track_of(design: Design, timeline: Timeline) -> Track:
+    """Return the track of a run: by its lines if it has several, and else by its phases."""
+    lines = lines_of(design, timeline) if is_told_by_action(timeline) else ()
+    if len(lines) < 2:
+        action_starts = tuple(span.start for span in spans_between_rests(timeline))
+        return Track(timeline.times_us, told_phases(timeline), timeline.total_us, action_starts)
+    starts = tuple(line.result.steps.start for line in lines)
+    numbers: list[str] = []
+    for number, stop in enumerate((*starts[1:], len(timeline.steps))):
+        numbers += [str(number)] * (stop - len(numbers))
+    return Track(timeline.times_us, tuple(numbers), timeline.total_us, starts, lines)
 
 
 @dataclass(frozen=True)
@@ -20,7 +39,7 @@ class FilmPace(Pace):
         """Each step's start on the axis, followed by the end of the last step."""
         if self.clock is Clock.CONSTANT:
             return Pace(self.track, self.clock).starts
-        return (*map(self.film.screen_time, range(len(self.track.starts_us))), self.film.beats[-1].start_s)
+        return self.film.script.starts_s
 
     @cached_property
     def lengths(self) -> tuple[float, ...]:

@@ -16,6 +16,7 @@ from PySide6.QtCore import QElapsedTimer, QObject, Qt, QTimer, Signal
 from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.units import US_PER_S
+from designer.engine.narration.lines import ScenarioLine
 
 FRAME_MS = 16
 SLOWEST, FASTEST = 0.1, 16.0
@@ -44,12 +45,16 @@ class Cursor:
 
 @dataclass(frozen=True)
 class Track:
-    """The timing of a run: each step's start and phase, the end time, and the steps with which an action begins."""
+    """The timing of a run: each step's start and phase, the end time, and the steps with which an action begins.
+
+    A run that is told by action has its ``lines``, and the number of a step's line stands for its phase.
+    """
 
     starts_us: tuple[int, ...] = ()
     phases: tuple[str, ...] = ()
     end_us: int = 0
     action_starts: tuple[int, ...] = ()
+    lines: tuple[ScenarioLine, ...] = ()
 
     @property
     def last(self) -> int:

@@ -8,7 +8,6 @@ from designer.base.texts import ENGLISH
 from designer.engine.kernel.state import VmCondition
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.run import run
-from designer.film.pacing import beats_of
 from designer.model.era import Era
 from designer.model.policy import FailoverPolicy
 from designer.model.workload import StartPriority
@@ -16,6 +15,7 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import row
 from tests.support.agreement import differences, rto_bound_us
+from tests.support.film_beats import beats_of
 from tests.support.findings import found
 from tests.support.priorities import sized_vm, with_free_memory
 from tests.support.scripts import fails, repairs, script

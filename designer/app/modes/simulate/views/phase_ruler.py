@@ -1,4 +1,4 @@
-"""The timeline: a run's phases as named bands, and a playhead; click or drag to seek.
+"""The timeline: a run's phases or actions as named bands, and a playhead; click or drag to seek.
 
 Each band is wide enough for its name or, if there are too many, the longest of each phase. The rest of the width is
 shared by playing time.
@@ -32,6 +32,7 @@ from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Face, Role
 from designer.engine.kernel.state import Phase
+from designer.film.act_heading import act_role
 from designer.film.chapters import FilmChapter
 
 _HEAD = 8
@@ -40,6 +41,8 @@ _SIDE = 8
 _REACH = 4
 """Pixels that the playhead extends to either side."""
 _NAME_MARGIN = 6
+_SHORTEST_NAME = 6
+"""The fewest characters to which the name of an action is cut."""
 _MAX_NAMES_SHARE = 0.9
 _UNPLAYED_TINT = 0.32
 _MOST_BANDS_OF_ONE_MOVE = 12
@@ -54,6 +57,7 @@ class PhaseBand:
     last: int
     phase: str
     title: Message | None = None
+    role: Role | None = None
 
     @property
     def name(self) -> Message:
@@ -72,6 +76,14 @@ def phase_bands(phases: Sequence[str]) -> tuple[PhaseBand, ...]:
         else:
             bands.append(PhaseBand(place, place, phase))
     return tuple(bands)
+
+
+def line_bands(track: Track) -> Iterator[PhaseBand]:
+    """Yield a band for each line of the scenario that has steps of its own. Its ``phase`` is the kind of action."""
+    stops = (*track.action_starts[1:], len(track.starts_us))
+    for line, start, stop in zip(track.lines, track.action_starts, stops, strict=True):
+        if stop > start:
+            yield PhaseBand(start, stop - 1, line.result.action.kind, line.title, act_role(line))
 
 
 def _with_moves_joined(bands: Sequence[PhaseBand], action_starts: Sequence[int]) -> Iterator[PhaseBand]:
@@ -209,7 +221,10 @@ class PhaseRuler(QWidget):
     def _on_pace_changed(self) -> None:
         self._pace = self._playback.pace
         track = self._pace.track
-        self._bands = tuple(_with_moves_joined(phase_bands(track.phases), track.action_starts))
+        if track.lines:
+            self._bands = tuple(line_bands(track))
+        else:
+            self._bands = tuple(_with_moves_joined(phase_bands(track.phases), track.action_starts))
         self._shown = self._playback.cursor
         self._lay_out()
         self.update()
@@ -224,7 +239,8 @@ class PhaseRuler(QWidget):
         }
         if sum(names.values()) > room * _MAX_NAMES_SHARE:
             longest = {band.phase: band for band in sorted(self._bands, key=lengths.__getitem__)}
-            names = {band: names[band] for band in longest.values()}
+            # Naming only some of a scenario's actions would give them more room than their equals.
+            names = {} if self._pace.track.lines else {band: names[band] for band in longest.values()}
         reserved = min(sum(names.values()), room * _MAX_NAMES_SHARE)
         per_name, per_second = reserved / (sum(names.values()) or 1), (room - reserved) / (sum(lengths.values()) or 1)
         widths = (names.get(band, 0) * per_name + length * per_second for band, length in lengths.items())
@@ -256,7 +272,7 @@ class PhaseRuler(QWidget):
         label = area.adjusted(_NAME_MARGIN, 0, -_NAME_MARGIN, 0)
         name = self._context.text(band.name)
         shown = QFontMetricsF(self.font()).elidedText(name, Qt.TextElideMode.ElideRight, label.width())
-        strong = self._context.colour(PHASE_ROLES[band.phase])
+        strong = self._context.colour(band.role or PHASE_ROLES[band.phase])
         faint = blended(strong, self._context.colour(Role.PANEL), _UNPLAYED_TINT)
         passed = QRectF(area.left(), area.top(), min(max(here - area.left(), 0.0), area.width()), area.height())
         outline = QPainterPath()
@@ -264,7 +280,7 @@ class PhaseRuler(QWidget):
         for part, background, role in ((area, faint, Role.TEXT), (passed, strong, Role.ON_SOLID)):
             painter.setClipRect(part)
             painter.fillPath(outline, background)
-            if shown == name or band in self._named:
+            if shown == name or band in self._named or (band.role and len(shown) >= _SHORTEST_NAME):
                 painter.setPen(self._context.colour(role))
                 painter.drawText(label, Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignLeft, shown)
         painter.setClipping(False)

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
+from designer.app.modes.simulate.film_playback import track_of
 from designer.app.modes.simulate.playback import Track
 from designer.app.modes.simulate.views.number_strip import StripMetric
 from designer.app.modes.simulate.views.storage_facts import SWITCHED_OFF, ObjectState, StorageFacts, health_words
@@ -35,9 +36,7 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.timeline import Moment, RunOutcome, Step, Timeline
 from designer.engine.narration.results import headline
-from designer.film.chapters import told_phases
 from designer.film.clocks import blackout_so_far_us
-from designer.film.topics import spans_between_rests
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.model.policy import MigrationTransport
@@ -64,9 +63,7 @@ class RunFacts:
 
     @cached_property
     def track(self) -> Track:
-        timeline = self.timeline
-        action_starts = tuple(span.start for span in spans_between_rests(timeline))
-        return Track(tuple(timeline.times_us), told_phases(timeline), timeline.total_us, action_starts)
+        return track_of(self.design, self.timeline)
 
     @cached_property
     def ran_at_start(self) -> frozenset[str]:

@@ -1,0 +1,156 @@
+"""The film of a scenario tells each action, and shows planned work as planned."""
+
+from functools import cache
+from itertools import pairwise
+from pathlib import Path
+
+import pytest
+
+from designer.assets.translations import translator
+from designer.base.texts import msg
+from designer.drawing.graphics.ink import Role
+from designer.drawing.graphics.marks import Text, flattened
+from designer.drawing.graphics.ruler import BundledRuler
+from designer.engine.simulation import Simulation
+from designer.film import stretches
+from designer.film.film import Film
+from designer.model.scenario import Action, ActionKind, ScenarioName
+from designer.persistence.files import load
+from designer.runbook.scenarios.generate import generate
+
+pytestmark = pytest.mark.slow
+
+ENGLISH, RULER = translator("en"), BundledRuler()
+DRAIN = Action(kind=ActionKind.DRAIN, target="p1")
+PATCH = (
+    DRAIN,
+    Action(kind=ActionKind.SHUTDOWN, target="p1"),
+    Action(kind=ActionKind.WAIT, wait_ms=8 * 3_600_000),
+    Action(kind=ActionKind.START, target="p1"),
+    Action(kind=ActionKind.RESUME, target="p1"),
+)
+
+
+@cache
+def designs(sample):
+    return load(Path(__file__).parents[3] / "samples" / f"{sample}.geocluster").designs
+
+
+def played(*actions, **options):
+    simulation = Simulation(designs("storage-replica")[0])
+    simulation.play(*actions)
+    return Film(simulation.design, simulation.timeline(), RULER, ENGLISH, **options)
+
+
+@cache
+def generated(sample, number, name):
+    design = designs(sample)[number]
+    scenario = generate(design, name)
+    return Film(design, scenario.timeline, RULER, ENGLISH, notes=scenario.notes)
+
+
+def titles_in(film, act):
+    end_s = act.start_s + act.length_s
+    return [str(beat.title) for beat in film.beats if act.start_s <= beat.start_s + 1e-6 < end_s]
+
+
+def marks_of(scene):
+    return [mark for item in scene.items for mark, _ in flattened(item.marks)]
+
+
+def texts_of(scene):
+    return [mark.text for mark in marks_of(scene) if isinstance(mark, Text)]
+
+
+def red_items(scene):
+    return [item.key for item in scene.items if repr(Role.FAILED) in repr(item.marks)]
+
+
+def after(film, number):
+    return film.frame(film.step_cue(film.acts[number].line.result.steps.stop - 1))
+
+
+def test_the_acts_follow_each_other_and_each_frame_names_its_own():
+    film = played(*PATCH)
+    assert len(film.acts) == len(PATCH)
+    for act, following in pairwise(film.acts):
+        assert act.start_s + act.length_s == pytest.approx(following.start_s)
+    assert "Action 2 of 5 · Shut down P1" in texts_of(after(film, 1))
+    assert titles_in(film, film.acts[1]) == ["P1 is switched off"]
+    assert titles_in(film, film.acts[2]) == ["8 hours later"]
+
+
+def test_an_action_that_overlaps_another_takes_over_when_it_starts():
+    film = played(DRAIN, Action(kind=ActionKind.FAIL, target="node:s2", after_ms=2000))
+    drain, failure = film.acts
+    assert drain.length_s > 0
+    assert film.cue_at(failure.start_s).time_us == 2_000_000
+    assert titles_in(film, failure)[0] == "Failure: node S2"
+
+
+def test_a_long_time_before_an_action_is_a_beat():
+    failure = Action(kind=ActionKind.FAIL, target="node:p1")
+    film = played(failure, Action(kind=ActionKind.REPAIR, target="node:p1", after_ms=8 * 3_600_000))
+    assert titles_in(film, film.acts[0])[-1].endswith(" later")
+
+
+def test_a_paused_node_says_so_and_one_that_is_off_is_not_red():
+    film = played(*PATCH)
+    assert "paused" in texts_of(after(film, 0))
+    assert "switched off" in texts_of(after(film, 1))
+    assert not red_items(after(film, 1))
+    assert "paused" not in texts_of(after(film, 4))
+
+
+def test_what_fails_beside_a_node_that_is_off_is_red():
+    film = played(*PATCH[:2], Action(kind=ActionKind.FAIL, target="node:s1"))
+    red = red_items(after(film, 2))
+    assert "s1" in red
+    assert "p1" not in red
+
+
+@pytest.mark.parametrize(
+    ("sample", "number"), [("storage-replica", 0), ("active-active", 0), ("s2d-campus", 0), ("stretch-or-replicate", 1)]
+)
+def test_nothing_looks_failed_while_a_site_is_off_as_planned(sample, number):
+    film = generated(sample, number, ScenarioName.SITE_OUTAGE)
+    wait = next(place for place, act in enumerate(film.acts) if act.line.result.action.kind is ActionKind.WAIT)
+    assert red_items(after(film, wait)) == []
+
+
+@pytest.mark.parametrize("number", range(3))
+def test_patch_night_of_120_vms_plays_in_under_two_minutes_and_the_second_node_faster(number):
+    assert len(designs("stretch-or-replicate")) == 3
+    film = generated("stretch-or-replicate", number, ScenarioName.PATCH_NIGHT)
+    first, second, *_ = (act for act in film.acts if act.line.result.action.kind is ActionKind.DRAIN)
+    assert film.length_s < 120
+    assert second.length_s < first.length_s / 2
+
+
+def test_the_last_frame_has_room_for_all_notes():
+    notes = [msg("These VMs are to return to their home nodes: {vms}.", vms=f"note-{number}") for number in range(12)]
+    film = played(*PATCH[:2], notes=notes)
+    shown = " ".join(texts_of(film.captioned(film.cue_at(film.length_s))))
+    assert "Longest outage" in shown
+    assert "note-11." in shown
+
+
+def test_a_continued_film_tells_only_the_new_action_and_equals_one_built_anew(monkeypatch):
+    simulation = Simulation(designs("storage-replica")[0])
+    told = []
+    passages_in = stretches.passages_in
+    monkeypatch.setattr(stretches, "passages_in", lambda run, span, **options: told.append(span) or passages_in(run, span, **options))
+    film = None
+    for count, action in enumerate((*PATCH, DRAIN, Action(kind=ActionKind.FAIL, target="node:p2"))):
+        (result,) = simulation.play(action)
+        told.clear()
+        film = Film(simulation.design, simulation.timeline(), RULER, ENGLISH, earlier=film)
+        assert count < 2 or told == [result.steps]
+        anew = Film(simulation.design, simulation.timeline(), RULER, ENGLISH)
+        assert film.script == anew.script
+
+
+def test_the_film_of_another_run_lends_nothing():
+    other = played(*PATCH)
+    actions = (DRAIN, Action(kind=ActionKind.FAIL, target="node:p2"))
+    assert played(*actions, earlier=other).beats == played(*actions).beats
