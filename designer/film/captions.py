@@ -383,7 +383,10 @@ def _moves(design: Design, passage: Passage) -> Caption:
 
 
 def _node_drain(design: Design, passage: Passage) -> Caption:
-    node = design.name_of(passage.steps[0].subject)
+    node_id = passage.steps[0].subject
+    node = design.name_of(node_id)
+    if not any(vm.node == node_id and vm.condition is VmCondition.RUNNING for vm in passage.before.vms):
+        return msg("{node} is drained", node=node), msg("Nothing runs there, so it is only paused.")
     return msg("{node} is drained", node=node), (
         msg("Its roles move to other nodes, and it accepts no new ones.")
         if passage.has_roles

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 
 from designer.base.texts import msg, msg_n, sentences
+from designer.engine.kernel.step_kind import StepKind
 from designer.film.topics import Caption, Passage, Topic
 from designer.help.role_texts import counted
 from designer.model.design import Design
@@ -13,6 +14,9 @@ def _own_step(_design: Design, passage: Passage) -> Caption:
     first, *others = passage.steps
     if not others:
         return first.text, first.why
+    if all(step.kind is StepKind.VM_START_REQUESTED for step in passage.steps):
+        who = counted(len(passage.steps), roles=passage.has_roles)
+        return msg("An administrator starts {who}", who=who), None
     also = msg("At the same time: {events}.", events=tuple(step.text for step in others))
     return first.text, sentences(first.why, also)
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
 from designer.base.units import duration_text
-from designer.engine.kernel.state import MOVEMENTS, ClusterState, NodeCondition, ProcedureKind
+from designer.engine.kernel.state import MOVEMENTS, REPLICA, ClusterState, NodeCondition, Phase, ProcedureKind
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
 from designer.film.captions import caption_of, listed_names, running_text
@@ -55,14 +55,24 @@ def _power(design: Design, passage: Passage) -> Caption:
     if lead is None:
         lead, *others = steps
         also = msg("At the same time: {events}.", events=tuple(step.text for step in others)) if others else None
-    details = [detail for detail in (also, *_consequences(design, passage)) if detail is not None]
+    of_replica = (sentence_of(step.text) for step in passage.steps if step.subject == REPLICA)
+    told = (also, *_consequences(design, passage), _finished_resync(design, passage), *of_replica)
+    details = [detail for detail in told if detail is not None]
     return lead.text, sentences(*details) if details else None
+
+
+def _finished_resync(design: Design, passage: Passage) -> Message | None:
+    times_us = [step.time_us for step in passage.steps if step.phase is Phase.RESYNC]
+    if not times_us or times_us[-1] == times_us[0] or _unprotected_text(design, passage.after):
+        return None
+    return msg("The copies are resynchronized in {time}.", time=duration_text(times_us[-1] - times_us[0]))
 
 
 def _consequences(design: Design, passage: Passage) -> Iterator[Message]:
     before, after = passage.before, passage.after
     for old, new in zip(before.quorums, after.quorums, strict=True):
-        if old.living and not new.living:
+        is_shut_down = all(after.node(node_id).is_switched_off for node_id, _ in new.votes)
+        if old.living and not new.living and not is_shut_down:
             yield msg("The cluster has no quorum.")
         elif new.living and new.living != old.living:
             yield msg("The cluster runs on {nodes}.", nodes=listed_names(design, new.living))

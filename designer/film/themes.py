@@ -62,6 +62,7 @@ _OF_A_RECOVERY = frozenset(
     {Topic.FAULT, Topic.HEARTBEATS, Topic.FORCED_QUORUM, Topic.PROMOTION, Topic.TAKEOVER, Topic.BOOT, Topic.DECISION}
 )
 _OF_A_POOL_REPAIR = frozenset({StepKind.POOL_REPAIR_STARTED, StepKind.POOL_REPAIRED})
+_SWITCHING = frozenset({Topic.POWER_OFF, Topic.POWER_ON, Topic.QUORUM})
 _REQUESTS = frozenset({StepKind.NODE_DRAINED, StepKind.NODE_RESUMED, StepKind.SHUTDOWN_REQUESTED})
 
 
@@ -76,15 +77,15 @@ def themed_passages(passages: Sequence[Passage], *, is_brief: bool) -> list[Them
     if is_brief and Theme.MOVES in themes and {Theme.VOLUMES, Theme.POWER}.isdisjoint(themes):
         return [_themed(Theme.MOVES, list(passages))]
 
-    # The arrays begin to resynchronize while the nodes still start and join.
-    joining = (place for place, passage in enumerate(passages) if passage.topic in {Topic.POWER_ON, Topic.QUORUM})
-    last_joining = max(joining, default=0)
+    # Replication stops or resumes while equipment still goes off, comes on or joins.
+    last_switching = max((place for place, passage in enumerate(passages) if passage.topic in _SWITCHING), default=0)
 
     groups: list[tuple[Theme | None, list[Passage]]] = []
     for place, (theme, passage) in enumerate(zip(themes, passages, strict=True)):
         current = groups[-1][0] if groups else None
-        is_early_resync = (current, theme) == (Theme.POWER, Theme.RESYNC) and place < last_joining
-        if is_early_resync or _continues(current, theme, passage):
+        is_of_replication = theme is Theme.RESYNC or passage.steps[0].subject == REPLICA
+        is_meanwhile = current is Theme.POWER and is_of_replication and place < last_switching
+        if is_meanwhile or _continues(current, theme, passage):
             groups[-1][1].append(passage)
         elif theme is not None and len(groups) == 1 and _leads_into(groups[0][1][0], theme, is_brief=is_brief):
             groups[0] = theme, [*groups[0][1], passage]
@@ -136,7 +137,7 @@ def _continues(current: Theme | None, theme: Theme | None, passage: Passage) -> 
 
 def _is_about_volume(passage: Passage) -> bool:
     subject = passage.steps[0].subject
-    return subject != REPLICA and any(pair.id == subject for pair in passage.after.pairs)
+    return any(pair.id == subject for pair in passage.after.pairs)
 
 
 def _leads_into(request: Passage, theme: Theme, *, is_brief: bool) -> bool:

@@ -284,7 +284,10 @@ def test_a_switch_is_found_in_the_tree_and_its_failure_can_be_simulated(open_win
     window = open_window(_project())
     window._controller.select(("switch-s-b",))
 
-    assert needs_failable(action_state_of(window._controller, window._controller.history_state(), plays_jointly=False)) is None
+    assert (
+        needs_failable(action_state_of(window._controller, window._controller.history_state(), plays_jointly=False))
+        is None
+    )
 
 
 @pytest.mark.every_case

@@ -139,7 +139,9 @@ def test_a_continued_film_tells_only_the_new_action_and_equals_one_built_anew(mo
     simulation = Simulation(designs("storage-replica")[0])
     told = []
     passages_in = stretches.passages_in
-    monkeypatch.setattr(stretches, "passages_in", lambda run, span, **options: told.append(span) or passages_in(run, span, **options))
+    monkeypatch.setattr(
+        stretches, "passages_in", lambda run, span, **options: told.append(span) or passages_in(run, span, **options)
+    )
     film = None
     for count, action in enumerate((*PATCH, DRAIN, Action(kind=ActionKind.FAIL, target="node:p2"))):
         (result,) = simulation.play(action)
