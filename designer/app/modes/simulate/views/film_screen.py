@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from PySide6.QtCore import QSize, Qt, Signal
+from PySide6.QtCore import QRect, QSize, Qt, Signal
 from PySide6.QtGui import QFont, QResizeEvent
 from PySide6.QtWidgets import QLabel, QSizePolicy, QWidget
 
@@ -32,6 +32,7 @@ _TITLE_POINTS, _DETAIL_POINTS = 14.0, 10.0
 _USUAL_STAGE = QSize(1146, 600)
 """Caption and counters grow on a larger stage, as the picture does."""
 _MOST_SCALE = 2.2
+_MOST_CLOSING_LINES = 10
 _DETAIL_LINES = 2
 
 
@@ -57,7 +58,7 @@ class NamedClock(QWidget):
 
 
 class CaptionBar(QWidget):
-    """A beat's title and detail. The height is fixed, so that the picture does not jump between beats."""
+    """A beat's title and detail. Only the closing may make it higher, so that the picture does not jump."""
 
     def __init__(self, context: AppContext) -> None:
         super().__init__()
@@ -94,7 +95,20 @@ class CaptionBar(QWidget):
         self.detail.setFont(interface_font(_DETAIL_POINTS * scale))
         for clock in self.clocks:
             clock.set_fonts(self.title.font(), self.detail.font())
-        self.detail.setFixedHeight(_DETAIL_LINES * self.detail.fontMetrics().lineSpacing() + 2)
+        self._fit_detail()
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._fit_detail()
+
+    def _fit_detail(self) -> None:
+        metrics = self.detail.fontMetrics()
+        height = _DETAIL_LINES * metrics.lineSpacing()
+        if self._beat is not None and self._beat.kind is BeatKind.CLOSING:
+            room = QRect(0, 0, self.detail.width(), 0)
+            needed = metrics.boundingRect(room, Qt.TextFlag.TextWordWrap, self.detail.text()).height()
+            height = min(max(height, needed), _MOST_CLOSING_LINES * metrics.lineSpacing())
+        self.detail.setFixedHeight(height + 2)
 
     def show_clocks(self, readings: Sequence[ClockReading]) -> None:
         for place, clock in enumerate(self.clocks):
@@ -109,6 +123,7 @@ class CaptionBar(QWidget):
             self.detail.setText(self._context.text(beat.detail or ""))
             self.detail.setToolTip(self.detail.text())
             self._offer_steps()
+            self._fit_detail()
 
     def _offer_steps(self) -> None:
         count = 0 if self._beat is None else len(self._beat.steps)
