@@ -137,10 +137,7 @@ class Film:
             return Cue(len(self.beats) - 1, step - 1, self.timeline.total_us, progress)
         progress = (screen_s - start) / (self._starts_s[step + 1] - start)
         begins, ends = self._times_us[step : step + 2]
-        return Cue(self._beat_of(step), step, begins + round(progress * (ends - begins)), progress)
-
-    def _beat_of(self, step: int) -> int:
-        return bisect_right(self.beats, step, key=lambda beat: beat.steps.start) - 1
+        return Cue(self.script.beat_of(step), step, begins + round(progress * (ends - begins)), progress)
 
     def screen_time(self, step: int, time_us: int | None = None) -> float:
         """Return the screen time at which the step with this index begins, or reaches ``time_us``.
@@ -157,7 +154,7 @@ class Film:
 
     def step_cue(self, step: int) -> Cue:
         """Return the cue at the end of the step with this index, at rest; the index -1 stands for the opening."""
-        return Cue(self._beat_of(step), step, self._times_us[step + 1]) if step >= 0 else Cue(0, -1, 0)
+        return Cue(self.script.beat_of(step), step, self._times_us[step + 1]) if step >= 0 else Cue(0, -1, 0)
 
     @cached_property
     def finale(self) -> Scene | None:

@@ -15,7 +15,8 @@ class Glides:
     """The changes of node in a run, in screen time. Each ends within its beat."""
 
     def __init__(self, timeline: Timeline, script: Script) -> None:
-        self._timeline, self._beats, self._starts_s = timeline, script.beats, script.starts_s
+        self._timeline, self._script = timeline, script
+        self._beats, self._starts_s = script.beats, script.starts_s
         self._by_beat: dict[int, list[_Glide]] = {}
 
     def _glides_in(self, beat: Beat) -> Iterator[_Glide]:
@@ -39,11 +40,12 @@ class Glides:
         """Map each VM in flight to the node that it left and the share of the way done; none at the end of a step."""
         if cue.progress >= 1 or self._beats[cue.beat].kind is not BeatKind.ACTION:
             return {}
-        if cue.beat not in self._by_beat:
-            self._by_beat[cue.beat] = list(self._glides_in(self._beats[cue.beat]))
+        number = self._script.beat_of(cue.step)
+        if number not in self._by_beat:
+            self._by_beat[number] = list(self._glides_in(self._beats[number]))
         now_s = self.screen_time(cue)
         return {
             vm_id: (node_id, (now_s - start_s) / (end_s - start_s))
-            for vm_id, node_id, start_s, end_s in self._by_beat[cue.beat]
+            for vm_id, node_id, start_s, end_s in self._by_beat[number]
             if start_s <= now_s < end_s
         }

@@ -1,5 +1,6 @@
 """The script of a film: its acts and beats, and the screen time of each step. It has no pictures."""
 
+from bisect import bisect_right
 from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import chain
@@ -29,6 +30,10 @@ class Script:
     starts_s: tuple[float, ...]
     visits: tuple[Visit, ...]
     stretches: tuple[Stretch, ...]
+
+    def beat_of(self, step: int) -> int:
+        """Return the index of the beat that tells the step with this index."""
+        return bisect_right(self.beats, step, key=lambda beat: beat.steps.start) - 1
 
 
 def is_told_by_action(timeline: Timeline) -> bool:

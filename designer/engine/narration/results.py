@@ -17,6 +17,7 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.narration.by_architecture import missing_replicas
+from designer.engine.narration.lines import lines_of
 from designer.engine.narration.replica import lost_text
 from designer.help.role_texts import counted
 from designer.model.array import LunPair, PairState
@@ -163,7 +164,7 @@ def _lasting_outage(design: Design, timeline: Timeline) -> Iterator[Message]:
     if (vm := _down_longest(timeline)) is None:
         return
     since_us = vm.down_since_us or 0
-    if cause := _action_at(design, timeline.actions, since_us):
+    if cause := _action_at(design, timeline, since_us):
         yield msg("The outage began during “{action}”.", action=cause)
     if vm.waits_for is None:
         return
@@ -186,7 +187,7 @@ def _worst_interruptions(design: Design, timeline: Timeline) -> Iterator[Message
     ended_us = max((vm.outage_us for vm in timeline.end.vms), default=0)
     if ended_us > lasting_us:
         time = duration_text(ended_us)
-        cause = _action_at(design, timeline.actions, _end_of_outage_us(timeline, ended_us) - ended_us)
+        cause = _action_at(design, timeline, _end_of_outage_us(timeline, ended_us) - ended_us)
         if cause is None or len(timeline.actions) == 1:
             yield msg("Longest outage: {time}.", time=time)
         else:
@@ -202,11 +203,12 @@ def _end_of_outage_us(timeline: Timeline, outage_us: int) -> int:
     return timeline.steps[index].time_us
 
 
-def _action_at(design: Design, results: Sequence[ActionResult], time_us: int) -> Message | None:
-    """Name the action that an outage beginning at this time belongs to: the latest one that interrupted a VM."""
-    candidates = [result for result in results if result.start_us <= time_us and (result.outage_us or result.vms_down)]
-    latest = max(candidates, key=lambda result: result.start_us, default=None)
-    return None if latest is None else action_title(design, latest.action)
+def _action_at(design: Design, timeline: Timeline, time_us: int) -> Message | None:
+    """Name the line that an outage beginning at this time belongs to: the latest one that interrupted a VM."""
+    begun = (line for line in lines_of(design, timeline) if line.result.start_us <= time_us)
+    candidates = [line for line in begun if line.result.outage_us or line.result.vms_down]
+    latest = max(candidates, key=lambda line: line.result.start_us, default=None)
+    return None if latest is None else latest.title
 
 
 def _data_loss(end: ClusterState) -> Iterator[Message]:
