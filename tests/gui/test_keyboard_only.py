@@ -183,16 +183,15 @@ def test_a_migration_is_simulated_and_played_by_keys_alone(
 ) -> None:
     window = open_window(project)
     window.actions_set.trigger("mode.simulate")
-    rows = window.pages.simulate.scenarios.rows
+    rows = window.pages.simulate.column.lines
     assert rows.hasFocus()
 
-    QTest.keyClick(rows, Qt.Key.Key_Return)
+    QTest.keyClick(rows, Qt.Key.Key_Space)
     assert window.pages.simulate.playback.is_playing
     QTest.keyClick(rows, Qt.Key.Key_Space)
     assert not window.pages.simulate.playback.is_playing
 
     QTest.keyClick(rows, Qt.Key.Key_Down)
-    QTest.keyClick(rows, Qt.Key.Key_Return)
-    assert window.pages.simulate.request.scenario.sequence[0].kind == "drain"
+    assert window.pages.simulate.playback.is_at_end
     assert rows.hasFocus()
     window.pages.simulate.playback.pause()

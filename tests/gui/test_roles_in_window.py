@@ -3,7 +3,7 @@
 import pytest
 
 from designer.app.canvas.placer import Placer
-from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
+from designer.app.modes.simulate.scenarios.scenario_chooser import ScenarioChooser
 from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter
 from designer.app.panels.fields.field_table import sections_of
 from designer.app.panels.properties.resources_dialog import ResourcesDialog
@@ -28,16 +28,17 @@ def test_the_inspector_hides_the_rows_of_a_guest():
 
 
 def test_the_scenario_list_offers_only_a_planned_move(context, qtbot):
-    scenarios = ScenarioList(context)
+    scenarios = ScenarioChooser(context)
     qtbot.addWidget(scenarios)
+    scenarios.chosen.connect(scenarios.select)
     scenarios.set_design(DESIGN, ())
     click_row(scenarios, "Migrate a VM")
-    assert scenarios.scenario.sequence[0].kind is ActionKind.MIGRATE
+    assert scenarios.current.scenario.sequence[0].kind is ActionKind.MIGRATE
     set_parameter(scenarios, ScenarioParameter.VM, FILE_SERVER)
-    assert scenarios.scenario.sequence[0].kind is ActionKind.MOVE
+    assert scenarios.current.scenario.sequence[0].kind is ActionKind.MOVE
     assert scenarios.boxes[ScenarioParameter.KIND].count() == 1
     set_parameter(scenarios, ScenarioParameter.VM, DESIGN.vms[0].id)
-    assert scenarios.scenario.sequence[0].kind is ActionKind.MIGRATE
+    assert scenarios.current.scenario.sequence[0].kind is ActionKind.MIGRATE
 
 
 @pytest.mark.slow

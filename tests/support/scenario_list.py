@@ -1,36 +1,56 @@
-"""Drives the scenario list as a user does."""
+"""Drives the left column of Simulate as a user does."""
 
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QDialogButtonBox
+from PySide6.QtWidgets import QApplication, QDialogButtonBox, QMenu
 
+from designer.app.modes.simulate.scenarios.scenario_chooser import ScenarioChooser
 from designer.app.modes.simulate.scenarios.scenario_dialog import ScenarioDialog
-from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
 from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter
+from designer.app.modes.simulate.simulate_page import SimulatePage
 
 
-def titles(scenarios: ScenarioList) -> list[str]:
-    return [scenarios.rows.item(row).text() for row in range(scenarios.rows.count())]
+def titles(chooser: ScenarioChooser) -> list[str]:
+    chooser.menu.aboutToShow.emit()
+    return [entry.text() for entry in chooser.menu.actions()]
 
 
-def click_row(scenarios: ScenarioList, title: str) -> None:
-    rows = scenarios.rows
-    item = rows.item(titles(scenarios).index(title))
-    rows.scrollToItem(item)
-    QTest.mouseClick(rows.viewport(), Qt.MouseButton.LeftButton, pos=rows.visualItemRect(item).center())
+def click_row(chooser: ScenarioChooser, title: str) -> None:
+    place = titles(chooser).index(title)
+    chooser.menu.actions()[place].trigger()
 
 
-def set_parameter(scenarios: ScenarioList, parameter: ScenarioParameter, value: str) -> None:
-    box = scenarios.boxes[parameter]
-    assert box.isVisibleTo(scenarios)
+def set_parameter(chooser: ScenarioChooser, parameter: ScenarioParameter, value: str) -> None:
+    box = chooser.boxes[parameter]
+    assert box.isVisibleTo(chooser)
     assert box.findData(value) >= 0
     box.activated.emit(box.findData(value))
 
 
-def open_composer(scenarios: ScenarioList) -> ScenarioDialog:
-    click_row(scenarios, "Combine failures…")
-    return next(dialog for dialog in scenarios.findChildren(ScenarioDialog) if dialog.isVisible())
-
-
 def confirm(dialog: ScenarioDialog) -> None:
     QTest.mouseClick(dialog.buttons.button(QDialogButtonBox.StandardButton.Save), Qt.MouseButton.LeftButton)
+
+
+def line_titles(page: SimulatePage) -> list[str]:
+    return [str(line.title).replace("\u00a0", " ") for line in page.column.lines.rows]
+
+
+def click_entry(text: str) -> None:
+    """Click the entry of the open menu that begins with this text."""
+    menu = QApplication.activePopupWidget()
+    assert isinstance(menu, QMenu)
+    entries = [entry for entry in menu.actions() if entry.text().startswith(text)]
+    assert entries, [entry.text() for entry in menu.actions()]
+    QTest.mouseClick(menu, Qt.MouseButton.LeftButton, pos=menu.actionGeometry(entries[0]).center())
+
+
+def press_entry(text: str) -> None:
+    """Go down to the entry of the open menu that begins with this text, and press Enter."""
+    menu = QApplication.activePopupWidget()
+    assert isinstance(menu, QMenu)
+    for _ in menu.actions():
+        QTest.keyClick(menu, Qt.Key.Key_Down)
+        if menu.activeAction().text().startswith(text):
+            QTest.keyClick(menu, Qt.Key.Key_Return)
+            return
+    raise AssertionError([entry.text() for entry in menu.actions()])

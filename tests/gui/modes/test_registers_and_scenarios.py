@@ -1,7 +1,7 @@
 """Registers are written on Requirements, saved scenarios changed and removed in Simulate; all of it is undoable."""
 
 import pytest
-from PySide6.QtCore import QRect, Qt
+from PySide6.QtCore import QRect, Qt, QTime
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QDialogButtonBox, QLineEdit
 
@@ -100,39 +100,37 @@ def test_delete_removes_a_line_and_undo_brings_it_back(registers, controller) ->
 
 @pytest.mark.slow
 def test_a_saved_scenario_is_changed(page, controller) -> None:
-    QTest.mouseClick(page.saved_scenarios.edit, Qt.MouseButton.LeftButton)
+    page.column.saving.edit.trigger()
     dialog = page.findChild(ScenarioDialog)
     dialog.name.setText("Loss of P1, later repaired")
-    dialog.script.chooser.choose("node:p1", ActionKind.REPAIR)
-    dialog.script.at.setValue(90)
-    QTest.mouseClick(dialog.script.add, Qt.MouseButton.LeftButton)
+    dialog.begins.setTime(QTime(22, 30))
 
     QTest.mouseClick(dialog.buttons.button(QDialogButtonBox.StandardButton.Save), Qt.MouseButton.LeftButton)
 
     saved = controller.project.scenarios[0]
     assert saved.name == "Loss of P1, later repaired"
-    assert saved.actions[1] == Action(kind=ActionKind.REPAIR, target="node:p1", at_ms=90_000)
-    assert page.scenarios.rows.currentItem().text() == "Loss of P1, later repaired"
+    assert saved.begins_at_min == 22 * 60 + 30
+    assert page.column.chooser.title == "Loss of P1, later repaired"
     assert page.request.scenario == saved
 
 
 @pytest.mark.every_case
-def test_a_scenario_in_which_nothing_happens_is_refused(page, controller) -> None:
-    QTest.mouseClick(page.saved_scenarios.edit, Qt.MouseButton.LeftButton)
+def test_a_scenario_without_a_name_is_refused(page, controller) -> None:
+    page.column.saving.edit.trigger()
     dialog = page.findChild(ScenarioDialog)
-    QTest.mouseClick(dialog.script.remove, Qt.MouseButton.LeftButton)
+    dialog.name.clear()
 
     QTest.mouseClick(dialog.buttons.button(QDialogButtonBox.StandardButton.Save), Qt.MouseButton.LeftButton)
 
     assert dialog.isVisible()
     dialog.reject()
-    assert len(controller.project.scenarios[0].actions) == 1
+    assert controller.project.scenarios[0].name == "Loss of P1"
 
 
 @pytest.mark.every_case
 def test_a_saved_scenario_is_removed_and_comes_back(page, controller) -> None:
 
-    QTest.mouseClick(page.saved_scenarios.remove, Qt.MouseButton.LeftButton)
+    page.column.saving.remove.trigger()
 
     assert not controller.project.scenarios
     controller.undo()

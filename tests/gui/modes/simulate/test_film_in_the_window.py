@@ -91,13 +91,13 @@ def test_simulate_opens_on_the_first_scenario_of_its_list(page):
     assert page.request.scenario.sequence[0].kind is ActionKind.MIGRATE
     assert page.canvas.isVisible()
     assert (page.playback.cue.step, page.playback.is_playing) == (-1, False)
-    assert page.scenarios.scenario == page.request.scenario == page.scenarios.offers[0].scenario
+    assert page.column.chooser.current.scenario == page.request.scenario == page.column.chooser.offers[0].scenario
 
 
 @pytest.mark.slow
 def test_another_variant_opens_on_its_first_scenario_unless_the_user_chose_one(page, controller):
     controller.show_design("one-plus-one")
-    assert (page.request.design.id, page.request.scenario) == ("one-plus-one", page.scenarios.offers[0].scenario)
+    assert (page.request.design.id, page.request.scenario) == ("one-plus-one", page.column.chooser.offers[0].scenario)
 
     page.play_event("node:s1")
     controller.show_design("two-plus-one")
@@ -272,7 +272,7 @@ def test_a_beat_of_many_steps_opens_in_the_event_list(qtbot, page):
 @pytest.mark.slow
 def test_one_button_takes_the_next_action_and_plays_on(qtbot, page):
     page.play_event("site:site-p")
-    button, waited = page.view.film_screen.caption.next_action, len(page.facts.timeline.steps)
+    button, waited = page.column.suggested, len(page.facts.timeline.steps)
     assert not button.isVisible()
     page.playback.to_end()
     assert button.isVisible()
@@ -291,7 +291,7 @@ def test_the_button_plays_the_move_of_a_volume_that_stayed_behind(qtbot, page):
     page.playback.to_end()
     migrated = page.facts.timeline.steps
 
-    qtbot.mouseClick(page.view.film_screen.caption.next_action, LEFT)
+    qtbot.mouseClick(page.column.suggested, LEFT)
 
     assert page.facts.timeline.end.pair("lun-01").writable == "array-s"
     assert page.facts.timeline.steps[: len(migrated)] == migrated

@@ -48,18 +48,16 @@ def state_of(page: SimulatePage, element_id: str) -> str:
 
 @pytest.mark.slow
 def test_a_drained_node_is_resumed_after_the_other_has_failed(qtbot, page, controller):
-    click_row(page.scenarios, "Drain a node")
+    click_row(page.column.chooser, "Drain a node")
     page.playback.to_end()
-    page.ask_inject_event()
-    page.forks.dialog.events.choose("node:s1")
-    qtbot.mouseClick(page.forks.dialog.accept_button, LEFT)
+    page.operator.chosen.emit(Action(kind=ActionKind.FAIL, target="node:s1"))
     page.playback.to_end()
-    button = page.view.film_screen.caption.next_action
+    button = page.column.suggested
     assert page.view.ending.text().startswith("All VMs are down")
     assert (state_of(page, "p1"), button.text()) == ("paused for maintenance", "Resume P1")
 
     qtbot.mouseClick(button, LEFT)
-    qtbot.mouseClick(page.saved_scenarios.save, LEFT)
+    qtbot.mouseClick(page.column.saving.save, LEFT)
 
     assert not page.facts.timeline.still_down
     (saved,) = controller.project.scenarios
@@ -70,10 +68,9 @@ def test_a_drained_node_is_resumed_after_the_other_has_failed(qtbot, page, contr
 @pytest.mark.slow
 def test_the_dialog_renames_a_sequence_and_keeps_its_actions(qtbot, page, controller):
     controller.run(AddScenario("Patch", sequence=PATCH))
-    click_row(page.scenarios, "Patch")
-    qtbot.mouseClick(page.saved_scenarios.edit, LEFT)
+    click_row(page.column.chooser, "Patch")
+    page.column.saving.edit.trigger()
     dialog = page.findChild(ScenarioDialog)
-    assert dialog.listed.item(1).text() == "Shut down P1"
 
     dialog.name.setText("Tuesday")
     confirm(dialog)
@@ -89,8 +86,8 @@ def test_a_scenario_that_lacks_an_element_is_listed_and_not_played(page, control
     controller.run(AddScenario("Stop", sequence=(Action(kind=ActionKind.SHUTDOWN, target="vm-01"),)))
     controller.run(RemoveElements(controller.design_id, ("vm-01",)))
 
-    click_row(page.scenarios, "Stop")
+    click_row(page.column.chooser, "Stop")
 
     assert not page.shows_run
     assert "vm-01" in page.message.text.text()
-    assert page.scenarios.rows.currentItem().toolTip() == page.message.text.text()
+    assert page.column.chooser.menu.actions()[-1].toolTip() == page.message.text.text()

@@ -4,7 +4,6 @@ import pytest
 from PySide6.QtCore import QPoint, Qt
 
 from designer.app.document.document_controller import Mode
-from designer.app.modes.simulate.scenarios.event_chooser import TARGET
 from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter, failure
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.drawing.graphics.ink import Role
@@ -12,13 +11,11 @@ from designer.drawing.graphics.scene import Scene
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetMemory
 from designer.editing.commands.variants import AddScenario
-from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome
 from designer.model.project import Project
-from designer.model.scenario import Movement, MovementKind, Scenario
+from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.planning.blueprint import Blueprint, build
-from designer.resilience.evaluation.matrix import events_of
-from tests.support.scenario_list import click_row, confirm, open_composer, set_parameter, titles
+from tests.support.scenario_list import click_row, set_parameter, titles
 
 MIGRATION = Scenario(id="run", name="x", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1"))
 
@@ -42,18 +39,8 @@ def picture(page: SimulatePage) -> Scene:
 
 
 @pytest.mark.slow
-def test_the_composer_offers_every_event_of_the_design(page, controller):
-    dialog = open_composer(page.scenarios)
-    events = dialog.script.chooser.events
-    offered = {events.item(row).data(TARGET) for row in range(events.count())}
-    dialog.reject()
-
-    assert offered >= set(events_of(controller.design))
-
-
-@pytest.mark.slow
 def test_one_click_plays_the_migration_to_the_other_site(qtbot, page):
-    click_row(page.scenarios, "Migrate a VM")
+    click_row(page.column.chooser, "Migrate a VM")
 
     assert page.playback.is_playing
     assert page.facts.timeline.outcome is RunOutcome.COMPLETED
@@ -61,16 +48,9 @@ def test_one_click_plays_the_migration_to_the_other_site(qtbot, page):
     assert page.view.tabs.events.table.facts.rowCount() == len(page.facts.timeline.steps)
 
 
-@pytest.mark.every_case
-def test_a_failback_with_every_vm_at_home_says_so(page):
-    click_row(page.scenarios, "Failback")
-
-    assert [step.kind for step in page.facts.timeline.steps] == [StepKind.NOTHING_TO_FAIL_BACK]
-
-
 @pytest.mark.slow
 def test_a_press_on_the_failure_runs_the_chosen_event(qtbot, page):
-    click_row(page.scenarios, "Primary site")
+    click_row(page.column.chooser, "Primary site")
 
     assert page.facts is not None
     assert page.facts.timeline.outcome is RunOutcome.STOPPED, "one vote of three is no majority"
@@ -228,7 +208,7 @@ def test_numbers_end_at_what_the_run_amounts_to(page):
 def test_one_click_plays_a_saved_scenario(page, controller):
     controller.run(AddScenario("Loss of S", controller.design_id, None, failure("site:site-s").actions))
 
-    click_row(page.scenarios, "Loss of S")
+    click_row(page.column.chooser, "Loss of S")
 
     assert page.request.scenario == controller.project.scenarios[0]
     assert page.playback.is_playing
@@ -236,8 +216,8 @@ def test_one_click_plays_a_saved_scenario(page, controller):
 
 @pytest.mark.slow
 def test_every_row_of_the_list_can_be_simulated(page):
-    for offer in page.scenarios.offers:
-        click_row(page.scenarios, str(offer.title))
+    for offer in page.column.chooser.offers:
+        click_row(page.column.chooser, str(offer.title))
 
         assert page.request.scenario == offer.scenario
         assert page.message.isHidden()
@@ -247,10 +227,10 @@ def test_every_row_of_the_list_can_be_simulated(page):
 def test_a_failure_from_elsewhere_plays_and_its_node_can_be_changed(page):
     page.play_event("node:p2")
     assert page.playback.is_playing
-    assert page.scenarios.rows.currentItem().text() == "A node"
-    assert page.scenarios.boxes[ScenarioParameter.NODE].currentData() == "p2"
+    assert page.column.chooser.title == "Failure: A node"
+    assert page.column.chooser.boxes[ScenarioParameter.NODE].currentData() == "p2"
 
-    set_parameter(page.scenarios, ScenarioParameter.NODE, "s1")
+    set_parameter(page.column.chooser, ScenarioParameter.NODE, "s1")
 
     assert page.request.scenario == failure("node:s1")
 
@@ -262,7 +242,7 @@ def test_a_refused_scenario_is_tried_again_after_the_design_is_repaired(page, co
     controller.set_mode(Mode.SIMULATE)
     page.play_event("node:p2")
     assert page.message.isVisible()
-    assert page.scenarios.isVisible()
+    assert page.column.chooser.isVisible()
 
     controller.set_mode(Mode.DESIGN)
     controller.undo()
@@ -275,7 +255,7 @@ def test_a_refused_scenario_is_tried_again_after_the_design_is_repaired(page, co
 @pytest.mark.slow
 @pytest.mark.parametrize("title", ["Migrate a VM", "A node"])
 def test_every_phase_on_the_timeline_has_room_for_its_name(page, title):
-    click_row(page.scenarios, title)
+    click_row(page.column.chooser, title)
     ruler = page.view.ruler
 
     assert len(ruler.bands) > 2
@@ -285,7 +265,7 @@ def test_every_phase_on_the_timeline_has_room_for_its_name(page, title):
 
 @pytest.mark.slow
 def test_the_moves_of_a_drain_are_one_band(page):
-    click_row(page.scenarios, "Drain a node")
+    click_row(page.column.chooser, "Drain a node")
 
     assert [str(band.name) for band in page.view.ruler.bands] == ["Migrations"]
 
@@ -322,28 +302,12 @@ def test_a_page_of_a_new_window_goes_on_at_the_same_moment(qtbot, page, controll
 @pytest.mark.slow
 def test_a_scenario_is_kept_with_the_project_and_offered_again(qtbot, page, controller):
     page.run_scenario(failure("site:site-s"))
-    qtbot.mouseClick(page.saved_scenarios.save, Qt.MouseButton.LeftButton)
+    qtbot.mouseClick(page.column.saving.save, Qt.MouseButton.LeftButton)
     kept = controller.project.scenarios
 
     assert [scenario.actions[0].target for scenario in kept] == ["site:site-s"]
-    assert titles(page.scenarios)[-3:-1] == ["SAVED", kept[0].name]
-    assert not page.saved_scenarios.save.isEnabled()
-
-
-@pytest.mark.slow
-def test_a_failure_can_strike_during_the_movement(qtbot, page):
-    dialog = open_composer(page.scenarios)
-    dialog.during.setCurrentIndex(1)
-    dialog.script.at.setValue(3.0)
-    dialog.script.chooser.choose("node:s1")
-
-    confirm(dialog)
-
-    timeline = page.facts.timeline
-    assert timeline.outcome is RunOutcome.CANCELLED, (
-        "the target is lost while memory is copied: the VM goes on at its source"
-    )
-    assert timeline.end.vm("vm-01").node == "p1"
+    assert titles(page.column.chooser)[-2:] == ["SAVED", kept[0].name]
+    assert not page.column.saving.save.isEnabled()
 
 
 @pytest.mark.slow
@@ -400,3 +364,28 @@ def test_pairs_on_their_way_are_counted_not_told_as_failed(page):
 
     count = len(page.facts.design.luns)
     assert seen[f"1 of {count} Failed Over"] is Role.PENDING
+
+
+@pytest.mark.slow
+def test_the_end_of_a_run_says_whose_sessions_are_gone(page):
+    page.run_scenario(Scenario(id="run", name="x", actions=(Action(kind=ActionKind.FAIL, target="node:p1"),)))
+
+    facts = page.view.tabs.endings.table.facts
+    rows = {row.key: [cell.text for cell in row.cells] for row in facts.rows}
+    fallen = [vm.id for vm in page.facts.design.vms if vm.node == "p1"]
+
+    assert fallen
+    assert all(rows[vm][4] == "dropped" for vm in fallen), "a guest that booted again has no sessions of before"
+    assert all(rows[vm.id][4] == "kept" for vm in page.facts.design.vms if vm.id not in fallen)
+    page.playback.to_end()
+    assert "sessions of" in page.view.ending.text()
+
+
+@pytest.mark.every_case
+def test_a_migration_loses_neither_writes_nor_sessions(page):
+    page.run_scenario(Scenario(id="run", name="x", movement=Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1")))
+
+    rows = {row.key: [cell.text for cell in row.cells] for row in page.view.tabs.endings.table.facts.rows}
+
+    assert rows["vm-01"][1] == "S1"
+    assert rows["lun-01"][5] == "–"

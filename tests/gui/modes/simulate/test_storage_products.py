@@ -3,7 +3,7 @@
 import pytest
 
 from designer.app.modes.simulate.scenarios.event_catalogue import injectable_events
-from designer.app.modes.simulate.scenarios.scenario_list import ScenarioList
+from designer.app.modes.simulate.scenarios.scenario_chooser import ScenarioChooser
 from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter, failure, scenario_title
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.base.texts import ENGLISH
@@ -15,8 +15,9 @@ from tests.support.scenario_list import click_row, set_parameter, titles
 
 
 def test_the_list_moves_a_volume_only_if_the_design_has_a_csv(qtbot, context):
-    scenarios, design = ScenarioList(context), design_on(STORAGE_REPLICA)
+    scenarios, design = ScenarioChooser(context), design_on(STORAGE_REPLICA)
     qtbot.addWidget(scenarios)
+    scenarios.chosen.connect(scenarios.select)
     scenarios.set_design(design, ())
     click_row(scenarios, "Move a volume")
 

@@ -3,7 +3,7 @@
 from functools import partial
 
 from PySide6.QtCore import Signal
-from PySide6.QtWidgets import QCheckBox, QMenu, QToolButton, QWidget
+from PySide6.QtWidgets import QCheckBox, QMenu, QSizePolicy, QToolButton, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import LEFT, aligned, column, grows, row
@@ -53,6 +53,7 @@ class SavedScenarios(QWidget):
         self.more.setMenu(menu)
         buttons = row(grows(self.save), grows(self.start_again), self.more, spacing=6)
         self.setLayout(column(self.tick, aligned(self.all_variants, LEFT), buttons, spacing=6))
+        self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
         self.setEnabled(False)
 
     def show_scenario(self, design: Design, scenario: Scenario, *, is_playable: bool) -> None:

@@ -67,7 +67,7 @@ class ScenarioChooser(QWidget):
         self.button = named(QPushButton(), "scenarioChooser", context.text(msg("Scenario")))
         self.button.setFont(interface_font(10.0, Face.SEMIBOLD))
         self.button.setStyleSheet(
-            "QPushButton { text-align: left; }"
+            "QPushButton { text-align: left; padding-left: 10px; }"
             "QPushButton::menu-indicator { subcontrol-position: center right; right: 8px; }"
         )
         self.button.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
@@ -78,6 +78,7 @@ class ScenarioChooser(QWidget):
         self._form = form()
         self.boxes = {parameter: self._add_box(parameter) for parameter in ScenarioParameter}
         self.setLayout(column(self.button, self._form, spacing=6))
+        self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
         self._show_choices()
 
     @property

@@ -6,7 +6,6 @@ from enum import StrEnum
 
 from designer.analysis.single_verdicts import verdicts_of
 from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
-from designer.app.modes.simulate.scenarios.event_catalogue import describe_action
 from designer.base.errors import DesignerError, UnknownElement
 from designer.base.record import evolve, record
 from designer.base.texts import Message, msg
@@ -239,9 +238,9 @@ def _summary(design: Design, scenario: Scenario) -> Message:
     if not later and first.kind in MOVEMENT_KINDS:
         return move_title(design, first)
     if [action.target for action in later] == [LossKind.FAILOVER]:
-        return sequence_title((describe_action(design, first), describe(design, ((Loss(LossKind.FAILOVER),),))))
+        return sequence_title((action_title(design, first), describe(design, ((Loss(LossKind.FAILOVER),),))))
     if not later:
-        return describe_action(design, first)
+        return action_title(design, first)
     return sequence_title([action_title(design, action) for action in actions])
 
 

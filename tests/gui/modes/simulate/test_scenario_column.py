@@ -1,0 +1,151 @@
+"""The left column in the real window: its lines are read, edited, undone and saved."""
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+
+from designer.app.document.document_controller import Mode
+from designer.app.modes.simulate.scenarios.line_menu import TimeDialog
+from designer.app.modes.simulate.simulate_page import SimulatePage
+from designer.editing.commands.elements import RemoveElements
+from designer.editing.commands.variants import AddScenario
+from designer.model.scenario import Action, ActionKind, Scenario, ScenarioName
+from tests.support.scenario_list import click_entry, click_row, line_titles, press_entry
+
+pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("This plugin does not support")]
+
+LEFT = Qt.MouseButton.LeftButton
+DRAIN = Action(kind=ActionKind.DRAIN, target="p1")
+WAIT = Action(kind=ActionKind.WAIT, wait_ms=600_000)
+RESUME = Action(kind=ActionKind.RESUME, target="p1")
+
+
+@pytest.fixture
+def page(open_window, workspace, project) -> SimulatePage:
+    window = open_window(project)
+    window.resize(1366, 768)
+    workspace.controller.set_mode(Mode.SIMULATE)
+    yield window.pages.simulate
+    window.pages.simulate.playback.pause()
+
+
+def play(page: SimulatePage, *actions: Action) -> None:
+    page.run_scenario(Scenario(id="run", name="x", sequence=actions))
+    page.playback.to_end()
+
+
+def trigger(page: SimulatePage, name: str) -> None:
+    page.window().actions_set.trigger(name)
+
+
+def test_an_action_in_the_opening_frame_replaces_the_migration(page):
+    page.operator.chosen.emit(DRAIN)
+    assert line_titles(page) == ["Drain P1"]
+
+    trigger(page, "edit.undo")
+    assert line_titles(page) == ["Migrate VM-01 to S1"]
+
+
+def test_a_click_goes_to_the_state_after_a_line_and_an_action_is_added_there(page):
+    play(page, DRAIN, RESUME)
+    lines = page.column.lines
+
+    QTest.mouseClick(lines.viewport(), LEFT, pos=lines.visualItemRect(lines.item(0)).center())
+    assert lines.marked == 0
+    assert not any(vm.node == "p1" for vm in page.moment.state.vms)
+    page.operator.chosen.emit(WAIT)
+
+    assert page.request.scenario.sequence == (DRAIN, WAIT, RESUME)
+    assert page.branches.rows[-2].scenario.sequence == (DRAIN, RESUME), "the other future is kept"
+
+
+def test_lines_are_deleted_down_to_an_empty_scenario_and_come_back(page):
+    play(page, DRAIN, WAIT)
+    lines = page.column.lines
+
+    QTest.mouseClick(lines.viewport(), LEFT, pos=lines.delete_button(0).center())
+    assert line_titles(page) == ["Wait 10 min"]
+    QTest.keyClick(lines, Qt.Key.Key_Delete)
+    assert (line_titles(page), page.shows_run, page.column.saving.save.isEnabled()) == ([], True, False)
+
+    trigger(page, "edit.undo")
+    trigger(page, "edit.undo")
+    assert line_titles(page) == ["Drain P1", "Wait 10 min"]
+    trigger(page, "edit.redo")
+    assert line_titles(page) == ["Wait 10 min"]
+
+
+def test_a_wait_is_changed_by_keys_and_nonsense_is_refused(page):
+    play(page, WAIT)
+    QTest.keyClick(page.column.lines, Qt.Key.Key_Return)
+    press_entry("Change the wait")
+    dialog = page.findChild(TimeDialog)
+
+    QTest.keyClicks(dialog.time, "soon")
+    QTest.keyClick(dialog.time, Qt.Key.Key_Return)
+    assert dialog.error.text()
+    dialog.time.setText("20")
+    QTest.keyClick(dialog.time, Qt.Key.Key_Return)
+
+    assert page.facts.timeline.total_us == 20 * 60 * 1_000_000
+
+
+def test_two_failures_strike_at_one_instant(page):
+    play(page, *(Action(kind=ActionKind.FAIL, target=target) for target in ("node:p1", "node:p2")))
+    lines = page.column.lines
+
+    QTest.mouseClick(lines.viewport(), LEFT, pos=lines.menu_button(1).center())
+    click_entry("Start with the one before")
+
+    assert [result.start_us for result in page.facts.timeline.actions] == [0, 0]
+    assert str(lines.rows[1].start) == "With the one before"
+
+
+def test_changes_are_saved_over_a_scenario_and_undone_in_their_order(page, workspace):
+    controller = workspace.controller
+    play(page, DRAIN)
+    QTest.mouseClick(page.column.saving.save, LEFT)
+    page.operator.chosen.emit(WAIT)
+    assert page.column.chooser.title.endswith("(changed)")
+
+    QTest.mouseClick(page.column.saving.save, LEFT)
+    assert [saved.sequence for saved in controller.project.scenarios] == [(DRAIN, WAIT)]
+
+    trigger(page, "edit.undo")
+    assert (controller.project.scenarios[0].sequence, len(line_titles(page))) == ((DRAIN,), 2)
+    trigger(page, "edit.undo")
+    assert line_titles(page) == ["Drain P1"]
+
+
+def test_a_ticked_patch_night_stays_generated_until_a_line_is_edited(page, workspace):
+    click_row(page.column.chooser, "Patch night")
+    QTest.keyClick(page.column.saving.tick, Qt.Key.Key_Space)
+    (saved,) = workspace.controller.project.scenarios
+    assert (saved.name, saved.from_runbook, saved.is_in_document) == ("Patch night", ScenarioName.PATCH_NIGHT, True)
+
+    before = line_titles(page)
+    page.column.go_to_line(len(before) - 1)
+    QTest.keyClick(page.column.lines, Qt.Key.Key_Delete)
+
+    assert (line_titles(page), page.request.scenario.from_runbook) == (before[:-1], None)
+
+
+def test_the_line_that_lacks_its_element_is_deleted_and_the_rest_plays(page, workspace):
+    controller = workspace.controller
+    controller.run(AddScenario("Stop", sequence=(Action(kind=ActionKind.SHUTDOWN, target="vm-02"), DRAIN)))
+    controller.run(RemoveElements(controller.design_id, ("vm-02",)))
+    click_row(page.column.chooser, "Stop")
+    assert not page.shows_run
+
+    QTest.keyClick(page.column.lines, Qt.Key.Key_Delete)
+
+    assert (page.shows_run, line_titles(page)) == (True, ["Drain P1"])
+
+
+def test_forty_lines_scroll_and_leave_the_buttons_in_the_window(page, qtbot):
+    play(page, *[WAIT] * 40)
+    lines = page.column.lines
+    qtbot.waitUntil(lambda: lines.viewport().rect().intersects(lines.visualItemRect(lines.item(39))))
+
+    assert (page.window().width(), page.window().height()) == (1366, 768)
+    assert page.column.rect().contains(page.column.saving.geometry())
