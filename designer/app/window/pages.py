@@ -88,6 +88,7 @@ class Pages(QStackedWidget):
 
         page = SimulatePage(self._controller, self._context)
         page.move_played.connect(self.move_played)
+        page.all_variants_asked.connect(self.play_in_all_variants)
         self.addWidget(page)
         return page
 
