@@ -103,6 +103,17 @@ class Film:
 
         return with_text(least_text_in(lambda least: with_text(least).bounds, width, height, readable))
 
+    @property
+    def shows_whole_design(self) -> bool:
+        return not self.is_closeup and self._diagram is FilmOverview
+
+    def on_whole_design(self) -> "Film":
+        """Return the same film on the diagram that has every node and VM, also in its last frame."""
+        film = copy(self)  # without the frames
+        film.is_closeup, film.finale = False, None
+        film._diagram, film._bars = FilmOverview, {}  # noqa: SLF001 - a copy of itself
+        return film
+
     def for_slide(self) -> "Film":
         """Return the film as it is exported."""
         return self.fitted(*_SLIDE)

@@ -205,7 +205,7 @@ class SimulatePage(QWidget):
         menu.deletion_asked.connect(self._delete_line)
         menu.start_chosen.connect(self._change_start)
         menu.wait_chosen.connect(self._change_wait)
-        saving.start_again.clicked.connect(self._start_again)
+        saving.start_again.clicked.connect(self.start_again)
         saving.renamed.connect(self._rename)
         saving.retimed.connect(self._change_start_time)
         saving.all_variants_asked.connect(self.all_variants_asked)
@@ -267,7 +267,7 @@ class SimulatePage(QWidget):
     def _change_start_time(self, scenario: Scenario) -> None:
         self._edit(msg("Start time"), scenario, None)
 
-    def _start_again(self) -> None:
+    def start_again(self) -> None:
         self._edit(msg("Start again"), _EMPTY, None)
         self.column.then.setFocus()
 
