@@ -73,10 +73,10 @@ class TimeScale:
         parts_us = [ends - begins for outage in outages for begins, ends in pairwise(outage.turns_us)]
         self.is_linear = min(parts_us, default=end_us) >= _LEAST_SHARE * end_us
         inner_us = () if self.is_linear else (time_us for outage in outages for time_us in outage.turns_us)
-        self.turns_us = sorted({0, end_us, *inner_us})
+        self.turns_us: list[int] = sorted({0, end_us, *inner_us})
         weights = [log1p((ends - begins) / US_PER_S) for begins, ends in pairwise(self.turns_us)]
         total = sum(weights)
-        self._shares = [0.0, *(weight / total for weight in accumulate(weights))]
+        self._shares: list[float] = [0.0, *(weight / total for weight in accumulate(weights))]
 
     def share(self, time_us: int) -> float:
         place = min(max(bisect_right(self.turns_us, time_us), 1), len(self.turns_us) - 1)
