@@ -49,7 +49,7 @@ class Miniature:
     """Fills ``box``; a design with one site takes its left half.
 
     The sites are named only if ``has_names``, in up to ``name_lines`` lines. Each server leaves room for a label of
-    ``label_ems`` times the text size.
+    ``label_ems`` times the text size. ``down`` has what has failed, and ``off`` what is switched off.
     """
 
     design: Design
@@ -60,6 +60,7 @@ class Miniature:
     label_ems: float = 0.0
     down: Down = field(default_factory=Down)
     name_lines: int = 1
+    off: Down = field(default_factory=Down)
 
     def with_room_for_names(self) -> "Miniature":
         """Return a miniature that is taller by the further lines that its sites' names need."""
@@ -84,8 +85,14 @@ class Miniature:
 
     def sites(self) -> Iterator[Mark]:
         for site, frame in self.frames.items():
-            role = Role.FAILED if site.id in self.down.sites else ROLE_OF[site.role]
-            yield card(frame, _RADIUS * self.unit, TINT_OF[role], Stroke(role, min(1.0, self.unit)))
+            health = _health(site.id, self.down.sites, self.off.sites)
+            role = health.role_or(ROLE_OF[site.role])
+            yield card(
+                frame,
+                _RADIUS * self.unit,
+                health.tint_or(TINT_OF[ROLE_OF[site.role]]),
+                Stroke(role, min(1.0, self.unit)),
+            )
             if self.has_names:
                 yield from self._title(site, frame, role)
 
@@ -94,7 +101,7 @@ class Miniature:
         for site in self.frames:
             for place in self.server_places(site):
                 first, front = place.nodes[0], place.front
-                health = Health.DOWN if first.id in self.down.nodes else Health.UP
+                health = _health(first.id, self.down.nodes, self.off.nodes)
                 yield from server_front(front, health, has_vote=bool(first.votes))
                 if len(place.nodes) > 1:
                     at = Point(front.x - 3 * self.unit, baseline(front.centre.y, style.size))
@@ -109,9 +116,9 @@ class Miniature:
         least_width = (_NARROWEST_SERVER + 3) * self.unit + min(self.label_ems, 1.5) * self.text_size
         if columns == 1 or (columns <= _MOST_COLUMNS and columns * least_width <= room.width):
             return self._stacked([(node,) for node in nodes], room, columns)
-        alike: dict[tuple[bool, bool], list[Node]] = {}
+        alike: dict[tuple[bool, Health], list[Node]] = {}
         for node in nodes:
-            alike.setdefault((bool(node.votes), node.id in self.down.nodes), []).append(node)
+            alike.setdefault((bool(node.votes), _health(node.id, self.down.nodes, self.off.nodes)), []).append(node)
         count_width = self.lettering.width(_count_text(nodes), Style(self.text_size, Face.SEMIBOLD)) + 2 * self.unit
         beside_count = Rect(room.x + count_width, room.y, room.width - count_width, room.height)
         return self._stacked([tuple(members) for members in alike.values()], beside_count, 1)
@@ -120,11 +127,13 @@ class Miniature:
         """Draw each site's drum, outlined at the sites in ``copies``. A pool has small drums in a dashed frame."""
         pools: dict[str, list[Rect]] = {}
         for site, (store, box) in self.stores.items():
-            is_down = site.id in self.down.sites or store in self.down.arrays
+            health = _health(store, self.down.arrays, self.off.arrays)
+            if health is Health.UP:
+                health = _health(site.id, self.down.sites, self.off.sites)
             if self._is_pool(store):
                 pools.setdefault(store, []).append(box)
             for place in self._pool_drums(site, box) if self._is_pool(store) else (box,):
-                yield from drum(place, is_writable=site.id not in copies, health=Health.DOWN if is_down else Health.UP)
+                yield from drum(place, is_writable=site.id not in copies, health=health)
         for boxes in pools.values():
             yield pool_frame(around(boxes))
 
@@ -284,6 +293,12 @@ def small_arrow(
     for side in towards:
         corners = (Point(tips[side], y), Point(bases[side], y - 4 * unit), Point(bases[side], y + 4 * unit))
         yield area(polyline(corners, closed=True), role)
+
+
+def _health(element_id: str, failed: frozenset[str], off: frozenset[str]) -> Health:
+    if element_id in failed:
+        return Health.DOWN
+    return Health.OFF if element_id in off else Health.UP
 
 
 def _store_at(design: Design, site_id: str) -> str | None:
