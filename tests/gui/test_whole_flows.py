@@ -21,6 +21,7 @@ from designer.drawing.graphics.geometry import Point
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.elements import RenameElement
 from designer.model.project import Project
+from designer.model.scenario import Scenario, ScenarioName
 from designer.persistence.files import backup_paths, load, save
 from designer.persistence.journal import read_journal
 from designer.planning.blueprint import Blueprint, build
@@ -596,6 +597,18 @@ def test_undo_takes_a_shown_variant_away_with_what_is_selected_in_it(open_window
 
     assert after_undo == ("two-plus-one", ())
     assert controller.design_id == added
+
+
+def test_a_scenario_of_simulate_plays_in_all_variants(open_window: Show, workspace: Workspace) -> None:
+    window = open_window(article())
+    workspace.set_mode(Mode.SIMULATE)
+    night = Scenario(id="night", name="Patch night", from_runbook=ScenarioName.PATCH_NIGHT)
+
+    window.pages.simulate.all_variants_asked.emit(night)
+
+    player = window.pages.compare.player
+    assert player.isVisible()
+    assert all(course.lines for course in player.courses.courses)
 
 
 def test_the_keys_of_the_player_move_the_runs_of_all_variants_too(

@@ -9,8 +9,8 @@ from designer.drawing.diagram.miniature import Miniature, ServerPlace
 from designer.drawing.graphics.geometry import Point, Rect, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Group, Mark, area
-from designer.drawing.symbols.display_state import Health, down_word
+from designer.drawing.graphics.marks import Mark, area
+from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.pictograms import switch_front
 from designer.film.joint.census import Census
 from designer.film.joint.connections import connections, cross
@@ -24,7 +24,6 @@ _INSET, _SITES_Y, _SITE_HEIGHT, _COUNT_Y = 16.0, 44.0, 120.0, 216.0
 _COUNT_EMS = 2.2
 _SMALL, _NOTE = Style(12, role=Role.DIM), Style(14, role=Role.DIM)
 _SAID = Style(15, Face.MEDIUM)
-_VEIL_OPACITY = 0.7
 
 
 def card_content(
@@ -105,7 +104,7 @@ def _scenario_words(
 
 def _sites(design: Design, now: Census, lettering: Lettering, width: float) -> Iterator[Mark]:
     box = Rect(_INSET, _SITES_Y, width, _SITE_HEIGHT)
-    miniature = Miniature(design, lettering, box, _SMALL.size, label_ems=_COUNT_EMS, down=now.down)
+    miniature = Miniature(design, lettering, box, _SMALL.size, label_ems=_COUNT_EMS, down=now.down, off=now.off)
     yield from miniature.sites()
     yield from miniature.servers()
     yield from miniature.storage(now.copies)
@@ -116,30 +115,18 @@ def _sites(design: Design, now: Census, lettering: Lettering, width: float) -> I
         if site in miniature.stores and _is_degraded(design, site, now.down):
             _, store = miniature.stores[site]
             yield from cross(Point(store.x, store.centre.y), 6)
-        yield from _switches(design, site, now.down, frame)
-        if site.id in now.off.sites:
-            yield _veil(frame.grown(6))
-            at = Point(frame.centre.x, frame.bottom - 48)
-            yield lettering.line(down_word(is_switched_off=True), at, _SAID, anchor="middle", room=frame.width - 8)
-        elif site in miniature.stores and miniature.stores[site][0] in now.off.arrays:
-            yield _veil(miniature.stores[site][1])
+        yield from _switches(design, site, now, frame)
 
 
 def _server_state(place: ServerPlace, running: int, now: Census, lettering: Lettering) -> Iterator[Mark]:
-    """A server that is switched off is pale. One that is paused has the pause sign once its VMs have left."""
+    """Count the VMs of a server that runs. One that is paused has the pause sign once they have left."""
     node_ids = {node.id for node in place.nodes}
-    if node_ids <= now.down.nodes:
+    if node_ids <= now.down.nodes | now.off.nodes:
         return
-    if node_ids <= now.off.nodes:
-        yield _veil(place.front)
-    elif node_ids <= now.paused and not running:
+    if node_ids <= now.paused and not running:
         yield from _pause_sign(place.label)
     else:
         yield from _vm_count(running, place.label, lettering)
-
-
-def _veil(box: Rect) -> Mark:
-    return Group((area(rounded_rectangle(box, 1), Role.PANEL),), opacity=_VEIL_OPACITY)
 
 
 def _pause_sign(room: Rect) -> Iterator[Mark]:
@@ -167,14 +154,15 @@ def _is_degraded(design: Design, site: Site, down: Down) -> bool:
     return lacks_path or bool(nodes & down.drives) or site.id in down.paths | down.fabrics
 
 
-def _switches(design: Design, site: Site, down: Down, frame: Rect) -> Iterator[Mark]:
+def _switches(design: Design, site: Site, now: Census, frame: Rect) -> Iterator[Mark]:
     """Draw the switches on the site's lower edge."""
     switches = design.switches_in(site.id)
     pitch = min(36, (frame.width - 28) / max(len(switches), 1))
     for place, switch in enumerate(switches):
         middle_x = frame.centre.x + (place - (len(switches) - 1) / 2) * pitch
         box = Rect(middle_x - pitch * 0.44, frame.bottom - 3.5, pitch * 0.88, 9)
-        has_failed = switch.id in down.switches
-        yield from switch_front(box, Health.DOWN if has_failed or site.id in down.sites else Health.UP)
+        has_failed = switch.id in now.down.switches
+        health = Health.OFF if site.id in now.off.sites else Health.UP
+        yield from switch_front(box, Health.DOWN if has_failed or site.id in now.down.sites else health)
         if has_failed:
             yield from cross(box.centre, 6)

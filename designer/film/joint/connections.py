@@ -1,10 +1,11 @@
 """What joins the two sites on a variant's card: a named line for each link, then the witness and the mediator.
 
 The lines hang below the sites like the rungs of a ladder. A line that has failed is red and dashed, and has a cross
-before its name; one that only lost the site at its end is grey.
+before its name; one that only lost the site at its end is grey, as is an arbiter that is switched off.
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -39,7 +40,7 @@ class _Row:
 
 
 def connections_height(design: Design) -> float:
-    return len(_rows(design, Down())) * _ROW_PITCH
+    return len(_rows(design, Down(), Down())) * _ROW_PITCH
 
 
 def connections(design: Design, now: Census, lettering: Lettering, sites: Rect) -> Iterator[Mark]:
@@ -49,7 +50,7 @@ def connections(design: Design, now: Census, lettering: Lettering, sites: Rect) 
         if site := design.site_with_role(role):
             rails[site.id] = x
     labels: list[Mark] = []
-    for number, row in enumerate(_rows(design, now.down)):
+    for number, row in enumerate(_rows(design, now.down, now.off)):
         middle = Point(sites.centre.x, sites.bottom + _FIRST_ROW + number * _ROW_PITCH)
         for site_id, x in rails.items():
             if site_id in row.ends:
@@ -70,7 +71,7 @@ def cross(at: Point, radius: float) -> Iterator[Mark]:
         yield line(stroke, Role.ON_SOLID, radius / 5)
 
 
-def _rows(design: Design, down: Down) -> list[_Row]:
+def _rows(design: Design, down: Down, off: Down) -> list[_Row]:
     all_sites = frozenset(site.id for site in design.sites)
     rows = []
     links: tuple[NetworkLink | ReplicationLink, ...] = (*design.network_links, *design.replication_links)
@@ -79,9 +80,11 @@ def _rows(design: Design, down: Down) -> list[_Row]:
         rows.append(_Row(link.name, role, link.id in down.links, all_sites))
     if witness := design.witness:
         home = design.site_of(witness.array) if witness.array and not witness.mirrored else design.share_site
-        rows.append(_arbiter_row(design, down, msg("Witness"), home, has_failed=is_witness_down(design, down)))
+        row = _arbiter_row(design, down, msg("Witness"), home, has_failed=is_witness_down(design, down))
+        rows.append(replace(row, role=Role.OFFLINE) if is_witness_down(design, off) else row)
     if mediator := mediator_of(design):
-        rows.append(_arbiter_row(design, down, msg("Mediator"), mediator.site, has_failed=down.mediator))
+        row = _arbiter_row(design, down, msg("Mediator"), mediator.site, has_failed=down.mediator)
+        rows.append(replace(row, role=Role.OFFLINE) if off.mediator else row)
     return rows
 
 
@@ -115,10 +118,10 @@ def _label(row: _Row, lettering: Lettering, middle: Point, *, room: float) -> It
     elif row.has_failed:
         yield card(box, 4, Role.FAILED_TINT, Stroke(Role.FAILED))
     else:
-        yield card(box, 4, Role.THIRD_TINT, Stroke(Role.THIRD))
+        yield card(box, 4, Role.TRACK if row.role is Role.OFFLINE else Role.THIRD_TINT, Stroke(row.role))
     sign = Point(box.x + _PADDING + _CROSS_RADIUS, middle.y)
     if row.has_failed:
         yield from cross(sign, _CROSS_RADIUS)
     elif row.is_arbiter:
-        yield from scales(Rect(sign.x, sign.y, 0, 0).grown(_CROSS_RADIUS + 1))
+        yield from scales(Rect(sign.x, sign.y, 0, 0).grown(_CROSS_RADIUS + 1), row.role)
     yield name
