@@ -8,9 +8,9 @@ from designer.base.units import duration_text
 from designer.engine.kernel.state import MOVEMENTS, REPLICA, ClusterState, NodeCondition, Phase, ProcedureKind
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
+from designer.engine.narration.by_architecture import missing_replicas
 from designer.film.captions import caption_of, listed_names, running_text
 from designer.film.chapter_captions import chapter_caption
-from designer.film.replica_captions import protection_texts
 from designer.film.themes import Theme, ThemedPassage
 from designer.film.topics import Caption, Passage
 from designer.help.role_texts import has_only_vms
@@ -39,7 +39,7 @@ def later_caption(design: Design, time_us: int, state: ClusterState) -> Caption:
     else:
         title = msg("{time} later", time=duration_text(time_us))
     running = sentence_of(running_text(state, roles=not has_only_vms(design)))
-    return title, sentences(running, _unprotected_text(design, state), *protection_texts(state))
+    return title, sentences(running, _unprotected_text(design, state), *missing_replicas(state))
 
 
 def _wait(design: Design, passage: Passage) -> Caption:
