@@ -57,9 +57,9 @@ class FilmOverview:
         self._vms = VmLayer(design, visitors_of(timeline.start, script.visits), self._cards, self._lettering)
         self._glides = Glides(timeline, script)
         self._options = replace(options, legend=False, vms=False)
-        failed = {step.time_us: step.state for step in timeline.steps if step.kind is StepKind.FAULT}
+        failed = {step.time_us: step.state for step in script.landmarks if step.kind is StepKind.FAULT}
         distinct = {down_of(state): state for state in failed.values()}
-        reversals = [step.state for step in timeline.steps if step.kind is StepKind.REPLICATION_REVERSED]
+        reversals = [step.state for step in script.landmarks if step.kind is StepKind.REPLICATION_REVERSED]
         conditions = (condition_in(design, state) for state in (timeline.start, *distinct.values(), *reversals[:1]))
         whole = around(
             compose(design, ruler, translator, options=self._options, condition=condition).bounds

@@ -7,13 +7,13 @@ from itertools import chain
 
 from designer.assessment.run_kind import needs_headline
 from designer.base.texts import Message
-from designer.engine.kernel.timeline import Timeline
+from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.narration.lines import lines_of
 from designer.film.beat import Act, Beat
 from designer.film.closeup import has_closeup
 from designer.film.overview_vms import Visit, visits_in
 from designer.film.pacing import action_beats, closing_beat, opening_beat, starts_within
-from designer.film.stretches import Stretch, stretches_of
+from designer.film.stretches import Stretch, landmarks_in, stretches_of
 from designer.film.topics import Caption
 from designer.model.design import Design
 
@@ -29,6 +29,7 @@ class Script:
     beats: tuple[Beat, ...]
     starts_s: tuple[float, ...]
     visits: tuple[Visit, ...]
+    landmarks: tuple[Step, ...]
     stretches: tuple[Stretch, ...]
 
     def beat_of(self, step: int) -> int:
@@ -58,13 +59,15 @@ def script_of(
         beats += chain.from_iterable(stretch.beats for stretch in stretches)
         starts_s = list(chain.from_iterable(stretch.starts_s for stretch in stretches))
         visits = tuple(chain.from_iterable(stretch.visits for stretch in stretches))
+        landmarks = tuple(chain.from_iterable(stretch.landmarks for stretch in stretches))
     else:
         beats += action_beats(design, timeline)
         starts_s = [start_s for beat in beats for start_s in starts_within(beat, timeline)]
         visits = visits_in(timeline.start, timeline.steps)
+        landmarks = landmarks_in(timeline.steps)
     closing = closing_beat(design, timeline, beats[-1], finale=finale, notes=notes)
     starts_s.append(closing.start_s)
 
     edges_s = [*(starts_s[line.result.steps.start] for line in lines), closing.start_s]
     acts = tuple(Act(line, edges_s[number], edges_s[number + 1] - edges_s[number]) for number, line in enumerate(lines))
-    return Script(acts, (*beats, closing), tuple(starts_s), visits, stretches)
+    return Script(acts, (*beats, closing), tuple(starts_s), visits, landmarks, stretches)

@@ -11,6 +11,7 @@ from itertools import groupby
 from operator import is_
 
 from designer.base.record import record
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.narration.lines import Harm, ScenarioLine
 from designer.film.beat import Beat, BeatKind
@@ -33,6 +34,7 @@ _REPEAT_SHARE = 0.4
 _ROUTINE_KINDS = frozenset({ActionKind.WAIT, ActionKind.MOVE_VOLUME})
 _Routine = tuple[ActionKind, int | None]
 """The kind of an action and, for a wait, its time."""
+_LANDMARKS = frozenset({StepKind.FAULT, StepKind.REPLICATION_REVERSED})
 _HARMFUL = frozenset({Harm.UNFINISHED, Harm.DOWN})
 
 
@@ -46,6 +48,7 @@ class Stretch:
     beats: tuple[Beat, ...]
     starts_s: tuple[float, ...]
     visits: tuple[Visit, ...]
+    landmarks: tuple[Step, ...]
 
 
 def stretches_of(
@@ -68,12 +71,17 @@ def stretches_of(
             beats = tuple(_beats(told, now_s, _REPEAT_SHARE if is_repeat else 1.0))
             starts_s = tuple(start_s for beat in beats for start_s in starts_within(beat, timeline))
             visits = visits_in(timeline.state_after(indices.start - 1), steps)
-            stretch = Stretch(own_lines, steps, until_us, beats, starts_s, visits)
+            stretch = Stretch(own_lines, steps, until_us, beats, starts_s, visits, landmarks_in(steps))
         stretches.append(stretch)
         now_s = stretch.beats[-1].start_s + stretch.beats[-1].length_s
         if routine is not None:
             routines.add(routine)
     return tuple(stretches)
+
+
+def landmarks_in(steps: Sequence[Step]) -> tuple[Step, ...]:
+    """Return the steps after which the diagram may need more room: failures and reversals of replication."""
+    return tuple(step for step in steps if step.kind in _LANDMARKS)
 
 
 def _split(timeline: Timeline, lines: Sequence[ScenarioLine]) -> Iterator[tuple[tuple[ScenarioLine, ...], range]]:

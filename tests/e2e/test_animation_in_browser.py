@@ -7,7 +7,9 @@ import pytest
 
 from designer.drawing.graphics.ink import LIGHT
 from designer.drawing.graphics.marks import texts_of
+from designer.engine.simulation import Simulation
 from designer.film.film import Film
+from designer.model.scenario import Action, ActionKind
 from designer.report.animation.export import animation
 from tests.support.browser import CHROMIUM, DRIVER, END, HOME, LEFT, PAGE_DOWN, RIGHT, Browser, chromium
 from tests.support.exported_films import migration_film
@@ -129,3 +131,15 @@ def test_names_stay_text_and_nothing_is_requested(browser: Browser, page: Path, 
     assert browser.value("document.title") == f"</title>{NAME}"
     assert browser.requests() == [page.as_uri()]
     assert browser.console() == []
+
+
+def test_a_scenario_has_a_segment_for_each_action(browser: Browser, film: Film, tmp_path: Path) -> None:
+    simulation = Simulation(film.design)
+    simulation.play(Action(kind=ActionKind.WAIT, wait_ms=60_000), Action(kind=ActionKind.WAIT, wait_ms=7_200_000))
+    scenario = Film(film.design, simulation.timeline(), film.ruler, film.translator)
+    path = tmp_path / "scenario.html"
+    path.write_bytes(animation(scenario, "html", LIGHT))
+    load(browser, path)
+    browser.click("#acts button:last-child")
+    assert browser.value("[...acts.children].map(segment => segment.ariaCurrent)") == ["false", "true"]
+    assert browser.value("headline.textContent") == "2 hours later"

@@ -36,7 +36,7 @@ def surrounding_items(
     the same route everywhere.
     """
     for box in wiring.design.shown_boxes:
-        marks = box_card(box, wiring.lettering, is_dark=box.site in dark)
+        marks = box_card(box, wiring.lettering, site=wiring.condition.health_of(box.site or ""))
         name = wiring.lettering.shown(box_name(box)) if box.is_repository else box.name
         hint = msg("{name} – {facts}", name=name, facts=box.detail) if box.detail else name
         yield placed(box.id, marks, wiring.placing.cards[box.id], RADIUS, hint=hint, title=name)

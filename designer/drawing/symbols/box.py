@@ -8,6 +8,7 @@ from designer.drawing.graphics.marks import Group, Mark, card
 from designer.drawing.graphics.ruler import ELLIPSIS
 from designer.drawing.symbols import icons
 from designer.drawing.symbols.card_colours import CARD_INKS
+from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.pictograms import small_server
 from designer.model.defaults.names import box_name
 from designer.model.surroundings import BoxIcon, ExternalBox
@@ -31,13 +32,16 @@ BOX_ICONS = {
 }
 
 
-def box_card(box: ExternalBox, lettering: Lettering, *, is_dark: bool = False) -> tuple[Mark, ...]:
-    """The marks of a box, corner at the origin. A long name wraps; enlarged, it may displace icon and detail."""
+def box_card(box: ExternalBox, lettering: Lettering, *, site: Health = Health.UP) -> tuple[Mark, ...]:
+    """The marks of a box, corner at the origin. A long name wraps; enlarged, it may displace icon and detail.
+
+    ``site`` is the health of the site at which it stands.
+    """
     width, height = box_size(box)
     ink = CARD_INKS.get(box.colour)
     name = Style(12.5, Face.MEDIUM, Role.TEXT if ink else Role.DIM)
     detail = Style(11, role=Role.TEXT if ink else Role.FAINT)
-    marks: list[Mark] = [_frame(box, lettering.weight, is_dark=is_dark)]
+    marks: list[Mark] = [_frame(box, lettering.weight, site=site)]
     left, right = 2 * _INSET + _ICON, width - _INSET / 2
 
     pitch = 7 + 0.75 * lettering.size(name)
@@ -91,10 +95,10 @@ def _row_limits(height: int, pitch: float, lettering: Lettering) -> tuple[int, i
     return min(name_rows, rows), 1 + further_rows, rows
 
 
-def _frame(box: ExternalBox, weight: float, *, is_dark: bool) -> Mark:
+def _frame(box: ExternalBox, weight: float, *, site: Health) -> Mark:
     rect = Rect(0, 0, *box_size(box))
-    if is_dark:
-        return card(rect, RADIUS, Role.FAILED_TINT, Stroke(Role.DIM, weight, (4 * weight, 3 * weight)))
+    if site.is_down:
+        return card(rect, RADIUS, site.tint_or(Role.PANEL), Stroke(Role.DIM, weight, (4 * weight, 3 * weight)))
     if ink := CARD_INKS.get(box.colour):
         return card(rect, RADIUS, ink.fill, Stroke(ink.outline, weight))
     return card(rect, RADIUS, Role.CANVAS, Stroke(Role.LINE, weight))

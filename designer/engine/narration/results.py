@@ -192,8 +192,9 @@ def _worst_interruptions(design: Design, timeline: Timeline) -> Iterator[Message
             yield msg("Longest outage: {time}.", time=time)
         else:
             yield msg("Longest outage: {time}, which began during “{action}”.", time=time, action=cause)
-    if timeline.io_pause_us > timeline.blackout_us:
-        yield msg("Longest I/O pause: {time}.", time=duration_text(timeline.io_pause_us))
+    io_pause_us = max((result.io_pause_us for result in timeline.actions), default=0)
+    if io_pause_us > timeline.blackout_us:
+        yield msg("Longest I/O pause: {time}.", time=duration_text(io_pause_us))
 
 
 def _end_of_outage_us(timeline: Timeline, outage_us: int) -> int:

@@ -21,6 +21,7 @@ from designer.runbook.scenarios.generate import generate
 pytestmark = pytest.mark.slow
 
 ENGLISH, RULER = translator("en"), BundledRuler()
+RED = (Role.FAILED, Role.FAILED_TINT)
 DRAIN = Action(kind=ActionKind.DRAIN, target="p1")
 PATCH = (
     DRAIN,
@@ -63,7 +64,7 @@ def texts_of(scene):
 
 
 def red_items(scene):
-    return [item.key for item in scene.items if repr(Role.FAILED) in repr(item.marks)]
+    return [item.key for item in scene.items if any(repr(role) in repr(item.marks) for role in RED)]
 
 
 def after(film, number):
