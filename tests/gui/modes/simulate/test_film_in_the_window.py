@@ -297,7 +297,7 @@ def test_the_button_plays_the_move_of_a_volume_that_stayed_behind(qtbot, page):
     assert page.facts.timeline.steps[: len(migrated)] == migrated
     assert page.moment.state.vm("vm-01").node == "s1", "it goes on from the state shown"
     assert (page.playback.is_playing, page.playback.cursor.step) == (True, len(migrated))
-    assert "Storage switchover" in [str(band.name) for band in page.view.ruler.bands]
+    assert [str(band.name) for band in page.view.ruler.bands] == ["Migrate VM-01 to S1", "Move volume CSV-01 to S1"]
 
 
 def _export(window: MainWindow, action_id: str, path: Path) -> str:
