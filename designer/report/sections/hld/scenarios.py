@@ -17,8 +17,8 @@ _COLUMNS = (
     Column(texts.START, Align.RIGHT, share=0.1),
     Column(texts.ACTION, share=3),
     Column(texts.DURATION, Align.RIGHT, share=0.1),
-    Column(texts.OUTAGE, share=2),
-    Column(texts.DATA_LOST, share=0.5),
+    Column(texts.OUTAGE, share=2, least=130),
+    Column(texts.DATA_LOST, share=0.5, least=70),
 )
 
 
@@ -26,7 +26,10 @@ def scenarios_chapter(evidence: Evidence) -> Section | None:
     sections = tuple(
         Section(told.title, tuple(_blocks(evidence, told)), name=told.scenario.id) for told in evidence.scenarios.told
     )
-    return Section(Chapter.SCENARIOS.heading, sections) if sections else None
+    if not sections:
+        return None
+    opening = msg("A scenario follows the design through a series of events, and shows what each does to the VMs.")
+    return Section(Chapter.SCENARIOS.heading, (Paragraph(opening, name="introduction"), *sections))
 
 
 def _blocks(evidence: Evidence, told: ToldScenario) -> Iterator[Block]:

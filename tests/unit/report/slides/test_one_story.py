@@ -170,7 +170,7 @@ def test_a_partly_priced_design_gives_no_partial_sum():
 def test_one_variant_at_one_site_has_neither_options_nor_a_migration():
     slides = slides_for(build(Blueprint(3, 0, vms=2)))
 
-    assert set(SlideTopic) - set(slides) == {SlideTopic.OPTIONS, SlideTopic.MIGRATION}
+    assert set(SlideTopic) - set(slides) == {SlideTopic.OPTIONS, SlideTopic.MIGRATION, SlideTopic.SCENARIO}
     assert slides[SlideTopic.FAILURE].headline.startswith("If a server fails, all VMs run again automatically after")
 
 
