@@ -192,7 +192,8 @@ def test_each_key_of_a_clicker_turns_one_slide_and_the_last_slide_stays(show: Sh
     window = show()
     forward = (Key.Key_Space, Key.Key_Return, Key.Key_Enter, Key.Key_Right, Key.Key_Down, Key.Key_PageDown)
 
-    assert [slide.topic for slide in prepared().deck.slides] == list(SlideTopic)
+    without_scenario = [topic for topic in SlideTopic if topic is not SlideTopic.SCENARIO]
+    assert [slide.topic for slide in prepared().deck.slides] == without_scenario
     assert [press(window, key) for key in forward] == [1, 2, 3, 4, 5, 6]
     QTest.mouseClick(window.view, Qt.MouseButton.LeftButton)
     assert window.index == LAST

@@ -75,8 +75,9 @@ def test_without_a_tick_nothing_is_played_or_printed(monkeypatch):
 def test_a_scenario_has_its_name_note_result_table_and_chart():
     project = project_with(ticked(WAIT, DRAIN, RESUME, name="R&D <b>*night*</b>", note="First {one}.\n\nSecond."))
     chapter = chapter_of(project)
-    assert texts_of(chapter)[:6] == ["Scenarios", "R&D <b>*night*</b>", "", "First {one}.", "", "Second."]
-    assert texts_of(chapter)[7].startswith("At the end: All VMs are running on their original nodes.")
+    *typed, result = [text for text in texts_of(chapter.blocks[-1]) if text][:4]
+    assert typed == ["R&D <b>*night*</b>", "First {one}.", "Second."]
+    assert result.startswith("At the end: All VMs are running on their original nodes.")
     assert sum(isinstance(block, Figure) for block in walk((chapter,))) == 1
     assert [row[:2] for row in rows_of(project)[:2]] == [["0:00", "Wait 90 min"], ["1:30", "Drain P1"]]
 

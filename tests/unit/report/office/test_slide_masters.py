@@ -235,5 +235,5 @@ def test_the_command_sets_all_slides_on_the_master(tmp_path):
     assert b"only to .pptx" in refused.stderr
     data = (tmp_path / "s.pptx").read_bytes()
     assert structure_faults(data) == []
-    assert len(pptx.Presentation(io.BytesIO(data)).slides) == len(SlideTopic) - 1  # one variant has no options
+    assert len(pptx.Presentation(io.BytesIO(data)).slides) == len(SlideTopic) - 2  # no options, and no scenario
     assert b"Verdana" in parts_of(data)["ppt/theme/theme1.xml"]
