@@ -33,14 +33,18 @@ def _earlier_actions(design: Design) -> list[Action]:
     return actions + [Action(kind=ActionKind.WAIT, wait_ms=600_000)] * (_EARLIER_COUNT - len(actions))
 
 
+def _drain_and_pause(page: SimulatePage, design: Design) -> None:
+    page.add_action(Action(kind=ActionKind.DRAIN, target=design.nodes[0].id))
+    page.playback.pause()
+
+
 def time_of_drain(page: SimulatePage, design: Design, earlier: list[Action]) -> float:
     """Return the milliseconds until the first frame."""
     page.run_scenario(Scenario(id="run", name="run", sequence=tuple(earlier)))
     page.playback.to_end()
     QTest.qWait(100)
     gc.collect()
-    time_ms = _time(partial(page.add_action, Action(kind=ActionKind.DRAIN, target=design.nodes[0].id)))
-    page.playback.pause()
+    time_ms = _time(partial(_drain_and_pause, page, design))
     assert page.facts is not None
     assert len(page.facts.timeline.actions) == len(earlier) + 1
     assert page.facts.timeline.actions[-1].moved
@@ -56,9 +60,10 @@ def main() -> None:
         desk = Desk(application, Path(folder), design)
         desk.controller.set_mode(Mode.SIMULATE)
         page = desk.space.window.pages.simulate
-        first = median(time_of_drain(page, design, []) for _ in range(_ROUNDS))
-        twentieth = median(time_of_drain(page, design, _earlier_actions(design)) for _ in range(_ROUNDS))
+        earlier = _earlier_actions(design)
+        rounds = [(time_of_drain(page, design, []), time_of_drain(page, design, earlier)) for _ in range(_ROUNDS)]
         desk.space.window.close_quietly()
+    first, twentieth = (median(times) for times in zip(*rounds, strict=True))
     print(f"first {first:.0f} ms, twentieth {twentieth:.0f} ms: {twentieth / first:.2f} times, at most {_MOST_RATIO}")
 
 

@@ -143,6 +143,8 @@ class EventTable(QWidget):
 
     def _fit_rows(self, first: int) -> None:
         """Wrap the texts of one screen of rows; a run has too many to measure them all."""
+        if not self.isVisible():
+            return
         rows = slice(max(0, first), max(0, first) + self.table.height() // ROW + 1)
         self.table.fit_heights({_CHANGE: self.table.columnWidth(_CHANGE)}, rows)
 
