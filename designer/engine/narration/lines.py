@@ -75,7 +75,7 @@ def _interruption(design: Design, result: ActionResult) -> Message | None:
         return msg("Not moved: {what}", what=names)
     if result.restarted:
         what, time = _vms(design, result.restarted), duration_text(result.outage_us)
-        return msg("{what} back after {time}", what=what, time=time)
+        return msg("Outage of {what}: up to {time}", what=what, time=time)
     return None
 
 

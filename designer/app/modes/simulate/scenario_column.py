@@ -29,8 +29,6 @@ from designer.model.scenario import Scenario
 _WIDTH = 288
 _NOTES_HEIGHT = 120
 _BUTTON_MARGINS = 28
-_LINES_SHARE = 1000
-"""The lines take all the height that they need, before any is left empty."""
 
 
 class ScenarioColumn(QWidget):
@@ -58,7 +56,7 @@ class ScenarioColumn(QWidget):
         self._notes_area = scroll_area(Scrolled(column(self.notes)), framed=False, name=context.text(msg("Notes")))
         self.saving = SavedScenarios(controller, context)
         self._buttons = row(grows(self.suggested, 2), grows(self.then), spacing=6)
-        middle = (grows(self.lines, _LINES_SHARE), self._buttons, self.hint, self._notes_area)
+        middle = (self.lines, self._buttons, self.hint, self._notes_area)
         self.setLayout(column(self.chooser, *middle, STRETCH, self.saving, margins=PADDING, spacing=8))
         self.lines.chosen.connect(self.go_to_line)
         self.lines.menu_asked.connect(self._offer_menu)

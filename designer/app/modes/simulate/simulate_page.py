@@ -301,6 +301,8 @@ class SimulatePage(QWidget):
     # Runs
 
     def _compute(self, request: RunRequest) -> None:
+        if request.scenario.design not in {None, request.design.id}:  # it was saved for the variant shown before
+            request = evolve(request, scenario=request.scenario.evolve(design=None))
         design, scenario = request.design, request.scenario
         self.playback.pause()
         order = RunOrder(design, scenario, self._known_count(request))

@@ -64,7 +64,7 @@ class Runner:
     def play(self, order: RunOrder) -> RunNews:
         design, scenario = order.design, order.scenario
         kept = self._take()
-        if not is_plain_sequence(scenario) or scenario.design not in {None, design.id}:
+        if not is_plain_sequence(scenario):
             played = play_scenario(design, scenario)
             return RunNews(played.timeline, notes=played.notes)
         if kept is None or not kept.is_continued_by(order):

@@ -8,7 +8,7 @@ from designer.app.document.document_controller import Mode
 from designer.app.modes.simulate.scenarios.line_menu import TimeDialog
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.editing.commands.elements import RemoveElements
-from designer.editing.commands.variants import AddScenario
+from designer.editing.commands.variants import AddScenario, DuplicateDesign
 from designer.model.scenario import Action, ActionKind, Scenario, ScenarioName
 from tests.support.scenario_list import click_entry, click_row, line_titles, press_entry
 
@@ -140,6 +140,17 @@ def test_the_line_that_lacks_its_element_is_deleted_and_the_rest_plays(page, wor
     QTest.keyClick(page.column.lines, Qt.Key.Key_Delete)
 
     assert (page.shows_run, line_titles(page)) == (True, ["Drain P1"])
+
+
+def test_a_scenario_that_was_just_saved_plays_in_the_next_variant_too(page, workspace):
+    controller = workspace.controller
+    controller.run(DuplicateDesign(controller.design_id))
+    play(page, DRAIN)
+    QTest.mouseClick(page.column.saving.save, LEFT)
+
+    controller.show_design(next(other.id for other in controller.project.designs if other is not controller.design))
+
+    assert (page.shows_run, line_titles(page), page.column.chooser.title) == (True, ["Drain P1"], "New scenario")
 
 
 def test_forty_lines_scroll_and_leave_the_buttons_in_the_window(page, qtbot):

@@ -113,7 +113,7 @@ def test_a_cut_link_and_a_second_try_by_mouse(page):
     QTest.mouseClick(page.column.saving.start_again, LEFT)
     drag_vm(page, "vm-01", "s1")
     buttons = page.view.transport.findChildren(QToolButton)
-    forward = next(button for button in buttons if button.accessibleName() == "Step forward")
+    forward = next(button for button in buttons if button.accessibleName() == "Step")
     while not is_copying(page):
         assert not page.playback.is_at_end
         QTest.mouseClick(forward, LEFT)

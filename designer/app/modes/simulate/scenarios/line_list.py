@@ -5,7 +5,14 @@ from html import escape
 
 from PySide6.QtCore import QEvent, QModelIndex, QPersistentModelIndex, QPoint, QRect, QSize, Qt, Signal
 from PySide6.QtGui import QContextMenuEvent, QFont, QFontMetrics, QKeyEvent, QMouseEvent, QPainter
-from PySide6.QtWidgets import QListWidget, QListWidgetItem, QStyle, QStyledItemDelegate, QStyleOptionViewItem
+from PySide6.QtWidgets import (
+    QListWidget,
+    QListWidgetItem,
+    QSizePolicy,
+    QStyle,
+    QStyledItemDelegate,
+    QStyleOptionViewItem,
+)
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.modes.simulate.scenarios.line_rows import LineRow
@@ -42,6 +49,7 @@ class LineList(QListWidget):
         self.setStyleSheet("QListView { border: 0; outline: 0; }")
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setVerticalScrollMode(QListWidget.ScrollMode.ScrollPerPixel)
+        self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
         self.setMouseTracking(True)
         self._painter = _LinePainter(context, self)
         self.setItemDelegate(self._painter)
@@ -56,7 +64,7 @@ class LineList(QListWidget):
         self.rows = tuple(rows)
         for line in rows[kept:]:
             self.addItem(self._item(line))
-        self.setMaximumHeight(sum(self.item(number).sizeHint().height() for number in range(self.count())))
+        self.updateGeometry()
 
     def mark(self, number: int) -> None:
         """Mark a line and scroll to it; -1 marks none."""
@@ -68,6 +76,10 @@ class LineList(QListWidget):
     @property
     def marked(self) -> int:
         return self.currentRow() if self.selectedItems() else -1
+
+    def sizeHint(self) -> QSize:
+        """As high as its lines, so that the buttons follow the last one."""
+        return QSize(0, sum(self.item(number).sizeHint().height() for number in range(self.count())))
 
     def minimumSizeHint(self) -> QSize:
         return QSize(0, 0)

@@ -72,8 +72,12 @@ class SavedScenarios(QWidget):
         self.remove.setEnabled(saved is not None)
 
     def _saved(self) -> Scenario | None:
-        shown_id = None if self._shown is None else self._shown[1].id
-        return next((saved for saved in self._controller.project.listed_scenarios if saved.id == shown_id), None)
+        """A scenario that was saved for another variant counts as a new one here."""
+        if self._shown is None:
+            return None
+        design, shown = self._shown
+        listed = self._controller.project.listed_scenarios
+        return next((saved for saved in listed if saved.id == shown.id and saved.design in {None, design.id}), None)
 
     def _described(self) -> Scenario:
         """Return the shown actions under the saved scenario's name and note, or else named after what they do."""
