@@ -20,6 +20,7 @@ from designer.engine.kernel.state import Phase
 from designer.model.project import Project
 from designer.persistence.files import save
 from designer.planning.blueprint import Blueprint, build
+from tests.support.film_gestures import drag
 from tests.support.shipped import sample_project
 
 _WAIT_MS = 60_000
@@ -51,7 +52,8 @@ def _seen(shell: Shell) -> Workspace:
 
 
 @pytest.mark.slow
-def test_ctrl_enter_walks_through_the_sample_and_the_last_card_waits_for_the_film(shell: Shell, qtbot: QtBot) -> None:
+@pytest.mark.parametrize("by_mouse", [True, False])
+def test_the_tour_has_a_vm_moved_across_and_back_and_waits_for_each_film(shell: Shell, qtbot: QtBot, by_mouse) -> None:
     shell.open_all(())
     shell.offer_tour()
     window, controller = _seen(shell).window, _seen(shell).controller
@@ -59,20 +61,37 @@ def test_ctrl_enter_walks_through_the_sample_and_the_last_card_waits_for_the_fil
     qtbot.waitUntil(window.isActiveWindow)
     card, ring = window.findChild(TourCard), window.findChild(Ring)
 
-    for place, step in enumerate(STEPS[:-1]):
+    for place, step in enumerate(STEPS[:-3]):
         qtbot.waitUntil(lambda place=place: window.tour.step == place, timeout=_WAIT_MS)
         if step.target:
             qtbot.waitUntil(ring.isVisible, timeout=_WAIT_MS)  # the step's target exists
         qtbot.keyClick(window, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
 
     page = window.pages.simulate
+
+    def move(node_id: str) -> None:
+        if by_mouse:
+            drag(page.canvas, "vm-01", node_id)
+        else:
+            qtbot.keyClick(window, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
+
+    qtbot.waitUntil(lambda: page.facts is not None and card.isVisible(), timeout=_WAIT_MS)
+    assert page.facts.timeline.actions == ()
+    move("s1")
     qtbot.waitUntil(lambda: page.playback.is_playing, timeout=_WAIT_MS)
     window.tour.look()
-    assert (window.tour.step, card.isVisible()) == (len(STEPS) - 2, False)
+    assert (window.tour.step, card.isVisible()) == (len(STEPS) - 3, False)
     assert controller.project == sample_project("article")
     assert page.request.scenario.sequence[0].to == "s1"
     assert Phase.ROLE_CHANGE in {step.phase for step in controller.timeline.steps}
     assert len(controller.timeline.rounds) > 2
+
+    page.playback.to_end()
+    qtbot.waitUntil(lambda: window.tour.step == len(STEPS) - 2, timeout=_WAIT_MS)
+    window.grab().save("/tmp/pic_tour.png") # LOOK
+    move("p1")
+    qtbot.waitUntil(lambda: page.playback.is_playing, timeout=_WAIT_MS)
+    assert [action.command for action in page.request.scenario.sequence] == ["migrate vm-01 s1", "migrate vm-01 p1"]
 
     page.playback.to_end()
     qtbot.waitUntil(lambda: window.tour.step == len(STEPS) - 1, timeout=_WAIT_MS)

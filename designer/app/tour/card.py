@@ -11,9 +11,11 @@ from designer.app.widgets.parts import icon_button, plain_label, push_button
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 
-_WIDTH, _NARROW, _RADIUS, _RING = 300, 212, 10, 6
-_BESIDE_WITNESS, _ON_SCENARIOS = QPoint(12, 84), QPoint(2, 160)
-"""The card's upper left corner in Design and in Simulate, from that of the page."""
+_WIDTH, _NARROW, _RADIUS, _RING = 300, 276, 10, 6
+_BESIDE_WITNESS = QPoint(12, 84)
+"""The card's upper left corner in Design, from that of the page."""
+_BELOW_SCENARIO = QPoint(6, -4)
+"""The card's lower left corner in Simulate, from that of the page."""
 _ABOVE_BUTTONS = QPoint(-16, -76)
 """The card's lower right corner in Compare, from that of the page."""
 _NEXT_KEYS = "Ctrl+Return"
@@ -102,7 +104,7 @@ class TourCard(QWidget):
         if mode is Mode.COMPARE:
             self._stand_at(within.bottomRight() + _ABOVE_BUTTONS - self.rect().bottomRight())
         elif mode is Mode.SIMULATE:
-            self._stand_at(within.topLeft() + _ON_SCENARIOS)
+            self._stand_at(within.bottomLeft() + _BELOW_SCENARIO - self.rect().bottomLeft())
         else:
             self._stand_at(within.topLeft() + _BESIDE_WITNESS)
 

@@ -10,6 +10,7 @@ from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.files.document_files import DocumentFiles
 from designer.assets.samples import ARTICLE, THREE_VARIANTS
+from designer.model.scenario import Action, ActionKind
 
 if TYPE_CHECKING:  # a page is imported when it is first shown
     from designer.app.files.welcome import WelcomePage
@@ -64,12 +65,29 @@ class TourStage:
             return False
         return self._pages.simulate.playback.is_playing or self._pages.simulate.is_computing
 
-    def has_played_migration(self) -> bool:
-        """Whether the film of a move has reached its end."""
-        if self.mode is not Mode.SIMULATE or self.is_playing():
-            return False
-        page = self._pages.simulate
-        return page.shows_move and page.playback.is_at_end
+    def has_moved_across(self) -> bool:
+        """Whether a film has reached its end in which a VM went to the other site."""
+        return self._has_film_ended() and bool(self._travellers())
+
+    def has_moved_back(self) -> bool:
+        return self._has_film_ended() and any(self._travellers().values())
+
+    def _has_film_ended(self) -> bool:
+        return self.mode is Mode.SIMULATE and not self.is_playing() and self._pages.simulate.playback.is_at_end
+
+    def _travellers(self) -> dict[str, bool]:
+        """Return the VMs that the run moves to the other site, and for each whether it ends at its own again."""
+        facts = self._pages.simulate.facts
+        if facts is None:
+            return {}
+        design, timeline = facts.design, facts.timeline
+        travellers = {}
+        for result in timeline.actions:
+            for vm_id in result.moved if result.action.to else ():
+                home = design.node(design.vm(vm_id).node).site
+                if design.node(result.action.to or "").site != home:
+                    travellers[vm_id] = design.node(timeline.end.vm(vm_id).node).site == home
+        return travellers
 
     def is_held(self) -> bool:
         """Whether a mouse button is held down."""
@@ -85,17 +103,40 @@ class TourStage:
     def show_mode(self, mode: Mode) -> None:
         self._controller.set_mode(mode)
 
-    def migrate(self) -> None:
-        """Play the article's migration, in which the arrays swap roles."""
-        self._files.replace_with_sample(ARTICLE.name, then=self._move_first_vm)
+    def show_article(self) -> None:
+        """Open the article's cluster, whose arrays swap roles in a migration, with nothing played yet."""
+        if self._controller.project.title == ARTICLE.title.text:
+            self.show_mode(Mode.SIMULATE)
+        else:
+            self._files.replace_with_sample(ARTICLE.name, then=self._clear_scenario)
 
-    def _move_first_vm(self) -> None:
-        """Play the first VM's move to the other site."""
-        if (design := self._controller.design) is not None:
-            self.show_mode(Mode.DESIGN)
+    def _clear_scenario(self) -> None:
+        self.show_mode(Mode.SIMULATE)
+        self._pages.simulate.start_again()
+
+    def move_across(self) -> None:
+        """Play the first VM's move to the other site, or the rest of the user's own."""
+        self.show_mode(Mode.SIMULATE)
+        design = self._controller.design
+        if self._travellers():
+            self._pages.simulate.playback.play()
+        elif design is not None:
             self._controller.select(vm.id for vm in design.vms[:1])
             self._actions.trigger("simulate.move")
             self._controller.select(())
+
+    def move_back(self) -> None:
+        """Return the VM that went across, or play the rest of the user's own move."""
+        self.show_mode(Mode.SIMULATE)
+        page, travellers = self._pages.simulate, self._travellers()
+        if any(travellers.values()):
+            page.playback.play()
+        elif travellers and page.facts is not None:
+            vm = page.facts.design.vm(next(iter(travellers)))
+            page.playback.to_end()
+            page.add_action(Action(kind=ActionKind.MIGRATE if vm.is_vm else ActionKind.MOVE, target=vm.id, to=vm.node))
+        else:
+            self.move_across()
 
     def make_room(self, size: QSize | None) -> None:
         """Have the start page keep a place of this size free, or give it up."""

@@ -12,7 +12,7 @@ from designer.base.texts import Message, msg
 class TourStep:
     """One card of the tour. It opens ``mode``, and highlights the widget whose object name is ``target``.
 
-    ``help`` performs the step for the user. Without it and ``is_done``, the button only advances.
+    ``prepare`` sets the scene, and ``help`` performs the step for the user. Without that, the button only advances.
     """
 
     title: Message
@@ -22,6 +22,7 @@ class TourStep:
     target: str = ""
     is_done: Callable[[TourStage], bool] | None = None
     help: Callable[[TourStage], None] | None = None
+    prepare: Callable[[TourStage], None] | None = None
 
 
 STEPS: tuple[TourStep, ...] = (
@@ -61,14 +62,20 @@ STEPS: tuple[TourStep, ...] = (
         "export",
     ),
     TourStep(
-        msg("Play a live migration"),
-        msg(
-            "A second sample shows a real cluster. See what moving a VM to the other site does to its memory and disks."
-        ),
-        msg("Play it"),
-        Mode.DESIGN,
-        is_done=TourStage.has_played_migration,
-        help=TourStage.migrate,
+        msg("Drag a VM across"),
+        msg("This second sample is a real cluster. Drag sql-01 onto S1, and see what happens to its memory and disks."),
+        msg("Do it for me"),
+        is_done=TourStage.has_moved_across,
+        help=TourStage.move_across,
+        prepare=TourStage.show_article,
+    ),
+    TourStep(
+        msg("And back"),
+        msg("Drag it back onto P1. A right-click on anything shows what else can be done to it."),
+        msg("Do it for me"),
+        Mode.SIMULATE,
+        is_done=TourStage.has_moved_back,
+        help=TourStage.move_back,
     ),
     TourStep(
         msg("Your turn"),

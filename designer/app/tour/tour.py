@@ -121,6 +121,8 @@ class Tour(QObject):
         step = STEPS[at]
         if step.mode is not None:
             self._stage.show_mode(step.mode)
+        if step.prepare is not None:
+            step.prepare(self._stage)
         self._card.set_text(msg("{step} of {n}", step=at + 1, n=len(STEPS)), step.title, step.text, step.button)
         self._stage.make_room(None if self._stage.is_open() else self._card.size())
         announce(self._window, self._card.accessibleName())

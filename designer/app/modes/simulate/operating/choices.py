@@ -85,15 +85,23 @@ class Choices:
                 yield self._fault(ActionKind.FAIL, instants)
 
     def _fault(self, kind: ActionKind, instants: tuple[Instant, ...]) -> Choice:
-        action, first = Action(kind=kind, target=format_target(instants)), instants[0][0]
-        title = self._special_title(kind, first) or action_title(self.design, action)
-        is_failure = kind is ActionKind.FAIL and first.kind not in _OPERATIONS
-        return Choice(action, title, describe(self.design, instants) if is_failure else None)
+        action = Action(kind=kind, target=format_target(instants))
+        *others, last = (loss for instant in instants for loss in instant)
+        if others and last.kind is LossKind.RACE:
+            links, site = describe(self.design, (tuple(others),)), self.design.name_of(last.id)
+            what = msg("{links}, and {site} wins the race", links=links, site=site)
+            return Choice(action, msg("Failure: {what}", what=what), what)
+        special = None if others else self._special_title(kind, last)
+        is_failure = kind is ActionKind.FAIL and last.kind not in _OPERATIONS
+        what_fails = (special or describe(self.design, instants)) if is_failure else None
+        return Choice(action, special or action_title(self.design, action), what_fails)
 
     def _special_title(self, kind: ActionKind, loss: Loss) -> Message | None:
-        """Name the choices that are neither a failure nor a repair, and have no name as a line."""
+        """Name the choices that the title of a line would not tell apart, or would call a failure or a repair."""
         name = self.design.name_of(loss.element)
         match loss.kind:
+            case LossKind.PROMOTE:
+                return msg("Promote {volume} on {array}", volume=name, array=self.design.name_of(loss.id.split("/")[1]))
             case LossKind.UPDATE:
                 return msg("Update R1 of {pair} from R2", pair=name)
             case LossKind.PREVENT_QUORUM:
@@ -114,8 +122,11 @@ class Choices:
 
     def _kinds_together(self, instant: Instant) -> list[ActionKind]:
         """Whether the faults can all happen, or all be repaired."""
+        *others, last = instant
+        if others and last.kind is LossKind.RACE:  # a winner can always be named, and needs no repair
+            return [kind for kind in self._kinds_together(tuple(others)) if kind is ActionKind.FAIL]
         kinds = [self._kinds(loss) for loss in instant]
-        return [kind for kind in kinds[0] if all(kind in others for others in kinds)]
+        return [kind for kind in kinds[0] if all(kind in possible for possible in kinds)]
 
     def _kinds(self, loss: Loss) -> tuple[ActionKind, ...]:
         if loss.kind in _OPERATIONS:

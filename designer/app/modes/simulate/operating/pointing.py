@@ -12,13 +12,14 @@ from designer.model.workload import VirtualMachine
 
 
 def elements_at(canvas: CanvasScene, choices: Choices, point: Point) -> tuple[str, ...]:
-    """Return the element at the point, and after it any that share its line or card; nothing on empty canvas."""
+    """Return the element at the point, and after it any that share its line; nothing on empty canvas."""
     item = canvas.pickable_at(point)
     if item is None:
         return ()
     if (vm_id := _vm_of_square(item, choices, point)) is not None:
         return (vm_id,)
-    element_ids = dict.fromkeys((item.element_id, *canvas.value.items_of(item.element_id)[0].members, *item.members))
+    sharing = (member for part in canvas.value.items_of(item.element_id) if part.is_line for member in part.members)
+    element_ids = dict.fromkeys((item.element_id, *sharing))
     return tuple(element_id for element_id in element_ids if element_id in choices.design.by_id)
 
 

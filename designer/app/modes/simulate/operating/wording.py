@@ -33,4 +33,5 @@ def verb_of(choice: Choice) -> Message:
 def entry_text(context: AppContext, name: Message | str, refusal: Message | None = None) -> str:
     """Write an entry of a menu or a list, with the reason if it is refused."""
     text = context.text(name if refusal is None else msg("{action} – {reason}", action=name, reason=refusal))
-    return text if isinstance(name, str) else text[:1].upper() + text[1:]
+    keeps_case = isinstance(name, str) or text[1:2].isupper()  # a user's name, or a term such as iSCSI
+    return text if keeps_case else text[:1].upper() + text[1:]

@@ -80,8 +80,12 @@ class CaptionBar(QWidget):
         self.open_steps = push_button(context, msg("Events"), icon="list")
         texts = column(self.title, self.detail, spacing=1)
         self.open_steps.hide()
+        tip = msg("Show every node and VM, to act on them")
+        self.whole_design = push_button(context, msg("Whole design"), tip=tip)
+        self.whole_design.setCheckable(True)
+        self.whole_design.hide()
         self.setLayout(
-            row(grows(texts), self.open_steps, *self.clocks, margins=(PADDING + 4, 7, PADDING, 4), spacing=PADDING)
+            row(grows(texts), self.open_steps, self.whole_design, *self.clocks, margins=(PADDING + 4, 7, PADDING, 4), spacing=PADDING)
         )
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
         self.set_scale(1.0)
@@ -151,8 +155,11 @@ class FilmScreen(QWidget):
         self._scale = 0.0
         self.setLayout(column(self.counters, grows(self.canvas), self.caption, spacing=0))
         self.caption.open_steps.clicked.connect(self._open_beat)
+        self.caption.whole_design.clicked.connect(self._switch_picture)
         playback.cursor_changed.connect(self._show_frame)
         self._fitted: tuple[Film, QSize, Film] | None = None
+        self._on_whole_design: tuple[Film, Film] | None = None
+        """The film for which the user has asked for the whole design, and its copy that shows it."""
         self._finale: tuple[Scene, Scene] | None = None
         """The film's closing comparison, and the same as it is shown."""
         self.canvas.resized.connect(self._show_frame)
@@ -172,15 +179,29 @@ class FilmScreen(QWidget):
 
     def still(self) -> tuple[Scene, Rect] | None:
         """Return the frame shown, with its caption, and the area that it covers; None without a film."""
-        film, cue = self._playback.film, self._playback.cue
+        film, cue = self._shown_film(), self._playback.cue
         if film is None or cue is None:
             return None
         film = film.for_slide()
         return film.captioned(cue, reduced_motion=self._context.preferences.reduced_motion), film.captioned_bounds
 
+    def _shown_film(self) -> Film | None:
+        if self._on_whole_design is not None and self._on_whole_design[0] is not self._playback.film:
+            self._on_whole_design = None
+        return self._playback.film if self._on_whole_design is None else self._on_whole_design[1]
+
+    def _switch_picture(self, shows_whole_design: bool) -> None:
+        film = self._playback.film
+        self._on_whole_design = (film, film.on_whole_design()) if film is not None and shows_whole_design else None
+        self._show_frame()
+        self.canvas.fit()
+
     def _show_frame(self) -> None:
-        film, cue = self._playback.film, self._playback.cue
+        film, cue = self._shown_film(), self._playback.cue
         if film is not None and cue is not None:
+            is_switched = film is not self._playback.film
+            self.caption.whole_design.setChecked(is_switched)
+            self.caption.whole_design.setVisible(is_switched or not film.shows_whole_design)
             self._show_counts(film, cue)
             film = self._fitting(film)
             if self.canvas.extent != film.bounds:

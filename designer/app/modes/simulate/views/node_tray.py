@@ -8,7 +8,7 @@ from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, card
 from designer.drawing.graphics.scene import SYMBOL_Z, Scene, SceneItem, boxed, ordered
-from designer.drawing.symbols.vm import ChipLook
+from designer.drawing.symbols.vm import CHIP_HEIGHT, ChipLook
 from designer.film.closeup_layout import Migration, single_migration
 from designer.film.film import Film
 from designer.model.design import Design
@@ -30,7 +30,7 @@ def with_node_tray(film: Film, finale: Scene) -> Scene:
     left = bounds.centre.x - (pitch * len(node_ids) - _GAP) / 2
     for place, node_id in enumerate(node_ids):
         box = Rect(left + place * pitch, bounds.bottom - _HEIGHT - 1, pitch - _GAP, _HEIGHT)
-        slot = Rect(box.centre.x - _PADDING, box.y + _PADDING, box.width / 2, _HEIGHT - 2 * _PADDING)
+        slot = Rect(box.centre.x - _PADDING, box.centre.y - CHIP_HEIGHT / 2, box.width / 2, CHIP_HEIGHT)
         has_vm = node_id == migration.target
         room = (slot.x if has_vm else box.right) - box.x - 2 * _PADDING
         at = Point(box.x + _PADDING + 2, baseline(box.centre.y, _NAME.size))

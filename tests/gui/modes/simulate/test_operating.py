@@ -1,0 +1,222 @@
+"""Acting on the picture of Simulate, in the real window: drags, menus and Then…."""
+
+import pytest
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtGui import QContextMenuEvent
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication
+
+from designer.app.document.document_controller import Mode
+from designer.app.modes.simulate.operating import search
+from designer.app.modes.simulate.operating.choices import Choices
+from designer.app.modes.simulate.operating.faults import FaultTargets
+from designer.engine.simulation import Simulation, rules_for
+from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
+from designer.planning.blueprint import Blueprint, build
+from designer.resilience.evaluation.matrix import events_of
+from tests.support.controls import nameless_controls
+from tests.support.film_gestures import LEFT, RIGHT, carry, drag, entries, open_submenu, pick, place_of
+from tests.support.operating import sequence
+from tests.support.product_designs import design_on
+from tests.support.shipped import sample_project
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def simulate(open_window, workspace, qtbot):
+    """Opens a sample in Simulate, at the end of these actions."""
+
+    def opened(sample, *lines):
+        window = open_window(sample_project(sample))
+        window.resize(1366, 768)
+        workspace.controller.set_mode(Mode.SIMULATE)
+        page = window.pages.simulate
+        page.run_scenario(sequence(*lines).evolve(id="run"))
+        played(qtbot, page)
+        return page
+
+    return opened
+
+
+def played(qtbot, page) -> list[str]:
+    """Go to the end of the run, and return its actions."""
+    qtbot.waitUntil(lambda: page.facts is not None and not page.is_computing, timeout=60_000)
+    page.playback.to_end()
+    QApplication.processEvents()
+    return [result.action.command for result in page.facts.timeline.actions]
+
+
+def right_click(page, what):
+    QTest.mouseClick(page.canvas.viewport(), RIGHT, pos=place_of(page.canvas, what))
+    return page.operator.menu
+
+
+def first_square(page, node_id) -> QPoint:
+    box = page.canvas.canvas.value.by_key[f"{node_id}:more"].outline.bounds()
+    return page.canvas.mapFromScene(box.x + 5, box.centre.y - 4)
+
+
+def then(page, query):
+    QTest.keyClick(page.column.then, Qt.Key.Key_Space)
+    QTest.keyClicks(page.operator.dialog.search, query)
+    return page.operator.dialog
+
+
+def choices_at_start(design) -> Choices:
+    return Choices(design, rules_for(design), FaultTargets(design), Simulation(design).state)
+
+
+def test_a_vm_is_dragged_across_and_back_from_the_closing_comparison(simulate, qtbot):
+    page = simulate("article")
+
+    drag(page.canvas, "vm-01", "s1")
+    played(qtbot, page)
+    assert "finale" in page.canvas.canvas.value.by_key
+    drag(page.canvas, "vm-01", "p1")
+
+    assert played(qtbot, page) == ["migrate vm-01 s1", "migrate vm-01 p1"]
+    assert page.facts.timeline.end.vm("vm-01").node == "p1"
+
+
+def test_a_close_up_lets_its_vm_be_dragged_and_gives_way_to_the_whole_design(simulate, qtbot):
+    page = simulate("article", "migrate vm-01 p2")
+    assert "vm-02" not in page.canvas.canvas.value.by_key
+
+    carry(page.canvas, "resource:vm", "s1")
+    assert page.canvas.adornments.target == "s1"
+    page.window().grab().save("/tmp/pic_close.png") # LOOK
+    QTest.keyClick(page.canvas, Qt.Key.Key_Escape)
+    QTest.mouseRelease(page.canvas.viewport(), LEFT, pos=place_of(page.canvas, "s1"))
+    assert not page.operator.drag.ghost.isVisible()
+    assert played(qtbot, page) == ["migrate vm-01 p2"]
+
+    QTest.mouseClick(page.view.film_screen.caption.whole_design, LEFT)
+    QApplication.processEvents()
+    page.window().grab().save("/tmp/pic_whole.png") # LOOK
+    drag(page.canvas, "vm-02", "s1")
+    assert played(qtbot, page) == ["migrate vm-01 p2", "migrate vm-02 s1"]
+
+
+def test_a_paused_node_says_why_it_takes_no_vm_and_empty_canvas_still_pans(simulate, qtbot):
+    page = simulate("three-variants", "drain p1")
+    canvas, gesture = page.canvas, page.operator.drag
+
+    end = carry(canvas, first_square(page, "p2"), "p1")
+    page.window().grab().save("/tmp/pic_drag.png") # LOOK
+    assert (gesture.ghost.isVisible(), gesture.ghost.text()) == (True, "erp-db")
+    assert (canvas.adornments.flashed, canvas.adornments.refused) == (("s1",), {"p1"})
+    assert gesture.reason.isVisible()
+    QTest.mouseRelease(canvas.viewport(), LEFT, pos=end)
+    assert gesture.reason.isVisible()
+    assert "paused" in gesture.reason.text()
+    assert played(qtbot, page) == ["drain p1"]
+
+    before = place_of(canvas, "p1")
+    drag(canvas, QPoint(3, 3), QPoint(43, 23))
+    assert place_of(canvas, "p1") - before == QPoint(40, 20)
+
+
+def test_a_nodes_menu_follows_its_state_through_a_patch_night(simulate, qtbot):
+    page = simulate("three-variants")
+
+    for offered, chosen in (
+        (["Drain", "Shut down", "Remove its vote", "Virtual machines", "Fail"], "Drain"),
+        (["Resume", "Shut down", "Remove its vote", "Fail"], "Shut down"),
+        (["Start"], "Start"),
+        (["Resume", "Shut down", "Remove its vote", "Fail"], "Resume"),
+    ):
+        menu = right_click(page, "p1")
+        print(list(entries(menu))) # LOOK
+        pick(menu, chosen)
+        played(qtbot, page)
+
+    assert played(qtbot, page) == ["drain p1", "shutdown p1", "start p1", "resume p1"]
+
+
+def test_a_counted_vm_is_reached_by_its_square_and_by_its_nodes_menu(simulate, qtbot):
+    page = simulate("stretch-or-replicate")
+
+    menu = right_click(page, first_square(page, "p1"))
+    assert next(iter(entries(menu))) == "VM-01"
+    pick(menu, "Shut down")
+    played(qtbot, page)
+    listed = open_submenu(right_click(page, "p1"), "Virtual machines")
+    part = next(iter(entries(listed)))
+    pick(listed, part, "VM-01", "Start")
+
+    assert played(qtbot, page) == ["shutdown vm-01", "start vm-01"]
+
+
+def test_the_menu_key_cuts_a_link_and_its_menu_then_repairs_it(simulate, qtbot):
+    page = simulate("article")
+
+    for path in (("Fail", "LAN link"), ("Repair: LAN link",)):
+        QApplication.sendEvent(page.canvas, QContextMenuEvent(QContextMenuEvent.Reason.Keyboard, QPoint(), QPoint()))
+        pick(page.operator.menu, "Links", "LAN", *path)
+        played(qtbot, page)
+
+    assert played(qtbot, page) == ["fail link:link-lan", "repair link:link-lan"]
+
+
+def test_then_takes_a_suggestion_a_wait_a_vm_and_a_degraded_link_by_keyboard(simulate, qtbot):
+    page = simulate("three-variants", "drain p1")
+
+    dialog = then(page, "")
+    dialog.grab().save("/tmp/pic_then.png") # LOOK
+    assert nameless_controls(dialog) == []
+    dialog.reject()
+    dialog = then(page, "migrate erp-db p1")
+    QTest.keyClick(dialog.search, Qt.Key.Key_Return)
+    assert "paused" in dialog.rows.currentItem().text()
+    dialog.reject()
+    for query in ("", "wait 1,5 h", "erp-db s1", "degraded lan"):
+        QTest.keyClick(then(page, query).search, Qt.Key.Key_Return)
+        commands = played(qtbot, page)
+
+    assert commands == ["drain p1", "resume p1", "wait 90min", "migrate vm-01 s1", "fail link:link-lan~loss=1"]
+
+
+def test_the_search_finds_one_of_a_thousand_vms_without_listing_the_actions_of_all(context, monkeypatch):
+    design = build(Blueprint(8, 8, vms=1000))
+    choices, asked = choices_at_start(design), []
+    planned = choices.planned
+    monkeypatch.setattr(choices, "planned", lambda element_id: asked.append(element_id) or planned(element_id))
+    last = design.vms[-1]
+
+    import time; f=search.ActionSearch(context, choices, None) # LOOK
+    for q in ("v","vm-9","zzz","start"): t=time.process_time(); n=len(list(f.matches(q))); print(q,n,time.process_time()-t) # LOOK
+    asked.clear() # LOOK
+    found = list(search.ActionSearch(context, choices, None).matches(f"shut {last.name}"))
+
+    assert [choice.action.command for choice in found] == [f"shutdown {last.id}"]
+    assert len({vm.id for vm in design.vms}.intersection(asked)) < 20
+
+
+@pytest.mark.parametrize(
+    ("query", "waits_ms"),
+    [("8h", [28_800_000]), ("wait 90", [5_400_000, 324_000_000, 90_000]), ("wait 0 s", []), ("wait 400 days", [])],
+)
+def test_a_typed_time_is_a_wait(context, query, waits_ms):
+    finder = search.ActionSearch(context, choices_at_start(build(Blueprint(1, 1))), None)
+
+    assert [choice.action.wait_ms for choice in finder.matches(query)] == waits_ms
+
+
+@pytest.mark.parametrize(
+    ("product", "offered"),
+    [
+        (SRDF_CE, {"array", "split", "swap"}),
+        (ACTIVECLUSTER, {"array", "mediator"}),
+        (STORAGE_REPLICA, {"array", "swap"}),
+        (S2D_CAMPUS, {"drive"}),
+    ],
+)
+def test_the_search_has_every_failure_of_the_matrix_and_only_what_the_storage_has(context, product, offered):
+    design = design_on(product)
+    targets = {
+        choice.action.target for choice in search.ActionSearch(context, choices_at_start(design), None).matches("fail")
+    }
+
+    assert targets >= set(events_of(design))
+    assert {target.partition(":")[0] for target in targets} & {"array", "split", "swap", "mediator", "drive"} == offered
