@@ -205,6 +205,8 @@ def _parse_fault(part: str, design: Design) -> Loss:
     kind = LossKind(word)
     if kind in _SUBJECTS and _is_subject(design, kind, element_id):
         return Loss(kind, element_id)
+    if kind is LossKind.RESOURCE and _is_resource(design, element_id):
+        return Loss(kind, element_id)
     known, text = _known_ids(design, kind)
     if name := next((name for name in (element_id, unquote(element_id)) if name in known), None):
         return Loss(kind, name)
@@ -213,6 +215,13 @@ def _parse_fault(part: str, design: Design) -> Loss:
     else:
         text = msg("“{target}”: the design {design} has no elements of this type.", target=part, design=design.label)
     raise UnknownElement("target-unknown", text, subjects=(element_id,))
+
+
+def _is_resource(design: Design, resource_id: str) -> bool:
+    """Look in one group only, since listing the resources of a thousand takes long."""
+    group_id, _, name = resource_id.partition("/")
+    group = next((group for group in design.groups if group.id == group_id), None)
+    return group is not None and name in resource_names(design.vm(group.vm), group)
 
 
 def _known_ids(design: Design, kind: LossKind) -> tuple[tuple[str, ...], Message]:

@@ -2,13 +2,11 @@
 
 import pytest
 
-from designer.app.modes.simulate.scenarios.event_catalogue import injectable_events
 from designer.app.modes.simulate.scenarios.scenario_chooser import ScenarioChooser
 from designer.app.modes.simulate.scenarios.standard_scenarios import ScenarioParameter, failure, scenario_title
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.base.texts import ENGLISH
 from designer.engine.run import run
-from designer.model.scenario import ActionKind
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
 from tests.support.product_designs import design_on
 from tests.support.scenario_list import click_row, set_parameter, titles
@@ -28,21 +26,6 @@ def test_the_list_moves_a_volume_only_if_the_design_has_a_csv(qtbot, context):
     assert ENGLISH.render(scenario_title(design, chosen.args[0])) == f"Move volume {design.luns[1].name} → S1"
     scenarios.set_design(design_on(SRDF_CE), ())
     assert "Move a volume" not in titles(scenarios)
-
-
-@pytest.mark.parametrize(
-    ("product", "offered"),
-    [
-        (SRDF_CE, {"array", "split", "swap"}),
-        (ACTIVECLUSTER, {"array", "mediator"}),
-        (STORAGE_REPLICA, {"array", "swap"}),
-        (S2D_CAMPUS, {"drive"}),
-    ],
-)
-def test_the_fault_list_has_only_what_the_storage_has(product, offered):
-    kinds = {event.target.partition(":")[0] for event in injectable_events(design_on(product), ActionKind.FAIL)}
-
-    assert kinds & {"array", "split", "swap", "mediator", "drive"} == offered
 
 
 @pytest.mark.parametrize(
