@@ -88,7 +88,6 @@ def test_the_tour_has_a_vm_moved_across_and_back_and_waits_for_each_film(shell: 
 
     page.playback.to_end()
     qtbot.waitUntil(lambda: window.tour.step == len(STEPS) - 2, timeout=_WAIT_MS)
-    window.grab().save("/tmp/pic_tour.png") # LOOK
     move("p1")
     qtbot.waitUntil(lambda: page.playback.is_playing, timeout=_WAIT_MS)
     assert [action.command for action in page.request.scenario.sequence] == ["migrate vm-01 s1", "migrate vm-01 p1"]

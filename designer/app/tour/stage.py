@@ -6,11 +6,11 @@ from PySide6.QtCore import QPoint, QRect, QSize
 from PySide6.QtWidgets import QApplication, QMainWindow, QWidget
 
 from designer.app.canvas.inline_editing import NameEditor
-from designer.app.commands.actions import ActionSet
 from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.files.document_files import DocumentFiles
 from designer.assets.samples import ARTICLE, THREE_VARIANTS
 from designer.model.scenario import Action, ActionKind
+from designer.model.workload import VirtualMachine
 
 if TYPE_CHECKING:  # a page is imported when it is first shown
     from designer.app.files.welcome import WelcomePage
@@ -35,14 +35,12 @@ class TourStage:
     def __init__(
         self,
         controller: DocumentController,
-        actions: ActionSet,
         *,
         files: DocumentFiles,
         pages: TourPages,
         window: QMainWindow,
     ) -> None:
         self._controller = controller
-        self._actions = actions
         self._files = files
         self._pages = pages
         self._window = window
@@ -117,13 +115,15 @@ class TourStage:
     def move_across(self) -> None:
         """Play the first VM's move to the other site, or the rest of the user's own."""
         self.show_mode(Mode.SIMULATE)
-        design = self._controller.design
+        page = self._pages.simulate
         if self._travellers():
-            self._pages.simulate.playback.play()
-        elif design is not None:
-            self._controller.select(vm.id for vm in design.vms[:1])
-            self._actions.trigger("simulate.move")
-            self._controller.select(())
+            page.playback.play()
+        elif page.facts is not None and page.facts.design.vms:
+            design = page.facts.design
+            vm = design.vms[0]
+            across = [node.id for node in design.nodes if node.site != design.node(vm.node).site]
+            if across:
+                self._move(vm, across[0])
 
     def move_back(self) -> None:
         """Return the VM that went across, or play the rest of the user's own move."""
@@ -133,10 +133,14 @@ class TourStage:
             page.playback.play()
         elif travellers and page.facts is not None:
             vm = page.facts.design.vm(next(iter(travellers)))
-            page.playback.to_end()
-            page.add_action(Action(kind=ActionKind.MIGRATE if vm.is_vm else ActionKind.MOVE, target=vm.id, to=vm.node))
+            self._move(vm, vm.node)
         else:
             self.move_across()
+
+    def _move(self, vm: VirtualMachine, node_id: str) -> None:
+        page = self._pages.simulate
+        page.playback.to_end()
+        page.add_action(Action(kind=ActionKind.MIGRATE if vm.is_vm else ActionKind.MOVE, target=vm.id, to=node_id))
 
     def make_room(self, size: QSize | None) -> None:
         """Have the start page keep a place of this size free, or give it up."""

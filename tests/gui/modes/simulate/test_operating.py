@@ -14,6 +14,7 @@ from designer.engine.simulation import Simulation, rules_for
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.evaluation.matrix import events_of
+from designer.resilience.failover.dependencies import VM
 from tests.support.controls import nameless_controls
 from tests.support.film_gestures import LEFT, RIGHT, carry, drag, entries, open_submenu, pick, place_of
 from tests.support.operating import sequence
@@ -83,9 +84,8 @@ def test_a_close_up_lets_its_vm_be_dragged_and_gives_way_to_the_whole_design(sim
     page = simulate("article", "migrate vm-01 p2")
     assert "vm-02" not in page.canvas.canvas.value.by_key
 
-    carry(page.canvas, "resource:vm", "s1")
+    carry(page.canvas, f"resource:{VM}", "s1")
     assert page.canvas.adornments.target == "s1"
-    page.window().grab().save("/tmp/pic_close.png") # LOOK
     QTest.keyClick(page.canvas, Qt.Key.Key_Escape)
     QTest.mouseRelease(page.canvas.viewport(), LEFT, pos=place_of(page.canvas, "s1"))
     assert not page.operator.drag.ghost.isVisible()
@@ -93,7 +93,6 @@ def test_a_close_up_lets_its_vm_be_dragged_and_gives_way_to_the_whole_design(sim
 
     QTest.mouseClick(page.view.film_screen.caption.whole_design, LEFT)
     QApplication.processEvents()
-    page.window().grab().save("/tmp/pic_whole.png") # LOOK
     drag(page.canvas, "vm-02", "s1")
     assert played(qtbot, page) == ["migrate vm-01 p2", "migrate vm-02 s1"]
 
@@ -103,7 +102,6 @@ def test_a_paused_node_says_why_it_takes_no_vm_and_empty_canvas_still_pans(simul
     canvas, gesture = page.canvas, page.operator.drag
 
     end = carry(canvas, first_square(page, "p2"), "p1")
-    page.window().grab().save("/tmp/pic_drag.png") # LOOK
     assert (gesture.ghost.isVisible(), gesture.ghost.text()) == (True, "erp-db")
     assert (canvas.adornments.flashed, canvas.adornments.refused) == (("s1",), {"p1"})
     assert gesture.reason.isVisible()
@@ -123,11 +121,11 @@ def test_a_nodes_menu_follows_its_state_through_a_patch_night(simulate, qtbot):
     for offered, chosen in (
         (["Drain", "Shut down", "Remove its vote", "Virtual machines", "Fail"], "Drain"),
         (["Resume", "Shut down", "Remove its vote", "Fail"], "Shut down"),
-        (["Start"], "Start"),
+        (["Start", "Remove its vote"], "Start"),
         (["Resume", "Shut down", "Remove its vote", "Fail"], "Resume"),
     ):
         menu = right_click(page, "p1")
-        print(list(entries(menu))) # LOOK
+        assert list(entries(menu)) == offered
         pick(menu, chosen)
         played(qtbot, page)
 
@@ -163,7 +161,6 @@ def test_then_takes_a_suggestion_a_wait_a_vm_and_a_degraded_link_by_keyboard(sim
     page = simulate("three-variants", "drain p1")
 
     dialog = then(page, "")
-    dialog.grab().save("/tmp/pic_then.png") # LOOK
     assert nameless_controls(dialog) == []
     dialog.reject()
     dialog = then(page, "migrate erp-db p1")
@@ -184,9 +181,6 @@ def test_the_search_finds_one_of_a_thousand_vms_without_listing_the_actions_of_a
     monkeypatch.setattr(choices, "planned", lambda element_id: asked.append(element_id) or planned(element_id))
     last = design.vms[-1]
 
-    import time; f=search.ActionSearch(context, choices, None) # LOOK
-    for q in ("v","vm-9","zzz","start"): t=time.process_time(); n=len(list(f.matches(q))); print(q,n,time.process_time()-t) # LOOK
-    asked.clear() # LOOK
     found = list(search.ActionSearch(context, choices, None).matches(f"shut {last.name}"))
 
     assert [choice.action.command for choice in found] == [f"shutdown {last.id}"]

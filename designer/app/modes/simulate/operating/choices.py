@@ -29,6 +29,7 @@ from designer.storage.pair import REPLICATING_STATES
 _OPERATIONS = ONLY_REPAIRS | {LossKind.PAIR}
 """What an administrator does, although it is written as a failure or a repair."""
 _WITHOUT_QUORUM = frozenset({LossKind.QUORUM, LossKind.PREVENT_QUORUM})
+_PARTS_OF_NODE = frozenset({LossKind.NIC, LossKind.DRIVE, LossKind.ENABLER})
 _ONLY_IF_ALLOWED = FAULT_KINDS | {ActionKind.CANCEL}
 
 
@@ -135,6 +136,14 @@ class Choices:
             vm = self.state.vm(loss.id)
             crash = (ActionKind.FAIL,) if vm.condition in ON_A_NODE else ()
             return (ActionKind.REPAIR,) if vm.waits_for is Waiting.START else crash
+        if self._is_part_of_dead_node(loss):
+            return (ActionKind.REPAIR,) if self._failed.has_failed(loss) else ()
+        return self._equipment_kinds(loss)
+
+    def _is_part_of_dead_node(self, loss: Loss) -> bool:
+        return loss.kind in _PARTS_OF_NODE and self.state.node(loss.element).condition is NodeCondition.DOWN
+
+    def _equipment_kinds(self, loss: Loss) -> tuple[ActionKind, ...]:
         if self._failed.is_switched_off(loss):
             return ()
         if self._failed.has_failed(loss):
@@ -149,14 +158,17 @@ class Choices:
         has_quorum = all(quorum.living for quorum in self.state.quorums)
         return () if has_quorum and loss.kind in _WITHOUT_QUORUM else (ActionKind.REPAIR,)
 
+    def _is_refused(self, action: Action) -> bool:
+        return self.refusal(action) is not None
+
     def _is_pointless(self, action: Action) -> bool:
         if action.kind in _ONLY_IF_ALLOWED:
-            return self.refusal(action) is not None
+            return self._is_refused(action)
         match self.design.find(action.target):
             case VirtualMachine():
                 return self._is_pointless_for_vm(action)
             case Node() | Site():
-                return self._is_pointless_for_hosts(action) and self.refusal(action) is not None
+                return self._is_idle_drain(action) or (self._is_plain_to_see(action) and self._is_refused(action))
             case _:
                 return False
 
@@ -165,9 +177,15 @@ class Choices:
         is_on = vm.condition in ON_A_NODE
         if action.kind in KINDS_WITH_DESTINATION:
             return not is_on or action.to == vm.node
-        return is_on == (action.kind is ActionKind.START) and self.refusal(action) is not None
+        return is_on == (action.kind is ActionKind.START) and self._is_refused(action)
 
-    def _is_pointless_for_hosts(self, action: Action) -> bool:
+    def _is_idle_drain(self, action: Action) -> bool:
+        """Windows drains a paused node again, but an empty one has nothing to move."""
+        if action.kind is not ActionKind.DRAIN or not self.state.node(action.target).paused:
+            return False
+        return not any(self.state.vm(vm_id).condition in ON_A_NODE for vm_id in self.vms_on(action.target))
+
+    def _is_plain_to_see(self, action: Action) -> bool:
         """Whether the picture already shows why a node or a site would refuse the action."""
         target = action.target
         nodes = [node for node in self.state.nodes if target in {node.id, self.design.node(node.id).site}]
@@ -179,7 +197,7 @@ class Choices:
             case ActionKind.SHUTDOWN:
                 return sites[0].health is PartHealth.DOWN if sites else not working
             case ActionKind.RESUME:
-                return not any(node.paused for node in nodes)
+                return not any(node.paused for node in working)
             case ActionKind.DRAIN:
                 return all(node.paused for node in working)
             case ActionKind.EVACUATE:

@@ -9,6 +9,7 @@ from designer.drawing.graphics.scene import Scene, SceneItem
 from designer.drawing.symbols.vm_tally import square_at
 from designer.engine.kernel.state import VmCondition
 from designer.model.workload import VirtualMachine
+from designer.resilience.failover.dependencies import VM
 
 
 def elements_at(canvas: CanvasScene, choices: Choices, point: Point) -> tuple[str, ...]:
@@ -28,7 +29,7 @@ def vm_to_drag(canvas: CanvasScene, choices: Choices, point: Point) -> str | Non
     element_id = next(iter(elements_at(canvas, choices, point)), "")
     if isinstance(choices.design.find(element_id), VirtualMachine):
         return element_id
-    stack = canvas.value.by_key.get("resource:vm")
+    stack = canvas.value.by_key.get(f"resource:{VM}")
     if stack is not None and choices.state.vm(stack.element_id).node == element_id:
         return stack.element_id
     return None

@@ -85,7 +85,14 @@ class CaptionBar(QWidget):
         self.whole_design.setCheckable(True)
         self.whole_design.hide()
         self.setLayout(
-            row(grows(texts), self.open_steps, self.whole_design, *self.clocks, margins=(PADDING + 4, 7, PADDING, 4), spacing=PADDING)
+            row(
+                grows(texts),
+                self.open_steps,
+                self.whole_design,
+                *self.clocks,
+                margins=(PADDING + 4, 7, PADDING, 4),
+                spacing=PADDING,
+            )
         )
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
         self.set_scale(1.0)
