@@ -42,6 +42,11 @@ def click_entry(text: str) -> None:
     entries = [entry for entry in menu.actions() if entry.text().startswith(text)]
     assert entries, [entry.text() for entry in menu.actions()]
     QTest.mouseClick(menu, Qt.MouseButton.LeftButton, pos=menu.actionGeometry(entries[0]).center())
+    for _ in range(100):  # a submenu opens after a delay
+        if entries[0].menu() is None or entries[0].menu().isVisible():
+            return
+        QTest.qWait(20)
+    raise AssertionError(f"The submenu {text} stays closed")
 
 
 def press_entry(text: str) -> None:

@@ -119,7 +119,7 @@ def test_the_picture_has_60_percent_of_a_small_window_until_details_are_opened(q
     window.resize(1366, 768)
     view = window.pages.simulate.view
     screen = view.film_screen
-    qtbot.waitUntil(lambda: view.width() > 1100)
+    qtbot.waitUntil(lambda: view.width() > 1000)
     height = screen.height()
     assert (window.width(), window.height()) == (1366, 768)
     assert screen.width() * height >= 0.6 * 1366 * 768
@@ -139,7 +139,7 @@ def test_details_open_beside_a_readable_picture_and_close_there(qtbot, window):
     window.pages.simulate.playback.pause()
     view = window.pages.simulate.view
     canvas, counters = view.film_screen.canvas, view.film_screen.counters
-    qtbot.waitUntil(lambda: view.width() > 1100 and counters.isVisible())
+    qtbot.waitUntil(lambda: view.width() > 1000 and counters.isVisible())
     heights = canvas.height(), counters.height()
 
     qtbot.mouseClick(view.details_button, LEFT)

@@ -10,7 +10,7 @@ from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.variants import AddScenario, DuplicateDesign
 from designer.model.scenario import Action, ActionKind, Scenario, ScenarioName
-from tests.support.scenario_list import click_entry, click_row, line_titles, press_entry
+from tests.support.scenario_list import click_entry, line_titles, press_entry
 
 pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("This plugin does not support")]
 
@@ -118,7 +118,8 @@ def test_changes_are_saved_over_a_scenario_and_undone_in_their_order(page, works
 
 
 def test_a_ticked_patch_night_stays_generated_until_a_line_is_edited(page, workspace):
-    click_row(page.column.chooser, "Patch night")
+    QTest.mouseClick(page.column.chooser.button, LEFT)
+    click_entry("Patch night")
     QTest.keyClick(page.column.saving.tick, Qt.Key.Key_Space)
     (saved,) = workspace.controller.project.scenarios
     assert (saved.name, saved.from_runbook, saved.is_in_document) == ("Patch night", ScenarioName.PATCH_NIGHT, True)
@@ -134,7 +135,8 @@ def test_the_line_that_lacks_its_element_is_deleted_and_the_rest_plays(page, wor
     controller = workspace.controller
     controller.run(AddScenario("Stop", sequence=(Action(kind=ActionKind.SHUTDOWN, target="vm-02"), DRAIN)))
     controller.run(RemoveElements(controller.design_id, ("vm-02",)))
-    click_row(page.column.chooser, "Stop")
+    QTest.keyClick(page.column.chooser.button, Qt.Key.Key_Space)
+    press_entry("Stop")
     assert not page.shows_run
 
     QTest.keyClick(page.column.lines, Qt.Key.Key_Delete)

@@ -4,10 +4,10 @@ from functools import partial
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QResizeEvent
-from PySide6.QtWidgets import QComboBox, QMenu, QPushButton, QSizePolicy, QWidget
+from PySide6.QtWidgets import QComboBox, QLabel, QMenu, QPushButton, QSizePolicy, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
-from designer.app.layouts import column, form
+from designer.app.layouts import STRETCH, column, form, row
 from designer.app.modes.simulate.scenarios.standard_scenarios import (
     AD_HOC_ID,
     Offer,
@@ -44,7 +44,7 @@ _LABELS = {
     ScenarioParameter.TO: msg_in("movement", "To"),
     ScenarioParameter.KIND: msg_in("movement", "Type"),
 }
-_BUTTON_MARGINS = 44
+_BUTTON_MARGINS, _CHEVRON = 44, 14
 _LONGEST_ENTRY = 420
 
 
@@ -66,15 +66,15 @@ class ScenarioChooser(QWidget):
         self.title = ""
         self.button = named(QPushButton(), "scenarioChooser", context.text(msg("Scenario")))
         self.button.setFont(interface_font(10.0, Face.SEMIBOLD))
-        self.button.setStyleSheet(
-            "QPushButton { text-align: left; padding-left: 10px; }"
-            "QPushButton::menu-indicator { subcontrol-position: center right; right: 8px; }"
-        )
+        self.button.setStyleSheet("QPushButton { text-align: left; }")
+        chevron = QLabel()  # with the style's own menu indicator, the text loses its padding
+        chevron.setPixmap(context.icons.pixmap("chevron-down", Role.DIM, _CHEVRON))
+        self.button.setLayout(row(STRETCH, chevron, margins=(8, 0)))
         self.button.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self.menu = QMenu(self.button)
         self.menu.setToolTipsVisible(True)
         self.menu.aboutToShow.connect(self._fill_menu)
-        self.button.setMenu(self.menu)
+        self.button.clicked.connect(self._open_menu)
         self._form = form()
         self.boxes = {parameter: self._add_box(parameter) for parameter in ScenarioParameter}
         self.setLayout(column(self.button, self._form, spacing=6))
@@ -124,6 +124,10 @@ class ScenarioChooser(QWidget):
 
     def _shortened(self, text: str, width: int) -> str:
         return self.button.fontMetrics().elidedText(text, Qt.TextElideMode.ElideMiddle, width).replace("&", "&&")
+
+    def _open_menu(self) -> None:
+        self.menu.setMinimumWidth(self.button.width())
+        self.menu.popup(self.button.mapToGlobal(self.button.rect().bottomLeft()))
 
     def _fill_menu(self) -> None:
         self.menu.clear()
