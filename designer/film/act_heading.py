@@ -9,7 +9,7 @@ from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.lettering import Lettering, Style
 from designer.drawing.graphics.scene import FLOW_Z, SceneItem
 from designer.engine.narration.lines import Harm, ScenarioLine
-from designer.film.beat import Act
+from designer.film.beat import FilmAct
 from designer.model.scenario import ActionKind
 
 _STYLE = Style(15, Face.SEMIBOLD, Role.PRIMARY)
@@ -31,7 +31,7 @@ def heading_rect(diagram: Rect, lettering: Lettering) -> Rect:
     return Rect(diagram.x, diagram.y - height, diagram.width, height)
 
 
-def act_heading(acts: Sequence[Act], step: int, diagram: Rect, lettering: Lettering) -> SceneItem:
+def act_heading(acts: Sequence[FilmAct], step: int, diagram: Rect, lettering: Lettering) -> SceneItem:
     """Name the latest act that has begun by the step with this index."""
     number = max(1, bisect_right(acts, step, key=lambda act: act.line.result.steps.start))
     text = msg(

@@ -30,7 +30,7 @@ class Beat:
 
 
 @record
-class Act:
+class FilmAct:
     """The screen time in which one line of the scenario is the latest to have begun."""
 
     line: ScenarioLine

@@ -25,7 +25,7 @@ from designer.film.finale import finale_caption, finale_scene, has_visible_diffe
 from designer.film.lateral import compare_with_lateral
 from designer.film.network_frames import NetworkFrames
 from designer.film.overview import FilmOverview
-from designer.film.script import script_of
+from designer.film.script import Script, script_of
 from designer.film.traffic import is_about_network
 from designer.model.design import Design
 from designer.resilience.network.migration_options import saving_percent
@@ -58,7 +58,7 @@ class Film:
         self.title: Message | str = design.label
         self.comparison = compare_with_lateral(design, timeline) if with_finale else None
         self.notes = tuple(notes)
-        self.script = script_of(
+        self.script: Script = script_of(
             design,
             timeline,
             finale=finale_caption(self.comparison) if self.comparison else None,

@@ -5,7 +5,7 @@ from typing import Protocol
 from designer.base.texts import Message, Translator
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.scene import Scene
-from designer.film.beat import Act, Beat, Cue
+from designer.film.beat import Beat, Cue, FilmAct
 
 
 class Playable(Protocol):
@@ -14,7 +14,7 @@ class Playable(Protocol):
     title: Message | str
     translator: Translator
     beats: tuple[Beat, ...]
-    named_acts: tuple[Act, ...]
+    named_acts: tuple[FilmAct, ...]
     length_s: float
 
     @property

@@ -9,7 +9,7 @@ from designer.assessment.run_kind import needs_headline
 from designer.base.texts import Message
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.narration.lines import lines_of
-from designer.film.beat import Act, Beat
+from designer.film.beat import Beat, FilmAct
 from designer.film.closeup import has_closeup
 from designer.film.overview_vms import Visit, visits_in
 from designer.film.pacing import action_beats, closing_beat, opening_beat, starts_within
@@ -25,7 +25,7 @@ class Script:
     ``visits`` are the VMs that come to a node, in order of arrival. A single move or failure has no ``stretches``.
     """
 
-    acts: tuple[Act, ...]
+    acts: tuple[FilmAct, ...]
     beats: tuple[Beat, ...]
     starts_s: tuple[float, ...]
     visits: tuple[Visit, ...]
@@ -69,5 +69,7 @@ def script_of(
     starts_s.append(closing.start_s)
 
     edges_s = [*(starts_s[line.result.steps.start] for line in lines), closing.start_s]
-    acts = tuple(Act(line, edges_s[number], edges_s[number + 1] - edges_s[number]) for number, line in enumerate(lines))
+    acts = tuple(
+        FilmAct(line, edges_s[number], edges_s[number + 1] - edges_s[number]) for number, line in enumerate(lines)
+    )
     return Script(acts, (*beats, closing), tuple(starts_s), visits, landmarks, stretches)

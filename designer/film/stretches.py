@@ -18,7 +18,7 @@ from designer.film.beat import Beat, BeatKind
 from designer.film.overview_vms import Visit, visits_in
 from designer.film.pacing import OPENING_S, passage_length, starts_within
 from designer.film.theme_captions import later_caption, theme_caption
-from designer.film.themes import Theme, ThemedPassage, themed_passages
+from designer.film.themes import BeatTheme, ThemedPassage, themed_passages
 from designer.film.topics import Caption, passages_in
 from designer.model.design import Design
 from designer.model.node import Node
@@ -27,7 +27,13 @@ from designer.model.scenario import FAULT_KINDS, ActionKind
 _LONG_PAUSE_US = 5 * 60 * 1_000_000
 """A time without steps that is at least this long gets a beat of its own."""
 _PAUSE_S = 2.5
-_THEME_S = {Theme.WAIT: _PAUSE_S, Theme.POWER: 3.5, Theme.VOLUMES: 4.5, Theme.RESYNC: 4.0, Theme.POOL_REPAIR: 4.0}
+_THEME_S = {
+    BeatTheme.WAIT: _PAUSE_S,
+    BeatTheme.POWER: 3.5,
+    BeatTheme.VOLUMES: 4.5,
+    BeatTheme.RESYNC: 4.0,
+    BeatTheme.POOL_REPAIR: 4.0,
+}
 _LONGEST_BEAT_S = 7.0
 _REPEAT_SHARE = 0.4
 """The part of its usual screen time that routine work gets from its second time on."""
@@ -132,14 +138,14 @@ def _told(design: Design, timeline: Timeline, indices: range, until_us: int, *, 
     # The clock would race under the last caption until the next action, so the last step tells that time passes.
     last, last_step = told[-1], timeline.steps[indices.stop - 1]
     is_long = until_us - last_step.end_us >= _LONG_PAUSE_US and indices.stop < len(timeline.steps)
-    if is_long and len(last.steps) > 1 and themed[-1].theme is not Theme.WAIT:
+    if is_long and len(last.steps) > 1 and themed[-1].theme is not BeatTheme.WAIT:
         caption = later_caption(design, until_us - last_step.time_us, last_step.state)
         told[-1:] = replace(last, steps=last.steps[:-1]), _Told(last.steps[-1:], caption, _PAUSE_S)
     return told
 
 
 def _length(part: ThemedPassage) -> float:
-    if part.theme is Theme.MOVES:
+    if part.theme is BeatTheme.MOVES:
         return min(passage_length(replace(part.passage, parts=())), _LONGEST_BEAT_S)
     if part.theme is None:
         return min(passage_length(part.passage), _LONGEST_BEAT_S)

@@ -11,7 +11,7 @@ from designer.engine.kernel.timeline import Step
 from designer.engine.narration.by_architecture import missing_replicas
 from designer.film.captions import caption_of, listed_names, running_text
 from designer.film.chapter_captions import chapter_caption
-from designer.film.themes import Theme, ThemedPassage
+from designer.film.themes import BeatTheme, ThemedPassage
 from designer.film.topics import Caption, Passage
 from designer.help.role_texts import has_only_vms
 from designer.model.array import PairState
@@ -173,11 +173,11 @@ def _unprotected_text(design: Design, state: ClusterState) -> Message | None:
     return msg_n("{n} volume is unprotected.", "{n} volumes are unprotected.", count) if count else None
 
 
-_TELLERS: dict[Theme, Callable[[Design, Passage], Caption]] = {
-    Theme.WAIT: _wait,
-    Theme.POWER: _power,
-    Theme.VOLUMES: _volumes,
-    Theme.MOVES: _moves,
-    Theme.RESYNC: _resync,
-    Theme.POOL_REPAIR: _pool_repair,
+_TELLERS: dict[BeatTheme, Callable[[Design, Passage], Caption]] = {
+    BeatTheme.WAIT: _wait,
+    BeatTheme.POWER: _power,
+    BeatTheme.VOLUMES: _volumes,
+    BeatTheme.MOVES: _moves,
+    BeatTheme.RESYNC: _resync,
+    BeatTheme.POOL_REPAIR: _pool_repair,
 }

@@ -16,7 +16,7 @@ from designer.film.chapters import joined, one_per_chapter
 from designer.film.topics import Passage, Topic
 
 
-class Theme(Enum):
+class BeatTheme(Enum):
     WAIT = auto()
     POWER = auto()
     """Equipment goes off, comes on or is repaired."""
@@ -30,19 +30,19 @@ class Theme(Enum):
 class ThemedPassage:
     """A passage without a theme is told as in the film of a single action."""
 
-    theme: Theme | None
+    theme: BeatTheme | None
     passage: Passage
 
 
 _THEMES = {
-    Topic.POWER_OFF: Theme.POWER,
-    Topic.POWER_ON: Theme.POWER,
-    Topic.REPAIR: Theme.POWER,
-    Topic.VOLUME_PAUSE: Theme.VOLUMES,
-    Topic.VOLUME_SWITCH: Theme.VOLUMES,
-    Topic.MOVES: Theme.MOVES,
-    Topic.RESYNC: Theme.RESYNC,
-    Topic.IN_SYNC: Theme.RESYNC,
+    Topic.POWER_OFF: BeatTheme.POWER,
+    Topic.POWER_ON: BeatTheme.POWER,
+    Topic.REPAIR: BeatTheme.POWER,
+    Topic.VOLUME_PAUSE: BeatTheme.VOLUMES,
+    Topic.VOLUME_SWITCH: BeatTheme.VOLUMES,
+    Topic.MOVES: BeatTheme.MOVES,
+    Topic.RESYNC: BeatTheme.RESYNC,
+    Topic.IN_SYNC: BeatTheme.RESYNC,
 }
 _ASIDES = frozenset(
     {
@@ -69,22 +69,22 @@ _REQUESTS = frozenset({StepKind.NODE_DRAINED, StepKind.NODE_RESUMED, StepKind.SH
 def themed_passages(passages: Sequence[Passage], *, is_brief: bool) -> list[ThemedPassage]:
     """Return the passages of one stretch, joined by theme. If ``is_brief``, a request has no beat of its own."""
     if _is_quiet_wait(passages):
-        return [ThemedPassage(Theme.WAIT, joined(tuple(passages)))]
+        return [ThemedPassage(BeatTheme.WAIT, joined(tuple(passages)))]
     if any(passage.topic in _OF_A_RECOVERY for passage in passages):
         passages = tuple(one_per_chapter(passages))
 
     themes = [_theme(passage) for passage in passages]
-    if is_brief and Theme.MOVES in themes and {Theme.VOLUMES, Theme.POWER}.isdisjoint(themes):
-        return [_themed(Theme.MOVES, list(passages))]
+    if is_brief and BeatTheme.MOVES in themes and {BeatTheme.VOLUMES, BeatTheme.POWER}.isdisjoint(themes):
+        return [_themed(BeatTheme.MOVES, list(passages))]
 
     # Replication stops or resumes while equipment still goes off, comes on or joins.
     last_switching = max((place for place, passage in enumerate(passages) if passage.topic in _SWITCHING), default=0)
 
-    groups: list[tuple[Theme | None, list[Passage]]] = []
+    groups: list[tuple[BeatTheme | None, list[Passage]]] = []
     for place, (theme, passage) in enumerate(zip(themes, passages, strict=True)):
         current = groups[-1][0] if groups else None
-        is_of_replication = theme is Theme.RESYNC or passage.steps[0].subject == REPLICA
-        is_meanwhile = current is Theme.POWER and is_of_replication and place < last_switching
+        is_of_replication = theme is BeatTheme.RESYNC or passage.steps[0].subject == REPLICA
+        is_meanwhile = current is BeatTheme.POWER and is_of_replication and place < last_switching
         if is_meanwhile or _continues(current, theme, passage):
             groups[-1][1].append(passage)
         elif theme is not None and len(groups) == 1 and _leads_into(groups[0][1][0], theme, is_brief=is_brief):
@@ -94,11 +94,11 @@ def themed_passages(passages: Sequence[Passage], *, is_brief: bool) -> list[Them
     return [_themed(theme, parts) for theme, parts in groups]
 
 
-def _themed(theme: Theme | None, parts: list[Passage]) -> ThemedPassage:
+def _themed(theme: BeatTheme | None, parts: list[Passage]) -> ThemedPassage:
     if theme is None:
         return ThemedPassage(None, parts[0])
     passage = joined(tuple(parts))
-    return ThemedPassage(theme, replace(passage, topic=Topic.MOVES) if theme is Theme.MOVES else passage)
+    return ThemedPassage(theme, replace(passage, topic=Topic.MOVES) if theme is BeatTheme.MOVES else passage)
 
 
 def _is_quiet_wait(passages: Sequence[Passage]) -> bool:
@@ -109,27 +109,27 @@ def _is_quiet_wait(passages: Sequence[Passage]) -> bool:
     return all((old.node, old.condition) == (new.node, new.condition) for old, new in vms)
 
 
-def _theme(passage: Passage) -> Theme | None:
+def _theme(passage: Passage) -> BeatTheme | None:
     step = passage.steps[0]
     if passage.parts[1:]:
         return None
     if step.kind is StepKind.VOLUME_MOVE_REQUESTED:
-        return Theme.VOLUMES
+        return BeatTheme.VOLUMES
     if step.kind in _OF_A_POOL_REPAIR:
-        return Theme.POOL_REPAIR
+        return BeatTheme.POOL_REPAIR
     if passage.topic is Topic.OTHER and step.phase is Phase.RESYNC and _is_about_volume(passage):
-        return Theme.RESYNC
+        return BeatTheme.RESYNC
     return _THEMES.get(passage.topic)
 
 
-def _continues(current: Theme | None, theme: Theme | None, passage: Passage) -> bool:
+def _continues(current: BeatTheme | None, theme: BeatTheme | None, passage: Passage) -> bool:
     """Whether a passage with this theme is told in the beat of the ``current`` one."""
     if current is None or passage.parts[1:]:
         return False
     if theme is not None:
-        return theme is current or (current, theme) == (Theme.MOVES, Theme.POOL_REPAIR)
+        return theme is current or (current, theme) == (BeatTheme.MOVES, BeatTheme.POOL_REPAIR)
     if passage.steps[0].kind is StepKind.POOL_DEGRADED:
-        return current is Theme.POWER
+        return current is BeatTheme.POWER
     if passage.topic is Topic.OTHER:
         return _is_about_volume(passage)
     return passage.topic in _ASIDES
@@ -140,6 +140,8 @@ def _is_about_volume(passage: Passage) -> bool:
     return any(pair.id == subject for pair in passage.after.pairs)
 
 
-def _leads_into(request: Passage, theme: Theme, *, is_brief: bool) -> bool:
+def _leads_into(request: Passage, theme: BeatTheme, *, is_brief: bool) -> bool:
     """Whether the request is told with what follows. That of a shutdown is, if nothing has to move first."""
-    return request.steps[0].kind in _REQUESTS and request.topic not in _THEMES and (is_brief or theme is Theme.POWER)
+    return (
+        request.steps[0].kind in _REQUESTS and request.topic not in _THEMES and (is_brief or theme is BeatTheme.POWER)
+    )

@@ -275,7 +275,7 @@ def passages_in(timeline: Timeline, span: range, *, has_several_moves: bool) -> 
     """Split the steps with these indices into passages. No other step has a bearing on them."""
     steps = timeline.steps[span.start : span.stop]
     before = timeline.state_after(span.start - 1)
-    vms_and_pairs = {element.id for element in (*before.vms, *before.pairs)}
+    vms_and_pairs = {vm.id for vm in before.vms} | {pair.id for pair in before.pairs}
     topics = _step_topics(steps, before, has_several_moves=has_several_moves)
 
     passages = []

@@ -124,7 +124,7 @@ def condition_in(
 def _shown_healths(design: Design, state: ClusterState) -> dict[str, Health]:
     """Return the healths. Whatever would work if the equipment that is switched off were on is OFF, and not DOWN."""
     healths = dict(_healths(design, state))
-    all_on = with_all_switched_on(design, state)
+    all_on = with_all_switched_on(state)
     if all_on is state:
         return healths
     failed = {key for key, health in dict(_healths(design, all_on)).items() if health is Health.DOWN}

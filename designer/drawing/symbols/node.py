@@ -65,7 +65,7 @@ def node_card(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
     """The marks of a node without its VMs, corner at the origin."""
     if lettering.is_bare:
         front = Rect(_GAP, 0, NODE_WIDTH - 2 * _GAP, _bare_front_height(lettering))
-        return (*_named_front(look, front, lettering), *_no_vms(look, lettering))
+        return (*_named_front(look, front, lettering), *_no_vms(look, front, lettering))
     has_failed = look.health is Health.DOWN
     outline = Stroke(Role.FAILED, 1.6 * lettering.weight) if has_failed else Stroke(Role.LINE, lettering.weight)
     return (
@@ -73,7 +73,7 @@ def node_card(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
         *_name_and_facts(look, lettering),
         *_memory(look, lettering),
         *_server(look, _FRONT, lettering),
-        *_no_vms(look, lettering),
+        *_no_vms(look, _FRONT, lettering),
     )
 
 
@@ -179,19 +179,25 @@ def _named_front(look: NodeLook, front: Rect, lettering: Lettering) -> tuple[Mar
 
 def _server(look: NodeLook, box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
     """Draw the front, with a label if it has room, and beside it a drum for the node's drives in the pool."""
-    front, drives = box, tuple[Mark, ...]()
-    if look.drives:
-        height = min(box.height, 1.5 * _FRONT.height)
-        own = Rect(box.right - DRUM_ASPECT * height, box.centre.y - height / 2, DRUM_ASPECT * height, height)
+    front, own = _front_and_drum(look, box)
+    drives = tuple[Mark, ...]()
+    if own is not None:
         health = Health.PENDING if look.failed_drives and look.health is Health.UP else look.health
         drives = drum(own, health=health)
-        front = Rect(box.x, box.y, box.width - own.width - _GAP, box.height)
     has_vote = look.configured > 0
     label = _label(look, front, lettering)
     blank = 0.0 if label is None else label.rect.width + _GAP / 2
     lamp = Health.PENDING if look.is_paused and look.health is Health.UP else look.health
     pictogram = Group((*server_front(front, lamp, has_vote=has_vote, blank=blank), *drives))
     return (pictogram,) if label is None else (pictogram, *label.marks)
+
+
+def _front_and_drum(look: NodeLook, box: Rect) -> tuple[Rect, Rect | None]:
+    if not look.drives:
+        return box, None
+    height = min(box.height, 1.5 * _FRONT.height)
+    own = Rect(box.right - DRUM_ASPECT * height, box.centre.y - height / 2, DRUM_ASPECT * height, height)
+    return Rect(box.x, box.y, box.width - own.width - _GAP, box.height), own
 
 
 def _label(look: NodeLook, front: Rect, lettering: Lettering) -> Pill | None:
@@ -243,14 +249,15 @@ def _memory(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
     return (*memory_bar(bar, look.used_mib, look.available_mib, look.health), figures)
 
 
-def _no_vms(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
-    """Say that the node is empty, or why it is. A small front has no room for that."""
+def _no_vms(look: NodeLook, server: Rect, lettering: Lettering) -> tuple[Mark, ...]:
+    """Say that the node is empty, or why it is if the front of the ``server`` has no room to say so."""
     if not look.is_empty or look.health is Health.DOWN:
         return ()
     text, style = _NO_VMS, _FACTS
-    if look.health is Health.OFF:
-        text = down_word(look.health) if lettering.is_bare else _NO_VMS
-    elif look.is_paused and lettering.is_bare:
+    is_unlabelled = _label(look, _front_and_drum(look, server)[0], lettering) is None
+    if is_unlabelled and look.health is Health.OFF:
+        text = down_word(look.health)
+    elif is_unlabelled and look.is_paused:
         text, style = _PAUSED, Style(_FACTS.size, Face.MEDIUM, Role.PENDING)
     room = vm_area(lettering)
     anchor: Anchor = "middle" if lettering.is_bare else "end"

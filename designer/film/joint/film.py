@@ -15,7 +15,7 @@ from designer.drawing.graphics.lettering import Lettering, Style
 from designer.drawing.graphics.marks import bounds_of, card
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene, SceneItem, placed
-from designer.film.beat import Act, Beat, BeatKind, Cue
+from designer.film.beat import Beat, BeatKind, Cue, FilmAct
 from designer.film.closeup_layout import item
 from designer.film.joint.cards import card_content
 from designer.film.joint.census import Census
@@ -36,7 +36,7 @@ _LOWEST_SCENARIO_CARD = 334.0
 class JointFilm:
     """A ``Playable`` whose frames hold their own words. ``room`` is in pixels; the default is that of an export."""
 
-    named_acts: tuple[Act, ...] = ()
+    named_acts: tuple[FilmAct, ...] = ()
 
     def __init__(
         self, courses: JointCourses, ruler: TextRuler, translator: Translator, room: tuple[float, float] | None = None

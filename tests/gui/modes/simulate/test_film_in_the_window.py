@@ -14,6 +14,7 @@ from designer.app.modes.simulate.film_playback import FilmPlayback
 from designer.app.modes.simulate.playback import Clock
 from designer.app.modes.simulate.scenarios.standard_scenarios import failure
 from designer.app.modes.simulate.simulate_page import SimulatePage
+from designer.app.modes.simulate.views.node_tray import with_node_tray
 from designer.app.runtime.background import TaskRunner
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.window.main_window import MainWindow
@@ -182,7 +183,8 @@ def test_the_canvas_shows_each_beat_with_its_caption_in_a_view_that_stays_still(
         screen_s = beat.start_s + beat.length_s / 4
         page.playback.seek(screen_s)
 
-        assert page.canvas.canvas.value == film.frame(film.cue_at(screen_s))
+        frame = film.frame(film.cue_at(screen_s))
+        assert page.canvas.canvas.value == (with_node_tray(film, frame) if frame is film.finale else frame)
         assert page.view.film_screen.caption.title.text() == context.text(beat.title)
         assert page.canvas.seen() == seen
 
