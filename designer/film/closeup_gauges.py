@@ -79,6 +79,8 @@ def network_items(
     procedure = migration.procedure(state)
     is_sending = bool(path and procedure and procedure.stage and procedure.stage.act in SENDING)
     element = path.line.id if path and path.line else network.id
+    if path is None:  # so that the cut link can be repaired from the picture
+        element = next((link.id for link in design.network_links if link.id in down_of(state).links), network.id)
     stroke = Stroke(Role.PRIMARY, 2.4 if is_sending else 1.2) if path else stroke_of(LinkKind.LAN, Health.DOWN)
     marks = directed(points, stroke, forward=is_sending, backward=False)
     yield item("network", element, marks if path else (*marks, *cross(Point(middle, y))), LINE_Z)
