@@ -137,8 +137,8 @@ class LineList(QListWidget):
 
     def event(self, event: QEvent) -> bool:
         """Take these keys from the window, where they delete and rename the selected element."""
-        is_key = event.type() is QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent)
-        if is_key and event.key() in _DELETING_KEYS | _MENU_KEYS:
+        is_override = event.type() is QEvent.Type.ShortcutOverride
+        if is_override and isinstance(event, QKeyEvent) and event.key() in _DELETING_KEYS | _MENU_KEYS:
             event.accept()
             return True
         return super().event(event)
