@@ -1,5 +1,6 @@
 """Undo and Redo: of the scenario's edits while Simulate is shown, and otherwise of the project's."""
 
+from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from designer.app.commands.actions import ActionSet
@@ -7,12 +8,13 @@ from designer.app.document.document_controller import DocumentController, Histor
 from designer.base.texts import Message
 
 if TYPE_CHECKING:
-    from designer.app.window.pages import Pages
+    from designer.app.modes.simulate.simulate_page import SimulatePage
 
 
 class HistoryHandlers:
-    def __init__(self, controller: DocumentController, pages: "Pages") -> None:
-        self._controller, self._pages = controller, pages
+    def __init__(self, controller: DocumentController, simulate: "Callable[[], SimulatePage | None]") -> None:
+        """``simulate`` returns the page, or None while it is not built."""
+        self._controller, self._simulate = controller, simulate
 
     def bind(self, actions: ActionSet) -> None:
         actions.bind("edit.undo", self.undo)
@@ -20,36 +22,27 @@ class HistoryHandlers:
 
     def state(self) -> HistoryState:
         project = self._controller.history_state()
-        return HistoryState(self._scenario_undo or project.undo, self._scenario_redo or project.redo, project.is_clean)
+        undo, redo = self._scenario_labels()
+        return HistoryState(undo or project.undo, redo or project.redo, project.is_clean)
 
     def undo(self) -> None:
-        if self._scenario_undo is None:
+        page, (label, _) = self._simulate(), self._scenario_labels()
+        if page is None or label is None:
             self._controller.undo()
         else:
-            self._pages.simulate.undo()
+            page.undo()
 
     def redo(self) -> None:
-        if self._scenario_redo is None:
+        page, (_, label) = self._simulate(), self._scenario_labels()
+        if page is None or label is None:
             self._controller.redo()
         else:
-            self._pages.simulate.redo()
+            page.redo()
 
-    @property
-    def _shows_scenario(self) -> bool:
-        return self._controller.mode is Mode.SIMULATE and self._pages.has("simulate")
-
-    @property
-    def _scenario_undo(self) -> Message | None:
-        return (
-            self._pages.simulate.history.undo_label(self._controller.project.scenarios)
-            if self._shows_scenario
-            else None
-        )
-
-    @property
-    def _scenario_redo(self) -> Message | None:
-        return (
-            self._pages.simulate.history.redo_label(self._controller.project.scenarios)
-            if self._shows_scenario
-            else None
-        )
+    def _scenario_labels(self) -> tuple[Message | None, Message | None]:
+        """Return what the page would undo and redo."""
+        page = self._simulate()
+        if page is None or self._controller.mode is not Mode.SIMULATE:
+            return None, None
+        saved = self._controller.project.scenarios
+        return page.history.undo_label(saved), page.history.redo_label(saved)
