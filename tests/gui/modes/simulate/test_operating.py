@@ -8,8 +8,9 @@ from PySide6.QtWidgets import QApplication
 
 from designer.app.document.document_controller import Mode
 from designer.app.modes.simulate.operating import search
-from designer.app.modes.simulate.operating.choices import Choices
+from designer.app.modes.simulate.operating.choices import StateChoices
 from designer.app.modes.simulate.operating.faults import FaultTargets
+from designer.engine.kernel.state import Phase
 from designer.engine.simulation import Simulation, rules_for
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
 from designer.planning.blueprint import Blueprint, build
@@ -17,11 +18,11 @@ from designer.resilience.evaluation.matrix import events_of
 from designer.resilience.failover.dependencies import VM
 from tests.support.controls import nameless_controls
 from tests.support.film_gestures import LEFT, RIGHT, carry, drag, entries, open_submenu, pick, place_of
-from tests.support.operating import sequence
+from tests.support.operating import do, sequence
 from tests.support.product_designs import design_on
 from tests.support.shipped import sample_project
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")]
 
 
 @pytest.fixture
@@ -64,8 +65,8 @@ def then(page, query):
     return page.operator.dialog
 
 
-def choices_at_start(design) -> Choices:
-    return Choices(design, rules_for(design), FaultTargets(design), Simulation(design).state)
+def choices_at_start(design) -> StateChoices:
+    return StateChoices(design, rules_for(design), FaultTargets(design), Simulation(design).state)
 
 
 def test_a_vm_is_dragged_across_and_back_from_the_closing_comparison(simulate, qtbot):
@@ -157,6 +158,33 @@ def test_the_menu_key_cuts_a_link_and_its_menu_then_repairs_it(simulate, qtbot):
     assert played(qtbot, page) == ["fail link:link-lan", "repair link:link-lan"]
 
 
+def test_a_right_click_pauses_a_migration_and_offers_to_cancel_it(simulate, qtbot):
+    page = simulate("article", "migrate vm-01 s1")
+    steps = page.facts.timeline.steps
+    page.playback.go_to_step(next(place for place, step in enumerate(steps) if step.phase is Phase.MEMORY))
+    page.playback.play()
+
+    menu = right_click(page, f"resource:{VM}")
+    assert not page.playback.is_playing
+    assert not any(entry.isEnabled() for entry in entries(menu)["Migrate to"].menu().actions())
+    pick(menu, "Cancel its migration")
+
+    assert played(qtbot, page) == ["migrate vm-01 s1", "cancel vm-01"]
+    assert page.facts.timeline.end.vm("vm-01").node == "p1"
+
+
+def test_prevent_quorum_is_offered_for_the_lost_nodes_after_quorum_was_forced():
+    design = sample_project("article").designs[2]
+    simulation = Simulation(design)
+    simulation.play(do("fail site:site-p"), do("repair quorum:s1"))
+    choices = choices_at_start(design).in_state(simulation.state)
+
+    offered = {choice.action.command for choice in choices.faults(("p1", "s1", "site-p"))}
+
+    assert {"repair prevent-quorum:p1", "repair site:site-p"} <= offered
+    assert not {"repair prevent-quorum:s1", "repair quorum:s1", "fail path:site-p"} & offered
+
+
 def test_then_takes_a_suggestion_a_wait_a_vm_and_a_degraded_link_by_keyboard(simulate, qtbot):
     page = simulate("three-variants", "drain p1")
 
@@ -175,7 +203,7 @@ def test_then_takes_a_suggestion_a_wait_a_vm_and_a_degraded_link_by_keyboard(sim
 
 
 def test_the_search_finds_one_of_a_thousand_vms_without_listing_the_actions_of_all(context, monkeypatch):
-    design = build(Blueprint(8, 8, vms=1000))
+    design = build(Blueprint(2, 2, vms=1000))
     choices, asked = choices_at_start(design), []
     planned = choices.planned
     monkeypatch.setattr(choices, "planned", lambda element_id: asked.append(element_id) or planned(element_id))

@@ -30,6 +30,7 @@ _OPERATIONS = ONLY_REPAIRS | {LossKind.PAIR}
 """What an administrator does, although it is written as a failure or a repair."""
 _WITHOUT_QUORUM = frozenset({LossKind.QUORUM, LossKind.PREVENT_QUORUM})
 _PARTS_OF_NODE = frozenset({LossKind.NIC, LossKind.DRIVE, LossKind.ENABLER})
+_PARTS_OF_SITE = frozenset({LossKind.NODES, LossKind.PATH, LossKind.FABRIC, LossKind.FABRIC_SHARED})
 _ONLY_IF_ALLOWED = FAULT_KINDS | {ActionKind.CANCEL}
 
 
@@ -43,15 +44,15 @@ class Choice:
     degrades: bool = False
 
 
-class Choices:
+class StateChoices:
     """Leaves out what is obviously pointless, such as starting a node that runs. The rules judge the rest."""
 
     def __init__(self, design: Design, rules: ActionRules, targets: FaultTargets, state: ClusterState) -> None:
         self.design, self.state, self.targets = design, state, targets
         self._rules = rules
 
-    def in_state(self, state: ClusterState) -> "Choices":
-        return Choices(self.design, self._rules, self.targets, state)
+    def in_state(self, state: ClusterState) -> "StateChoices":
+        return StateChoices(self.design, self._rules, self.targets, state)
 
     @cached_property
     def _failed(self) -> FailedParts:
@@ -133,12 +134,21 @@ class Choices:
         if loss.kind in _OPERATIONS:
             return self._operation_kinds(loss)
         if loss.kind is LossKind.VM:
-            vm = self.state.vm(loss.id)
-            crash = (ActionKind.FAIL,) if vm.condition in ON_A_NODE else ()
-            return (ActionKind.REPAIR,) if vm.waits_for is Waiting.START else crash
+            return self._guest_kinds(loss.id)
+        if loss.kind in _PARTS_OF_SITE and self._is_site_down(loss.id):
+            return ()
         if self._is_part_of_dead_node(loss):
             return (ActionKind.REPAIR,) if self._failed.has_failed(loss) else ()
         return self._equipment_kinds(loss)
+
+    def _guest_kinds(self, vm_id: str) -> tuple[ActionKind, ...]:
+        vm = self.state.vm(vm_id)
+        if vm.waits_for is Waiting.START:
+            return (ActionKind.REPAIR,)
+        return (ActionKind.FAIL,) if vm.condition in ON_A_NODE else ()
+
+    def _is_site_down(self, site_id: str) -> bool:
+        return any(site.id == site_id and site.health is PartHealth.DOWN for site in self.state.sites)
 
     def _is_part_of_dead_node(self, loss: Loss) -> bool:
         return loss.kind in _PARTS_OF_NODE and self.state.node(loss.element).condition is NodeCondition.DOWN
@@ -155,8 +165,13 @@ class Choices:
         if loss.kind is LossKind.PAIR:
             is_replicating = self.state.pair(loss.id).state in REPLICATING_STATES
             return (ActionKind.FAIL,) if is_replicating else (ActionKind.REPAIR, ActionKind.FAIL)
-        has_quorum = all(quorum.living for quorum in self.state.quorums)
-        return () if has_quorum and loss.kind in _WITHOUT_QUORUM else (ActionKind.REPAIR,)
+        return (ActionKind.REPAIR,) if loss.kind not in _WITHOUT_QUORUM or self._is_outsider(loss) else ()
+
+    def _is_outsider(self, loss: Loss) -> bool:
+        """Quorum is forced on a node outside the running cluster. PreventQuorum matters once quorum has been lost."""
+        quorum = next((own for own in self.state.quorums if loss.id in dict(own.votes)), self.state.quorum)
+        is_lost = not quorum.living or quorum.forced_by is not None
+        return loss.id not in quorum.living and (is_lost or loss.kind is LossKind.QUORUM)
 
     def _is_refused(self, action: Action) -> bool:
         return self.refusal(action) is not None
@@ -193,14 +208,14 @@ class Choices:
         working = [node for node in nodes if node.condition is not NodeCondition.DOWN]
         match action.kind:
             case ActionKind.START:
-                return not any(part.is_switched_off for part in (*nodes, *sites))
+                return not any(node.is_switched_off for node in nodes) and not any(
+                    site.is_switched_off for site in sites
+                )
             case ActionKind.SHUTDOWN:
-                return sites[0].health is PartHealth.DOWN if sites else not working
+                return self._is_site_down(target) if sites else not working
             case ActionKind.RESUME:
                 return not any(node.paused for node in working)
-            case ActionKind.DRAIN:
+            case ActionKind.DRAIN | ActionKind.EVACUATE:
                 return all(node.paused for node in working)
-            case ActionKind.EVACUATE:
-                return self.design.replica is not None or all(node.paused for node in working)
             case _:
                 return not working

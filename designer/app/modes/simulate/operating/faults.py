@@ -25,7 +25,8 @@ class FaultTargets:
     def __init__(self, design: Design) -> None:
         self._design = design
         scenarios = scenarios_of(design)
-        self.degradable = {link.id for link in (*scenarios.degradable_links(design), *design.replication_links)}
+        self.degradable = {link.id for link in scenarios.degradable_links(design)}
+        self.degradable.update(link.id for link in design.replication_links)
         self._by_element: dict[str, list[Instant]] = defaultdict(list)
         for element_id, loss in _single_losses(design):
             if loss.kind not in scenarios.impossible_losses:

@@ -6,12 +6,11 @@ from itertools import groupby
 
 from PySide6.QtWidgets import QMenu
 
-from designer.app.modes.simulate.operating.choices import Choice, Choices
+from designer.app.modes.simulate.operating.choices import Choice, StateChoices
 from designer.app.modes.simulate.operating.wording import FAIL, entry_text, verb_of
 from designer.app.services.context import AppContext
 from designer.base.texts import Message, msg
 from designer.engine.kernel.state import CLUSTER
-from designer.model.array import Array
 from designer.model.design import Element
 from designer.model.link import NetworkLink
 from designer.model.node import Node
@@ -26,7 +25,7 @@ _BETWEEN_CLUSTERS = frozenset({ActionKind.PLANNED_FAILOVER, ActionKind.FAILOVER,
 class ActionMenus:
     """Fills menus for one state. A submenu of elements is filled when it opens, as there may be a thousand."""
 
-    def __init__(self, context: AppContext, choices: Choices, choose: Callable[[Choice], None]) -> None:
+    def __init__(self, context: AppContext, choices: StateChoices, choose: Callable[[Choice], None]) -> None:
         self._context, self._choices, self._choose = context, choices, choose
         self._design = choices.design
 
@@ -41,7 +40,7 @@ class ActionMenus:
         arbiters = [part for part in (design.witness, design.mediator) if part is not None]
         self._list(menu, msg("Sites"), design.sites)
         self._list(menu, msg("Nodes"), design.nodes)
-        self._list(menu, msg("Storage"), (*design.arrays, *design.luns))
+        self._list(menu, msg("Storage"), (*design.stores, *design.luns))
         self._list(menu, msg("Links"), (*design.network_links, *design.replication_links, *design.switches))
         self._list(menu, msg("Quorum and witness"), arbiters)
 
@@ -55,7 +54,7 @@ class ActionMenus:
                     self._add(menu, choice, choice.title)
         if isinstance(element, Node) and lists_vms:
             self._list(menu, msg("Virtual machines"), [self._design.vm(vm) for vm in self._choices.vms_on(element.id)])
-        if isinstance(element, Array) or element in self._design.pools:
+        if element in self._design.stores:
             self._list(menu, msg("Volumes"), [lun for lun in self._design.luns if element.id in lun.arrays])
         self._add_faults(menu, element_ids)
 

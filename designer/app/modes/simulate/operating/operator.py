@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from designer.app.canvas.overlays.bubble import Tip
 from designer.app.modes.simulate.film_playback import FilmPlayback
-from designer.app.modes.simulate.operating.choices import Choice, Choices
+from designer.app.modes.simulate.operating.choices import Choice, StateChoices
 from designer.app.modes.simulate.operating.faults import FaultTargets
 from designer.app.modes.simulate.operating.menus import ActionMenus
 from designer.app.modes.simulate.operating.pointing import elements_at
@@ -35,7 +35,7 @@ class Operator(QObject):
         super().__init__(parent)
         self._context, self._canvas, self._playback = context, film_screen.canvas, playback
         self._run: tuple[Design, Timeline] | None = None
-        self._choices: Choices | None = None
+        self._choices: StateChoices | None = None
         self.menu: QMenu | None = None
         self.dialog: ThenDialog | None = None
         self.drag = VmDrag(context, self._canvas, self._choices_now)
@@ -67,7 +67,7 @@ class Operator(QObject):
             return True
         return False
 
-    def _choices_now(self) -> Choices | None:
+    def _choices_now(self) -> StateChoices | None:
         """Return the choices in the state that the picture shows."""
         cue = self._playback.cue
         if self._run is None or cue is None:
@@ -75,7 +75,7 @@ class Operator(QObject):
         design, timeline = self._run
         state = timeline.state_after(min(cue.step, len(timeline.steps) - 1))
         if self._choices is None or self._choices.design is not design:
-            self._choices = Choices(design, rules_for(design), FaultTargets(design), state)
+            self._choices = StateChoices(design, rules_for(design), FaultTargets(design), state)
         elif self._choices.state is not state:
             self._choices = self._choices.in_state(state)
         return self._choices
@@ -121,7 +121,7 @@ class Operator(QObject):
             self._fill_for_cluster(menu, menus, choices)
         menu.popup(position)
 
-    def _fill_for_element(self, menu: QMenu, menus: ActionMenus, choices: Choices, ids: tuple[str, ...]) -> None:
+    def _fill_for_element(self, menu: QMenu, menus: ActionMenus, choices: StateChoices, ids: tuple[str, ...]) -> None:
         name, drawn = choices.design.name_of(ids[0]), self._canvas.canvas.value.by_key
         menu.setAccessibleName(name)
         if ids[0] not in drawn and isinstance(choices.design.by_id[ids[0]], VirtualMachine):
@@ -130,7 +130,7 @@ class Operator(QObject):
         menus.fill(menu, ids, lists_vms=any(vm_id not in drawn for vm_id in choices.vms_on(ids[0])))
         menus.explain_if_empty(menu)
 
-    def _fill_for_cluster(self, menu: QMenu, menus: ActionMenus, choices: Choices) -> None:
+    def _fill_for_cluster(self, menu: QMenu, menus: ActionMenus, choices: StateChoices) -> None:
         text = self._context.text
         menu.setAccessibleName(text(msg("Next action")))
         wait = choices.plain(Action(kind=ActionKind.WAIT, wait_ms=USUAL_WAIT_MS))

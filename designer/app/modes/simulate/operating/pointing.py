@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from designer.app.canvas.rendering.canvas_scene import CanvasScene
-from designer.app.modes.simulate.operating.choices import Choices
+from designer.app.modes.simulate.operating.choices import StateChoices
 from designer.drawing.graphics.geometry import Point
 from designer.drawing.graphics.scene import Scene, SceneItem
 from designer.drawing.symbols.vm_tally import square_at
@@ -12,7 +12,7 @@ from designer.model.workload import VirtualMachine
 from designer.resilience.failover.dependencies import VM
 
 
-def elements_at(canvas: CanvasScene, choices: Choices, point: Point) -> tuple[str, ...]:
+def elements_at(canvas: CanvasScene, choices: StateChoices, point: Point) -> tuple[str, ...]:
     """Return the element at the point, and after it any that share its line; nothing on empty canvas."""
     item = canvas.pickable_at(point)
     if item is None:
@@ -24,7 +24,7 @@ def elements_at(canvas: CanvasScene, choices: Choices, point: Point) -> tuple[st
     return tuple(element_id for element_id in element_ids if element_id in choices.design.by_id)
 
 
-def vm_to_drag(canvas: CanvasScene, choices: Choices, point: Point) -> str | None:
+def vm_to_drag(canvas: CanvasScene, choices: StateChoices, point: Point) -> str | None:
     """Return the VM at the point. In a close-up, the memory in a node's card is that of its one VM."""
     element_id = next(iter(elements_at(canvas, choices, point)), "")
     if isinstance(choices.design.find(element_id), VirtualMachine):
@@ -41,7 +41,7 @@ def node_at(scene: Scene, node_ids: Iterable[str], point: Point) -> str | None:
     return next((node_id for node_id, card in cards if card is not None and card.outline.bounds().holds(point)), None)
 
 
-def _vm_of_square(item: SceneItem, choices: Choices, point: Point) -> str | None:
+def _vm_of_square(item: SceneItem, choices: StateChoices, point: Point) -> str | None:
     """A node that counts its VMs draws a square for each, as long as they all run."""
     if item.key != f"{item.part_of}:more":
         return None

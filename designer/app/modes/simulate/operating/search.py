@@ -5,7 +5,7 @@ import unicodedata
 from collections.abc import Iterator, Sequence
 from heapq import nsmallest
 
-from designer.app.modes.simulate.operating.choices import Choice, Choices
+from designer.app.modes.simulate.operating.choices import Choice, StateChoices
 from designer.app.modes.simulate.operating.wording import FAIL, verb_of
 from designer.app.services.context import AppContext
 from designer.base.lazy import cached_property
@@ -33,7 +33,7 @@ def _folded(text: str) -> str:
 class ActionSearch:
     """Searches the choices of one state. An element's choices are worked out when a search first reaches it."""
 
-    def __init__(self, context: AppContext, choices: Choices, suggested: Action | None) -> None:
+    def __init__(self, context: AppContext, choices: StateChoices, suggested: Action | None) -> None:
         self._context, self._choices = context, choices
         self._suggested = [] if suggested is None else [self._entry(choices.plain(suggested))]
         self._entries: dict[str, list[_Entry]] = {}

@@ -7,7 +7,7 @@ from PySide6.QtGui import QKeyEvent, QShowEvent
 from PySide6.QtWidgets import QDoubleSpinBox, QListWidget, QListWidgetItem, QWidget
 
 from designer.app.layouts import STRETCH, column, container, grows, row
-from designer.app.modes.simulate.operating.choices import Choice, Choices
+from designer.app.modes.simulate.operating.choices import Choice, StateChoices
 from designer.app.modes.simulate.operating.search import ActionSearch
 from designer.app.modes.simulate.operating.wording import entry_text
 from designer.app.services.context import AppContext
@@ -28,7 +28,7 @@ class ThenDialog(Dialog):
 
     chosen = Signal(Action)
 
-    def __init__(self, context: AppContext, choices: Choices, suggested: Action | None, parent: QWidget) -> None:
+    def __init__(self, context: AppContext, choices: StateChoices, suggested: Action | None, parent: QWidget) -> None:
         super().__init__(parent, "then", context.text(msg("Next action")), size=(560, 480))
         self._context, self._choices = context, choices
         self._finder = ActionSearch(context, choices, suggested)

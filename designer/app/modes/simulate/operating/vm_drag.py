@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication
 from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.overlays.adornments import Adornments
 from designer.app.canvas.overlays.bubble import Bubble
-from designer.app.modes.simulate.operating.choices import Choices
+from designer.app.modes.simulate.operating.choices import StateChoices
 from designer.app.modes.simulate.operating.pointing import node_at, vm_to_drag
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
@@ -38,7 +38,7 @@ class VmDrag(QObject):
     begun = Signal()
     dropped = Signal(Action)
 
-    def __init__(self, context: AppContext, canvas: CanvasView, choices_now: Callable[[], Choices | None]) -> None:
+    def __init__(self, context: AppContext, canvas: CanvasView, choices_now: Callable[[], StateChoices | None]) -> None:
         super().__init__(canvas)
         self._context, self._canvas, self._choices_now = context, canvas, choices_now
         self._pressed: tuple[str, QPoint] | None = None

@@ -34,6 +34,7 @@ _USUAL_STAGE = QSize(1146, 600)
 _MOST_SCALE = 2.2
 _MOST_CLOSING_LINES = 10
 _DETAIL_LINES = 2
+_WHOLE_DESIGN, _CLOSE_UP = msg("Whole design"), msg("Back to the close-up")
 
 
 class NamedClock(QWidget):
@@ -80,9 +81,7 @@ class CaptionBar(QWidget):
         self.open_steps = push_button(context, msg("Events"), icon="list")
         texts = column(self.title, self.detail, spacing=1)
         self.open_steps.hide()
-        tip = msg("Show every node and VM, to act on them")
-        self.whole_design = push_button(context, msg("Whole design"), tip=tip)
-        self.whole_design.setCheckable(True)
+        self.whole_design = push_button(context, _WHOLE_DESIGN)
         self.whole_design.hide()
         self.setLayout(
             row(
@@ -197,9 +196,10 @@ class FilmScreen(QWidget):
             self._on_whole_design = None
         return self._playback.film if self._on_whole_design is None else self._on_whole_design[1]
 
-    def _switch_picture(self, shows_whole_design: bool) -> None:
+    def _switch_picture(self) -> None:
         film = self._playback.film
-        self._on_whole_design = (film, film.on_whole_design()) if film is not None and shows_whole_design else None
+        is_close_up = self._on_whole_design is None
+        self._on_whole_design = (film, film.on_whole_design()) if film is not None and is_close_up else None
         self._show_frame()
         self.canvas.fit()
 
@@ -207,7 +207,7 @@ class FilmScreen(QWidget):
         film, cue = self._shown_film(), self._playback.cue
         if film is not None and cue is not None:
             is_switched = film is not self._playback.film
-            self.caption.whole_design.setChecked(is_switched)
+            self.caption.whole_design.setText(self._context.text(_CLOSE_UP if is_switched else _WHOLE_DESIGN))
             self.caption.whole_design.setVisible(is_switched or not film.shows_whole_design)
             self._show_counts(film, cue)
             film = self._fitting(film)
