@@ -12,6 +12,7 @@ from designer.app.modes.simulate.operating.choices import StateChoices
 from designer.app.modes.simulate.operating.faults import FaultTargets
 from designer.engine.kernel.state import Phase
 from designer.engine.simulation import Simulation, rules_for
+from designer.model.project import Project
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.evaluation.matrix import events_of
@@ -20,6 +21,7 @@ from tests.support.controls import nameless_controls
 from tests.support.film_gestures import LEFT, RIGHT, carry, drag, entries, open_submenu, pick, place_of
 from tests.support.operating import do, sequence
 from tests.support.product_designs import design_on
+from tests.support.roles import ROLE, with_role
 from tests.support.shipped import sample_project
 
 pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("does not support raise", "grabbing the keyboard")]
@@ -79,6 +81,18 @@ def test_a_vm_is_dragged_across_and_back_from_the_closing_comparison(simulate, q
 
     assert played(qtbot, page) == ["migrate vm-01 s1", "migrate vm-01 p1"]
     assert page.facts.timeline.end.vm("vm-01").node == "p1"
+
+
+def test_a_dragged_role_is_moved(open_window, workspace, qtbot):
+    window = open_window(Project(title="Roles", designs=(with_role(),)))
+    workspace.controller.set_mode(Mode.SIMULATE)
+    page = window.pages.simulate
+    page.start_again()
+    played(qtbot, page)
+
+    drag(page.canvas, ROLE, "s1")
+
+    assert played(qtbot, page) == [f"move {ROLE} s1"]
 
 
 def test_a_close_up_lets_its_vm_be_dragged_and_gives_way_to_the_whole_design(simulate, qtbot):
