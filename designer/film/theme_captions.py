@@ -9,6 +9,7 @@ from designer.engine.kernel.state import MOVEMENTS, REPLICA, ClusterState, NodeC
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
 from designer.engine.narration.by_architecture import missing_replicas
+from designer.engine.narration.results import unprotected_storage
 from designer.film.captions import caption_of, listed_names, running_text
 from designer.film.chapter_captions import chapter_caption
 from designer.film.themes import BeatTheme, ThemedPassage
@@ -39,7 +40,7 @@ def later_caption(design: Design, time_us: int, state: ClusterState) -> Caption:
     else:
         title = msg("{time} later", time=duration_text(time_us))
     running = sentence_of(running_text(state, roles=not has_only_vms(design)))
-    return title, sentences(running, _unprotected_text(design, state), *missing_replicas(state))
+    return title, sentences(running, unprotected_storage(design, state), *missing_replicas(state))
 
 
 def _wait(design: Design, passage: Passage) -> Caption:
@@ -63,7 +64,7 @@ def _power(design: Design, passage: Passage) -> Caption:
 
 def _finished_resync(design: Design, passage: Passage) -> Message | None:
     times_us = [step.time_us for step in passage.steps if step.phase is Phase.RESYNC]
-    if not times_us or times_us[-1] == times_us[0] or _unprotected_text(design, passage.after):
+    if not times_us or times_us[-1] == times_us[0] or unprotected_storage(design, passage.after):
         return None
     return msg("The copies are resynchronized in {time}.", time=duration_text(times_us[-1] - times_us[0]))
 
@@ -84,7 +85,7 @@ def _consequences(design: Design, passage: Passage) -> Iterator[Message]:
         )
     if pause_us := max((step.duration_us for step in passage.steps if step.pauses_io), default=0):
         yield msg("I/O pauses for up to {time}.", time=duration_text(pause_us))
-    if not _unprotected_text(design, before) and (unprotected := _unprotected_text(design, after)):
+    if not unprotected_storage(design, before) and (unprotected := unprotected_storage(design, after)):
         yield unprotected
 
 
@@ -161,16 +162,6 @@ def _data_volumes(design: Design, passage: Passage, subjects: list[str]) -> list
     volumes = [pair.id for pair in passage.after.pairs if pair.id in subjects]
     logs = log_volumes(design)
     return [volume for volume in volumes if volume not in logs] or volumes
-
-
-def _unprotected_text(design: Design, state: ClusterState) -> Message | None:
-    if state.pools_offline:
-        return msg("A storage pool is offline.")
-    if any(node.missed_us or node.unrebuilt for node in state.nodes):
-        return msg("A storage pool is degraded.")
-    logs = log_volumes(design)
-    count = sum(pair.target is not None and pair.id not in logs and pair.state not in _IN_SYNC for pair in state.pairs)
-    return msg_n("{n} volume is unprotected.", "{n} volumes are unprotected.", count) if count else None
 
 
 _TELLERS: dict[BeatTheme, Callable[[Design, Passage], Caption]] = {

@@ -256,15 +256,21 @@ def _missing_nodes(design: Design, end: ClusterState) -> Iterator[Message]:
         yield msg("The cluster has no quorum.")
 
 
-def _missing_protection(design: Design, end: ClusterState) -> Iterator[Message]:
+def unprotected_storage(design: Design, state: ClusterState) -> Message | None:
+    """Say which storage lacks a current second copy; None if none does."""
+    if state.pools_offline:
+        return msg("A storage pool is offline.")
+    if any(node.missed_us or node.unrebuilt for node in state.nodes):
+        return msg("A storage pool is degraded.")
     logs = log_volumes(design)
-    replicated = (pair for pair in end.pairs if pair.target is not None and pair.id not in logs)
-    if count := sum(pair.state not in _PROTECTED for pair in replicated):
-        yield msg_n("{n} volume is unprotected.", "{n} volumes are unprotected.", count)
-    if end.pools_offline:
-        yield msg("A storage pool is offline.")
-    elif any(node.missed_us or node.unrebuilt for node in end.nodes):
-        yield msg("A storage pool is degraded.")
+    replicated = (pair for pair in state.pairs if pair.target is not None and pair.id not in logs)
+    count = sum(pair.state not in _PROTECTED for pair in replicated)
+    return msg_n("{n} volume is unprotected.", "{n} volumes are unprotected.", count) if count else None
+
+
+def _missing_protection(design: Design, end: ClusterState) -> Iterator[Message]:
+    if unprotected := unprotected_storage(design, end):
+        yield unprotected
     yield from missing_replicas(end)
 
 
