@@ -415,9 +415,7 @@ class SimulatePage(QWidget):
             self.view.tabs.reveal(self.view.branch_list)
         if focused is self.column.chooser.button or (focused is self.column.lines and not film.acts):
             self.column.focus_default()
-        elif focused is not None and self.column.isAncestorOf(focused) and not focused.isHidden():
-            return
-        elif request.place is None:
+        elif request.place is None and (not self.column.isAncestorOf(focused) or focused.isHidden()):
             self.view.focus_default()
 
     # Events and signals
