@@ -76,6 +76,27 @@ def next_action(design: Design, scenario: Scenario, timeline: Timeline) -> NextA
     return None
 
 
+def omitted_recovery(design: Design, timeline: Timeline) -> Message | None:
+    """Name the first recovery that was due during the run, or is due at its end, and that the scenario never does."""
+    rules, results = rules_for(design), timeline.actions
+    commands = {result.action.command for result in results}
+    if Action(kind=ActionKind.FAILOVER).command in commands:
+        commands.add(Action(kind=ActionKind.REPAIR, target=str(Loss(LossKind.FAILOVER))).command)
+    for count, result in enumerate(results, start=1):
+        following = results[count] if count < len(results) else None
+        is_overtaken = following is not None and following.start_us < result.end_us
+        if is_overtaken or not set(result.vms_down).difference(result.shut_down):
+            continue
+        steps = timeline.steps[: result.steps.stop]
+        so_far = replace(timeline, steps=steps, actions=results[:count], total_us=result.end_us)
+        for proposal in _Administrator(design, so_far).recoveries():
+            allowed = {action.command for action in proposal.actions if rules.refusal(so_far.end, action) is None}
+            is_due = following is None or proposal.earliest_ms * US_PER_MS < following.start_us
+            if allowed and is_due and commands.isdisjoint(allowed):
+                return proposal.label
+    return None
+
+
 def delay_after_run_ms(timeline: Timeline, earliest_ms: int = 0) -> int | None:
     """Return the time after the last action's start; None if the next can follow as soon as the cluster has settled.
 
@@ -97,8 +118,8 @@ class _Administrator:
         self._timings = design.cluster.timings
         self._results = [result for result in timeline.actions if result.refusal is None]
 
-    def proposals(self) -> Iterator[_Proposal]:
-        # Bring the VMs back.
+    def recoveries(self) -> Iterator[_Proposal]:
+        """Propose what brings VMs back without a repair."""
         if any(vm.waits_for is Waiting.PAUSED for vm in self._state.vms):
             yield from self._resume()
         for quorum in self._state.quorums:
@@ -106,6 +127,9 @@ class _Administrator:
         yield self._promote()
         yield from self._fail_over()
         yield from self._start_waiting_vms()
+
+    def proposals(self) -> Iterator[_Proposal]:
+        yield from self.recoveries()
         # Restore the equipment and the second copy.
         yield from self._switch_on()
         yield from self._repair()

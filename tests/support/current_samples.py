@@ -22,7 +22,7 @@ from designer.model.project_data.register import (
     Translation,
 )
 from designer.model.requirements import USUAL_GROWTH_PERCENT, AcceptedStorage, Tier, TierTargets
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario, ScenarioName
+from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.storage.catalogue import (
     ACTIVECLUSTER,
     HYPER_V_REPLICA,
@@ -263,7 +263,12 @@ def three_variants() -> Project:
     made.scenario(
         "praha-lost",
         ("Praha is lost for a working day", "Praha vypadne na celý pracovní den"),
-        from_runbook=ScenarioName.DISASTER_AND_RETURN,
+        sequence=(
+            Action(kind=ActionKind.FAIL, target="site:site-p"),
+            Action(kind=ActionKind.WAIT, wait_ms=8 * 3_600_000),
+            Action(kind=ActionKind.REPAIR, target="site:site-p"),
+            Action(kind=ActionKind.FAILBACK),
+        ),
         is_in_document=True,
         note=made.text(
             (

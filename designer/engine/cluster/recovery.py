@@ -422,7 +422,9 @@ def _explain_waiting(
             rooms = tuple(_capacity_text(context, node, vm) for node in context.plan.design.nodes if node.id in able)
             if reason is not Waiting.MEMORY:
                 return explain_incompatible_hosts(name, Misfit(reason), rooms[0])
-            return explain_memory_shortage(name, memory_text(needed_mib(vm)), rooms)
+            others = (node for node in context.state.quorum.living if node not in able)
+            barred = tuple(context.plan.name(node) for node in others if context.state.node(node).accepts_groups)
+            return explain_memory_shortage(name, memory_text(needed_mib(vm)), rooms, barred=barred)
         case Waiting.PERSON:
             assert option is not None
             return explain_decision(name, context.plan.name(option.node), why=why, source=row)

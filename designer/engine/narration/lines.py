@@ -13,12 +13,12 @@ from designer.base.units import duration_text
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
 from designer.help.role_texts import counted
-from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.model.workload import VirtualMachine
 
 _MOVES_OF_VMS = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE})
+_RECOVERIES = frozenset({ActionKind.REPAIR, ActionKind.START, ActionKind.FAILOVER, ActionKind.RESUME})
 _POWER = frozenset({ActionKind.SHUTDOWN, ActionKind.START})
 
 
@@ -71,21 +71,30 @@ def _interruption(design: Design, result: ActionResult) -> Message | None:
     if down := [vm_id for vm_id in result.vms_down if vm_id not in result.shut_down]:
         return msg("Down: {what}", what=_vms(design, down))
     if result.stayed:
-        names = design.name_of(result.stayed[0]) if len(result.stayed) == 1 else len(result.stayed)
-        return msg("Not moved: {what}", what=names)
+        staying = _counted(design, result.stayed)
+        if not result.moved:
+            return msg("Not moved: {what}", what=staying)
+        return msg("Moved {moved}, but not {what}", moved=_counted(design, result.moved), what=staying)
     if result.restarted:
         what, time = _vms(design, result.restarted), duration_text(result.outage_us)
+        if result.action.kind in _RECOVERIES:  # the outage began earlier
+            return msg("Running again after up to {time}: {what}", what=what, time=time)
         return msg("Outage of {what}: up to {time}", what=what, time=time)
     return None
 
 
 def _moves(design: Design, result: ActionResult) -> Message | None:
-    vm_ids = [key for key in result.moved if isinstance(design.find(key), VirtualMachine)]
-    volume_count = sum(isinstance(design.find(key), LunPair) for key in result.moved)
-    if not (vm_ids or volume_count):
+    if not result.moved:
         return None
-    what = _vms(design, vm_ids) if vm_ids else msg_n("{n} volume", "{n} volumes", volume_count)
-    return msg("Moved {what} in {time}", what=what, time=duration_text(result.end_us - result.start_us))
+    time = duration_text(result.end_us - result.start_us)
+    return msg("Moved {what} in {time}", what=_counted(design, result.moved), time=time)
+
+
+def _counted(design: Design, ids: Sequence[str]) -> Message | str:
+    """Count the VMs, or else the volumes."""
+    if vm_ids := [key for key in ids if isinstance(design.find(key), VirtualMachine)]:
+        return _vms(design, vm_ids)
+    return msg_n("{n} volume", "{n} volumes", len(ids))
 
 
 def _pause(result: ActionResult) -> Message | None:

@@ -124,7 +124,7 @@ def _final_state(design: Design, timeline: Timeline) -> Message:
     vms = timeline.end.vms
     has_roles = _has_roles(design, [vm.id for vm in vms])
     if timeline.left_down:
-        return _down_title(design, timeline.left_down)
+        return _down_title(design, timeline.still_down)
     running = [vm for vm in vms if vm.condition is VmCondition.RUNNING and vm.down_since_us is None]
     if not running:
         return msg("No role is running") if has_roles else msg("No VM is running")

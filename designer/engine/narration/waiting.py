@@ -1,6 +1,6 @@
 """Step explanations for groups that cannot be placed."""
 
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, sentences
 from designer.base.units import US_PER_S, memory_text, seconds_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.state import Waiting
@@ -66,15 +66,21 @@ def explain_local_disks(vm: str, node: str) -> Narration:
     )
 
 
-def explain_memory_shortage(vm: str, memory: Message, rooms: tuple[Message | str, ...]) -> Narration:
+def explain_memory_shortage(
+    vm: str, memory: Message, rooms: tuple[Message | str, ...], *, barred: tuple[str, ...] = ()
+) -> Narration:
+    """``barred`` names the running nodes that could not take the VM even with the memory."""
+    text = msg("{vm} stays off: no surviving node has {memory} for it ({rooms})", vm=vm, memory=memory, rooms=rooms)
+    why = msg("A VM starts only on a node that has its startup memory plus overhead free and is below its VM limit.")
+    if barred:
+        text = msg(
+            "{vm} stays off: no node that can run it has {memory} for it ({rooms})", vm=vm, memory=memory, rooms=rooms
+        )
+        others = msg("It cannot run on {nodes}: it needs a possible owner with access to its disk.", nodes=barred)
+        why = sentences(others, why)
     return Narration(
-        msg(
-            "{vm} stays off: no surviving node has {memory} for it ({rooms})",
-            vm=vm,
-            memory=memory,
-            rooms=rooms,
-        ),
-        msg("A VM starts only on a node that has its startup memory plus overhead free and is below its VM limit."),
+        text,
+        why,
         msg("With more memory on a surviving node, or less startup memory, it would start."),
         "docs/model/memory.md; S51",
         StepKind.VM_STAYS_OFF,

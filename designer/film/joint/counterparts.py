@@ -114,11 +114,22 @@ def _own_action(action: Action, design: Design, sources: Sequence[Design]) -> Ac
     """Raises ``UnknownElement`` if the action has no counterpart."""
     if action.kind in FAULT_KINDS:
         action = action.evolve(target=counterpart(action.target, design, sources))
+        if action.kind is ActionKind.REPAIR:
+            action = _repair_of_own_parts(action, design, sources)
     elif source := design_with_targets((design, *sources), (action,)):
         ids = _own_ids(source, design)
         action = action.evolve(target=ids.get(action.target, action.target), to=ids.get(action.to or "", action.to))
     check_targets(design, action)
     return action
+
+
+def _repair_of_own_parts(repair: Action, design: Design, sources: Sequence[Design]) -> Action:
+    """Leave out the parts that the design lacks. They cannot have failed, and the others still need their repair."""
+    if parsed_fault((design,), repair.target) or (found := parsed_fault(sources, repair.target)) is None:
+        return repair
+    _, instants = found
+    own = [tuple(loss for loss in instant if parsed_fault((design,), str(loss))) for instant in instants]
+    return repair.evolve(target=format_target(tuple(filter(None, own)))) if any(own) else repair
 
 
 def _own_sequence(sequence: Sequence[Action], own: dict[Action, Action]) -> tuple[Action, ...]:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from designer.assessment.outcome_words import Judgement
-from designer.base.texts import Message
+from designer.base.texts import Message, msg
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.lines import Harm, ScenarioLine, lines_of
 from designer.engine.narration.results import headline
@@ -12,6 +12,7 @@ from designer.engine.run import PlayedScenario
 from designer.film.joint.counterparts import skipped_text
 from designer.film.joint.run_counts import counts_of_run
 from designer.film.joint.variant_course import VariantCourse
+from designer.film.next_action import omitted_recovery
 from designer.model.design import Design
 
 _LEAST_BLACKOUT_US = 2_000_000
@@ -34,9 +35,16 @@ def scenario_course(design: Design, played: PlayedScenario, skipped: Sequence[Me
         counts=counts,
         scenario=played.scenario,
         lines=lines,
-        remarks=played.notes,
+        remarks=played.notes or _omission(design, timeline),
         skipped=skipped_text(skipped),
     )
+
+
+def _omission(design: Design, timeline: Timeline) -> tuple[Message, ...]:
+    """A scenario that was written for a cluster which recovers by itself must not make another one look helpless."""
+    if (recovery := omitted_recovery(design, timeline)) is None:
+        return ()
+    return (msg("The scenario lacks “{action}”, with which this variant would recover sooner.", action=recovery),)
 
 
 def _tone(timeline: Timeline, lines: Sequence[ScenarioLine]) -> Judgement:

@@ -173,7 +173,7 @@ def _quorum_note(design: Design, site: Site) -> Message:
     if survives_outage(design, site):
         return msg(
             "The cluster retains quorum without this site. To switch it off, shut down the nodes one at a time, then "
-            "the storage, and last the network with any witness or mediator. Start them in the reverse order."
+            "the storage, and last the network and whatever else runs there. Start them in the reverse order."
         )
     if survives_node_shutdowns(design, site):
         return msg(

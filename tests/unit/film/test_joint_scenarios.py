@@ -21,6 +21,7 @@ from designer.model.scenario import Action, ActionKind, Scenario, ScenarioName
 from designer.planning.blueprint import Blueprint
 from designer.runbook.scenarios.generate import play_scenario
 from tests.support.blueprints import built
+from tests.support.shipped import sample_project
 from tests.unit.film.test_joint_film import ONE_ONE, RULER, TWO_ONE, assert_readable, translator
 
 BOTH = (ONE_ONE, TWO_ONE)
@@ -178,3 +179,26 @@ def test_a_saved_generated_scenario_says_what_it_lacks(scenario, design, missing
     reason = why_not_playable(scenario, design)
 
     assert reason is None if missing is None else str(reason).endswith(f"does not have: {missing}.")
+
+
+def test_a_repair_of_several_parts_repairs_those_that_the_variant_has():
+    scenario = scenario_of(do("fail", "node:p1"), do("fail", "node:p2"), do("repair", "node:p1+node:p2"))
+
+    own = scenario_counterpart(scenario, ONE_ONE, BOTH)
+
+    assert [action.command for action in own.scenario.sequence] == ["fail node:p1", "repair node:p1"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("between", "is_remarked"),
+    [((WAIT,), True), ((Action(kind=ActionKind.FAILOVER), WAIT), False), ((), False)],
+    ids=["left down", "failed over", "repaired before anyone decides"],
+)
+def test_a_variant_says_which_recovery_the_scenario_lacks(between, is_remarked):
+    design = sample_project("stretch-or-replicate").design("three-plus-two")
+    actions = (do("fail", "site:site-p"), *between, do("repair", "site:site-p"))
+
+    (course,) = played(Scenario(id="a", name="A", sequence=actions), (design,)).courses
+
+    assert ["Fail over to the replicas" in str(remark) for remark in course.remarks] == [True] * is_remarked

@@ -96,7 +96,10 @@ class SimulatePage(QWidget):
         self._compute(RunRequest(design, scenario, plays=True))
 
     def ask_next_action(self) -> None:
-        """Offer the actions for the state at the playhead, the suggested one first."""
+        """Offer the actions that can follow the last line, or the moment at which the user has paused the run."""
+        if self.shows_run and (self.playback.is_playing or self.playback.pace.step_of(self.playback.cursor) < 0):
+            self.playback.pause()
+            self.playback.to_end()
         suggestion = self.column.suggestion
         actions = suggestion.actions if suggestion is not None and self._is_at_last_step() else ()
         self.operator.ask_next(self.column.then, actions[0] if len(actions) == 1 else None)

@@ -154,6 +154,8 @@ def then(page: SimulatePage, words: str) -> None:
 
 
 def test_a_patch_night_by_keyboard(page):
+    tab_to(page, page.column.saving.start_again)
+    press(page, Key.Key_Space)
     for words in ("drain p1", "shut down p1", "wait 20 min", "start p1"):
         then(page, words)
     tab_to(page, page.column.suggested)
@@ -170,3 +172,9 @@ def test_a_cut_link_and_a_second_try_by_keyboard(page):
         then(page, words)
 
     assert_second_try(page)
+
+
+def test_then_follows_the_migration_that_has_not_been_played(page):
+    then(page, "drain p2")
+
+    assert [result.action.kind.value for result in page.facts.timeline.actions] == ["migrate", "drain"]

@@ -29,7 +29,6 @@ from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.project_data.reliability import COMMON_CAUSES, AssumedFigure, AssumptionKind
 
-_MANY_VMS = 150
 CHANNEL = "sensitivity"
 _ACROSS = 2
 
@@ -139,9 +138,9 @@ class TornadoPanel(QWidget):
     def _compute(self) -> None:
         self._is_stale = False
         job = partial(sensitivities, self._controller.project, self._design_ids)
-        is_large = sum(len(design.vms) for design in self._controller.project.designs) > _MANY_VMS
         name = msg("Running the sensitivity analysis")
-        self._context.tasks.submit(CHANNEL, job, self._on_result, name=name, heavy=is_large, automatic=True)
+        # Not in a worker process: the result holds the caches that make each what-if quick, and they cannot be sent.
+        self._context.tasks.submit(CHANNEL, job, self._on_result, name=name, automatic=True)
 
     def _on_result(self, outcome: JobOutcome[tuple[Sensitivity, ...]]) -> None:
         self.waiting.hide()

@@ -60,5 +60,6 @@ def unplayed_row(design: Design, place: int, action: Action) -> LineRow:
         check_targets(design, action)
     except UnknownElement as error:
         brief = msg("Not in this design")
-        return LineRow(places, action, action.command, "alert-triangle", Role.PENDING, brief, error.message)
+        title = action.command if action.target else action_title(design, action)
+        return LineRow(places, action, title, "alert-triangle", Role.PENDING, brief, error.message)
     return LineRow(places, action, action_title(design, action), "circle", Role.FAINT)

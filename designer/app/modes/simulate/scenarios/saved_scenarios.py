@@ -23,6 +23,9 @@ from designer.editing.commands.variants import AddScenario, RemoveScenario, Repl
 from designer.model.design import Design
 from designer.model.scenario import Scenario
 
+_MOST_SELF_NAMING = 2
+"""The actions of a longer scenario make a poor name, so a better one is asked for when it is first saved."""
+
 
 class SavedScenarios(QWidget):
     """A scenario that came from a saved one keeps its id through all edits, and can be saved over it."""
@@ -126,6 +129,8 @@ class SavedScenarios(QWidget):
         if self._controller.run(command):
             self.renamed.emit(self._controller.project.scenarios[-1])
             self._confirm_saving()
+            if len(scenario.sequence) > _MOST_SELF_NAMING:
+                self._ask_change()
 
     def _confirm_saving(self) -> None:
         text = msg("The scenario {name} was saved in the project.", name=self._described().name)

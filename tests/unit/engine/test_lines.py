@@ -1,0 +1,46 @@
+"""The short result of a line, and the headline beside it."""
+
+import pytest
+
+from designer.engine.narration.lines import brief_text, lines_of
+from designer.engine.narration.results import headline
+from tests.support.operating import played
+from tests.support.shipped import sample_project
+
+pytestmark = pytest.mark.slow
+
+
+def variant(design_id):
+    """Of the sample's 120 VMs, 40 rely on backup and have their disks at the primary site alone."""
+    return sample_project("stretch-or-replicate").design(design_id)
+
+
+def briefs(design, *actions):
+    return [str(brief_text(design, line)) for line in lines_of(design, played(design, *actions))]
+
+
+def test_an_evacuation_counts_what_moved_and_what_stayed():
+    assert briefs(variant("three-plus-three"), "evacuate site-p") == ["Moved 40 VMs, but not 40 VMs"]
+
+
+def test_a_repair_is_not_blamed_for_the_outage_that_it_ends():
+    *_, repair = briefs(variant("three-plus-three"), "fail site:site-p", "wait 28800", "repair site:site-p")
+
+    assert repair == "Running again after up to 8.1 h: 40 VMs"
+
+
+def test_the_headline_counts_the_vms_that_rely_on_backup_among_those_down():
+    design = variant("three-plus-zero")
+
+    title, _ = headline(design, played(design, "fail site:site-p"))
+
+    assert str(title) == "All VMs are down"
+
+
+def test_a_shortage_of_memory_names_the_nodes_that_cannot_run_the_vm_at_all():
+    timeline = played(variant("three-plus-three"), "fail node:p1", "fail node:p2")
+
+    step = next(step for step in timeline.steps if "stays off" in str(step.text))
+
+    assert "no node that can run it" in str(step.text)
+    assert "S1, S2, and S3" in str(step.why)
