@@ -26,7 +26,7 @@ def test_an_evacuation_counts_what_moved_and_what_stayed():
 def test_a_repair_is_not_blamed_for_the_outage_that_it_ends():
     *_, repair = briefs(variant("three-plus-three"), "fail site:site-p", "wait 28800", "repair site:site-p")
 
-    assert repair == "Running again after up to 8.1 h: 40 VMs"
+    assert repair == "Running again after up to 8.1\N{NO-BREAK SPACE}h: 40 VMs"
 
 
 def test_the_headline_counts_the_vms_that_rely_on_backup_among_those_down():
