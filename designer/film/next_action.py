@@ -33,6 +33,7 @@ from designer.storage.pair import handled_together
 
 _RESUMABLE = frozenset({PairState.PARTITIONED, PairState.SUSPENDED, PairState.FAILED_OVER, PairState.R1_UPDATED})
 _DISRUPTIONS = frozenset({ActionKind.FAIL, ActionKind.SHUTDOWN})
+_DECISIONS = frozenset({LossKind.QUORUM, LossKind.PROMOTE, LossKind.FAILOVER})
 _LONGEST_TARGET = 400
 
 
@@ -44,6 +45,17 @@ class NextAction:
     actions: tuple[Action, ...]
     at_us: int
     scenario: Scenario
+
+    def sets_time_of(self, action: Action) -> bool:
+        """Whether an action that is chosen by hand is due at the same time: it is this one, or a decision like it."""
+        first = self.actions[0]
+        return action.command == first.command or (_is_decision(action) and _is_decision(first))
+
+
+def _is_decision(action: Action) -> bool:
+    """Whether it is a recovery for which the design allows the administrator time to decide."""
+    loss_kind = action.target.partition(":")[0]
+    return action.kind is ActionKind.FAILOVER or (action.kind is ActionKind.REPAIR and loss_kind in _DECISIONS)
 
 
 @record

@@ -1,10 +1,13 @@
 """The name of an action, as a line of a scenario or an entry of a menu."""
 
-from designer.base.texts import Message, msg
+from collections.abc import Sequence
+
+from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MS, exact_duration_text
 from designer.model.design import Design
 from designer.model.scenario import EVERY_MOVEMENT, FAULT_KINDS, Action, ActionKind
-from designer.resilience.cluster.fault_syntax import LossKind, describe, parse_target
+from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, parse_target
+from designer.storage.pair import handled_together
 
 
 def action_title(design: Design, action: Action) -> Message:
@@ -53,8 +56,20 @@ def _fault_title(design: Design, action: Action) -> Message:
     if kinds == {LossKind.PAIR}:
         return msg("Resynchronize {volumes}", volumes=names)
     if kinds == {LossKind.PROMOTE}:
-        arrays = dict.fromkeys(design.name_of(loss.id.partition("/")[2]) for loss in losses)
-        return msg("Promote the replicas on {arrays}", arrays=tuple(arrays))
+        return _promotion_title(design, losses)
     if kinds == {LossKind.FAILOVER}:
         return msg("Fail over to the replicas")
     return msg("Repair: {what}", what=what)
+
+
+def _promotion_title(design: Design, losses: Sequence[Loss]) -> Message:
+    """Name or count the volumes, unless they are all that the arrays mirror for the VMs."""
+    array_ids = dict.fromkeys(loss.id.partition("/")[2] for loss in losses)
+    arrays = tuple(map(design.name_of, array_ids))
+    promoted = {member for loss in losses for member in handled_together(design, loss.element)}
+    used = map(design.lun, {lun_id for vm in design.vms for lun_id in vm.luns})
+    if promoted >= {lun.id for lun in used if lun.r2 is not None and not array_ids.keys().isdisjoint(lun.arrays)}:
+        return msg("Promote the replicas on {arrays}", arrays=arrays)
+    if len(promoted) == 1:
+        return msg("Promote {volume} on {array}", volume=design.name_of(losses[0].element), array=arrays)
+    return msg_n("Promote {n} volume on {arrays}", "Promote {n} volumes on {arrays}", len(promoted), arrays=arrays)

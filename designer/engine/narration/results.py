@@ -164,7 +164,9 @@ def _lasting_outage(design: Design, timeline: Timeline) -> Iterator[Message]:
     if (vm := _down_longest(timeline)) is None:
         return
     since_us = vm.down_since_us or 0
-    if cause := _action_at(design, timeline, since_us):
+    off = (other for other in timeline.end.vms if other.id in timeline.planned_off)
+    first_us = min((since_us, *(other.down_since_us for other in off if other.down_since_us is not None)))
+    if cause := _action_at(design, timeline, first_us):
         yield msg("The outage began during “{action}”.", action=cause)
     if vm.waits_for is None:
         return

@@ -70,8 +70,8 @@ def manual_recovery(waited_ms: int) -> Message:
 
 def off_until_repair(design: Design, vm_ids: Sequence[str], site: Site, steps: Sequence[Step]) -> Message:
     outage = msg_n(
-        "{vms} is down until {site} is repaired.",
-        "{vms} are down until {site} is repaired.",
+        "{vms} was down until {site} was repaired.",
+        "{vms} were down until {site} was repaired.",
         len(vm_ids),
         vms=named(design, vm_ids),
         site=site.name,

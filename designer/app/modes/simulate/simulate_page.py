@@ -231,8 +231,8 @@ class SimulatePage(QWidget):
         step, title = self.playback.pace.step_of(cursor), action_title(facts.design, action)
         if step < 0 and self.column.chooser.current is not None:  # a standard scenario that has not begun
             self._edit(title, edits.with_actions(request.scenario, (action,)), 0, plays=True)
-        elif suggestion is not None and suggestion.actions == (action,) and self._is_at_last_step():
-            self._add_suggested()
+        elif suggestion is not None and suggestion.sets_time_of(action) and self._is_at_last_step():
+            self._add_at_end(title, (action.evolve(after_ms=suggestion.actions[0].after_ms),))
         elif len(timeline.actions) >= MOST_ACTIONS:
             self._controller.notify(Notice(msg("A scenario can have at most {most} actions.", most=MOST_ACTIONS)))
         else:
@@ -247,10 +247,12 @@ class SimulatePage(QWidget):
 
     def _add_suggested(self) -> None:
         """Play what the runbook has the administrator do after the last line."""
-        suggestion, sequence = self.column.suggestion, self._sequence()
-        if suggestion is not None and sequence is not None:
-            scenario = edits.with_actions(sequence, suggestion.scenario.sequence)
-            self._edit(suggestion.label, scenario, len(sequence.sequence), plays=True)
+        if (suggestion := self.column.suggestion) is not None:
+            self._add_at_end(suggestion.label, suggestion.actions)
+
+    def _add_at_end(self, label: Message, actions: tuple[Action, ...]) -> None:
+        if (shown := self._sequence()) is not None:
+            self._edit(label, edits.with_actions(shown, (*shown.sequence, *actions)), len(shown.sequence), plays=True)
 
     def _delete_line(self, line: LineRow) -> None:
         if (sequence := self._sequence()) is not None:

@@ -13,6 +13,7 @@ from designer.app.modes.simulate.operating.faults import FaultTargets
 from designer.engine.kernel.state import Phase
 from designer.engine.simulation import Simulation, rules_for
 from designer.model.project import Project
+from designer.model.scenario import Action, ActionKind
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, SRDF_CE, STORAGE_REPLICA
 from designer.planning.blueprint import Blueprint, build
 from designer.resilience.evaluation.matrix import events_of
@@ -256,3 +257,22 @@ def test_the_search_has_every_failure_of_the_matrix_and_only_what_the_storage_ha
 
     assert targets >= set(events_of(design))
     assert {target.partition(":")[0] for target in targets} & {"array", "split", "swap", "mediator", "drive"} == offered
+
+
+@pytest.mark.parametrize(
+    ("action", "title"),
+    [
+        (Action(kind=ActionKind.REPAIR, target="quorum:s1"), "Force quorum on S1"),
+        (Action(kind=ActionKind.REPAIR, target="promote:lun-01/array-s"), "Promote LUN sql-01 on CLARiiON S"),
+    ],
+)
+def test_a_decision_by_hand_waits_as_long_as_the_suggested_one(simulate, qtbot, action, title):
+    earlier = ["repair quorum:s1@1800"] if "promote" in action.target else []
+    page = simulate("article", "fail site:site-p", *earlier)
+    suggested_at_us = page.column.suggestion.at_us
+
+    page.operator.chosen.emit(action)
+    played(qtbot, page)
+
+    assert page.facts.timeline.actions[-1].start_us == suggested_at_us >= 29 * 60 * 1_000_000
+    assert str(page.column.lines.rows[-1].title) == title

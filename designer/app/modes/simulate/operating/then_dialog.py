@@ -111,11 +111,12 @@ class ThenDialog(Dialog):
         return field
 
     def _list_matches(self) -> None:
-        """A refused action is listed only for one who searches, with its reason."""
+        """A refused action is listed only for one who searches, with its reason and after the others."""
         query = self.search.text().strip()
         judged = ((choice, self._choices.refusal(choice.action)) for choice in self._finder.matches(query))
         self.rows.clear()
         self._listed = list(islice((pair for pair in judged if query or pair[1] is None), _MOST_ROWS))
+        self._listed.sort(key=lambda pair: pair[1] is not None)
         for choice, refusal in self._listed:
             item = QListWidgetItem(entry_text(self._context, choice.title, refusal))
             if refusal is not None:
