@@ -8,6 +8,7 @@ from designer.engine.kernel.timeline import Timeline
 
 ELAPSED = msg_in("name of a clock", "elapsed")
 BLACKOUT = msg("blackout")
+_DOWNTIME = msg("downtime")
 
 
 @record
@@ -27,12 +28,22 @@ def clock_readings(timeline: Timeline, step: int, time_us: int) -> tuple[ClockRe
     if not timeline.rounds:
         return (elapsed,)
     state = timeline.state_after(step)
+    if len(timeline.actions) > 1 and (since_us := _lasting_since_us(state, timeline.end)) is not None:
+        return elapsed, ClockReading(_DOWNTIME, max(time_us - since_us, 0))
     return elapsed, ClockReading(outage_name(timeline), blackout_so_far_us(state, time_us, timeline.planned_off))
+
+
+def _lasting_since_us(state: ClusterState, end: ClusterState) -> int | None:
+    """Return when the first outage began that lasts beyond the run. Beside it, an earlier and shorter one misleads."""
+    lasting = (now for now, last in zip(state.vms, end.vms, strict=True) if now.down_since_us == last.down_since_us)
+    return min(
+        (vm.down_since_us for vm in lasting if vm.down_since_us is not None and not vm.is_shut_down), default=None
+    )
 
 
 def outage_name(timeline: Timeline) -> Message:
     """A blackout is the pause of a migrating VM. If a VM has to boot, or stays off, the time is downtime."""
-    return msg("downtime") if timeline.is_lasting or any(vm.restarted for vm in timeline.end.vms) else BLACKOUT
+    return _DOWNTIME if timeline.is_lasting or any(vm.restarted for vm in timeline.end.vms) else BLACKOUT
 
 
 def blackout_so_far_us(state: ClusterState, time_us: int, planned_off: frozenset[str] = frozenset()) -> int:

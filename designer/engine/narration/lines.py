@@ -9,7 +9,7 @@ from enum import StrEnum
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
-from designer.base.units import duration_text
+from designer.base.units import US_PER_MIN, duration_text
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
 from designer.help.role_texts import counted
@@ -64,7 +64,16 @@ def brief_text(design: Design, line: ScenarioLine) -> Message | None:
         return fact
     if result.shut_down:
         return msg("Off as planned: {what}", what=_vms(design, result.shut_down))
+    if (took_us := result.end_us - result.start_us) >= US_PER_MIN:
+        return msg("No interruption; takes {time}", time=duration_text(took_us))
     return msg("No interruption")
+
+
+def standstill_text(result: ActionResult) -> Message | None:
+    """Tell of the VMs that were interrupted too, although only others restarted."""
+    if not (result.restarted and result.standstill_us):
+        return None
+    return msg("other VMs stand still for up to {time}", time=duration_text(result.standstill_us))
 
 
 def _interruption(design: Design, result: ActionResult) -> Message | None:
@@ -79,7 +88,9 @@ def _interruption(design: Design, result: ActionResult) -> Message | None:
         what, time = _vms(design, result.restarted), duration_text(result.outage_us)
         if result.action.kind in _RECOVERIES:  # the outage began earlier
             return msg("Running again after up to {time}: {what}", what=what, time=time)
-        return msg("Outage of {what}: up to {time}", what=what, time=time)
+        outage = msg("Outage of {what}: up to {time}", what=what, time=time)
+        standstill = standstill_text(result)
+        return outage if standstill is None else msg("{first}; {second}", first=outage, second=standstill)
     return None
 
 
@@ -162,6 +173,7 @@ def _combined(results: Sequence[ActionResult]) -> ActionResult:
         restarted=_unique(key for result in results for key in result.restarted),
         outage_us=max(result.outage_us for result in results),
         io_pause_us=max(result.io_pause_us for result in results),
+        standstill_us=max(result.standstill_us for result in results),
         lost_us=None if None in losses_us else max(lost_us or 0 for lost_us in losses_us),
     )
 

@@ -10,14 +10,14 @@ detail tells the worst on the way, and what is left to put right::
 from bisect import bisect_left
 from collections.abc import Collection, Iterator, Sequence
 
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
 from designer.base.units import duration_text
 from designer.engine.kernel.state import ClusterState, NodeCondition, VmCondition, VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.narration.by_architecture import missing_replicas
-from designer.engine.narration.lines import lines_of
+from designer.engine.narration.lines import lines_of, standstill_text
 from designer.engine.narration.replica import lost_text
 from designer.help.role_texts import counted
 from designer.model.array import LunPair, PairState
@@ -112,6 +112,8 @@ def _interruptions(design: Design, result: ActionResult) -> Iterator[Message]:
         yield msg("Down: {names}.", names=_names(design, down))
     elif result.outage_us:
         yield msg("Longest outage: {time}.", time=duration_text(result.outage_us))
+    if standstill := standstill_text(result):
+        yield sentence_of(standstill)
     if result.io_pause_us > result.outage_us:
         yield msg("Longest I/O pause: {time}.", time=duration_text(result.io_pause_us))
     if result.shut_down:
@@ -190,7 +192,9 @@ def _worst_interruptions(design: Design, timeline: Timeline) -> Iterator[Message
     if ended_us > lasting_us:
         time = duration_text(ended_us)
         cause = _action_at(design, timeline, _end_of_outage_us(timeline, ended_us) - ended_us)
-        if cause is None or len(timeline.actions) == 1:
+        if down_longest is not None:  # the one that lasts has no length yet, and may well become the longest
+            yield msg("An earlier outage lasted {time}.", time=time)
+        elif cause is None or len(timeline.actions) == 1:
             yield msg("Longest outage: {time}.", time=time)
         else:
             yield msg("Longest outage: {time}, which began during “{action}”.", time=time, action=cause)
@@ -208,10 +212,14 @@ def _end_of_outage_us(timeline: Timeline, outage_us: int) -> int:
 
 def _action_at(design: Design, timeline: Timeline, time_us: int) -> Message | None:
     """Name the line that an outage beginning at this time belongs to: the latest one that interrupted a VM."""
-    begun = (line for line in lines_of(design, timeline) if line.result.start_us <= time_us)
-    candidates = [line for line in begun if line.result.outage_us or line.result.vms_down]
-    latest = max(candidates, key=lambda line: line.result.start_us, default=None)
-    return None if latest is None else latest.title
+    for line in reversed(lines_of(design, timeline)):
+        result = line.result
+        if result.start_us > time_us or not (result.outage_us or result.vms_down):
+            continue
+        # The next line can start at the very instant at which the outage began.
+        if all(vm.down_since_us != time_us for vm in timeline.state_after(result.steps.start - 1).vms):
+            return line.title
+    return None
 
 
 def _data_loss(end: ClusterState) -> Iterator[Message]:

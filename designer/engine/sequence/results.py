@@ -68,7 +68,12 @@ class _Tally:
             lost_us=_lost_us(self.before, end),
             why_stayed=tuple(self.reasons[key] for key in stayed),
             shut_down=tuple(vm.id for vm in down.values() if vm.is_shut_down),
+            standstill_us=self._standstill_us(),
         )
+
+    def _standstill_us(self) -> int:
+        running = (vm.id for vm in self.before.vms if vm.down_since_us is None)
+        return max((self.outages_us.get(vm_id, 0) for vm_id in running if vm_id not in self.booted), default=0)
 
     def _outcome(self, down: Collection[str]) -> RunOutcome:
         """A move that did not complete has failed if its VM was interrupted, and is otherwise cancelled."""

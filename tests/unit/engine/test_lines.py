@@ -4,6 +4,7 @@ import pytest
 
 from designer.engine.narration.lines import brief_text, lines_of
 from designer.engine.narration.results import headline
+from designer.film.clocks import clock_readings
 from tests.support.operating import played
 from tests.support.shipped import sample_project
 
@@ -44,3 +45,31 @@ def test_a_shortage_of_memory_names_the_nodes_that_cannot_run_the_vm_at_all():
 
     assert "no node that can run it" in str(step.text)
     assert "S1, S2, and S3" in str(step.why)
+
+
+def test_an_outage_belongs_to_the_line_at_whose_last_instant_it_began():
+    design = sample_project("article").design("two-plus-one")
+
+    _, detail = headline(design, played(design, "evacuate site-p", "shutdown site-p", "start site-p"))
+
+    assert "which began during “Shut down the primary site”" in str(detail)
+
+
+def test_a_blackout_is_not_called_the_longest_outage_while_every_vm_is_down():
+    design = sample_project("article").design("two-plus-one")
+    timeline = played(design, "migrate sql-01 s1", "fail site:site-p")
+
+    _, detail = headline(design, timeline)
+    _, downtime = clock_readings(timeline, len(timeline.steps) - 1, timeline.total_us)
+
+    assert "Longest outage" not in str(detail)
+    assert downtime.time_us == timeline.total_us - timeline.actions[1].start_us
+
+
+def test_a_line_tells_of_a_vm_that_stands_still_while_the_others_restart():
+    design = sample_project("three-variants").design("two-plus-one")
+
+    _, failure = briefs(design, "migrate erp-db s1", "fail site:site-p")
+
+    assert failure.startswith("Outage of 9 VMs")
+    assert "other VMs stand still" in failure
