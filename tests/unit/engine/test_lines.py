@@ -57,7 +57,7 @@ def test_an_outage_belongs_to_the_line_at_whose_last_instant_it_began():
 
 def test_a_blackout_is_not_called_the_longest_outage_while_every_vm_is_down():
     design = sample_project("article").design("two-plus-one")
-    timeline = played(design, "migrate sql-01 s1", "fail site:site-p")
+    timeline = played(design, "migrate vm-01 s1", "fail site:site-p")
 
     _, detail = headline(design, timeline)
     _, downtime = clock_readings(timeline, len(timeline.steps) - 1, timeline.total_us)
@@ -69,7 +69,7 @@ def test_a_blackout_is_not_called_the_longest_outage_while_every_vm_is_down():
 def test_a_line_tells_of_a_vm_that_stands_still_while_the_others_restart():
     design = sample_project("three-variants").design("two-plus-one")
 
-    _, failure = briefs(design, "migrate erp-db s1", "fail site:site-p")
+    _, failure = briefs(design, "migrate vm-01 s1", "fail site:site-p")
 
     assert failure.startswith("Outage of 9 VMs")
     assert "other VMs stand still" in failure
