@@ -1,7 +1,13 @@
 """Annual downtime and single points of failure of a variant, prepared for side-by-side display."""
 
 from designer.analysis.availability.outages import Minutes
-from designer.analysis.availability.texts import approximation_texts, assumption_texts, minutes_reason, patching_warning
+from designer.analysis.availability.texts import (
+    approximation_texts,
+    assumption_texts,
+    minutes_reason,
+    no_single_points_text,
+    patching_warning,
+)
 from designer.assessment.downtime import SHIPPED, downtime_of
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
@@ -22,6 +28,7 @@ class AnnualDowntime:
     reason: Message
     single_points: tuple[Message, ...] = ()
     assumed: tuple[Message, ...] = ()
+    no_single_points: Message | None = None
 
 
 def yearly(design: Design, typed: TypedReliability = SHIPPED) -> AnnualDowntime:
@@ -39,4 +46,5 @@ def yearly(design: Design, typed: TypedReliability = SHIPPED) -> AnnualDowntime:
         sentences(minutes_reason(availability), patching_warning(minutes)),
         tuple(cause.sentence for cause in availability.single_points),
         (*approximation_texts(availability), *assumption_texts(availability)),
+        None if availability.single_points else no_single_points_text(availability),
     )

@@ -153,13 +153,26 @@ def single_points_text(availability: Availability) -> Message:
     if availability.study.nothing_runs:
         return minutes_reason(availability)
     if not (causes := availability.single_points):
-        return msg("No single component failure stops a VM for longer than an automatic restart.")
+        text = msg("No single component failure stops a VM for longer than an automatic restart.")
+        return _with_backup_caveat(availability, text)
     return msg_n(
         "{what} is the only single point of failure; recovery needs a repair or manual intervention.",
         "Recovery needs a repair or manual intervention if any one of these fails: {what}.",
         len(causes),
         what=tuple(cause.title for cause in causes),
     )
+
+
+def no_single_points_text(availability: Availability) -> Message:
+    """Say that there is no single point of failure, and for which VMs that does not hold."""
+    text = msg("No single failure causes an outage that requires a repair or manual intervention.")
+    return _with_backup_caveat(availability, text)
+
+
+def _with_backup_caveat(availability: Availability, text: Message) -> Message:
+    if not availability.study.judge.from_backup:
+        return text
+    return sentences(text, msg("This leaves out the VMs whose tier relies on backup."))
 
 
 def minutes_reason(availability: Availability) -> Message:

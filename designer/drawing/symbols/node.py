@@ -130,7 +130,9 @@ def chip_slots(count: int, widest: float, lettering: Lettering | None = None) ->
 def memory_bar(box: Rect, used_mib: int, available_mib: int, health: Health = Health.UP) -> tuple[Mark, ...]:
     """Draw how much of the memory is used."""
     share = min(1.0, used_mib / available_mib) if available_mib else float(used_mib > 0)
-    role = Role.OFFLINE if health.is_down else Role.FAILED if used_mib > available_mib else Role.ONLINE
+    role = Role.FAILED if used_mib > available_mib else Role.ONLINE
+    if health.is_down:
+        role = Role.OFFLINE
     filled = Rect(box.x, box.y, max(box.height / 2, box.width * share), box.height)
     bar = (area(rounded_rectangle(filled, box.height / 2), role),) if share > 0 else ()
     return (area(rounded_rectangle(box, box.height / 2), Role.TRACK), *bar)

@@ -143,7 +143,7 @@ class ActionResult:
     VM that was shut down on purpose counts only once it runs again. ``vms_down`` are down at the end, for any reason,
     and ``shut_down`` are those of them that an administrator has shut down.
     ``lost_us`` is the longest time of lost changes: 0 without a loss, and None if that has no bound.
-    ``standstill_us`` is the longest outage of a VM that ran before the action and continued without a restart.
+    ``vm_pause_us`` is the longest outage of a VM that ran before the action and continued without a restart.
     """
 
     action: Action
@@ -161,7 +161,7 @@ class ActionResult:
     lost_us: int | None = 0
     why_stayed: tuple[Message, ...] = ()
     shut_down: tuple[str, ...] = ()
-    standstill_us: int = 0
+    vm_pause_us: int = 0
 
 
 @dataclass(frozen=True)

@@ -27,7 +27,7 @@ class Harm(StrEnum):
     UNFINISHED = "unfinished"
     """The action was refused, or something stayed behind."""
     INTERRUPTED = "interrupted"
-    """A VM restarted, was shut down, or stood still for longer than its connections last."""
+    """A VM restarted, was shut down, or paused for longer than its connections last."""
     DOWN = "down"
     """A VM is down at the end other than by an administrator's hand, or changes were lost."""
 
@@ -69,11 +69,11 @@ def brief_text(design: Design, line: ScenarioLine) -> Message | None:
     return msg("No interruption")
 
 
-def standstill_text(result: ActionResult) -> Message | None:
+def other_vms_pause(result: ActionResult) -> Message | None:
     """Tell of the VMs that were interrupted too, although only others restarted."""
-    if not (result.restarted and result.standstill_us):
+    if not (result.restarted and result.vm_pause_us):
         return None
-    return msg("other VMs stand still for up to {time}", time=duration_text(result.standstill_us))
+    return msg("other VMs pause for up to {time}", time=duration_text(result.vm_pause_us))
 
 
 def _interruption(design: Design, result: ActionResult) -> Message | None:
@@ -89,8 +89,8 @@ def _interruption(design: Design, result: ActionResult) -> Message | None:
         if result.action.kind in _RECOVERIES:  # the outage began earlier
             return msg("Running again after up to {time}: {what}", what=what, time=time)
         outage = msg("Outage of {what}: up to {time}", what=what, time=time)
-        standstill = standstill_text(result)
-        return outage if standstill is None else msg("{first}; {second}", first=outage, second=standstill)
+        pause = other_vms_pause(result)
+        return outage if pause is None else msg("{first}; {second}", first=outage, second=pause)
     return None
 
 
@@ -173,7 +173,7 @@ def _combined(results: Sequence[ActionResult]) -> ActionResult:
         restarted=_unique(key for result in results for key in result.restarted),
         outage_us=max(result.outage_us for result in results),
         io_pause_us=max(result.io_pause_us for result in results),
-        standstill_us=max(result.standstill_us for result in results),
+        vm_pause_us=max(result.vm_pause_us for result in results),
         lost_us=None if None in losses_us else max(lost_us or 0 for lost_us in losses_us),
     )
 

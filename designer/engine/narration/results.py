@@ -17,7 +17,7 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.narration.by_architecture import missing_replicas
-from designer.engine.narration.lines import lines_of, standstill_text
+from designer.engine.narration.lines import lines_of, other_vms_pause
 from designer.engine.narration.replica import lost_text
 from designer.help.role_texts import counted
 from designer.model.array import LunPair, PairState
@@ -112,8 +112,8 @@ def _interruptions(design: Design, result: ActionResult) -> Iterator[Message]:
         yield msg("Down: {names}.", names=_names(design, down))
     elif result.outage_us:
         yield msg("Longest outage: {time}.", time=duration_text(result.outage_us))
-    if standstill := standstill_text(result):
-        yield sentence_of(standstill)
+    if pause := other_vms_pause(result):
+        yield sentence_of(pause)
     if result.io_pause_us > result.outage_us:
         yield msg("Longest I/O pause: {time}.", time=duration_text(result.io_pause_us))
     if result.shut_down:

@@ -82,8 +82,10 @@ def end_io_pause(context: EventContext, lun_ids: tuple[str, ...], time_us: int) 
 
 def _has_restarted_since(context: EventContext, vm_id: str, since_us: int) -> bool:
     group = context.group(vm_id)
-    times_us = () if group is None else (*group.failovers, *(time_us for _, time_us in group.restarts))
-    return any(time_us >= since_us for time_us in times_us)
+    if group is None:
+        return False
+    restarts_us = [time_us for _, time_us in group.restarts]
+    return any(time_us >= since_us for time_us in (*group.failovers, *restarts_us))
 
 
 def _end_deadlock(context: EventContext, pair_id: str) -> None:

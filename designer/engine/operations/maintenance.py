@@ -48,7 +48,9 @@ NO_QUORUM = msg("the cluster has no quorum")
 
 def nodes_of(plan: Plan, element_id: str) -> tuple[str, ...]:
     """Return the node with this id, or the nodes of the site."""
-    return (element_id,) if element_id in plan.nodes else tuple(node.id for node in plan.design.nodes_in(element_id))
+    if element_id in plan.nodes:
+        return (element_id,)
+    return tuple(node.id for node in plan.design.nodes_in(element_id))
 
 
 def why_not_drained(context: EventContext, node_id: str) -> Message | None:

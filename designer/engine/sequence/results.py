@@ -68,10 +68,10 @@ class _Tally:
             lost_us=_lost_us(self.before, end),
             why_stayed=tuple(self.reasons[key] for key in stayed),
             shut_down=tuple(vm.id for vm in down.values() if vm.is_shut_down),
-            standstill_us=self._standstill_us(),
+            vm_pause_us=self._vm_pause_us(),
         )
 
-    def _standstill_us(self) -> int:
+    def _vm_pause_us(self) -> int:
         running = (vm.id for vm in self.before.vms if vm.down_since_us is None)
         return max((self.outages_us.get(vm_id, 0) for vm_id in running if vm_id not in self.booted), default=0)
 

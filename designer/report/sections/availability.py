@@ -22,6 +22,7 @@ from designer.analysis.availability.texts import (
     markov_check_text,
     minutes_text,
     nines_text,
+    no_single_points_text,
     origin_text,
     patching_warning,
     share_text,
@@ -157,10 +158,7 @@ def _total_cell(minutes: Minutes) -> Cell:
 def _causes(availability: Availability) -> Iterator[Block]:
     """The single points of failure. Double failures are in the table of the risks that remain."""
     if not availability.single_points:
-        yield Paragraph(
-            msg("No single failure causes an outage that requires a repair or manual intervention."),
-            name="no-single-points",
-        )
+        yield Paragraph(no_single_points_text(availability), name="no-single-points")
         return
     yield Table(
         msg("Failures that require a repair or manual intervention"),

@@ -7,6 +7,7 @@ from designer.comparison.overview import overview
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
+from tests.support.shipped import sample_project
 
 
 @pytest.mark.every_case
@@ -42,3 +43,10 @@ def test_a_design_without_machines_has_no_minutes():
 
     assert found.minutes is None
     assert str(found.reason) == "The design has no VM."
+
+
+@pytest.mark.slow
+def test_a_design_without_single_points_says_that_it_leaves_out_the_backup_tier():
+    year = yearly(sample_project("stretch-or-replicate").design("three-plus-three"))
+
+    assert str(year.no_single_points).endswith("This leaves out the VMs whose tier relies on backup.")

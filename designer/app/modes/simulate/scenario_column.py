@@ -90,7 +90,11 @@ class ScenarioColumn(QWidget):
         self.hint.hide()
 
     def focus_default(self) -> None:
-        target = self.lines if self.lines.rows else self.then if self.then.isEnabled() else self.chooser.button
+        target: QWidget = self.chooser.button
+        if self.lines.rows:
+            target = self.lines
+        elif self.then.isEnabled():
+            target = self.then
         target.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def go_to_line(self, number: int) -> None:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import US_PER_MIN, duration_text, exact_duration_text
 from designer.engine.kernel.timeline import ActionResult
-from designer.engine.narration.lines import Harm, ScenarioLine, standstill_text
+from designer.engine.narration.lines import Harm, ScenarioLine, other_vms_pause
 from designer.engine.narration.results import headline
 from designer.help.role_texts import counted
 from designer.model.design import Design
@@ -129,8 +129,8 @@ def _interruptions(told: ToldScenario, result: ActionResult) -> Iterator[Message
         yield msg("{time}, restart of {vms}", time=time, vms=_counted(design, result.restarted))
     elif result.outage_us and not down:
         yield duration_text(result.outage_us)
-    if standstill := standstill_text(result):
-        yield standstill
+    if pause := other_vms_pause(result):
+        yield pause
     if down:
         # The time is left out: an outage that goes on is only as long as the action happens to be.
         yield msg("{vms} down", vms=_counted(design, down))

@@ -89,8 +89,8 @@ class DowntimePanel(QScrollArea):
             self._texts.addWidget(plain_label(self._context, year.label, points=9.75, face=Face.SEMIBOLD))
             if year.minutes is None:
                 self._add_text(year.reason)
-            elif not year.single_points:
-                self._add_text(msg("No single failure causes an outage that requires a repair or manual intervention."))
+            elif year.no_single_points is not None:
+                self._add_text(year.no_single_points)
             for sentence in year.single_points:
                 self._add_text(sentence)
         assumed = dict.fromkeys(text for year in self._years for text in year.assumed)

@@ -239,8 +239,9 @@ class PhaseRuler(QWidget):
         }
         if sum(names.values()) > room * _MAX_NAMES_SHARE:
             longest = {band.phase: band for band in sorted(self._bands, key=lengths.__getitem__)}
-            # Naming only some of a scenario's actions would give them more room than their equals.
-            names = {} if self._pace.track.lines else {band: names[band] for band in longest.values()}
+            names = {band: names[band] for band in longest.values()}
+            if self._pace.track.lines:
+                names = {}  # naming only some of a scenario's actions would give them more room than their equals
         reserved = min(sum(names.values()), room * _MAX_NAMES_SHARE)
         per_name, per_second = reserved / (sum(names.values()) or 1), (room - reserved) / (sum(lengths.values()) or 1)
         widths = (names.get(band, 0) * per_name + length * per_second for band, length in lengths.items())
