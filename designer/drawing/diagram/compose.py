@@ -6,7 +6,7 @@
 2. It routes the links around those rectangles (the *wiring*). This is the costly step, so ``link_cache`` keeps it.
 3. ``_SceneBuilder`` makes the sites and the cards. For a node, say, it collects what the card shows in a ``NodeLook``,
    and ``symbols.node`` turns that into marks.
-4. It adds the user's boxes and arrows, the flows of a simulation and the legend, and sorts all items by z-order.
+4. It adds the user's boxes, arrows and notes, the flows of a simulation and the legend, and sorts all items by z-order.
 
 The ``condition`` is a ``DisplayState``: where the picture differs from the design, such as a failed node or a VM that
 has moved. A moment of a simulation is therefore drawn by the same code as the design itself.
@@ -29,6 +29,7 @@ from designer.drawing.diagram.legibility import LARGEST_TEXT
 from designer.drawing.diagram.link_cache import wired
 from designer.drawing.diagram.links import LinkPainter
 from designer.drawing.diagram.node_groups import NodeGroups, grouped, node_groups
+from designer.drawing.diagram.notes import note_items
 from designer.drawing.diagram.placement import Placing, places_of
 from designer.drawing.diagram.replica_arrow import arrow_items
 from designer.drawing.diagram.storage_cards import StorageCards
@@ -36,10 +37,9 @@ from designer.drawing.diagram.surroundings import surrounding_items
 from designer.drawing.graphics.geometry import Rect, around
 from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style
-from designer.drawing.graphics.marks import bounds_of
 from designer.drawing.graphics.marks import card as rounded_box
 from designer.drawing.graphics.ruler import TextRuler
-from designer.drawing.graphics.scene import LINE_Z, SITE_Z, Scene, SceneItem, ordered, placed
+from designer.drawing.graphics.scene import SITE_Z, Scene, SceneItem, ordered, placed
 from designer.drawing.symbols import legend
 from designer.drawing.symbols import node as nodes
 from designer.drawing.symbols import site as sites
@@ -55,7 +55,6 @@ from designer.drawing.symbols.display_state import (
 )
 from designer.drawing.symbols.legend import LegendEntry
 from designer.drawing.symbols.link import LinkKind
-from designer.drawing.symbols.note import leader, note_card
 from designer.drawing.symbols.vm_tally import replica_marks, tally_marks
 from designer.drawing.symbols.witness import WitnessLook, kind_name, witness_card
 from designer.help.role_texts import role_kind_name
@@ -63,7 +62,6 @@ from designer.model.design import Design
 from designer.model.link import NetworkLink, SanLink, WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Node
-from designer.model.note import Note
 from designer.model.site import Site, SiteRole
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
@@ -147,6 +145,7 @@ def compose(
     dark = {site.id for site in design.sites if condition.health_of(site.id).is_down}
     plain = _plain_wiring(wiring, groups) if design.arrows else wiring
     items += surrounding_items(wiring, plain, tuple(items), dark)
+    items += note_items(design, placing, lettering)
     items += flow_items(wiring, condition)
     down = {key for key, health in condition.health.items() if health is Health.DOWN}
     if down:
@@ -218,7 +217,7 @@ class _SceneBuilder:
             yield placed(site.id, marks, rect, sites.RADIUS, z=SITE_Z, hint=hint, title=site.name)
 
     def cards(self) -> Iterator[SceneItem]:
-        """Yield nodes with their VMs, the storage, the witness and notes."""
+        """Yield nodes with their VMs, the storage and the witness."""
         tenants = self._vms_by_node
         yield from map(self._group_panel, self.groups.values())
         for node in self.design.nodes:
@@ -233,13 +232,6 @@ class _SceneBuilder:
             yield from box_items(box, self.placing.cards[first], self.condition, self.lettering, votes=count)
         if witness is not None and witness.id not in self._boxed:
             yield from self._witnesses(witness)
-        for note in self.design.notes:
-            rect = self.placing.cards[note.id]
-            marks = note_card(note.text, rect.width, rect.height, self.lettering, colour=note.colour)
-            yield from self._leader(note, rect)
-            first = next(iter(note.text.strip().splitlines()), "")
-            item = placed(note.id, marks, rect, 6, hint=note.text or None, title=first)
-            yield replace(item, bounds=item.bounds.united(bounds_of(item.marks)))
 
     def _witnesses(self, witness: Witness) -> Iterator[SceneItem]:
         """Yield the witness's card, and a second one for a cluster that has its own at another site."""
@@ -270,15 +262,6 @@ class _SceneBuilder:
         usual = witness_vote_configured(cluster) if votes else reachable_witness_vote(cluster)
         configured = 0 if is_witness_unreachable(cluster) else witness_vote_configured(cluster)
         return votes.get(self._witness_key(cluster), usual), configured
-
-    def _leader(self, note: Note, card: Rect) -> Iterator[SceneItem]:
-        """Yield the leader line from a note to its target; for a VM, to its node."""
-        element = self.design.find(note.about or "")
-        target = element.node if isinstance(element, VirtualMachine) else note.about
-        rect = self.placing.rect(target or "")
-        if rect is not None:
-            marks, curve = leader(card, rect, note.colour)
-            yield SceneItem(f"{note.id}:leader", note.id, LINE_Z, marks, curve, bounds_of(marks), is_line=True)
 
     def paper_entries(self, lines: Collection[LinkKind]) -> list[LegendEntry]:
         """Return the legend of these lines, of the drums and of a missing vote; on a screen, tooltips explain them."""
