@@ -11,7 +11,7 @@ from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import SITE_Z, Scene, SceneItem, ordered
 from designer.drawing.overlays.overlay import condition_in
 from designer.drawing.symbols.display_state import DisplayState, Health
-from designer.drawing.views.view import View, compose_view
+from designer.drawing.views.view import compose_view
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Timeline
 from designer.film.beat import Cue
@@ -20,6 +20,7 @@ from designer.film.overview_glides import Glides
 from designer.film.script import Script, script_of
 from designer.film.traffic import POSITIONS, traffic_items
 from designer.model.design import Design
+from designer.model.view import View
 
 _MARGIN = 8.0
 _CACHED = 64

@@ -11,9 +11,9 @@ from designer.analysis.rules.products import figures_note
 from designer.base.record import record
 from designer.base.texts import msg
 from designer.drawing.graphics.lettering import Lettering
-from designer.drawing.views.view import View
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.model.view import View
 from designer.persistence.codec import encode
 from designer.report.abbreviations import with_abbreviations_explained
 from designer.report.appendices import LONG_ROWS, with_appendices

@@ -4,9 +4,10 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.drawing.export.dump import dump
-from designer.drawing.views.view import View, compose_view
+from designer.drawing.views.view import compose_view
 from designer.model.storage.catalogue import SRDF_METRO, STORAGE_REPLICA
 from designer.model.switch import NetworkLayout
+from designer.model.view import View
 from tests.support.cabled_designs import cabled, network_view, on_one_switch
 from tests.support.pictures import RULER, drawn, sample_designs
 from tests.support.product_designs import design_on

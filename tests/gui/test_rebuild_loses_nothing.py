@@ -11,7 +11,7 @@ from shiboken6 import isValid
 from designer.app.document.document_controller import Mode
 from designer.app.runtime.background import TaskRunner
 from designer.app.services.preferences import Theme
-from designer.drawing.views.view import View
+from designer.model.view import View
 from designer.report.profile import Profile
 from tests.support.controls import closed_dialogs, nameless_controls
 from tests.support.immediate import ImmediateExecutor

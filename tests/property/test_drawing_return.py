@@ -12,13 +12,13 @@ from hypothesis import strategies as st
 from designer.assets.loader import sample_names
 from designer.assets.translations import translator
 from designer.drawing.diagram.placement import places_of
-from designer.drawing.views.view import View
 from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import read
 from designer.inventory.parsing.contents import Contents
 from designer.inventory.parsing.errors import InventoryUnreadable
 from designer.model.design import Design
 from designer.model.layout import Layout
+from designer.model.view import View
 from designer.report.diagram.files import DIAGRAM_KINDS, diagram
 from tests.support.builders import full_project, projects
 from tests.support.shipped import sample_project

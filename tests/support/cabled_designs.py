@@ -4,11 +4,12 @@ from designer.base.texts import ENGLISH, Translator
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.symbols.display_state import DisplayState, Health
-from designer.drawing.views.view import View, compose_view
+from designer.drawing.views.view import compose_view
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
+from designer.model.view import View
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
 from tests.support.blueprints import built

@@ -14,7 +14,6 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.document.window_part import WindowPart
 from designer.app.services.context import AppContext
 from designer.base.texts import msg
-from designer.drawing.views.view import View
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.placement import (
     MoveIntoSite,
@@ -31,6 +30,7 @@ from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
 from designer.model.design import Design
 from designer.model.note import Note
+from designer.model.view import View
 
 
 class CanvasHandlers(WindowPart):

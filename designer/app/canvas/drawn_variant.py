@@ -19,12 +19,13 @@ from designer.drawing.diagram.legibility import LARGEST_TEXT, SCREEN_TEXT, least
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.badges import badges_of, findings_overlay
-from designer.drawing.views.view import View, compose_view
+from designer.drawing.views.view import compose_view
 from designer.editing.commands.placement import MoveElements, MoveIntoSite
 from designer.editing.layout.slots import SHEET, is_on_sheet
 from designer.editing.undo.command import Command
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.model.view import View
 
 _COMPACT_BELOW = 0.95
 """The network and storage views are compact if their full form would fit the canvas's width only below this scale."""

@@ -7,8 +7,8 @@ from designer.app.canvas.design_canvas import DesignCanvas
 from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.drawing.graphics.ink import Role
-from designer.drawing.views.view import View
 from designer.editing.next_steps import NextStep, next_steps
+from designer.model.view import View
 
 
 class Outlines(QObject):

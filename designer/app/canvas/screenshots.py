@@ -16,7 +16,8 @@ from designer.drawing.diagram.excerpt import excerpt
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import PRINT
 from designer.drawing.graphics.scene import Scene
-from designer.drawing.views.view import View, exported_view
+from designer.drawing.views.view import exported_view
+from designer.model.view import View
 
 SVG_TYPE, PNG_TYPE = "image/svg+xml", "image/png"
 

@@ -8,7 +8,7 @@ from designer.app.commands.actions import ActionSet
 from designer.app.commands.segments import ActionSegments
 from designer.app.services.context import AppContext
 from designer.base.texts import msg
-from designer.drawing.views.view import View
+from designer.model.view import View
 
 _GAP = 8
 

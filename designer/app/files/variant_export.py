@@ -15,8 +15,9 @@ from designer.base.texts import Message, msg
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import PRINT
 from designer.drawing.graphics.scene import Scene
-from designer.drawing.views.view import View, exported_view
+from designer.drawing.views.view import exported_view
 from designer.model.design import Design
+from designer.model.view import View
 from designer.persistence.files import write_atomically
 
 _Export = tuple[bytes, tuple[Message, ...]]

@@ -14,7 +14,7 @@ from designer.app.window.pages import Pages
 from designer.base.texts import msg
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.scene import Scene
-from designer.drawing.views.view import View
+from designer.model.view import View
 
 if TYPE_CHECKING:
     from designer.app.dialogs.export.export_dialog import ExportDialog

@@ -16,10 +16,11 @@ from designer.drawing.graphics.ink import PALETTES
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.overlay import moment_scene
-from designer.drawing.views.view import View, exported_view, for_slide
+from designer.drawing.views.view import exported_view, for_slide
 from designer.film.film import Film
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.model.view import View
 from designer.report.diagram.files import DIAGRAM_KINDS, diagram
 from designer.report.fonts.ruler import FallbackRuler
 from designer.report.picture import KINDS, MARGIN, PictureKind, picture, variant_caption

@@ -9,7 +9,7 @@ from designer.cli.console import Console
 from designer.cli.out_of_date import note_out_of_date
 from designer.cli.projects import add_project_options, named_place, open_design, other_variants_note, refuse_onto_input
 from designer.cli.usage import Options
-from designer.drawing.views.view import View
+from designer.model.view import View
 from designer.report.handover.export import export_handover
 from designer.report.handover.order import Deliverable, HandoverOrder, offered_formats
 from designer.requirements.out_of_date import out_of_date_designs, out_of_date_text

@@ -1,7 +1,6 @@
 """The views of a design, and the entry point that composes any of them."""
 
 from collections.abc import Callable
-from enum import StrEnum
 from functools import partial
 
 from designer.base.texts import Translator
@@ -16,13 +15,7 @@ from designer.drawing.views.frame import Frame
 from designer.drawing.views.network import network_items
 from designer.drawing.views.storage import storage_items
 from designer.model.design import Design
-
-
-class View(StrEnum):
-    OVERVIEW = "overview"
-    NETWORK = "network"
-    STORAGE = "storage"
-
+from designer.model.view import View
 
 _SLIDE = 1100.0, 620.0
 _ITEMS = {View.NETWORK: network_items, View.STORAGE: storage_items}

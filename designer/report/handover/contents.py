@@ -5,7 +5,7 @@ from functools import partial
 
 from designer.base.texts import Translator
 from designer.drawing.graphics.ink import PALETTES
-from designer.drawing.views.view import View, exported_view
+from designer.drawing.views.view import exported_view
 from designer.engine.run import run
 from designer.film.film import Film
 from designer.film.joint.courses import joint_courses
@@ -13,6 +13,7 @@ from designer.film.joint.events import joint_events
 from designer.film.joint.film import JointFilm
 from designer.film.playable import Playable
 from designer.model.project import Project
+from designer.model.view import View
 from designer.report.animation.export import KINDS as ANIMATION_KINDS
 from designer.report.animation.export import AnimationKind, animation
 from designer.report.diagram.files import diagram

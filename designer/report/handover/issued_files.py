@@ -18,9 +18,9 @@ from pathlib import Path
 from designer.assets.translations import others_than, translator
 from designer.base.errors import ProjectUnwritable
 from designer.base.texts import Translator, msg
-from designer.drawing.views.view import View
 from designer.model.project import Project
 from designer.model.project_data.register import DocumentStatus
+from designer.model.view import View
 from designer.persistence.files import why_unwritable
 from designer.persistence.folders.archive import FilesToKeep, create_archive, find_archive
 from designer.persistence.folders.claim import claimed

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING
 
 from designer.base.record import record
 from designer.base.texts import Language, Message, msg
-from designer.drawing.views.view import View
 from designer.editing.undo.command import Command
+from designer.model.view import View
 from designer.report.chapter import Chapter
 
 if TYPE_CHECKING:

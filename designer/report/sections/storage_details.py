@@ -1,6 +1,6 @@
 """The storage chapter of the low-level and as-built documents."""
 
-from designer.drawing.views.view import View
+from designer.model.view import View
 from designer.report.chapter import Chapter, heading_in
 from designer.report.content import Section
 from designer.report.evidence import Evidence

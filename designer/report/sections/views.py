@@ -2,7 +2,8 @@
 
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.diagram.legibility import LARGEST_TEXT, fitting_scale
-from designer.drawing.views.view import View, compose_view
+from designer.drawing.views.view import compose_view
+from designer.model.view import View
 from designer.report.content import Block, Figure
 from designer.report.evidence import Evidence
 from designer.report.paper import PORTRAIT

@@ -9,7 +9,6 @@ from PySide6.QtWidgets import QComboBox, QLabel
 
 from designer.app.canvas.inline_editing import NameEditor
 from designer.app.search.command_palette import matching
-from designer.drawing.views.view import View
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.placement import ResizeSite
 from designer.editing.commands.properties import SetClusterSetting
@@ -17,6 +16,7 @@ from designer.editing.layout import bounds
 from designer.model.backup import SOUND_POLICY
 from designer.model.colour import CardColour
 from designer.model.note import Note
+from designer.model.view import View
 from tests.support.builders import project_of, two_plus_one
 from tests.support.first_drawing import drop, on
 from tests.support.pictures import texts_in

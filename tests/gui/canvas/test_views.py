@@ -13,9 +13,9 @@ from designer.app.canvas.placer import MIME_TYPE
 from designer.app.files.variant_export import VariantExport
 from designer.app.window.main_window import MainWindow
 from designer.drawing.diagram.placement import places_of
-from designer.drawing.views.view import View
 from designer.editing.commands.properties import SetProperty
 from designer.model.project import Project
+from designer.model.view import View
 from designer.planning.blueprint import Blueprint, build
 from tests.support.first_drawing import drag_point
 from tests.support.pictures import words_of

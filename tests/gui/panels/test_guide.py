@@ -23,12 +23,12 @@ from designer.app.window.workspace import Workspace
 from designer.comparison.compare import compare
 from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.comparison.summary.key_rows import OverviewTopic, key_rows
-from designer.drawing.views.view import View
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.project import Project
 from designer.model.scenario import ActionKind
 from designer.model.site import SiteRole
+from designer.model.view import View
 from designer.planning.generate import generate
 from designer.planning.sizing.distance import stated_distance_km
 from tests.support.pool_designs import on_site_pools

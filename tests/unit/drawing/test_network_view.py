@@ -12,10 +12,11 @@ from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import bounds_of
 from designer.drawing.graphics.scene import LINE_Z, SITE_Z, Scene
 from designer.drawing.symbols.display_state import DisplayState, Health
-from designer.drawing.views.view import View, compose_view
+from designer.drawing.views.view import compose_view
 from designer.model.design import Design
 from designer.model.storage.catalogue import ACTIVECLUSTER, S2D_CAMPUS, S2D_STRETCH, STORAGE_REPLICA
 from designer.model.switch import NetworkLayout
+from designer.model.view import View
 from designer.report.paper import PORTRAIT
 from tests.support.cabled_designs import cabled, network_view, on_one_switch
 from tests.support.designs import changed_all

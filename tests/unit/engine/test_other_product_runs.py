@@ -6,10 +6,11 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.base.units import US_PER_MIN
-from designer.drawing.views.view import View, compose_view
+from designer.drawing.views.view import compose_view
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.run import run
 from designer.model.replica import ReplicaProduct, ReplicaSettings
+from designer.model.view import View
 from tests.support.film_beats import beats_of
 from tests.support.pictures import RULER, texts_in
 from tests.support.unstretched import PLANNED, replicated, script

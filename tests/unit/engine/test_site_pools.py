@@ -6,13 +6,14 @@ from designer.base.texts import ENGLISH
 from designer.drawing.diagram.placement import places_of
 from designer.drawing.overlays.overlay import condition_at
 from designer.drawing.symbols.display_state import Health
-from designer.drawing.views.view import View, compose_view
+from designer.drawing.views.view import compose_view
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.run import run
 from designer.film.film import Film
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.scenario import Movement, MovementKind
+from designer.model.view import View
 from designer.planning.advice import advised
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice

@@ -9,7 +9,6 @@ from designer.assessment.memory_left import Fit
 from designer.assessment.recovery import Means
 from designer.base.texts import Message, msg, msg_n, sentences, with_semicolons
 from designer.base.units import US_PER_MS, US_PER_S, duration_text, exact_duration_text, microseconds, rate_text
-from designer.drawing.views.view import View
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
@@ -17,6 +16,7 @@ from designer.model.products import products_of
 from designer.model.requirements import USUAL_DISTANCE_KM, FactOrigin
 from designer.model.site import SiteRole
 from designer.model.tiers import is_from_backup
+from designer.model.view import View
 from designer.planning.network.circuit_speeds import bandwidth_text
 from designer.report.by_kind import texts_for
 from designer.report.content import Text

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from designer.drawing.views.view import View
+from designer.model.view import View
 from designer.report.chapter import Chapter
 from designer.report.content import Block
 from designer.report.evidence import Evidence

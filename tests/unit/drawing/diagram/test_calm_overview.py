@@ -10,8 +10,9 @@ from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import Path, flattened
 from designer.drawing.symbols.display_state import DisplayState, Health
-from designer.drawing.views.view import View, exported_view
+from designer.drawing.views.view import exported_view
 from designer.model.storage.catalogue import ACTIVECLUSTER
+from designer.model.view import View
 from designer.planning.blueprint import WitnessPlace
 from designer.planning.storage_choice import MediatorPlace
 from tests.support.designs import changed

@@ -14,8 +14,9 @@ from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Group, Path, bounds_of
 from designer.drawing.symbols.display_state import DisplayState, Health, ReplicaArrow, VmDisplayState, standby_key
-from designer.drawing.views.view import View, compose_view
+from designer.drawing.views.view import compose_view
 from designer.model.layout import Layout
+from designer.model.view import View
 from designer.planning.blueprint import WitnessPlace
 from designer.report.diagram.outline import outline
 from tests.support.designs import changed

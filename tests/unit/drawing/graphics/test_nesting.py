@@ -5,7 +5,8 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.drawing.graphics.nesting import nested_items
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.drawing.views.view import View, exported_view
+from designer.drawing.views.view import exported_view
+from designer.model.view import View
 from tests.support import shipped
 
 

@@ -13,13 +13,14 @@ from designer.drawing.graphics.marks import Path, flattened
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.badges import badges_of
 from designer.drawing.views.frame import PAPER_WIDTH
-from designer.drawing.views.view import View, compose_view
+from designer.drawing.views.view import compose_view
 from designer.model.array import LunCopy, LunPair, PairState
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.link import SanLink
 from designer.model.storage.catalogue import OFFERED
 from designer.model.storage.product import HostPaths
+from designer.model.view import View
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import StorageChoice
 from designer.planning.storage_plans import plan_for

@@ -7,7 +7,6 @@ import pytest
 
 from designer.compat.plain_drawio import drawio as plain_drawio
 from designer.drawing.graphics.ink import PRINT, Role
-from designer.drawing.views.view import View
 from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import read
 from designer.inventory.inventory import Subject
@@ -17,6 +16,7 @@ from designer.model.colour import CardColour
 from designer.model.layout import Layout, Route, Waypoint
 from designer.model.note import Note
 from designer.model.site import SiteRole
+from designer.model.view import View
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.diagram.files import diagram
 from designer.report.diagram.outline import outline

@@ -14,10 +14,11 @@ from designer.base.texts import ENGLISH
 from designer.drawing.graphics.geometry import Point, Rect, distance, point_along
 from designer.drawing.graphics.marks import Path, flattened, texts_of
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.drawing.views.view import View, exported_view
+from designer.drawing.views.view import exported_view
 from designer.inventory.diagrams.markup import text_of_html
 from designer.model.design import Design
 from designer.model.note import Note
+from designer.model.view import View
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.diagram.files import diagram
 from designer.report.diagram.look import colour

@@ -11,8 +11,9 @@ from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import PRINT
 from designer.drawing.graphics.marks import Path, flattened, texts_of
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.drawing.views.view import View, exported_view
+from designer.drawing.views.view import exported_view
 from designer.model.project_data.authoring import Template
+from designer.model.view import View
 from designer.report.office.powerpoint.writer import powerpoint
 from designer.report.slides.deck import TITLE_BOX, Deck, Slide, SlidePicture, SlideText, SlideTextBox, SlideTopic
 from tests.support import shipped

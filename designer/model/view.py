@@ -1,0 +1,11 @@
+"""The views of a design's diagram. Each box, arrow and note stands in one of them."""
+
+from enum import StrEnum
+
+
+class View(StrEnum):
+    """The architect arranges the overview. The other two lay the cluster out themselves."""
+
+    OVERVIEW = "overview"
+    NETWORK = "network"
+    STORAGE = "storage"
