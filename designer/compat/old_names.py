@@ -80,7 +80,7 @@ MOVED_MODULES: dict[str, str] = {
     "drawing.compose": "drawing.diagram.compose",
     "drawing.condition": "drawing.symbols.display_state",
     "drawing.symbols.hatch": "compat.hatch",
-    "drawing.differences": "drawing.overlays.differences",
+    "drawing.differences": "compat.difference_signs",
     "drawing.distance": "drawing.diagram.level_of_detail",
     "drawing.dump": "drawing.export.dump",
     "drawing.excerpt": "drawing.diagram.excerpt",
@@ -445,6 +445,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "placed": "compat.sweep_chart:variant_points",
         "variant_points": "compat.sweep_chart:variant_points",
     },
+    "compat.difference_signs": {"shift_between": "compat.retired:shift_between"},
     "compat.weights": {"Weighed": "WeightedCriterion", "Weighing": "WeightedRanking"},
     "drawing.charts.axis": {"even_axis": "linear_axis"},
     "drawing.charts.bars": {
@@ -458,7 +459,6 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     "drawing.diagram.placement": {"home_of_witness": "planning.auto_layout:witness_site"},
     "drawing.graphics.xml_text": {"legal": "xml_safe"},
     "drawing.overlays.badges": {"Judged": "FindingLike"},
-    "drawing.overlays.differences": {"shift_between": "compat.retired:shift_between"},
     "drawing.routes.routing": {"Port": "LinkAnchor", "Router": "LinkRouter"},
     "drawing.symbols.display_state": {
         "Condition": "DisplayState",

@@ -8,6 +8,6 @@ For example, a node becomes an item whose key is the node's id. Its marks are th
 and the memory bar, and a click inside its outline selects the node.
 
 Read ``graphics`` first for these values, then ``diagram.compose``, which makes the scene of a design from ``symbols``
-and ``routes``. ``views`` adds the network and storage views, and ``overlays`` the state of a run, findings and
-differences. ``charts`` and ``dependencies`` make other scenes from the same marks.
+and ``routes``. ``views`` adds the network and storage views, and ``overlays`` the state of a run and findings.
+``charts`` and ``dependencies`` make other scenes from the same marks.
 """

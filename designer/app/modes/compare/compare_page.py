@@ -7,7 +7,7 @@ from PySide6.QtWidgets import QApplication, QHBoxLayout, QStackedWidget, QWidget
 
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentChange, DocumentController, Mode
-from designer.app.layouts import column, container, grows, row, splitter, stack
+from designer.app.layouts import column, container, grows, row, stack
 from designer.app.modes.compare.comparer import Comparer
 from designer.app.modes.compare.joint_player import JointPlayer
 from designer.app.modes.compare.parts.panel_tabs import CompareTabs
@@ -21,7 +21,6 @@ from designer.app.modes.compare.tabs.memory_panel import MemoryPanel
 from designer.app.modes.compare.tabs.overview_panel import OverviewPanel
 from designer.app.modes.compare.variant_choice import VariantChoice
 from designer.app.modes.compare.variant_menu import MAX_VARIANTS, VariantMenu
-from designer.app.modes.compare.variant_pictures import VariantPictures
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
@@ -56,10 +55,8 @@ _IRRELEVANT_FIELDS = frozenset(
 )
 """Project fields that do not affect the comparison; the designs are checked separately."""
 _WAITING = msg("Comparing the variants…"), msg("Every failure is evaluated for each variant.")
-_CARD_WIDTH, _LOWEST_RESULTS = 336, 200
+_CARD_WIDTH = 336
 _GAP = 8
-_DIFFERENCES_SHARE = 0.4
-"""The fraction of the height that the diagrams take."""
 _SINGLE_FAILURES = frozenset({OverviewTopic.NODE, OverviewTopic.SITE, OverviewTopic.LINK})
 
 
@@ -175,7 +172,6 @@ class ComparePage(QWidget):
     def _show_columns(self) -> None:
         designs = self._designs()
         self._offer_buttons()
-        self.pictures.show_designs(designs)
         self._show_stale(stale=True)
         if self._comparison is None or self._chosen != tuple(column.design.id for column in self._comparison.columns):
             self._comparison = None
@@ -187,19 +183,13 @@ class ComparePage(QWidget):
         self._stack = QStackedWidget()
         self.setLayout(column(self._stack))
         self._build_empty()
-        self.pictures = VariantPictures(self._context)
-        self.pictures.picture_chosen.connect(self._open_variant)
         self.player = JointPlayer(self._controller, self._context)
         self.player.open_changed.connect(self._show_film_or_results)
         self._build_tabs()
         self.waiting = EmptyState(self._context, "hourglass", *_WAITING)
         self._results = stack(self.waiting, self.tabs)
-        self._results.setMinimumHeight(_LOWEST_RESULTS)  # or the tallest panel would squeeze the diagrams
-        self._down = splitter(self.pictures, self._results, vertical=True)
-        self._down.setHandleWidth(9)
-        self._down.setStyleSheet("QSplitter::handle { background: transparent; }")  # the gap between the cards
         bar = container(self._build_bar())
-        left = column(bar, self.tabs.detail_bar, grows(self._down), margins=(PADDING, _GAP // 2), spacing=_GAP)
+        left = column(bar, self.tabs.detail_bar, grows(self._results), margins=(PADDING, _GAP // 2), spacing=_GAP)
         self.card = RecommendationCard(self._controller, self._context)
         self.card.setObjectName("recommendation")
         self.card.play_requested.connect(self.play_requested)
@@ -209,7 +199,6 @@ class ComparePage(QWidget):
         self.card.setFixedWidth(_CARD_WIDTH)
         across = row(grows(left), separator(self._context, vertical=True), self.card, spacing=0)
         self._body = plain_area(across)
-        self._share_height()
         self._offer_buttons()
         self._stack.addWidget(self._body)
         self._stack.addWidget(self._empty)
@@ -235,7 +224,6 @@ class ComparePage(QWidget):
         self._ways_to_another = (new, copy)
         text, tip = msg("Play in all variants"), msg("Plays one failure in all variants side by side")
         self.together = push_button(context, text, self.play_deciding, icon="player-play", accent=True, tip=tip)
-        self._fit = push_button(context, msg("Fit diagrams"), self.pictures.fit, icon="zoom-scan")
         self.variants = VariantMenu(context)
         self.variants.variant_toggled.connect(self._toggle_variant)
         for title, asked in (
@@ -244,7 +232,7 @@ class ComparePage(QWidget):
         ):
             self.variants.menu().addAction(context.text(title)).triggered.connect(asked)
         self.again.hide()
-        buttons = (self.again, new, copy, self._fit, self.together, self.variants, self.cost.buttons)
+        buttons = (self.again, new, copy, self.together, self.variants, self.cost.buttons)
         return row(self.tabs.bar, grows(self._state), self._progress_place, *buttons, spacing=6)
 
     def _build_tabs(self) -> None:
@@ -262,7 +250,6 @@ class ComparePage(QWidget):
         self.cost = CostPanel(controller, context)
         self.breakdown = BreakdownPanel(context)
         self.differences = DifferencePanel(controller, context)
-        self.differences.signs_changed.connect(self.pictures.show_signs)
         self.tabs = CompareTabs(
             context,
             {self.overview: msg("Overview"), self.failures: msg("Failures"), self.cost: msg("Cost")},
@@ -273,7 +260,6 @@ class ComparePage(QWidget):
                 self.breakdown: msg("Cost breakdown"),
             },
         )
-        self.tabs.currentChanged.connect(self._share_height)
         self.tabs.currentChanged.connect(self._show_tab_or_waiting)
         self.tabs.currentChanged.connect(self._offer_buttons)
         # Queued, because the click is signalled before the tab changes.
@@ -324,13 +310,6 @@ class ComparePage(QWidget):
     def _shown_table(self) -> FactTable | None:
         panels = (self.overview, self.failures)
         return next((panel.table for panel in panels if panel is self.tabs.currentWidget()), None)
-
-    def _share_height(self) -> None:
-        """Divide the height between the diagrams and the tab below them."""
-        has_diagrams = self.tabs.currentWidget() is self.differences
-        self.pictures.setVisible(has_diagrams)
-        self._fit.setVisible(has_diagrams)
-        self._down.setSizes([round(10_000 * _DIFFERENCES_SHARE), round(10_000 * (1 - _DIFFERENCES_SHARE))])
 
     # Results
 

@@ -3,8 +3,7 @@
 import re
 
 import pytest
-from PySide6.QtCore import QDate, QPoint, QPointF, QRect, Qt
-from PySide6.QtGui import QWheelEvent
+from PySide6.QtCore import QDate, QPoint, QRect, Qt
 from PySide6.QtWidgets import QApplication, QPushButton, QToolTip, QWidget
 
 from designer.app.document.document_controller import DocumentController, Mode
@@ -120,12 +119,6 @@ def test_details_returns_to_the_panel_that_it_showed_last(page):
     page.tabs.bar.setCurrentIndex(3)
 
     assert page.memory.isVisible()
-
-
-def test_the_full_diagrams_appear_only_beside_the_differences(page):
-    for index in range(page.tabs.count()):
-        page.tabs.setCurrentIndex(index)
-        assert page.pictures.isVisible() is page.differences.isVisible()
 
 
 def test_a_double_click_on_a_thumbnail_opens_its_variant(qtbot, page, controller):
@@ -370,31 +363,6 @@ def test_an_edit_makes_the_comparison_new(qtbot, page, controller):
     assert not page.is_stale
 
 
-def test_pictures_share_one_scale_also_when_one_is_zoomed(qtbot, page):
-    page.tabs.setCurrentWidget(page.differences)
-    QApplication.processEvents()
-    page.pictures.fit()
-    qtbot.waitUntil(lambda: len({round(view.current_scale, 6) for view in page.pictures.views}) == 1)
-    view = page.pictures.views[1]
-    fitted = view.current_scale
-    middle = QPointF(view.viewport().rect().center())
-    turn = QWheelEvent(
-        middle,
-        view.viewport().mapToGlobal(middle),
-        QPoint(),
-        QPoint(0, 240),
-        Qt.MouseButton.NoButton,
-        Qt.KeyboardModifier.ControlModifier,
-        Qt.ScrollPhase.NoScrollPhase,
-        False,
-    )
-    QApplication.sendEvent(view.viewport(), turn)
-
-    scales = {round(other.current_scale, 6) for other in page.pictures.views}
-    assert len(scales) == 1
-    assert scales.pop() > fitted
-
-
 def test_one_variant_alone_has_its_overview(qtbot, controller, context):
     controller.adopt(Project(designs=(built(Blueprint(2, 1)),)), None)
     controller.set_mode(Mode.COMPARE)
@@ -454,18 +422,6 @@ def test_a_cell_says_rto_data_and_machines_that_stay_off(page, controller):
         assert lines[-2].startswith("Data: ")
         for vm in row.verdict.not_started:
             assert design.name_of(vm) in lines[-1]
-
-
-def test_the_pictures_carry_signs_only_while_differences_are_looked_at(page):
-    tabs = page.tabs
-    tabs.setCurrentWidget(page.differences)
-
-    def signed():
-        return [view for view in page.pictures.views if any("difference:" in key for key in view.canvas.value.by_key)]
-
-    assert len(signed()) == 2
-    tabs.setCurrentIndex(0)
-    assert signed() == []
 
 
 def test_the_ways_to_play_stay_readable_beside_a_long_title(qtbot, context):

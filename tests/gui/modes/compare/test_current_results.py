@@ -52,13 +52,12 @@ def test_the_recommendation_of_the_previous_project_is_gone_at_once(page, contro
 
 
 @pytest.mark.slow
-def test_old_columns_do_not_stand_under_new_pictures(page, controller, context, monkeypatch):
+def test_a_new_variant_has_its_column_before_the_results(page, controller, context, monkeypatch):
     never_finish(context, monkeypatch)
 
     controller.run(DuplicateDesign("one-plus-one"))
     page.refresh()
 
-    assert len(page.pictures.views) == 3
     assert len(page.overview.table.facts.headings) == 1 + 3
     assert page.card.texts() == (NOT_YET,)
     page.tabs.setCurrentWidget(page.failures)
@@ -99,13 +98,12 @@ def test_the_sensitivity_of_other_variants_is_not_shown_while_the_new_one_is_com
 
 
 @pytest.mark.slow
-def test_pictures_and_columns_keep_the_order_of_the_project_after_two_duplications(page, controller):
+def test_columns_keep_the_order_of_the_project_after_two_duplications(page, controller):
     for _ in range(2):
         controller.run(DuplicateDesign("one-plus-one"))
     page.refresh()
 
     labels = [design.label for design in controller.project.designs]
-    assert [view.accessibleName() for view in page.pictures.views] == [f"Diagram of variant {name}" for name in labels]
     for table in (page.failures.table, page.year.figures):
         assert [cell.text for cell in table.facts.headings[1:]] == labels
     assert [page.differences.first.itemText(index) for index in range(4)] == labels

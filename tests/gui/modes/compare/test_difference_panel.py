@@ -1,4 +1,4 @@
-"""Differences of two variants: values with their units, and signs on both pictures while they are looked at."""
+"""Differences of two variants: values with their units, and what follows from them."""
 
 import pytest
 from PySide6.QtCore import Qt
@@ -6,7 +6,6 @@ from PySide6.QtCore import Qt
 from designer.app.document.document_controller import DocumentController
 from designer.app.modes.compare.tabs.difference_panel import DifferencePanel
 from designer.base.texts import msg
-from designer.drawing.overlays.differences import Sign
 from designer.editing.commands.comparison import KeepBaseline
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.properties import SetVote
@@ -79,23 +78,24 @@ def test_another_pair_can_be_chosen_by_the_keyboard(qtbot, panel):
     assert ("p2", "Votes") in shown(panel)
 
 
-def test_signs_are_asked_for_while_the_panel_is_seen(qtbot, panel):
-    asked = []
-    panel.signs_changed.connect(lambda signs, chosen, _missing: asked.append((signs, chosen)))
-    first, second, larger = designs()
+def test_variants_that_are_added_later_are_compared_with_the_first(panel):
+    first, _, larger = designs()
+    panel.show_designs([first])
+    assert panel._stack.currentWidget() is panel._alone
+
     panel.show_designs([first, larger])
-    assert asked[-1][0][larger.id]["s2"] is Sign.ADDED
-    panel.show_designs([first, second])
-    panel.first.setCurrentIndex(0)
-    panel.second.setCurrentIndex(1)
-    assert asked[-1][0]["changed"]["p2"] is Sign.ALTERED
-    row = next(at for at, one in enumerate(panel.table.facts.rows) if one.key == "p2")
-    panel.table.setFocus()
-    spot = panel.table.visualRect(panel.table.facts.index(row, 0)).center()
-    qtbot.mouseClick(panel.table.viewport(), Qt.MouseButton.LeftButton, pos=spot)
-    assert asked[-1][1] == "p2"
-    panel.hide()
-    assert asked[-1] == ({}, "")
+
+    assert (panel.first.currentData(), panel.second.currentData()) == (first.id, larger.id)
+    assert shown(panel)["s2", "Nodes"] == ("absent", "present")
+
+
+def test_a_single_variant_that_no_baseline_holds_is_not_compared_with_itself(panel, controller):
+    controller.run(KeepBaseline("Offer"))
+
+    panel.show_designs([build(Blueprint(1, 1))])
+
+    assert panel.first.currentText() == "2+2 in “Offer”"
+    assert panel.second.currentData() == "one-plus-one"
 
 
 def test_equal_variants_say_so(panel):
@@ -112,17 +112,12 @@ def test_what_has_changed_since_a_baseline_and_what_follows_from_it(qtbot, panel
         MacroCommand((SetVote("two-plus-one", "p2", 0), RemoveElements("two-plus-one", ("vm-02",))), msg("x"))
     )
     panel.show_designs(controller.project.designs)
-    asked = []
-    panel.signs_changed.connect(lambda signs, _chosen, missing: asked.append((signs, missing)))
     panel.since("base-1")
 
     rows = {(row.cells[0].text, row.cells[1].text): row for row in panel.table.facts.rows}
     assert shown(panel)["p2", "Votes"] == ("1", "0")
     assert ("present", "absent") in [values for (key, _), values in shown(panel).items() if key == "vm-02"]
     assert [cell.text for cell in rows["node S1", "Outcome"].cells[2:]] == ["No impact", "Manual restart"]
-    signs, missing = asked[-1]
-    assert signs.keys() == {"two-plus-one"}
-    assert {one.element for one in missing["two-plus-one"]} >= {"vm-02"}
 
 
 @pytest.mark.every_case

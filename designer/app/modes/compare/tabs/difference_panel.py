@@ -7,8 +7,8 @@ since a baseline.
 from collections.abc import Sequence
 from functools import partial
 
-from PySide6.QtCore import QEvent, QObject, QSignalBlocker, Signal
-from PySide6.QtGui import QHideEvent, QShowEvent
+from PySide6.QtCore import QEvent, QObject, QSignalBlocker
+from PySide6.QtGui import QShowEvent
 from PySide6.QtWidgets import QHBoxLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
@@ -20,11 +20,9 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.choice_box import ChoiceBox, set_choices
 from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import PADDING, EmptyState, hint_label, icon_button
-from designer.app.widgets.preview import scene_of
 from designer.base.texts import Message, msg, msg_n
 from designer.comparison.diff.consequences import Consequences, consequences, issued_text
 from designer.comparison.diff.difference import Difference, difference
-from designer.drawing.overlays.differences import Missing, Sign, missing_from
 from designer.model.design import Design
 from designer.persistence.clock import local_date
 
@@ -32,10 +30,7 @@ CHANNEL = "consequences"
 
 
 class DifferencePanel(QWidget):
-    """Shows the diff of two variants and, while visible, requests markers on the diagrams."""
-
-    signs_changed = Signal(object, str, object)
-    """The markers by design, the selected element, and by design the elements removed since a baseline."""
+    """A table of the differences between two sides, which are worked out only while it is visible."""
 
     def __init__(self, controller: DocumentController, context: AppContext) -> None:
         super().__init__()
@@ -49,10 +44,12 @@ class DifferencePanel(QWidget):
         self.summary_label = hint_label(context)
         self.summary_label.setContentsMargins(PADDING, 0, PADDING, 0)
         self.table = FactTable(context, "differenceTable", msg("Differences between the two variants"))
-        self.table.selectionModel().currentChanged.connect(self._emit_markers)
         self.table.viewport().installEventFilter(self)
         text = msg("The variants are identical apart from labels and canvas positions.")
-        self._stack = stack(self.table, EmptyState(context, "git-compare", msg("No differences"), text))
+        self._identical = EmptyState(context, "git-compare", msg("No differences"), text)
+        text = msg("Differences needs a second variant, a version or a baseline.")
+        self._alone = EmptyState(context, "git-compare", msg("Nothing to compare with"), text)
+        self._stack = stack(self.table, self._identical, self._alone)
         self.setLayout(
             column(self._build_head(), self.summary_label, grows(self._stack), margins=(0, 8, 0, 0), spacing=6)
         )
@@ -78,10 +75,6 @@ class DifferencePanel(QWidget):
     def showEvent(self, event: QShowEvent) -> None:
         super().showEvent(event)
         self._show()
-
-    def hideEvent(self, event: QHideEvent) -> None:
-        super().hideEvent(event)
-        self.signs_changed.emit({}, "", {})
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         if event.type() is QEvent.Type.Resize:
@@ -116,13 +109,22 @@ class DifferencePanel(QWidget):
         for box in (self.first, self.second):
             with QSignalBlocker(box):
                 set_choices(box, self._context, {side.key: side.label for side in sides})
-        if all(key in self._sides for key in chosen):
+        # A variant stands on both sides while it is the only one. That is no choice worth keeping.
+        is_pair = chosen[0] != chosen[1]
+        if is_pair and all(key in self._sides for key in chosen):
             self._set(*chosen)
         elif self._designs:
             self._set(self._designs[0].id, self._designs[-1].id)
-            baselines = self._controller.project.kept_baselines
-            if len(self._designs) == 1 and baselines:
-                self.since(baselines[-1].id)
+            if len(self._designs) == 1 and len(sides) > 1:
+                self._set(self._latest_side_for(self._designs[0]).key, self._designs[0].id)
+
+    def _latest_side_for(self, design: Design) -> DiffSide:
+        """Return the design as it was in the latest baseline that holds it, or else any variant of the latest."""
+        project = self._controller.project
+        past = [side for side in self._sides.values() if side.baseline]
+        own = [side for side in past if side.design.id == design.id]
+        earlier = [side for side in own if project.baseline(side.baseline).holds_earlier(design)]
+        return (earlier or past)[-1]
 
     def _set(self, first: str, second: str) -> None:
         for box, wanted in ((self.first, first), (self.second, second)):
@@ -175,7 +177,6 @@ class DifferencePanel(QWidget):
         if self._impact is None and not diff.is_empty:
             job = partial(consequences, self._controller.project, pair[0].design, pair[1].design, local_date())
             self._context.tasks.submit(CHANNEL, job, self._on_result, name=msg("Evaluating the impact"), automatic=True)
-        self._emit_markers()
 
     def _on_result(self, outcome: JobOutcome[Consequences]) -> None:
         pair = self._pair()
@@ -195,7 +196,10 @@ class DifferencePanel(QWidget):
             head = head if after else msg("No change in figures, outcomes or findings.")
             blank = FactCell("")
             rows += [FactRow((FactCell(text(head), bold=True, wraps=True), blank, blank, blank)), *after]
-        self._stack.setCurrentIndex(int(diff.is_empty))
+        if len(self._sides) == 1:
+            self._stack.setCurrentWidget(self._alone)
+        else:
+            self._stack.setCurrentWidget(self._identical if diff.is_empty else self.table)
         kept = self.table.key_at(self.table.currentIndex())
         self.table.facts.show(headings(self._context, pair[0].label, pair[1].label), rows)
         keys = [row.key for row in rows]
@@ -214,23 +218,6 @@ class DifferencePanel(QWidget):
             self.table.set_widths(widths, stretch=0)
             self.table.fit_headings({2: widths[2], 3: widths[3]})
             self.table.fit_heights({0: room - sum(widths[1:]), 1: widths[1]})
-
-    def _emit_markers(self) -> None:
-        pair, diff = self._pair(), self._difference
-        if pair is None or diff is None or not self.isVisible():
-            return
-        both = dict.fromkeys(diff.changed, Sign.ALTERED)
-        signs: dict[str, dict[str, Sign]] = {}
-        missing: dict[str, tuple[Missing, ...]] = {}
-        before, after = pair
-        if not before.baseline:
-            signs[before.key] = both | dict.fromkeys(diff.removed, Sign.REMOVED)
-        if not after.baseline:
-            signs[after.key] = both | dict.fromkeys(diff.added, Sign.ADDED)
-            if before.baseline:
-                names = {element_id: before.design.name_of(element_id) for element_id in diff.removed}
-                missing[after.key] = missing_from(scene_of(self._context, before.design), names)
-        self.signs_changed.emit(signs, self.table.key_at(self.table.currentIndex()), missing)
 
 
 def _summary(diff: Difference) -> Message:

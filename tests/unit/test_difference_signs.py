@@ -1,11 +1,11 @@
 """Signs over a picture: on the elements named, on no other, and told by more than colour."""
 
 from designer.base.texts import ENGLISH
+from designer.compat.difference_signs import Missing, Sign, marked_differences, missing_from
 from designer.drawing.diagram.compose import compose
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.drawing.overlays.differences import Missing, Sign, marked_differences, missing_from
 from designer.planning.blueprint import Blueprint, build
 
 LETTERING = Lettering(BundledRuler(), ENGLISH)

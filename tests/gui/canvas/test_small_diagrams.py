@@ -1,12 +1,13 @@
-"""The small diagrams of Compare: no text overlaps another, or is clipped or cut."""
+"""A diagram that is zoomed far out: no text overlaps another, or is clipped or cut."""
 
 from dataclasses import replace
 from itertools import combinations, cycle, islice
 
 import pytest
+from PySide6.QtCore import QPointF
 
 from designer.app.canvas.canvas_view import CanvasView
-from designer.app.modes.compare.variant_pictures import VariantPictures
+from designer.app.widgets.preview import scene_of
 from designer.assets.samples import sample
 from designer.drawing.diagram.level_of_detail import far_marks, is_tiny, site_names, stepped
 from designer.drawing.graphics.marks import Text, bounds_of, flattened
@@ -17,6 +18,8 @@ from designer.persistence.codec import decode
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 _RULER = BundledRuler()
+_NAME_ROOM = 16
+"""Pixels above and below the diagram, where the names of tiny sites go."""
 _SIZES = ((2, 2), (1, 1), (2, 1), (4, 4))
 
 
@@ -45,15 +48,18 @@ def texts_of(view: CanvasView) -> list[Text]:
 @pytest.mark.parametrize("count", [1, 2, 3, 4])
 @pytest.mark.parametrize("kind", [*WitnessPlace, "article", "active-active", "s2d-campus"])
 def test_no_text_overlaps_another_or_is_cut(qtbot, context, count: int, kind: WitnessPlace | str) -> None:
-    pictures = VariantPictures(context)
-    qtbot.addWidget(pictures)
-    pictures.show_designs(designs_of(kind)[:count])
-    pictures.resize(706, 222)
-    with qtbot.waitExposed(pictures):
-        pictures.show()
-    pictures.fit()
+    for design in designs_of(kind)[:count]:
+        view = CanvasView(context.ink)
+        qtbot.addWidget(view)
+        scene = scene_of(context, design)
+        view.show_scene(scene)
+        view.resize(706 // count - 10, 192)
+        with qtbot.waitExposed(view):
+            view.show()
+        room, bounds = view.viewport().rect(), scene.bounds
+        view.zoom_to(min((room.width() - 8) / bounds.width, (room.height() - 2 * _NAME_ROOM) / bounds.height))
+        view.centerOn(QPointF(*bounds.centre))
 
-    for view in pictures.views:
         texts = texts_of(view)
         assert "P1" in [text.text for text in texts]
         assert not [text.text for text in texts if "…" in text.text or not view.seen().contains(bounds_of((text,)))]

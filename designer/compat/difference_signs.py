@@ -1,4 +1,4 @@
-"""Visual diff of two variants: a frame and a sign on each added, removed or changed element.
+"""The window's former visual diff of two variants: a frame and a sign on each added, removed or changed element.
 
 A missing element is drawn as an empty named frame at its old position, or below the diagram if that is occupied.
 """
