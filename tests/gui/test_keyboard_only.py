@@ -84,6 +84,8 @@ class Hands:
             if menu.activeAction().text().replace("&", "").startswith(entry):
                 break
         QTest.keyClick(menu, Key.Key_Return)
+        if entry == "Virtual machine":
+            press(Key.Key_Return)  # How many VMs? One.
         for letter in name:  # the first opens the editor
             write(letter)
         press(Key.Key_Return)

@@ -247,7 +247,7 @@ class DesignCanvas(QWidget):
         except DesignerError as refusal:
             self._controller.notify(notice_of(refusal))
             return
-        self.commit_new(command)
+        self.host.commit_placed(placeable, command, asks=True)
 
     def insertable(self, at: Point, connected_to: str | None) -> tuple[Placeable, ...]:
         """Return the entries that can be inserted here and, if an element is given, connected to it."""

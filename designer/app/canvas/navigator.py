@@ -10,7 +10,6 @@ from designer.app.services.page_settings import PageSettings
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.scene import SceneItem
 from designer.drawing.views.view import View
-from designer.model.site import Site
 
 _MAX_FIT_SCALE = 1.5
 
@@ -81,13 +80,6 @@ class Navigator(QObject):
             return self._view.point_at(position)
         item = self._last_selected()
         return self._view.middle() if item is None or item.is_line else item.outline.bounds().centre
-
-    def has_exact_insertion_point(self) -> bool:
-        """Return whether the pointer or a selected card, rather than just a site, marks the insertion point."""
-        item, design = self._last_selected(), self._controller.design
-        is_site = item is not None and design is not None and isinstance(design.find(item.element_id), Site)
-        is_card = item is not None and not item.is_line and not is_site
-        return is_card or self.pointer_position() is not None
 
     def menu_anchor(self) -> tuple[QPoint, Point]:
         """Return the global and scene positions for a menu opened by keyboard: at the last selected element.

@@ -41,6 +41,7 @@ from designer.planning.auto_layout import (
     WITNESS_HEIGHT,
     WITNESS_WIDTH,
 )
+from designer.planning.extent import main_sites
 
 MIME_TYPE = "application/x-geocluster-element"
 LINK_ID, ARROW_ID = "link", "arrow"
@@ -88,16 +89,46 @@ class Placeable:
     def command(self, design: Design, x: int, y: int, *, settles: bool = False) -> AddElement | MacroCommand:
         """Return the command that centres the element at (x, y), snapped to the grid, or adds it to the host there.
 
-        A site, node or array that is dropped near its usual place lines up with the others. With ``settles``, the
-        point only selects the site. The first node or array of an empty design also creates its site. A point on the
-        outline of a missing host also creates that host.
+        A site, node or array that is dropped near its usual place lines up with the others. The first node or array of
+        an empty design also creates its site. A point on the outline of a missing host also creates that host.
+
+        With ``settles``, nobody aimed at the point: it is the middle of the selection or of the view. The element then
+        takes its usual place, and the point at most selects its host.
         """
+        if settles and not self._selects_host(design, x, y):
+            return self._adding(design, host=None, corner=(None, None))
+        return self._command_at(design, x, y, settles=settles)
+
+    def _selects_host(self, design: Design, x: int, y: int) -> bool:
+        """Whether a point that nobody aimed at says where the element belongs.
+
+        Whatever was inserted last is selected. That must not put the witness into the secondary site, a node into the
+        third, or the VMs beside the standby's array.
+        """
+        if self.kind in {ElementKind.WITNESS, ElementKind.MEDIATOR}:
+            return self.witness_kind is WitnessKind.DISK
+        if self.kind is ElementKind.VM and design.nodes:
+            cards = boxes(design)
+            if any(cards[store.id].holds(x, y) for store in (*design.arrays, *design.pools)):
+                return False
+        needs_main_site = self.kind in _SITED or self.kind in _HOSTED
+        site = site_at(design, x, y)
+        is_at_third_site = site is not None and site.role is SiteRole.THIRD
+        return not (needs_main_site and is_at_third_site and main_sites(design))
+
+    def _command_at(self, design: Design, x: int, y: int, *, settles: bool) -> AddElement | MacroCommand:
         if self.kind in _SITED and all(site.role is SiteRole.THIRD for site in design.sites):
             return self._with_host(design, PLACEABLES[0].command(design, x, y, settles=True), x, y)
         if (offered := self._offered_host(design, x, y)) is not None:
             return self._with_host(design, offered, x, y)
         host = self._host(design, x, y)
-        left, top = (None, None) if settles and self.kind is not ElementKind.NOTE else self._corner(design, host, x, y)
+        corner = (None, None) if settles and self.kind is not ElementKind.NOTE else self._corner(design, host, x, y)
+        return self._adding(design, host, corner)
+
+    def _adding(
+        self, design: Design, host: str | None, corner: tuple[int | None, int | None]
+    ) -> AddElement | MacroCommand:
+        left, top = corner
         adding = AddElement(
             design.id,
             self.kind,
@@ -155,7 +186,7 @@ class Placeable:
         step = host
         try:
             opened = host.apply(Project(designs=(design,)))
-            step = self.command(opened.design(design.id), x, y, settles=True)
+            step = self._command_at(opened.design(design.id), x, y, settles=True)
             new_id = step.new_id(opened)
         except EditRefused:
             return MacroCommand((host, step), msg("Add {what}", what=self.text))

@@ -10,7 +10,7 @@ from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.drawn_variant import DrawnVariant
 from designer.app.canvas.inline_editing import InlineEditing
 from designer.app.canvas.navigator import Navigator
-from designer.app.canvas.placer import Placer, all_placeables, with_wording
+from designer.app.canvas.placer import Placeable, Placer, all_placeables, with_wording
 from designer.app.canvas.tools.host import Creating
 from designer.app.canvas.vm_count import VmCount
 from designer.app.commands.actions import SPECS, ActionSet
@@ -23,6 +23,7 @@ from designer.drawing.clicked_part import ClickedPart, loose_item_at, part_at
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.scene import Scene
 from designer.editing.layout import bounds
+from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.undo_selection import main_elements
 from designer.model.design import Design
@@ -102,7 +103,7 @@ class CanvasToolHost(QObject):
 
     @property
     def uses_auto_placement(self) -> bool:
-        return not self._navigator.has_exact_insertion_point()
+        return self._navigator.pointer_position() is None
 
     def pointer_place(self) -> Point:
         return self._navigator.insertion_point()
@@ -185,7 +186,16 @@ class CanvasToolHost(QObject):
         self.reveal(tuple(element_id for element_id in copies if bounds.has_place(after.by_id[element_id])))
         return True
 
-    def commit_vms(self, command: Creating) -> bool:
+    def commit_placed(self, placeable: Placeable, command: Creating, *, asks: bool) -> bool:
+        if asks and placeable.id == "vm":
+            return self._commit_vms(command)
+        if not self.commit_new(command):
+            return False
+        if placeable.kind in {ElementKind.NOTE, ElementKind.BOX} and self.selection:
+            self.rename(self.selection[0])
+        return True
+
+    def _commit_vms(self, command: Creating) -> bool:
         before, command = self._controller.project, with_wording(command, self._context.wording)
         if not self.commit_new(command) or self.design is None:
             return False

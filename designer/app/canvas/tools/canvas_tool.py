@@ -104,13 +104,7 @@ class CanvasTool(Tool):
             return False
         x, y = round(at.x), round(at.y)
         command = placeable.command(design, x, y, settles=settles)
-        if asks and placeable.id == "vm":
-            return self._host.commit_vms(command)
-        if not self._host.commit_new(command):
-            return False
-        if placeable.kind in {ElementKind.NOTE, ElementKind.BOX} and self._host.selection:
-            self._host.rename(self._host.selection[0])
-        return True
+        return self._host.commit_placed(placeable, command, asks=asks)
 
     def _placeable(self, data: QMimeData) -> Placeable | None:
         return self._host.placer.find(entry_id_of(data))

@@ -2,7 +2,7 @@
 
 from typing import Any, Protocol
 
-from designer.app.canvas.placer import Placer
+from designer.app.canvas.placer import Placeable, Placer
 from designer.base.texts import Message
 from designer.drawing.clicked_part import ClickedPart
 from designer.drawing.graphics.geometry import Point, Rect
@@ -63,7 +63,7 @@ class ToolHost(Protocol):
 
     @property
     def uses_auto_placement(self) -> bool:
-        """Whether the layout should position a new element, because neither the pointer nor a selected card does."""
+        """Whether the layout should position a new element, because the pointer does not."""
         ...
 
     def select(self, element_ids: tuple[str, ...]) -> None: ...
@@ -100,8 +100,8 @@ class ToolHost(Protocol):
         """Scroll the elements into view."""
         ...
 
-    def commit_vms(self, command: Creating) -> bool:
-        """Add one VM as ``commit_new`` does, and ask how many there should be."""
+    def commit_placed(self, placeable: Placeable, command: Creating, *, asks: bool) -> bool:
+        """Add a palette entry as ``commit_new`` does, then ask for its text or, with ``asks``, how many VMs."""
         ...
 
     def show_overview(self) -> None:

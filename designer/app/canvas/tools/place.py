@@ -39,11 +39,14 @@ class PlaceTool(CanvasTool):
         """
         if key not in _PLACE_KEYS:
             return super().key(key, modifiers)
-        if self.place(self._entry, self._host.pointer_place(), settles=self._host.uses_auto_placement):
-            if modifiers & Qt.KeyboardModifier.ShiftModifier:
-                self.show_placing(self._entry, self._host.pointer_place(), settles=self._host.uses_auto_placement)
-            else:
-                self._host.finish_tool()
+        is_last = not modifiers & Qt.KeyboardModifier.ShiftModifier
+        settles = self._host.uses_auto_placement
+        if not self.place(self._entry, self._host.pointer_place(), settles=settles, asks=is_last):
+            return True
+        if is_last:
+            self._host.finish_tool()
+        else:
+            self.show_placing(self._entry, self._host.pointer_place(), settles=settles)
         return True
 
     def press(self, pointer: Pointer) -> None:
