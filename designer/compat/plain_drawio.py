@@ -18,6 +18,9 @@ _STENCILS: dict[str | None, tuple[str, int, int]] = {
     BoxIcon.BACKUP: ("server_storage", 28, 28),
     BoxIcon.FIREWALL: ("firewall", 28, 28),
     BoxIcon.ROUTER: ("router", 30, 9),
+    BoxIcon.SWITCH: ("switch", 30, 9),
+    BoxIcon.DIRECTORY: ("server", 25, 28),
+    BoxIcon.DATABASE: ("storage", 28, 28),
     BoxIcon.USERS: ("users", 25, 28),
     BoxIcon.CLOUD: ("cloud", 30, 17),
 }

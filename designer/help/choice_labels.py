@@ -35,8 +35,9 @@ from designer.model.scenario import MovementKind
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import PRODUCTS
 from designer.model.storage.product import HostPaths
-from designer.model.surroundings import BoxIcon
+from designer.model.surroundings import ArrowHeads, BoxIcon
 from designer.model.switch import NetworkLayout, Teaming
+from designer.model.view import View
 from designer.model.witness import WitnessKind
 from designer.model.workload import FurtherKind, MemoryKind, RestartAction, ServiceRole, StartPriority, WorkloadKind
 
@@ -167,6 +168,12 @@ _NAMES: tuple[tuple[Enum, Message | str], ...] = (
     (ReplicaAuthentication.KERBEROS, "Kerberos (HTTP)"),
     (ReplicaAuthentication.CERTIFICATE, msg("Certificates (HTTPS)")),
     *(BOX_NAMES | {BoxIcon.PLAIN: msg("No icon")}).items(),
+    (ArrowHeads.END, msg_in("arrowheads", "At the end")),
+    (ArrowHeads.BOTH, msg_in("arrowheads", "At both ends")),
+    (ArrowHeads.NONE, msg_in("arrowheads", "None")),
+    (View.OVERVIEW, msg("Overview")),
+    (View.NETWORK, msg("Network")),
+    (View.STORAGE, msg("Storage")),
     (CardColour.PLAIN, msg("No colour")),
     (CardColour.GREY, msg_in("colour", "Grey")),
     (CardColour.BLUE, msg_in("colour", "Blue")),

@@ -615,6 +615,11 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
         ("ExternalBox.colour", "Note.colour"),
         Meaning(msg("Marks existing, new or later equipment, for example. Say so in the text too, for a grey print.")),
     ),
+    "ExternalBox.is_frame": Meaning(
+        msg("A dashed outline behind other things, such as a DMZ. It can span sites, and has no price.")
+    ),
+    "Arrow.heads": Meaning(msg("Without heads, the arrow is a plain line.")),
+    "Arrow.is_dashed": Meaning(msg("Marks a planned or occasional connection, for example.")),
     "ExternalBox.detail": Meaning(msg("A short text under the name, such as a model or a capacity.")),
     "ExternalBox.site": Meaning(msg("The box moves with this site. A variant without the site does not show the box.")),
     "Price.once": Meaning(msg("Paid once, in the project's currency. A box with a price is in the bill of materials.")),

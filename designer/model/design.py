@@ -31,6 +31,7 @@ from designer.model.site import Site, SiteRole
 from designer.model.storage.catalogue import BETWEEN_POOLS
 from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.switch import NetworkLayout, Switch
+from designer.model.view import View
 from designer.model.vm_devices import Device, devices_in
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine
@@ -159,8 +160,33 @@ class Design(Frozen):
 
     @property
     def client_boxes(self) -> tuple[ExternalBox, ...]:
-        """The shown boxes that the architect has drawn."""
-        return tuple(box for box in self.shown_boxes if not box.is_repository)
+        """The shown boxes that the architect has drawn and that stand for something, which a frame does not."""
+        return tuple(box for box in self.shown_boxes if not box.is_repository and not box.is_frame)
+
+    @property
+    def frames(self) -> tuple[ExternalBox, ...]:
+        return tuple(box for box in self.boxes if box.is_frame)
+
+    @property
+    def laid_out_boxes(self) -> tuple[ExternalBox, ...]:
+        """The shown boxes that take up room in the overview."""
+        return tuple(box for box in self.shown_boxes if not box.is_floating)
+
+    @property
+    def laid_out_notes(self) -> tuple[Note, ...]:
+        """The notes that take up room in the overview."""
+        return tuple(note for note in self.notes if not note.is_floating)
+
+    @cached_property
+    def floating_ids(self) -> frozenset[str]:
+        """The frames, and the boxes and notes of the other views. They push nothing, and nothing pushes them."""
+        drawn: tuple[ExternalBox | Note, ...] = (*self.boxes, *self.notes)
+        return frozenset(element.id for element in drawn if element.is_floating)
+
+    def view_of(self, element_id: str) -> View | None:
+        """Return the view of a box, arrow or note; None for a part of the cluster, which any view may show."""
+        element = self.find(element_id)
+        return element.view if isinstance(element, ExternalBox | Arrow | Note) else None
 
     @property
     def shown_arrows(self) -> tuple[Arrow, ...]:

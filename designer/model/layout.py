@@ -9,9 +9,10 @@ _MAX_COORDINATE = 1_000_000
 
 
 class Place(Frozen):
-    """Top left corner of an element's symbol, and its size if it has one of its own (sites, notes).
+    """Top left corner of an element's symbol, and its size if it has one of its own (sites, notes, frames).
 
     A site is at least this large, and encloses its members. It shrinks with them unless it is ``sized_by_hand``.
+    A box or note of the network or storage view has its place in the full form of that view.
     """
 
     element: IdText

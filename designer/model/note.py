@@ -8,6 +8,7 @@ from pydantic import Field
 from designer.base.frozen import INDIVIDUAL, Frozen
 from designer.base.ids import IdText
 from designer.model.colour import CardColour
+from designer.model.view import View
 
 
 class Note(Frozen):
@@ -17,6 +18,12 @@ class Note(Frozen):
     text: Annotated[str, INDIVIDUAL] = Field(max_length=4000)
     about: IdText | None = None
     colour: CardColour = CardColour.PLAIN
+    view: Annotated[View, INDIVIDUAL] = View.OVERVIEW
+
+    @property
+    def is_floating(self) -> bool:
+        """Whether it takes no part in the overview's layout."""
+        return self.view is not View.OVERVIEW
 
 
 class Waiver(Frozen):

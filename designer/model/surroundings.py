@@ -13,6 +13,7 @@ from designer.base.ids import IdText
 from designer.base.texts import msg
 from designer.model.colour import CardColour
 from designer.model.prices import Price
+from designer.model.view import View
 
 FOLLOWS_POLICY = msg("A repository follows the backup policy. Change or remove it on Requirements.")
 SMALLEST_BOX, LARGEST_BOX = (96, 48), (1600, 1200)
@@ -26,6 +27,9 @@ class BoxIcon(StrEnum):
     BACKUP = "backup"
     FIREWALL = "firewall"
     ROUTER = "router"
+    SWITCH = "switch"
+    DIRECTORY = "directory"
+    DATABASE = "database"
     USERS = "users"
     CLOUD = "cloud"
     PLAIN = "plain"
@@ -36,6 +40,9 @@ class ExternalBox(Frozen):
 
     One that ``is_repository`` is generated from the backup policy. It belongs to its variant, and has no price.
     ``width`` and ``height`` are None for the usual size. Unlike a position, they are the same in all variants.
+
+    One that ``is_frame`` is only a named outline round other things. It has no site and no price. Its size is in its
+    ``Place``, since what it surrounds is not equally large in all variants. Only a box in the overview has a site.
     """
 
     id: IdText
@@ -48,6 +55,21 @@ class ExternalBox(Frozen):
     colour: CardColour = CardColour.PLAIN
     width: Annotated[int | None, INDIVIDUAL] = Field(default=None, ge=SMALLEST_BOX[0], le=LARGEST_BOX[0])
     height: Annotated[int | None, INDIVIDUAL] = Field(default=None, ge=SMALLEST_BOX[1], le=LARGEST_BOX[1])
+    is_frame: Annotated[bool, INDIVIDUAL] = False
+    view: Annotated[View, INDIVIDUAL] = View.OVERVIEW
+
+    @property
+    def is_floating(self) -> bool:
+        """Whether it takes no part in the overview's layout."""
+        return self.is_frame or self.view is not View.OVERVIEW
+
+
+class ArrowHeads(StrEnum):
+    """The ends of an arrow that have a head."""
+
+    END = "end"
+    BOTH = "both"
+    NONE = "none"
 
 
 class Arrow(Frozen):
@@ -57,3 +79,6 @@ class Arrow(Frozen):
     name: str = Field(default="", max_length=120)
     a: IdText
     b: IdText
+    heads: ArrowHeads = ArrowHeads.END
+    is_dashed: bool = False
+    view: Annotated[View, INDIVIDUAL] = View.OVERVIEW

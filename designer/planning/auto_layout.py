@@ -74,7 +74,7 @@ def arrange(design: Design, former: Layout | None = None) -> Layout:
         bottom += MEDIATOR_HEIGHT + MARGIN
 
     # 4. The other notes form the last row.
-    other_ids = [note.id for note in design.notes if note.id not in notes]
+    other_ids = [note.id for note in design.laid_out_notes if note.id not in notes]
     last_row = [_note(note_id, MARGIN, column, bottom) for column, note_id in enumerate(other_ids)]
     return Layout(places=(*places, *notes.values(), *last_row), routes=design.layout.routes)
 
@@ -239,7 +239,8 @@ def _lane_notes(design: Design, former: Layout, frames: Sequence[Place]) -> dict
     places = {}
     for frame in frames:
         columns, top = ((frame.width or 0) - SITE_PADDING) // (NOTE_WIDTH + COLUMN_GAP), frame.y + (frame.height or 0)
-        for index, key in enumerate(note.id for note in design.notes if _stands_in(former, note.id, frame.element)):
+        note_ids = [note.id for note in design.laid_out_notes if _stands_in(former, note.id, frame.element)]
+        for index, key in enumerate(note_ids):
             row, column = divmod(index, columns)
             places[key] = _note(key, frame.x + SITE_PADDING, column, top + row * (NOTE_HEIGHT + SITE_PADDING))
     return places

@@ -15,6 +15,7 @@ from designer.model.design import Design
 from designer.model.layout import Place
 from designer.model.site import SiteRole
 from designer.model.surroundings import ExternalBox
+from designer.model.view import View
 from designer.planning.auto_layout import (
     BOX_HEIGHT,
     BOX_WIDTH,
@@ -39,10 +40,10 @@ _LETTER, _LONGEST_LABEL = 14, 18
 @memoize(same=is_)  # an edit asks for them, and then its picture
 def box_places(design: Design) -> list[Place]:
     """Return places for the boxes that have none or lie under a card, and for what grows or gives way for them."""
-    if not design.shown_boxes:
+    if not design.laid_out_boxes:
         return []
     known = {place.element: place for place in (*arrange(design).places, *design.layout.places)}
-    plan = _BoxPlan(design, known)
+    plan = _BoxPlan(design, {key: place for key, place in known.items() if key not in design.floating_ids})
     before = dict(plan.rects)
     unplaced = {
         box.id: box.site for box in design.shown_boxes if box.is_repository and box.site and box.id not in before
@@ -71,7 +72,8 @@ class _BoxPlan:
     """The rectangles of all that has a place so far."""
 
     def __init__(self, design: Design, known: dict[str, Place]) -> None:
-        self.design, self.arrows = design, design.shown_arrows
+        self.design = design
+        self.arrows = [arrow for arrow in design.shown_arrows if arrow.view is View.OVERVIEW]
         self.members = {site.id: site_members(design, site.id) for site in design.sites}
         self.locked = {key for key, place in known.items() if place.locked}
         self.sized = {key for key, place in known.items() if place.sized_by_hand}
@@ -79,13 +81,13 @@ class _BoxPlan:
         stored = {box.id: self.rects.pop(box.id) for box in design.boxes if box.id in known}
         self._enclose()
         cards = [*self._of(key for keys in self.members.values() for key in keys), *pool_bands(self.design, self.rects)]
-        for box in design.shown_boxes:
+        for box in design.laid_out_boxes:
             if box.id in stored and (box.id in self.locked or not any(map(stored[box.id].meets, cards))):
                 self.rects[box.id] = stored[box.id]
         self._enclose()
 
     def waiting(self, site_id: str | None) -> list[ExternalBox]:
-        return [box for box in self.design.boxes if box.site == site_id and box.id not in self.rects]
+        return [box for box in self.design.laid_out_boxes if box.site == site_id and box.id not in self.rects]
 
     def partners(self, box: ExternalBox) -> list[str]:
         """Return the other ends of the box's arrows; for one without a place, its node or site if it has one."""

@@ -24,6 +24,7 @@ from designer.planning.auto_layout import (
     site_members,
 )
 from designer.planning.box_places import box_places
+from designer.planning.carried_annotations import carried_places, without_stale_bends
 from designer.planning.footprints import Box, bounding_box, footprint, padded, pool_room
 
 _COLUMN, _ROW = NODE_WIDTH + COLUMN_GAP, NODE_HEIGHT + ROW_GAP
@@ -31,11 +32,21 @@ _COLUMN, _ROW = NODE_WIDTH + COLUMN_GAP, NODE_HEIGHT + ROW_GAP
 
 def carried_layout(before: Design, after: Design) -> Layout:
     """Return the layout of ``before`` for ``after``. One that the user never touched is arranged anew."""
+    layout = _carried_cluster(before, after)
+    if not before.floating_ids and not layout.routes:
+        return layout
+    layout = layout.with_places(*carried_places(before, after.evolve(layout=layout)))
+    return without_stale_bends(before, after.evolve(layout=layout))
+
+
+def _carried_cluster(before: Design, after: Design) -> Layout:
+    """Return the routes, and the places of all that does not float."""
     automatic, old_automatic = arrange(after, before.layout), arrange(before)
-    if not before.layout.routes and set(before.layout.places) <= set(old_automatic.places):
+    drawn = [place for place in before.layout.places if place.element not in before.floating_ids]
+    if not before.layout.routes and set(drawn) <= set(old_automatic.places):
         return Layout(places=automatic.places)
 
-    known = {place.element: place for place in (*old_automatic.places, *before.layout.places, *box_places(before))}
+    known = {place.element: place for place in (*old_automatic.places, *drawn, *box_places(before))}
     drawing = _Drawing(before, after, known, automatic)
     lanes = [site.id for site in after.sites if site.role is not SiteRole.THIRD and site.id in drawing.rects]
     for site_id in lanes:

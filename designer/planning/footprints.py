@@ -120,7 +120,10 @@ def size_fields(width: int, height: int) -> dict[str, int | None]:
 
 def footprint(element: Element, place: Place) -> Box:
     if type(element) is ExternalBox:
-        return Box(place.x, place.y, *box_size(element))
+        width, height = box_size(element)
+        if element.is_frame:
+            return Box(place.x, place.y, place.width or width, place.height or height)
+        return Box(place.x, place.y, width, height)
     width, height = _SIZES.get(type(element), (EMPTY_WIDTH, EMPTY_HEIGHT))
     if type(element) in {Site, Note}:
         width, height = place.width or width, place.height or height

@@ -8,7 +8,7 @@ from designer.model.note import remaining_waivers
 def with_parts(design: Design, **parts: object) -> Design:
     """Replace these parts; notes, waivers and the layout forget the elements that go."""
     changed = design.evolve(**parts, notes=(), layout=Layout())
-    notes = tuple(note if note.about in changed.by_id else note.evolve(about=None) for note in design.notes)
-    present = changed.by_id.keys() | {note.id for note in notes}
+    present = changed.by_id.keys() | {note.id for note in design.notes}
+    notes = tuple(note if note.about in present else note.evolve(about=None) for note in design.notes)
     layout = design.layout.without(frozenset(design.by_id.keys() - present))
     return changed.evolve(notes=notes, waivers=remaining_waivers(design.waivers, present), layout=layout)

@@ -58,7 +58,7 @@ def _texts(project: Project) -> Iterator[str]:
     for design in project.designs:
         yield from (design.label, design.description)
         yield from (cost.name for cost in design.cluster.costs.named_costs)
-        yield from (text for box in design.client_boxes for text in (box.name, box.detail))
+        yield from (text for box in (*design.client_boxes, *design.frames) for text in (box.name, box.detail))
         yield from (arrow.name for arrow in design.shown_arrows)
         for waiver in design.waivers:
             yield from (waiver.reason, waiver.owner)

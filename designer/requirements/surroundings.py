@@ -3,10 +3,13 @@
 from collections.abc import Iterator, Sequence
 from typing import TypeVar
 
+from designer.editing.layout import bounds
+from designer.editing.layout.shifting import pinned, with_places
 from designer.editing.layout.spacing import kept_apart
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.surroundings import Arrow, ExternalBox
+from designer.planning.carried_annotations import carried_places
 from designer.planning.footprints import box_size
 from designer.planning.repository_boxes import repository_boxes
 
@@ -15,6 +18,28 @@ _Part = TypeVar("_Part", ExternalBox, Arrow)
 
 def with_edited_surroundings(design: Design, before: Design, after: Design) -> Design:
     """Repeat in ``design`` what another variant's edit did to its boxes and arrows, where the two agreed."""
+    edited = _with_edited_parts(design, before, after)
+    if not edited.floating_ids:
+        return edited
+    return _with_floating_places(edited, before, after)
+
+
+def _with_floating_places(design: Design, before: Design, after: Design) -> Design:
+    """Let frames, the boxes in them and the boxes of other views follow, since they have no automatic place."""
+    placed_anew = {box.id for box in after.boxes if after.layout.place_of(box.id) != before.layout.place_of(box.id)}
+    is_unplaced = any(design.layout.place_of(key) is None for key in design.floating_ids)
+    if not placed_anew and not is_unplaced:
+        return design
+    shared = {box.id for box in design.boxes if box in after.boxes and not bounds.is_locked(design, box.id)}
+    carried = [place for place in carried_places(after, design) if place.element in shared]
+    is_concerned = is_unplaced or any(place.element in placed_anew for place in carried)
+    changed = [place for place in carried if place != design.layout.place_of(place.element)]
+    if not is_concerned or not changed:
+        return design
+    return kept_apart(design, pinned(design, with_places(design, changed)))
+
+
+def _with_edited_parts(design: Design, before: Design, after: Design) -> Design:
     if _parts(before) == _parts(after):
         return design
     boxes = (*_edited(design, _shared_boxes(design), before, _shared_boxes(after)), *repository_boxes(design))
@@ -68,10 +93,12 @@ def _edited(design: Design, own: Sequence[_Part], before: Design, after: Sequenc
 
 
 def _with_parts(design: Design, boxes: tuple[ExternalBox, ...], arrows: tuple[Arrow, ...]) -> Design:
-    """A box that changes its site loses its position."""
+    """A box that changes its site loses its position, and a note no longer points at what has gone."""
     if set(boxes) == set(design.boxes) and arrows == design.arrows:
         return design
     sites = {box.id: box.site for box in design.boxes}
     placed = {box.id for box in boxes if sites.get(box.id) == box.site} | {arrow.id for arrow in arrows}
     layout = design.layout.without(frozenset(it.id for it in _parts(design)) - placed)
-    return design.evolve(boxes=boxes, arrows=arrows, layout=layout)
+    gone = {it.id for it in _parts(design)} - {it.id for it in boxes + arrows}
+    notes = tuple(note.evolve(about=None) if note.about in gone else note for note in design.notes)
+    return design.evolve(boxes=boxes, arrows=arrows, notes=notes, layout=layout)

@@ -13,6 +13,7 @@ from designer.model.design import Design, Element
 from designer.model.link import SanLink
 from designer.model.project import Project
 from designer.model.site import SiteRole
+from designer.model.surroundings import ExternalBox
 from designer.model.witness import WitnessKind
 from designer.model.workload import VirtualMachine
 from designer.requirements.primary_site import both_sites
@@ -81,6 +82,8 @@ def _of_insertions(design: Design) -> _Refusals:
 def _of_selection(design: Design, chosen: Sequence[Element]) -> _Refusals:
     if not any(design.layout.route_of(element.id) for element in chosen):
         yield "arrange.straighten", msg("This link is already routed automatically.")
+    if not all(isinstance(element, ExternalBox) and not element.is_repository for element in chosen):
+        yield "arrange.frame", msg("Select a box.")
     match chosen:
         case [SanLink()]:
             yield "edit.rename", msg("A SAN link cannot be renamed; it is named after its endpoints.")

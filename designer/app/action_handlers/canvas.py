@@ -1,6 +1,7 @@
 """Action handlers for the canvas: views, copying as an image, connecting by keyboard."""
 
 from functools import partial
+from sys import maxsize
 
 from PySide6.QtCore import QPoint
 from PySide6.QtGui import QCursor, QGuiApplication
@@ -20,6 +21,7 @@ from designer.editing.commands.placement import (
     SetWaypoints,
 )
 from designer.editing.commands.properties import SetProperty
+from designer.editing.commands.surroundings import SetFrame
 from designer.editing.copying.duplicate import PasteProperties
 from designer.editing.layout import bounds
 from designer.editing.layout.shifting import ends_of
@@ -54,6 +56,9 @@ class CanvasHandlers(WindowPart):
         actions.bind("arrange.into_site", self.ask_site)
         actions.bind("arrange.straighten", self.straighten)
         actions.bind("arrange.unpoint", self.detach_notes)
+        actions.bind("arrange.frame", self.toggle_frames)
+        self._controller.selection_changed.connect(self.mark)
+        self._controller.document_changed.connect(self.mark)
         actions.bind("edit.paste_properties", self.paste_properties)
         self.mark()
 
@@ -62,6 +67,18 @@ class CanvasHandlers(WindowPart):
         if self._actions is not None:
             for view in View:
                 self._actions.action(f"view.{view.value}").setChecked(view is self._canvas.shown_view)
+            self._actions.action("arrange.frame").setChecked(self._are_frames_selected())
+
+    def _are_frames_selected(self) -> bool:
+        design, chosen = self._controller.design, self._controller.selection
+        return design is not None and bool(chosen) and {frame.id for frame in design.frames}.issuperset(chosen)
+
+    def toggle_frames(self) -> None:
+        """Turn the selected boxes into frames, or back into boxes if all are frames."""
+        design, chosen = self._controller.design, self._controller.selection
+        if design is not None:
+            self._canvas.host.commit(SetFrame(design.id, chosen, is_frame=not self._are_frames_selected()))
+        self.mark()
 
     def _show_view(self, view: View) -> None:
         self._canvas.show_view(view)
@@ -151,11 +168,12 @@ class CanvasHandlers(WindowPart):
 def _targets(design: Design, source: str) -> tuple[str, ...]:
     """Return the valid link targets for the source, nearest first."""
     boxes = bounds.boxes(design)
+    is_note = isinstance(design.find(source), Note)
     legal = [
         element.id
         for element in shown_elements(design)
         if element.id != source
-        and allowed_connections.can_start_link(element)
+        and (allowed_connections.can_start_link(element) or (is_note and isinstance(element, LINK_TYPES)))
         and allowed_connections.refusal(design, source, element.id) is None
     ]
     start = boxes.get(source)
@@ -163,6 +181,8 @@ def _targets(design: Design, source: str) -> tuple[str, ...]:
         return ()
 
     def far(element_id: str) -> tuple[int, str]:
+        if isinstance(design.by_id[element_id], LINK_TYPES):
+            return maxsize, element_id
         box = boxes.get(element_id, start)  # a pool has no position
         across = 2 * box.x + box.width - 2 * start.x - start.width
         down = 2 * box.y + box.height - 2 * start.y - start.height

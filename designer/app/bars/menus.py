@@ -117,7 +117,7 @@ _MENUS: tuple[tuple[Message, _Groups], ...] = (
 )
 _ELEMENT_MENU = (
     "simulate.fail simulate.move",
-    "tools.properties edit.rename edit.dependencies arrange.straighten",
+    "tools.properties edit.rename edit.dependencies arrange.frame arrange.straighten",
     "edit.cut edit.copy edit.duplicate edit.delete",
     "more",
 )

@@ -329,6 +329,7 @@ _TABLE: tuple[ActionSpec, ...] = (
         "arrange.lock_all", msg("Lock all positions"), (), "lock", needs_canvas, is_checkable=True, also=_LOCK_ALL
     ),
     ActionSpec("arrange.into_site", msg("Move to site…"), ("Ctrl+G",), "building", needs_site_member),
+    ActionSpec("arrange.frame", msg_in("box", "Frame"), (), None, needs_selection, is_checkable=True),
     ActionSpec("arrange.unpoint", msg("Detach note"), (), None, needs_note),
     ActionSpec("arrange.straighten", msg("Auto-route"), (), "route", needs_link),
     ActionSpec("variant.new", msg("New variant…"), (), "plus", needs_project, also=msg("wizard, node count")),

@@ -6,7 +6,7 @@ from designer.base.frozen import Frozen
 from designer.base.record import record
 from designer.editing.changes import diff_designs
 from designer.model.design import Design
-from designer.model.layout import Layout
+from designer.planning.replaced_parts import with_parts
 from designer.topology.carriers import as_carried
 
 CLUSTER = ""
@@ -78,7 +78,9 @@ def _as_shown(design: Design) -> Design:
         design = design.evolve(replication_links=links)
     shown = design.shown_boxes, design.shown_arrows
     is_whole = shown == (design.boxes, design.arrows)
-    return design if is_whole else design.evolve(boxes=shown[0], arrows=shown[1], layout=Layout())
+    if is_whole:
+        return design
+    return with_parts(design, boxes=shown[0], arrows=shown[1])
 
 
 def _altered(element: str, old: Frozen, new: Frozen, path: tuple[str, ...] = ()) -> Iterator[Altered]:

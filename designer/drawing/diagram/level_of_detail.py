@@ -11,7 +11,7 @@ from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.marks import ASCENT, Group, Mark, Path, Text, bounds_of, texts_of
 from designer.drawing.graphics.ruler import TextRuler, elided
-from designer.drawing.graphics.scene import LABEL_Z, SITE_Z, SceneItem
+from designer.drawing.graphics.scene import FRAME_Z, LABEL_Z, SITE_Z, SceneItem
 
 READABLE = 10.5
 """Smallest comfortable text size, in pixels."""
@@ -56,7 +56,7 @@ def far_marks(item: SceneItem, marks: tuple[Mark, ...], scale: float, ruler: Tex
     kept = tuple(_without_text(() if pictogram is None else (pictogram,)))
     if item.part_of:
         return () if is_small else kept
-    if not item.title or (is_small and item.z == SITE_Z):
+    if not item.title or item.z == FRAME_Z or (is_small and item.z == SITE_Z):
         return tuple(_without_text(marks))
     box = bounds_of(marks)
     room = _name_room(box, pictogram, is_small=is_small)

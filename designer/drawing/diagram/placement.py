@@ -9,6 +9,7 @@ from designer.model.design import Design
 from designer.model.layout import Layout, Place
 from designer.model.pool import StoragePool
 from designer.model.site import Site, SiteRole
+from designer.model.view import View
 from designer.planning.auto_layout import (
     ARRAY_HEIGHT,
     ARRAY_WIDTH,
@@ -31,7 +32,7 @@ from designer.planning.auto_layout import (
     witness_site,
 )
 from designer.planning.box_places import box_places
-from designer.planning.footprints import box_size
+from designer.planning.footprints import box_size, footprint
 from designer.replica.clusters import each_cluster
 
 _EMPTY = Rect(0, 0, EMPTY_WIDTH, EMPTY_HEIGHT)
@@ -88,6 +89,16 @@ def places_of(design: Design) -> Placing:
     return Placing(sites, cards)
 
 
+def floating_rects(design: Design, view: View) -> dict[str, Rect]:
+    """Return the stored rectangles of the view's frames, and outside the overview those of its boxes and notes too."""
+    rects = {}
+    for key in sorted(design.floating_ids):
+        if design.view_of(key) is view:
+            box = footprint(design.by_id[key], design.layout.place_of(key) or Place(element=key, x=0, y=0))
+            rects[key] = Rect(float(box.x), float(box.y), float(box.width), float(box.height))
+    return rects
+
+
 def members_of(design: Design, site_id: str) -> list[str]:
     """Return the ids of the cards that a site encloses."""
     return list(site_members(design, site_id))
@@ -116,9 +127,9 @@ def _cards(design: Design) -> Iterator[tuple[str, int, int]]:
         yield design.witness.id, WITNESS_WIDTH, WITNESS_HEIGHT
     for mediator in design.mediators:
         yield mediator.id, MEDIATOR_WIDTH, MEDIATOR_HEIGHT
-    for note in design.notes:
+    for note in design.laid_out_notes:
         yield note.id, NOTE_WIDTH, NOTE_HEIGHT
-    for box in design.shown_boxes:
+    for box in design.laid_out_boxes:
         yield box.id, *box_size(box)
 
 

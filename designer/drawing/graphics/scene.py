@@ -10,6 +10,8 @@ from designer.drawing.graphics.geometry import Curve, Point, Rect, around, recta
 from designer.drawing.graphics.marks import Group, Mark, bounds_of
 
 SITE_Z, LINE_Z, SYMBOL_Z, FLOW_Z, LABEL_Z, BADGE_Z = 0, 10, 20, 40, 50, 60
+FRAME_Z = 5
+"""The architect's frames lie over the sites' tint and behind all else. They are hit only at their edge or spots."""
 
 
 @record

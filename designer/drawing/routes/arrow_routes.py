@@ -86,7 +86,8 @@ def _route(
     pieces = [piece for points in router.taken for piece in pairwise(points)]
     if stops := arrow.waypoints:
         points = through(port_towards(arrow.a, stops[0]), stops, port_towards(arrow.b, stops[-1]))
-        return points, _label(arrow.label, points, router, pieces)[1]
+        if not _misleads(points, router):
+            return points, _label(arrow.label, points, router, pieces)[1]
     straight = [pair for share in shares if (pair := facing_ports(arrow.a, arrow.b, share))]
     pairs = list(product(_ports(arrow.a, pieces, wide), _ports(arrow.b, pieces, wide)))
     if arrow.a == arrow.b:
@@ -108,6 +109,13 @@ def _route(
             extra, label = _label(arrow.label, points, router, pieces)
             best = (cost + extra, points, label) if cost + extra < best[0] else best
     return best[1:]
+
+
+def _misleads(points: _Path, router: LinkRouter) -> bool:
+    """Whether a path that was bent by hand passes under a card, or ends on the end of another line."""
+    other_ends = [other[index] for other in router.taken if other[0] != other[-1] for index in (0, -1)]
+    shares_an_end = any(distance(own, other) < _APART for own in (points[0], points[-1]) for other in other_ends)
+    return shares_an_end or not router.is_free(points)
 
 
 def _reach(pair: tuple[LinkAnchor, LinkAnchor]) -> float:

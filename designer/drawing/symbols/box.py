@@ -1,10 +1,10 @@
-"""The card of a box, which stands for something around the cluster and is quieter than it."""
+"""The card of a box, which stands for something around the cluster and is quieter than it, and a frame."""
 
 from designer.base.texts import msg_in
-from designer.drawing.graphics.geometry import Point, Rect, Transform
+from designer.drawing.graphics.geometry import Point, Rect, Transform, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Group, Mark, card
+from designer.drawing.graphics.marks import Group, Mark, Text, card, line
 from designer.drawing.graphics.ruler import ELLIPSIS
 from designer.drawing.symbols import icons
 from designer.drawing.symbols.card_colours import CARD_INKS
@@ -27,6 +27,9 @@ BOX_ICONS = {
     BoxIcon.BACKUP: icons.archive_icon,
     BoxIcon.FIREWALL: icons.wall_icon,
     BoxIcon.ROUTER: icons.router_icon,
+    BoxIcon.SWITCH: icons.switch_icon,
+    BoxIcon.DIRECTORY: icons.directory_icon,
+    BoxIcon.DATABASE: icons.database_icon,
     BoxIcon.USERS: icons.person_icon,
     BoxIcon.CLOUD: icons.cloud_icon,
 }
@@ -41,7 +44,7 @@ def box_card(box: ExternalBox, lettering: Lettering, *, site: Health = Health.UP
     ink = CARD_INKS.get(box.colour)
     name = Style(12.5, Face.MEDIUM, Role.TEXT if ink else Role.DIM)
     detail = Style(11, role=Role.TEXT if ink else Role.FAINT)
-    marks: list[Mark] = [_frame(box, lettering.weight, site=site)]
+    marks: list[Mark] = [_ground(box, lettering.weight, site=site)]
     left, right = 2 * _INSET + _ICON, width - _INSET / 2
 
     pitch = 7 + 0.75 * lettering.size(name)
@@ -85,6 +88,17 @@ def box_card(box: ExternalBox, lettering: Lettering, *, site: Health = Health.UP
     return tuple(marks)
 
 
+def frame_outline(box: ExternalBox, width: float, height: float, lettering: Lettering) -> tuple[Mark, Text]:
+    """The dashed outline of a frame and the name in its corner, which is at the origin."""
+    ink = CARD_INKS.get(box.colour)
+    role = ink.outline if ink else Role.DIM
+    weight = lettering.weight
+    outline = line(rounded_rectangle(Rect(0, 0, width, height), RADIUS), role, 1.2 * weight, (5 * weight, 4 * weight))
+    style = Style(12.5, Face.SEMIBOLD, role)
+    at = Point(_INSET + 2, _INSET / 2 + lettering.size(style))
+    return outline, lettering.line(box.name, at, style, room=width - 2 * at.x)
+
+
 def _row_limits(height: int, pitch: float, lettering: Lettering) -> tuple[int, int, int]:
     """Return the most rows of the name, of the detail, and of both. At the usual size these are 2, 1 and 3."""
     further_rows = max(int((height - BOX_HEIGHT) // pitch), 0)
@@ -95,7 +109,7 @@ def _row_limits(height: int, pitch: float, lettering: Lettering) -> tuple[int, i
     return min(name_rows, rows), 1 + further_rows, rows
 
 
-def _frame(box: ExternalBox, weight: float, *, site: Health) -> Mark:
+def _ground(box: ExternalBox, weight: float, *, site: Health) -> Mark:
     rect = Rect(0, 0, *box_size(box))
     if site.is_down:
         return card(rect, RADIUS, site.tint_or(Role.PANEL), Stroke(Role.DIM, weight, (4 * weight, 3 * weight)))

@@ -2,7 +2,7 @@
 
 from math import cos, radians, sin
 
-from designer.drawing.graphics.geometry import Curve, Point, Rect, circle, joined, polyline, rounded_rectangle
+from designer.drawing.graphics.geometry import Curve, Point, Rect, circle, ellipse, joined, polyline, rounded_rectangle
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import Mark, dot, line
 
@@ -91,6 +91,27 @@ def router_icon(role: Role) -> tuple[Mark, ...]:
     """A flat unit with two aerials."""
     body = joined((rounded_rectangle(Rect(2, 9, 14, 6), 1.8), Curve("MLML", (5.5, 9, 4, 3, 12.5, 9, 14, 3))))
     return line(body, role, 1.3), dot(Point(5.2, 12), 0.9, role), dot(Point(8.2, 12), 0.9, role)
+
+
+def switch_icon(role: Role) -> tuple[Mark, ...]:
+    """A unit with two opposed arrows."""
+    rightwards = Curve("MLMLL", (*(5, 6.8, 13, 6.8), *(11.2, 5, 13, 6.8, 11.2, 8.6)))
+    leftwards = Curve("MLMLL", (*(13, 11.2, 5, 11.2), *(6.8, 9.4, 5, 11.2, 6.8, 13)))
+    return (line(joined((rounded_rectangle(Rect(2, 2.5, 14, 13), 1.8), rightwards, leftwards)), role, 1.3),)
+
+
+def directory_icon(role: Role) -> tuple[Mark, ...]:
+    """A tree of three entries."""
+    entries = (rounded_rectangle(Rect(x, y, 4.5, 4.5), 1.2) for x, y in ((6.75, 2.25), (2.25, 11.25), (11.25, 11.25)))
+    branches = Curve("MLLLML", (*(4.5, 11.25, 4.5, 9, 13.5, 9, 13.5, 11.25), *(9, 6.75, 9, 9)))
+    return (line(joined((*entries, branches)), role, 1.3),)
+
+
+def database_icon(role: Role) -> tuple[Mark, ...]:
+    """A drum of two layers."""
+    body = Curve("MLCL", (*(3, 4.5), *(3, 13.5), *(3, 16.5, 15, 16.5, 15, 13.5), *(15, 4.5)))
+    seam = Curve("MC", (3, 9, 3, 12, 15, 12, 15, 9))
+    return (line(joined((ellipse(Point(9, 4.5), 6, 2.25), body, seam)), role, 1.3),)
 
 
 def person_icon(role: Role) -> tuple[Mark, ...]:

@@ -1,6 +1,8 @@
 """The note card and its leader line."""
 
-from designer.drawing.graphics.geometry import Curve, Point, Rect, polyline, rounded_rectangle
+from itertools import pairwise
+
+from designer.drawing.graphics.geometry import Curve, Point, Rect, distance, polyline, rounded_rectangle, towards
 from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style
 from designer.drawing.graphics.marks import Mark, area, card, dot, line
@@ -9,6 +11,7 @@ from designer.model.colour import CardColour
 
 _LEADING = 15.0
 _PADDING = 12.0
+_FROM_CORNER = 20.0
 _STYLE = Style(11)
 _PLAIN = CardInk(Role.PANEL, Role.LINE)
 
@@ -20,6 +23,20 @@ def leader(note: Rect, target: Rect, colour: CardColour = CardColour.PLAIN) -> t
     start = _nearest(note, end)
     curve = polyline((start, end))
     return (line(curve, _accent(colour), 1.2), dot(end, 2.6, _accent(colour))), curve
+
+
+def point_on_line(note: Rect, curve: Curve) -> Point:
+    """Return the point of a link's line that is nearest to the note, away from the line's ends and corners."""
+    candidates = []
+    for points in curve.flattened():
+        for start, end in pairwise(points):
+            margin = min(_FROM_CORNER, distance(start, end) / 2)
+            first, last = towards(start, end, margin), towards(end, start, margin)
+            is_straight = margin == _FROM_CORNER and (start.x == end.x or start.y == end.y)
+            span = Rect(min(first.x, last.x), min(first.y, last.y), abs(last.x - first.x), abs(last.y - first.y))
+            point = _nearest(span, note.centre) if is_straight else span.centre
+            candidates.append((margin < _FROM_CORNER, distance(point, note.centre), point))
+    return min(candidates)[-1]
 
 
 def _accent(colour: CardColour) -> Role:

@@ -28,6 +28,7 @@ from designer.model.set_values import values_of
 from designer.model.site import Site
 from designer.model.storage.product import HostPaths
 from designer.model.surroundings import Arrow
+from designer.model.view import View
 from designer.model.witness import WitnessKind
 from designer.planning.generate import generate_values
 from designer.planning.platforms import platform_of
@@ -49,7 +50,7 @@ class Connect(DesignCommand):
     """Connect two elements, in either order; their types determine the type of link.
 
     Node and array: SAN. Two arrays: replication. Two sites, or a node at each: LAN with all networks of the design.
-    Site and witness or mediator: witness path. A note and another element: callout. A box and anything: arrow.
+    Site and witness or mediator: witness path. A note and anything: callout. A box and anything else: arrow.
     A link between the sites gets its automatic bandwidth, distance and latency.
     """
 
@@ -119,18 +120,21 @@ class Connect(DesignCommand):
 
 @record
 class AddArrow(BaseCommand):
-    """Draw an arrow from the element ``a`` to the element ``b``."""
+    """Draw an arrow from the element ``a`` to the element ``b``. ``view`` is by default that of its ends."""
 
     design_id: str
     a: str
     b: str
+    view: View | None = None
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add an arrow")
 
     def apply(self, project: Project) -> Project:
-        _check_arrow(project.design(self.design_id), self.a, self.b)
-        arrow = Arrow(id=self.new_id(project), a=self.a, b=self.b)
+        before = project.design(self.design_id)
+        view = self.view or allowed_connections.arrow_view(before, self.a, self.b)
+        arrow = Arrow(id=self.new_id(project), a=self.a, b=self.b, view=view)
+        _check_arrow(before, arrow)
         return in_design(project, self.design_id, lambda design: with_new(design, [arrow]))
 
     def new_id(self, project: Project) -> str:
@@ -142,13 +146,13 @@ def with_arrow_end(design: Design, arrow: Arrow, field: str, to: str) -> Design:
     if getattr(arrow, field) == to:
         return design
     moved = arrow.evolve(a=arrow.b, b=arrow.a) if to in {arrow.a, arrow.b} else arrow.evolve(**{field: to})
-    _check_arrow(design, moved.a, moved.b)
+    _check_arrow(design, moved)
     return with_element(design, moved).evolve(layout=design.layout.without(frozenset({arrow.id})))
 
 
-def _check_arrow(design: Design, a: str, b: str) -> None:
-    if (reason := allowed_connections.arrow_refusal(design, a, b)) is not None:
-        raise refusal("cannot-connect", reason, a, b)
+def _check_arrow(design: Design, arrow: Arrow) -> None:
+    if (reason := allowed_connections.arrow_refusal(design, arrow.a, arrow.b, arrow.view)) is not None:
+        raise refusal("cannot-connect", reason, arrow.a, arrow.b)
 
 
 @record

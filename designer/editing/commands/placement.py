@@ -39,6 +39,7 @@ from designer.model.project import Project
 from designer.model.site import Site
 from designer.model.surroundings import ExternalBox
 from designer.planning.auto_layout import COLUMN_GAP, ROW_GAP, arrange
+from designer.planning.carried_annotations import carried_places
 
 _MAX_PASSES = 24
 _MAX_GROWTH = 1.25
@@ -307,7 +308,7 @@ class ArrangeDesign(BaseCommand):
         def arranged(design: Design) -> Design:
             routes = tuple(route for route in design.layout.routes if route.link in self.stays)
             layouts = (design.evolve(layout=Layout(places=places, routes=routes)) for places in _layouts(design))
-            cleared = (_cleared(candidate) for candidate in layouts)
+            cleared = (_with_floating(design, _cleared(candidate)) for candidate in layouts)
             return next(
                 (candidate for candidate in cleared if _respects_locks(design, kept_apart(design, candidate))), design
             )
@@ -341,6 +342,12 @@ def _layouts(design: Design) -> Iterator[tuple[Place, ...]]:
     yield tuple((whole | {key: present[key] for keys in held for key in keys} | locked).values())
 
 
+def _with_floating(before: Design, arranged: Design) -> Design:
+    """Put the frames round what they held, and leave the other views as they were."""
+    places = carried_places(before, arranged)
+    return with_places(arranged, [place for place in places if not bounds.is_locked(before, place.element)])
+
+
 def _shift_to_anchors(usual: dict[str, Place], anchors: dict[str, Place]) -> dict[str, Place]:
     """Shift all positions by the offset that matches the most anchors."""
     offsets = Counter(
@@ -361,8 +368,8 @@ def _respects_locks(before: Design, after: Design) -> bool:
 
 def _cleared(design: Design) -> Design:
     """Move the cards that cover locked symbols to free positions in their sites."""
-    boxes = bounds.boxes(design)
-    locked = {place.element for place in design.layout.places if place.locked}
+    boxes = bounds.solid_boxes(design)
+    locked = {place.element for place in design.layout.places if place.locked and place.element in boxes}
     sites = {site.id for site in design.sites}
     firm = [boxes[key] for key in locked if key not in sites]
     hidden = [
@@ -392,7 +399,7 @@ def _newly_overlapping(before: Design, after: Design, firm: Sequence[str]) -> li
     """Return the cards that newly overlap the ``firm`` ones."""
     if not firm:
         return []
-    old, new = bounds.boxes(before), bounds.boxes(after)
+    old, new = bounds.solid_boxes(before), bounds.solid_boxes(after)
     cards = (key for key in new if new[key] != old[key] and not isinstance(after.by_id[key], Site))
     return [
         key for key in cards if any(new[key].meets(new[other]) and not old[key].meets(old[other]) for other in firm)
@@ -513,9 +520,8 @@ def _spaced_out(
     """Adjust the offsets so that cards follow each other in a row or column. Sites are pushed apart elsewhere."""
     spans, _ = _spans(boxes, horizontal=across)
     beside, _ = _spans(boxes, horizontal=not across)
-    cards = sorted(
-        (key for key in boxes if not isinstance(design.by_id[key], Site)), key=lambda key: (spans[key][0], beside[key])
-    )
+    containers = {element.id for element in design.sites + design.frames}
+    cards = sorted((key for key in boxes if key not in containers), key=lambda key: (spans[key][0], beside[key]))
     filed, end = dict(ways), -inf
     for key in cards:
         start, length = spans[key]

@@ -1,7 +1,7 @@
 """Commands that apply only to boxes."""
 
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.placement import locked_error, moved
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
@@ -12,11 +12,14 @@ from designer.editing.support.lookups import box_with_id, with_element
 from designer.editing.undo.command import MergeKey
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
+from designer.model.prices import Price
 from designer.model.project import Project
-from designer.model.surroundings import BoxIcon, ExternalBox
+from designer.model.surroundings import SMALLEST_BOX, BoxIcon, ExternalBox
 from designer.planning.footprints import pool_bands, size_fields
 
 _CLEARANCE = 8
+_FIRST_FRAME = 248, 224
+"""The least size of a new frame: it has room for two boxes."""
 
 
 @record
@@ -39,8 +42,42 @@ class SetBoxIcon(DesignCommand):
 
 
 @record
+class SetFrame(DesignCommand):
+    """Turn boxes into frames, which lose their site and price, or frames back into boxes."""
+
+    box_ids: tuple[str, ...]
+    is_frame: bool
+
+    def label(self, project: Project) -> Message:
+        return msg("Set {field} of {what}", field=msg_in("box", "Frame"), what=self._captions(project, *self.box_ids))
+
+    def _edit(self, design: Design) -> Design:
+        for box_id in self.box_ids:
+            box = box_with_id(design, box_id)
+            if box.is_frame != self.is_frame:
+                design = _as_frame(design, box) if self.is_frame else _as_card(design, box)
+        return design
+
+
+def _as_frame(design: Design, box: ExternalBox) -> Design:
+    width, height = box.width or _FIRST_FRAME[0], box.height or _FIRST_FRAME[1]
+    place = bounds.places(design)[box.id].evolve(width=width, height=height)
+    placed = with_places(with_boxes_pinned(design), [place])
+    return with_element(placed, box.evolve(is_frame=True, site=None, price=Price()))
+
+
+def _as_card(design: Design, frame: ExternalBox) -> Design:
+    """The box gets back the size that it had, at the nearest free position."""
+    place = bounds.places(design)[frame.id].evolve(width=None, height=None)
+    return uncovered(with_element(with_places(design, [place]), frame.evolve(is_frame=False)), frame.id)
+
+
+@record
 class ResizeBox(DesignCommand):
-    """Set the position and size of a box. An edge stops at another symbol, and the box's site grows round it."""
+    """Set the position and size of a box. An edge stops at another symbol, and the box's site grows round it.
+
+    A frame stops at nothing.
+    """
 
     box_id: str
     x: int
@@ -61,19 +98,24 @@ class ResizeBox(DesignCommand):
             raise locked_error(design, (box.id,))
         old = bounds.boxes(design)[box.id]
         rect = Box(self.x, self.y, self.width, self.height)
+        if box.is_frame:
+            size = {"width": max(rect.width, SMALLEST_BOX[0]), "height": max(rect.height, SMALLEST_BOX[1])}
+            return with_places(design, [bounds.places(design)[box.id].evolve(x=rect.x, y=rect.y, **size)])
         for obstacle in _obstacles(design, box):
             if rect.meets(obstacle) and not old.meets(obstacle):
                 rect = _stopped_at(obstacle, rect, old)
         if rect == old:
             return design
         place = bounds.places(design)[box.id].evolve(x=rect.x, y=rect.y, width=None, height=None)
-        placed = with_places(with_boxes_pinned(design), [place])
+        placed = with_places(design if box.is_floating else with_boxes_pinned(design), [place])
         return with_element(placed, box.evolve(**size_fields(rect.width, rect.height)))
 
 
 def _obstacles(design: Design, box: ExternalBox) -> list[Box]:
     """Return what a growing box must not cover. For one outside the sites, this includes their frames."""
-    rects = bounds.boxes(design)
+    if box.is_floating:
+        return []
+    rects = bounds.solid_boxes(design)
     passable = {box.id}
     if box.site is not None:
         passable.update(site.id for site in design.sites)

@@ -75,11 +75,10 @@ _ORDER: tuple[type[Element], ...] = (
     SanLink,
     Witness,
     WitnessPath,
-    Note,
     ExternalBox,
+    Note,
     Arrow,
 )
-_ANYTHING: tuple[type[Element], ...] = _ORDER[: _ORDER.index(Note)]
 _BLUEPRINT_NODE = re.compile(r"^[psw]\d+$")
 
 
@@ -248,7 +247,7 @@ class _PasteContext:
             case ReplicationLink() | NetworkLink() | SanLink() | WitnessPath():
                 fitted = self._link(element)
             case Note():
-                fitted = element.evolve(about=self._resolve(element.about, _ANYTHING))
+                fitted = element.evolve(about=self._resolve(element.about, _ORDER))
             case _:
                 fitted = self._box_or_arrow(element) if isinstance(element, ExternalBox | Arrow) else element
         if fitted is not None:
@@ -297,8 +296,10 @@ class _PasteContext:
         """Skip an arrow that exists, a repository, and a box that comes with its site to a variant that shares it."""
         if isinstance(element, Arrow):
             a, b = self._end(element.a, _ORDER), self._end(element.b, _ORDER)
-            is_drawn = any((other.a, other.b) == (a, b) for other in self.design.arrows)
+            is_drawn = any((other.a, other.b, other.view) == (a, b, element.view) for other in self.design.arrows)
             return element.evolve(a=a, b=b) if a and b and not is_drawn else None
+        if element.is_floating:
+            return element
         home, brings_site = self._resolve(element.site, Site), element.site in self.new_ids | self.met
         if element.is_repository or (brings_site and element in self.design.boxes):
             return None

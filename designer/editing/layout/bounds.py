@@ -70,7 +70,7 @@ def places(design: Design) -> dict[str, Place]:
 def _places(design: Design) -> dict[str, Place]:
     known = {place.element: place for place in (*design.layout.places, *box_places(design))}
     standing = positioned_ids(design)
-    if any(element_id not in known for element_id in standing):
+    if any(key not in known and key not in design.floating_ids for key in standing):
         known = {place.element: place for place in arrange(design).places} | known
     return {key: known[key] if key in known else Place(element=key, x=0, y=0) for key in standing}
 
@@ -102,6 +102,14 @@ def _boxes(design: Design) -> dict[str, Box]:
         if inner is not None:
             by_id[site.id] = by_id[site.id].around(inner)
     return by_id
+
+
+def solid_boxes(design: Design) -> dict[str, Box]:
+    """Return the bounding boxes of the symbols that take up room in the overview."""
+    found = boxes(design)
+    for key in design.floating_ids:
+        found.pop(key, None)
+    return found
 
 
 def frame_without(design: Design, site_id: str, gone: tuple[str, ...]) -> Box:

@@ -162,9 +162,10 @@ def free_space_for(
 
     # A site takes its members along, so only the other symbols look for a place. A copy vacates nothing.
     carried = {member for key in requested for member in members.get(key, ())}
-    moving = [key for key in requested if key not in members and key not in carried]
+    unhindered = members.keys() | carried | design.floating_ids
+    moving = [key for key in requested if key not in unhindered]
     vacated = set() if copied else carried | set(requested)
-    boxes = bounds.boxes(design)
+    boxes = bounds.solid_boxes(design)
     obstacles = _Obstacles(design, boxes, members, vacated)
 
     pairs: list[tuple[Box, Box]] = []

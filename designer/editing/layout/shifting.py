@@ -8,6 +8,7 @@ from designer.model.layout import Place, Route, Waypoint
 from designer.model.link import NetworkLink, ReplicationLink, SanLink
 from designer.model.site import Site
 from designer.model.surroundings import Arrow
+from designer.model.view import View
 from designer.planning.box_places import box_places
 
 
@@ -26,7 +27,8 @@ def shifted(design: Design, offsets: Mapping[str, tuple[int, int]]) -> Design:
         for key, place in known.items()
         if key in shifts
     ]
-    after = with_places(with_boxes_pinned(design), places)
+    moves_only_floating = design.floating_ids.issuperset(shifts)
+    after = with_places(design if moves_only_floating else with_boxes_pinned(design), places)
     routes = tuple(_shifted_route(design, route, shifts) for route in after.layout.routes)
     return after if routes == after.layout.routes else after.evolve(layout=after.layout.evolve(routes=routes))
 
@@ -49,15 +51,18 @@ def pinned(before: Design, after: Design) -> Design:
     """
     if after.layout == before.layout and after.by_id.keys() <= before.by_id.keys():
         return after
-    if any(it.id not in before.by_id and after.layout.place_of(it.id) for it in after.boxes + after.notes):
+    drawn = after.laid_out_boxes + after.laid_out_notes
+    if any(it.id not in before.by_id and after.layout.place_of(it.id) for it in drawn):
         kept = (it for it in box_places(before) if it.element in after.by_id)
         after = with_places(
             after, [it for it in kept if after.layout.place_of(it.element) == before.layout.place_of(it.element)]
         )
     placed = {place.element for place in after.layout.places}
+    if all(after.view_of(key) in {View.NETWORK, View.STORAGE} for key in placed):
+        return after
     boxes = {box.id for box in before.boxes}
     loose = [key for key in bounds.positioned_ids(before) if key not in placed and key not in boxes]
-    if not placed or not any(key in after.by_id for key in loose):
+    if not any(key in after.by_id for key in loose):
         return after
     known = bounds.places(before)
     return with_places(after, [known[key] for key in loose if key in after.by_id])

@@ -130,7 +130,7 @@ def _needed(design: Design, site_id: str, boxes: _Boxes) -> Box:
     frame = boxes[site_id]
     needed = bounds.contents(design, site_id, boxes) or Box(frame.x, frame.y, 0, 0)
     needed = bounds.bounding_box([needed, *map(bounds.padded, pool_room(design, site_id, boxes))])
-    for note in design.notes:
+    for note in design.laid_out_notes:
         if frame.around(boxes[note.id]) == frame:
             needed = needed.around(boxes[note.id].grown(SITE_PADDING))
     return needed
@@ -221,9 +221,9 @@ def _is_free_to_move(design: Design, site_id: str, old: _Boxes, new: _Boxes) -> 
 
 def _moved_if_clear(design: Design, site_id: str, dx: int, dy: int) -> Design:
     """Move the site with the notes in it, unless it would then cover something."""
-    boxes = bounds.boxes(design)
+    boxes = bounds.solid_boxes(design)
     frame = boxes[site_id]
-    notes = [note.id for note in design.notes if frame.around(boxes[note.id]) == frame]
+    notes = [note.id for note in design.laid_out_notes if frame.around(boxes[note.id]) == frame]
     carried = {site_id, *bounds.members_of(design, site_id), *notes}
     target = frame.moved(dx, dy)
     is_blocked = any(target.meets(box) for key, box in boxes.items() if key not in carried)

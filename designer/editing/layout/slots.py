@@ -117,7 +117,7 @@ def dropped_card(design: Design, site_id: str, kind: type[Node | Array], centre:
     It lines up with the others of its kind. It stays where it is dropped if that place is free, and lining up would
     take it far away or make the site grow.
     """
-    boxes, slot = bounds.boxes(design), card_slot(design, site_id, kind, near=centre)
+    boxes, slot = bounds.solid_boxes(design), card_slot(design, site_id, kind, near=centre)
     frame, (x, y) = boxes[site_id], centre
     is_slot_inside = frame.around(bounds.padded(slot)) == frame
     if (is_slot_inside and slot.grown(_COLUMN + SITE_PADDING).holds(x, y)) or not frame.holds(x, y):

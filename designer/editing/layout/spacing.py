@@ -106,7 +106,7 @@ def _clamp_cards(design: Design, moved: Sequence[str], beyond: Box, side: int, *
 
 def _kept_outside(after: Design, old: Mapping[str, Box]) -> Design:
     outside = [after.witness.id] if after.witness is not None and witness_site(after) is None else []
-    for key in (*outside, *(box.id for box in after.boxes if box.site is None)):
+    for key in (*outside, *(box.id for box in after.laid_out_boxes if box.site is None)):
         boxes = bounds.boxes(after)
         under = [site.id for site in after.sites if boxes[site.id].meets(boxes[key])]
         if not bounds.is_locked(after, key) and not all(_overlapped_before(old, site_id, key) for site_id in under):
@@ -205,7 +205,9 @@ def surroundings(design: Design, element_ids: tuple[str, ...]) -> tuple[Box | No
 
     The obstacles of a site are other sites and symbols outside all sites; those of a card are the cards it may meet.
     """
-    boxes = bounds.boxes(design)
+    if design.floating_ids.issuperset(element_ids):
+        return None, _alike_floating(design, element_ids)
+    boxes = bounds.solid_boxes(design)
     members = {site.id: bounds.members_of(design, site.id) for site in design.sites}
     standing = {member for inside in members.values() for member in inside}
     loose = [box for key, box in boxes.items() if key not in {*standing, *members, *element_ids}]
@@ -215,6 +217,17 @@ def surroundings(design: Design, element_ids: tuple[str, ...]) -> tuple[Box | No
     near = members[home] if home is not None else standing
     cards = [boxes[key] for key in boxes if key in near and key not in element_ids]
     return (bounds.frame_without(design, home, element_ids) if home is not None else None), [*loose, *cards]
+
+
+def _alike_floating(design: Design, element_ids: tuple[str, ...]) -> list[Box]:
+    """Return the other floating symbols of the same view, so that a copy does not hide its original."""
+    boxes = bounds.boxes(design)
+    views = {design.view_of(key) for key in element_ids}
+    others = sorted(design.floating_ids.difference(element_ids))
+    frame_ids = {frame.id for frame in design.frames}
+    if frame_ids.isdisjoint(element_ids):
+        others = [key for key in others if key not in frame_ids]
+    return [boxes[key] for key in others if design.view_of(key) in views]
 
 
 def _by_priority(design: Design, old: Mapping[str, Box]) -> list[str]:
@@ -368,5 +381,5 @@ def _layout_inputs(design: Design) -> tuple[object, ...]:
     sites = [(site.id, site.role) for site in design.sites]
     nodes = [(node.id, node.site) for node in design.nodes]
     arrays = [(array.id, array.site) for array in design.arrays]
-    boxes = [(box.site, box.width, box.height) for box in design.boxes]
+    boxes = [(box.site, box.width, box.height, box.is_frame) for box in design.boxes]
     return sites, nodes, arrays, design.witness, design.mediators, len(design.pools), boxes

@@ -16,6 +16,8 @@ from designer.model.pool import StoragePool
 from designer.model.products import products_of
 from designer.model.site import Site, SiteRole
 from designer.model.surroundings import ExternalBox
+from designer.model.switch import Switch
+from designer.model.view import View
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine
 from designer.planning.storage_choice import host_paths
@@ -34,12 +36,12 @@ class ConnectionKind(StrEnum):
 
 def link_kind(first: Element | None, second: Element | None) -> ConnectionKind | None:
     """Return the type of link between two elements, in either order; None if they cannot be connected."""
+    if isinstance(first, Note) or isinstance(second, Note):
+        return ConnectionKind.CALLOUT
     if isinstance(first, ExternalBox) or isinstance(second, ExternalBox):
         return ConnectionKind.ARROW
     for end, other in ((first, second), (second, first)):
         match end, other:
-            case Note(), Site() | Node() | Array() | StoragePool() | Mediator() | Witness() | VirtualMachine():
-                return ConnectionKind.CALLOUT
             case Node(), Array():
                 return ConnectionKind.SAN
             case (Array(), Array()) | (StoragePool(), StoragePool()):
@@ -59,23 +61,37 @@ def can_start_link(element: Element | None) -> bool:
 
 
 def can_end_arrow(element: Element | None) -> bool:
-    return can_start_link(element) or isinstance(element, StoragePool | VirtualMachine)
+    return can_start_link(element) or isinstance(element, StoragePool | VirtualMachine | Switch)
 
 
-def arrow_refusal(design: Design, a: str, b: str) -> Message | None:
-    """Return why no further arrow can lead from ``a`` to ``b``, or None if one can."""
+def arrow_view(design: Design, a: str, b: str) -> View:
+    """Return the view in which an arrow between the two is drawn, if a box or note decides it; else the overview."""
+    return design.view_of(a) or design.view_of(b) or View.OVERVIEW
+
+
+def _is_shown_in(design: Design, end: Element | None, view: View) -> bool:
+    if isinstance(end, Switch):
+        return view is not View.OVERVIEW
+    if isinstance(end, ExternalBox) and end not in design.shown_boxes:
+        return False
+    return end is not None and design.view_of(end.id) in {None, view}
+
+
+def arrow_refusal(design: Design, a: str, b: str, view: View | None = None) -> Message | None:
+    """Return why no further arrow can lead from ``a`` to ``b`` in the view, or None if one can."""
     if a == b:
         return msg("An arrow needs two different ends.")
+    view = view or arrow_view(design, a, b)
     for key, other in ((a, b), (b, a)):
         end = design.find(key)
-        if not can_end_arrow(end) or (isinstance(end, ExternalBox) and end not in design.shown_boxes):
+        if not can_end_arrow(end) or not _is_shown_in(design, end, view):
             return msg("An arrow cannot start or end at {name}.", name=design.name_of(key))
         hosts = (
             (end.node, design.node(end.node).site) if isinstance(end, VirtualMachine) else (getattr(end, "site", None),)
         )
         if other in hosts:
             return msg("An arrow cannot connect {name} to what contains it.", name=design.name_of(key))
-    if any((arrow.a, arrow.b) == (a, b) for arrow in design.arrows):
+    if any((arrow.a, arrow.b, arrow.view) == (a, b, view) for arrow in design.arrows):
         return _already_connected(design.name_of(a), design.name_of(b))
     return None
 
@@ -151,6 +167,8 @@ def move_refusal(design: Design, element_id: str, site_id: str) -> Message | Non
     element = design.find(element_id)
     if element is None:
         return msg("The design {design} has no element “{id}”.", design=design.label, id=element_id)
+    if element_id in design.floating_ids:
+        return msg("{name} cannot belong to a site.", name=design.name_of(element_id))
     if isinstance(element, Witness):
         if element.kind is WitnessKind.DISK:
             return msg("{witness} is a disk and is always at the site of its array.", witness=element.name)
@@ -213,6 +231,8 @@ def _callout_refusal(design: Design, first: Element, second: Element) -> Message
     note, other = (first, second) if isinstance(first, Note) else (second, first)
     if isinstance(note, Note) and note.about == other.id:
         return msg("The note already points to {name}.", name=design.name_of(other.id))
+    if design.view_of(other.id) not in {None, design.view_of(note.id)}:
+        return msg("{name} is in another view.", name=design.name_of(other.id))
     return None
 
 

@@ -18,6 +18,7 @@ from designer.model.note import Note
 from designer.model.project import Project
 from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.workload import ResourceGroup
+from designer.planning.carried_annotations import without_stale_bends
 from designer.planning.network.layouts import with_following_network
 
 LINK_TYPES = (ReplicationLink, NetworkLink, SanLink, WitnessPath, Arrow)
@@ -35,6 +36,8 @@ def in_design(project: Project, design_id: str, change: Callable[[Design], Desig
     after = kept_apart(before, pinned(before, changed))
     if after is before or after == before:
         return project
+    if (layout := without_stale_bends(before, after)) is not after.layout:
+        after = after.evolve(layout=layout)
     return project.with_design(with_following_label(project, before, after))
 
 

@@ -26,6 +26,7 @@ from designer.model.design import COLLECTIONS, Design
 from designer.model.layout import Layout, Place, Route, Waypoint
 from designer.model.link import SanLink
 from designer.model.policy import ClusterSettings
+from designer.model.surroundings import Arrow
 from designer.planning.auto_layout import (
     ARRAY_HEIGHT,
     ARRAY_WIDTH,
@@ -174,7 +175,7 @@ class _Restoration:
         if kind is ShapeKind.NOTE:
             raw["text"] = shape.label[:_MAX_NOTE]
         elif kind is ShapeKind.BOX:
-            raw |= self._box_fields(shape)
+            raw |= self._box_fields(shape, is_frame=raw.get("is_frame") is True)
         else:
             raw["name"] = shape.label if shape.fact(KIND) else sanitize_name(shape.label, _MAX_NAME)
         if kind in _HOLDERS:
@@ -190,12 +191,14 @@ class _Restoration:
             raw.pop("luns", None)
         members.append(raw)
 
-    def _box_fields(self, shape: DiagramShape) -> Raw:
+    def _box_fields(self, shape: DiagramShape, *, is_frame: bool) -> Raw:
         name, *rest = shape.label.strip("\n").split("\n")
+        texts = {"name": name[:_MAX_NAME] or title_of(shape), "detail": " ".join(rest)[:_MAX_NAME]}
+        if is_frame:
+            return texts
         site = self._holder(shape, ShapeKind.SITE)
         return {
-            "name": name[:_MAX_NAME] or title_of(shape),
-            "detail": " ".join(rest)[:_MAX_NAME],
+            **texts,
             "site": site and self._element_of.get(site.id),
             **(size_fields(round(shape.box.width), round(shape.box.height)) if shape.box.area else {}),
         }
@@ -223,7 +226,8 @@ class _Restoration:
             self._reasons[line.id] = msg("no longer attached to its original endpoints")
         else:
             name = line.label.replace("\n", " ")[:_MAX_NAME]
-            self._parts["arrows"].append({"id": self._id_of(line, "arrow-"), "name": name, "a": a, "b": b})
+            raw = self._fields(line, Arrow) | {"id": self._id_of(line, "arrow-"), "name": name, "a": a, "b": b}
+            self._parts["arrows"].append(raw)
 
     def _add_link(self, line: Connection) -> None:
         kind = line.fact(KIND) or self._infer_link_kind(line)
@@ -333,14 +337,16 @@ class _Restoration:
 
     def _layout(self, design: Design) -> Layout:
         """Keep the diagram's positions; unchanged sizes stay at their defaults."""
-        places = []
+        other_views = fitted(Layout, _fields_of(self._page.get("layout")))[0] or Layout()
+        places = [place for place in other_views.places if place.element in design.floating_ids]
         for shape in self._diagram.shapes:
             kind, element_id = self._kinds[shape.id], self._element_of.get(shape.id, "")
             if kind is None or kind in _WITHOUT_PLACE or element_id not in design.by_id or not shape.box.area:
                 continue
             size: tuple[int | None, int | None] = (max(round(shape.box.width), 1), max(round(shape.box.height), 1))
             is_usual = size == _SIZES.get(kind) or (kind in _SIZES and shape.fact(KIND) is None)
-            if is_usual or kind is ShapeKind.BOX:  # a box keeps its size itself
+            keeps_own_size = kind is ShapeKind.BOX and element_id not in design.floating_ids
+            if is_usual or keeps_own_size:
                 size = (None, None)
             places.append(
                 Place(

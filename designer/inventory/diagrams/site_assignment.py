@@ -15,6 +15,7 @@ from designer.model.layout import Layout
 from designer.model.link import SanLink
 from designer.model.site import SiteRole
 from designer.planning.auto_layout import arrange
+from designer.planning.replaced_parts import with_parts
 from designer.storage.follow_vms import with_storage_following
 
 
@@ -69,7 +70,7 @@ def rehome_moved_nodes(drawn: Design, wished: Design) -> Design:
         arrays = [array.id for array in wished.arrays_in(wished.node(link.node).site) if array.id not in joined]
         if arrays:
             links[link.id] = link.evolve(array=arrays[0])
-    after = wished.evolve(layout=Layout(), san_links=tuple(links.values()))
+    after = with_parts(wished, san_links=tuple(links.values())).evolve(layout=Layout())
     return with_storage_following(after.evolve(layout=arrange(after)), {vm.id for vm in after.vms if vm.node in sent})
 
 

@@ -11,7 +11,7 @@ from math import ceil, sqrt
 
 from designer.base.texts import ENGLISH
 from designer.drawing.diagram.cluster_frames import cluster_frame
-from designer.drawing.diagram.placement import places_of
+from designer.drawing.diagram.placement import floating_rects, places_of
 from designer.drawing.diagram.replication_look import ReplicationLook
 from designer.drawing.graphics.xml_text import xml_safe
 from designer.drawing.routes.arrow_routes import ArrowEnds, arrow_routes
@@ -21,6 +21,7 @@ from designer.inventory.diagrams.facts import AUTOMATIC_ROUTE, ELEMENT, KIND, fa
 from designer.inventory.diagrams.kinds import ARROW, CALLOUT, LINES, MEDIATOR_PATH, REPLICA_ARROW, TWO_WAY, ShapeKind
 from designer.model.array import Array, LunPair
 from designer.model.design import Design
+from designer.model.layout import Layout
 from designer.model.link import ReplicationLink
 from designer.model.mediator import Mediator
 from designer.model.node import Node
@@ -28,6 +29,7 @@ from designer.model.note import Note
 from designer.model.pool import StoragePool
 from designer.model.site import Site
 from designer.model.surroundings import ExternalBox
+from designer.model.view import View
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.planning.auto_layout import witness_site
@@ -48,7 +50,11 @@ def outline(design: Design) -> Diagram:
 
 def _page(design: Design, drawn: set[str | None]) -> Facts:
     """Return the design's own fields, the elements without symbols, and the order of all elements."""
-    hidden = {name: tuple(it for it in getattr(design, name) if it.id not in drawn) for name in ("boxes", "arrows")}
+    hidden: dict[str, object] = {}
+    for name in ("boxes", "arrows", "notes"):
+        hidden[name] = tuple(element for element in getattr(design, name) if element.id not in drawn)
+    in_other_views = design.floating_ids - drawn
+    hidden["layout"] = Layout(places=tuple(it for it in design.layout.places if it.element in in_other_views))
     unseen = ["networks", "consistency_groups", "groups", *hidden]
     if design.network_layout is not None or design.switches:
         unseen += ["switches", "network_layout"]
@@ -80,9 +86,10 @@ class _Sketch:
         self._replica_volumes = [
             lun for part in each_cluster(design) for lun in part.luns if lun.id not in design.by_id
         ]
+        self._rects = places.sites | places.cards | floating_rects(design, View.OVERVIEW)
+        self._shown_boxes = tuple(box for box in design.shown_boxes if box.view is View.OVERVIEW)
         self._boxes = {
-            element_id: ShapeBounds(rect.x, rect.y, rect.width, rect.height)
-            for element_id, rect in {**places.sites, **places.cards}.items()
+            element_id: ShapeBounds(rect.x, rect.y, rect.width, rect.height) for element_id, rect in self._rects.items()
         }
         self._sized = {place.element for place in design.layout.places if place.sized_by_hand}
         self._locked = {place.element for place in design.layout.places if place.locked}
@@ -97,8 +104,8 @@ class _Sketch:
             ShapeKind.VM: design.vms,
             ShapeKind.LUN: design.luns,
             ShapeKind.WITNESS: () if design.witness is None else (design.witness,),
-            ShapeKind.NOTE: design.notes,
-            ShapeKind.BOX: design.shown_boxes,
+            ShapeKind.NOTE: design.laid_out_notes,
+            ShapeKind.BOX: self._shown_boxes,
         }
         self._names: dict[str | None, str] = {
             element.id: _name(kind, element.id) for kind, elements in drawn.items() for element in elements
@@ -129,9 +136,9 @@ class _Sketch:
             yield self._shape(
                 ShapeKind.WITNESS, design.witness, None if site_id is None else _name(ShapeKind.SITE, site_id)
             )
-        for note in design.notes:
+        for note in design.laid_out_notes:
             yield self._shape(ShapeKind.NOTE, note, without="about" if note.about in self._names else "")
-        yield from map(self._box, design.shown_boxes)
+        yield from map(self._box, self._shown_boxes)
 
     def _box(self, box: ExternalBox) -> DiagramShape:
         bare = box.evolve(detail="", site=None, width=None, height=None)  # the shape itself says these
@@ -199,9 +206,11 @@ class _Sketch:
     def _arrows(self, stored: Mapping[str, tuple[Point, ...]]) -> Iterator[Connection]:
         """Lead the arrows around the cards, which yEd does not do by itself."""
         names, places = self._names, self._places
-        arrows = [it for it in self._design.shown_arrows if it.a in names and it.b in names]
+        arrows = [it for it in self._design.shown_arrows if it.view is View.OVERVIEW and {it.a, it.b} <= names.keys()]
         ends = {
-            it.id: ArrowEnds(a, b, None, ()) for it in arrows if (a := places.rect(it.a)) and (b := places.rect(it.b))
+            it.id: ArrowEnds(a, b, None, ())
+            for it in arrows
+            if (a := self._rects.get(it.a)) and (b := self._rects.get(it.b))
         }
         routes = arrow_routes(tuple(ends.values()), tuple(places.cards.values()), tuple(places.sites.values()), ())
         bends = {
@@ -209,7 +218,8 @@ class _Sketch:
         }
         for arrow in arrows:
             automatic = () if arrow.id in stored else bends.get(arrow.id, ())
-            facts = ((KIND, ARROW), (ELEMENT, arrow.id), (AUTOMATIC_ROUTE, packed(automatic)))
+            look = facts_of(arrow, without=("id", "name", "a", "b", "view"))
+            facts = ((KIND, ARROW), (ELEMENT, arrow.id), (AUTOMATIC_ROUTE, packed(automatic)), *look)
             label, points = xml_safe(arrow.name), stored.get(arrow.id, automatic)
             yield Connection(f"line-{arrow.id}", label, names[arrow.a], names[arrow.b], waypoints=points, facts=facts)
 
@@ -230,7 +240,7 @@ class _Sketch:
                 b,
                 facts=((KIND, REPLICA_ARROW),),
             )
-        for note in design.notes:
+        for note in design.laid_out_notes:
             if note.about in names:
                 facts = ((KIND, CALLOUT),)
                 yield Connection(f"callout-{note.id}", "", names[note.id], names[note.about], facts=facts)
@@ -249,7 +259,7 @@ class _Sketch:
         facts = [
             (KIND, kind.value),
             (ELEMENT, element.id),
-            *_xml_safe(facts_of(element, without=("id", field, without))),
+            *_xml_safe(facts_of(element, without=("id", "view", field, without))),
         ]
         if element.id in self._locked:
             facts.append(("locked", "true"))

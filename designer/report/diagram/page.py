@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.marks import bounds_of, flattened
 from designer.drawing.graphics.nesting import NestedItem, nested_items
-from designer.drawing.graphics.scene import LABEL_Z, SITE_Z, Scene, SceneItem
+from designer.drawing.graphics.scene import FRAME_Z, LABEL_Z, SITE_Z, Scene, SceneItem
 from designer.inventory.diagrams.diagram import Diagram
 from designer.report.diagram.cells import LAYER, DrawioCell, EdgeCell, VertexCell
 from designer.report.diagram.design_data import (
@@ -65,8 +65,11 @@ class _Page:
         name = item.title if shape is None else shape.label
         rect = item.outline.bounds()
         cells = symbol_cells(self._id_of(item.key), self._parent_of(item), item.marks, rect, name=name)
-        symbol, is_frame = cells[0], item.z == SITE_Z
-        if is_frame and not self._is_filled_by_card(item):
+        symbol, is_frame = cells[0], item.z in {SITE_Z, FRAME_Z}
+        if item.z == FRAME_Z:
+            # A click inside the frame reaches what lies under it.
+            symbol.style["pointerEvents"] = 0
+        elif is_frame and not self._is_filled_by_card(item):
             # A click in a container selects what it holds; in any other cell, the first click selects that cell.
             symbol.style["container"] = 1
         if item.part_of or item.z >= LABEL_Z:

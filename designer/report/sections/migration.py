@@ -17,6 +17,7 @@ from designer.engine.kernel.timeline import RunOutcome, Step, Timeline
 from designer.film.film import Film
 from designer.model.design import Design
 from designer.model.site import SiteRole
+from designer.planning.replaced_parts import with_parts
 from designer.report.content import (
     Align,
     Block,
@@ -271,14 +272,12 @@ def without_third_site(design: Design) -> Design:
     quorum = design.cluster.quorum
     if thirds & (used | {quorum.preferred_site, quorum.core_group_site}):
         return design
-    mediators = (mediator.id for mediator in design.mediators)
-    gone = frozenset({*thirds, witness.id, *(path.id for path in design.witness_paths), *mediators})
-    return design.evolve(
+    return with_parts(
+        design,
         sites=tuple(site for site in design.sites if site.id not in thirds),
         witness=None,
         witness_paths=(),
         mediators=(),
-        layout=design.layout.without(gone),
     )
 
 

@@ -168,7 +168,7 @@ def _description(design: Design, path: FieldPath) -> Iterator[TypedText]:
 def _variant_texts(design: Design, path: FieldPath) -> Iterator[TypedText]:
     """Yield what only the document about this variant prints."""
     diagram = _Place("diagram", msg("Diagram"))
-    drawn = (*design.client_boxes, *design.shown_arrows, *design.notes)
+    drawn = (*design.client_boxes, *design.frames, *design.shown_arrows, *design.notes)
     for collection, fields in _DRAWN_FIELDS.items():
         for index, element in enumerate(getattr(design, collection)):
             if element in drawn:

@@ -9,7 +9,7 @@ from designer.app.canvas.rendering.qt_marks import colour, paint_marks, painter_
 from designer.base.record import record
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Palette, Role
-from designer.drawing.graphics.scene import BADGE_Z, SITE_Z, SYMBOL_Z, Scene, SceneItem
+from designer.drawing.graphics.scene import BADGE_Z, FRAME_Z, SITE_Z, SYMBOL_Z, Scene, SceneItem
 
 HANDLE = 14.0
 """Diameter of a connection handle in screen pixels, at any zoom."""
@@ -191,7 +191,7 @@ def dimmed(scene: Scene, refused: frozenset[str]) -> tuple[QPainterPath, ...]:
     for item in scene.items:
         if item.z == SYMBOL_Z and not item.part_of and item.element_id not in refused:
             clear.addPath(painter_path(item.outline))
-    symbols = [item for item in map(scene.symbol_of, refused) if item is not None and not item.is_line]
+    symbols = [item for item in map(scene.symbol_of, refused) if item and not item.is_line and item.z != FRAME_Z]
     areas = ((painter_path(item.outline), item.z == SITE_Z) for item in symbols)
     return tuple(area.subtracted(clear) if is_site else area for area, is_site in areas)
 

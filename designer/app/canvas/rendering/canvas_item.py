@@ -19,7 +19,7 @@ from designer.drawing.graphics.geometry import IDENTITY, Curve, Point, Rect, box
 from designer.drawing.graphics.ink import Palette
 from designer.drawing.graphics.marks import Group, Mark, Path, bounds_of
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.drawing.graphics.scene import BADGE_Z, SITE_Z, SYMBOL_Z, SceneItem
+from designer.drawing.graphics.scene import BADGE_Z, FRAME_Z, SITE_Z, SYMBOL_Z, SceneItem
 
 LINE_HIT_WIDTH = 12.0
 """Width of a link's hit area, in points."""
@@ -106,7 +106,11 @@ class CanvasItem:
 
     def is_hit(self, place: Rect) -> bool:
         """Hit-test against a rectangle, which may have zero size."""
-        shape = _hit_shape(self.value.outline) if self.value.is_line else painter_path(self.value.outline)
+        item = self.value
+        is_frame = item.z == FRAME_Z
+        if is_frame and any(spot.rect.overlaps(place) for spot in item.spots):
+            return True
+        shape = _hit_shape(item.outline) if item.is_line or is_frame else painter_path(item.outline)
         is_point = not (place.width or place.height)
         return shape.contains(QPointF(place.x, place.y)) if is_point else shape.intersects(rect_f(place))
 

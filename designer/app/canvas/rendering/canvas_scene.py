@@ -17,7 +17,7 @@ from designer.app.canvas.rendering.canvas_item import (
 from designer.app.canvas.rendering.qt_marks import rect_f
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.ink import Palette
-from designer.drawing.graphics.scene import LABEL_Z, SITE_Z, Scene, SceneItem
+from designer.drawing.graphics.scene import FRAME_Z, LABEL_Z, SITE_Z, Scene, SceneItem
 
 MANY = 150
 """Item count above which a diagram is treated as large."""
@@ -142,7 +142,7 @@ class CanvasScene(QObject):
         place = Rect(*point, 0, 0)
         picked = next(self._pickable(place), None)
         if self.reach and (picked is None or picked.z == SITE_Z):
-            picked = next((item for item in self._pickable(place.grown(self.reach)) if item.is_line), picked)
+            picked = next((item for item in self._pickable(place.grown(self.reach)) if _is_thin(item)), picked)
         return picked
 
     def elements_in(self, band: Rect, *, touched: bool) -> tuple[str, ...]:
@@ -156,7 +156,7 @@ class CanvasScene(QObject):
             if not item.element_id or item.z >= LABEL_Z:
                 continue
             bounds = rect_f(item.bounds)
-            meets = bounds.intersects(area) and (not item.is_line or self._shown[item.key].is_hit(band))
+            meets = bounds.intersects(area) and (not _is_thin(item) or self._shown[item.key].is_hit(band))
             if area.contains(bounds) or (touched and meets and item.z != SITE_Z):
                 inside.append(item)
         keys = {item.key for item in inside}
@@ -191,6 +191,10 @@ class CanvasScene(QObject):
             is_hasty=self.is_hasty,
             far_scale=self.far_scale,
         )
+
+
+def _is_thin(item: SceneItem) -> bool:
+    return item.is_line or item.z == FRAME_Z
 
 
 def _looks_alike(first: SceneItem, second: SceneItem) -> bool:

@@ -37,6 +37,7 @@ from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.site import Site
 from designer.model.surroundings import Arrow, ExternalBox
+from designer.model.view import View
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
 from designer.planning.auto_layout import SITE_HEAD
@@ -454,6 +455,8 @@ class SelectTool(SelectingTool):
         elements = [design.find(element_id) for element_id in around.chosen]
         if not all(isinstance(element, allowed_connections.SiteMember) for element in elements):
             return None
+        if not design.floating_ids.isdisjoint(around.chosen):
+            return None
         x, y = round(pointer.at.x), round(pointer.at.y)
         site = next((site_id for site_id, box in around.sites if box.holds(x, y)), None)
         if site is None and not any(isinstance(element, Witness | Mediator | ExternalBox) for element in elements):
@@ -566,7 +569,9 @@ def _offset_into_row(design: Design, around: "_DragContext", site_id: str, offse
 def _snap_targets(design: Design, boxes: dict[str, bounds.Box], carried: set[str]) -> list[bounds.Box]:
     """Return the snap targets: every box except the dragged ones and their sites."""
     homes = {getattr(design.by_id[element_id], "site", None) for element_id in carried if element_id in design.by_id}
-    return [box for key, box in boxes.items() if key not in carried and key not in homes]
+    elsewhere = {key for key in design.floating_ids if design.view_of(key) is not View.OVERVIEW}
+    skipped = carried | homes | elsewhere
+    return [box for key, box in boxes.items() if key not in skipped]
 
 
 def _rounded(point: Point) -> tuple[int, int]:

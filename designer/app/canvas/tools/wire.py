@@ -9,8 +9,10 @@ from designer.editing.support import allowed_connections
 from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.node import Node
+from designer.model.note import Note
 from designer.model.site import Site
 from designer.model.surroundings import Arrow
+from designer.model.view import View
 
 
 class LinkDrag:
@@ -40,15 +42,22 @@ class LinkDrag:
     def _is_arrow(self) -> bool:
         return self._draws_arrows or self._moved_arrow is not None
 
+    @property
+    def _is_callout(self) -> bool:
+        design = self._host.design
+        return design is not None and isinstance(design.find(self._source or ""), Note) and not self._is_arrow
+
     def _is_joint(self, element: Element | None) -> bool:
+        if self._is_callout:
+            return element is not None
         return (allowed_connections.can_end_arrow if self._is_arrow else allowed_connections.can_start_link)(element)
 
     def _refusal(self, design: Design, source: str, target: str) -> Message | None:
+        if not self._is_arrow:
+            return allowed_connections.refusal(design, source, target)
         if (arrow := self._moved_arrow) is not None and source == arrow.b:
             source, target = target, source
-        return (allowed_connections.arrow_refusal if self._is_arrow else allowed_connections.refusal)(
-            design, source, target
-        )
+        return allowed_connections.arrow_refusal(design, source, target, View.OVERVIEW)
 
     def begin(self, element_id: str, at: Point) -> bool:
         """Start at the element; return False if no link can start there."""

@@ -13,7 +13,7 @@ from designer.base.quantities import Quantity
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.equal_routes import set_on_routes
 from designer.editing.commands.properties import MoveVms, SetClusterSetting, SetProperty, SetVote
-from designer.editing.commands.surroundings import SetBoxIcon
+from designer.editing.commands.surroundings import SetBoxIcon, SetFrame
 from designer.editing.commands.switches import SetPeer, set_switch_speed
 from designer.editing.support.allowed_connections import can_end_arrow
 from designer.editing.support.lookups import caption
@@ -62,7 +62,7 @@ from designer.model.policy import (
 from designer.model.pool import PoolPlatform, StoragePool
 from designer.model.products import product_of
 from designer.model.site import Site, SiteRole
-from designer.model.surroundings import Arrow, BoxIcon, ExternalBox
+from designer.model.surroundings import Arrow, ArrowHeads, BoxIcon, ExternalBox
 from designer.model.switch import Switch
 from designer.model.tiers import start_priority, tier_of, tier_title
 from designer.model.witness import Witness, WitnessKind
@@ -139,11 +139,20 @@ def _reduced(sections: tuple[SectionSpec, ...], unused: frozenset[str]) -> tuple
     return tuple(part for section in sections if (part := _without(section, unused)).fields) if unused else sections
 
 
+def _box_sections(box: ExternalBox) -> tuple[SectionSpec, ...]:
+    if box.is_repository:
+        return ()
+    unused = {"site"} if box.is_floating else set()
+    if box.is_frame:
+        unused |= {"icon", "detail", "price.once", "price.yearly"}
+    return _reduced(_SECTIONS[ExternalBox], frozenset(unused))
+
+
 def _all_sections(design: Design, element: Element) -> tuple[SectionSpec, ...]:
     sections = _SECTIONS.get(type(element), ())
     match element:
-        case ExternalBox(is_repository=True):
-            sections = ()
+        case ExternalBox():
+            sections = _box_sections(element)
         case Node():
             sections = _node_sections(element)
         case LunPair():
@@ -286,6 +295,14 @@ def _relabelled(sections: tuple[SectionSpec, ...], labels: dict[str, Message]) -
     )
 
 
+def _box_command(design: Design, box: ExternalBox, path: str, value: object, *, wording: DefaultNames) -> Command:
+    if path == "is_frame":
+        return SetFrame(design.id, (box.id,), is_frame=bool(value))
+    if path == "icon":
+        return SetBoxIcon(design.id, box.id, BoxIcon(str(value)), wording)
+    return SetProperty(design.id, box.id, path, value)
+
+
 def command_for(
     design: Design, element: Element | None, path: str, value: object, *, wording: DefaultNames = ENGLISH_NAMES
 ) -> Command:
@@ -296,8 +313,8 @@ def command_for(
         return SetVote(design.id, element.id, value)
     if isinstance(element, VirtualMachine) and path == "node" and isinstance(value, str):
         return MoveVms(design.id, (element.id,), value)
-    if path == "icon":
-        return SetBoxIcon(design.id, element.id, BoxIcon(str(value)), wording)
+    if isinstance(element, ExternalBox):
+        return _box_command(design, element, path, value, wording=wording)
     if isinstance(element, Switch) and path == "speed":
         return set_switch_speed(design, element, value)
     if isinstance(element, Switch) and path == "peer":
@@ -755,6 +772,7 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
             _IDENTITY,
             (
                 _text("name"),
+                _flag("is_frame"),
                 _choice("icon", BoxIcon),
                 _choice("colour", CardColour),
                 _text("detail"),
@@ -771,6 +789,8 @@ _SECTIONS: dict[type, tuple[SectionSpec, ...]] = {
                 replace(_text("name"), label=msg_in("arrow", "Label")),
                 replace(_reference("a", _arrow_ends), label=msg_in("arrow", "From")),
                 replace(_reference("b", _arrow_ends), label=msg_in("arrow", "To")),
+                _choice("heads", ArrowHeads),
+                _flag("is_dashed"),
             ),
         ),
     ),
