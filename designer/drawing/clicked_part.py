@@ -7,6 +7,8 @@ from designer.base.record import record
 from designer.base.texts import Message, msg_n
 from designer.base.units import memory_text, rate_text
 from designer.drawing.by_architecture import architecture_look
+from designer.drawing.diagram.arbiter_box import is_boxed
+from designer.drawing.diagram.cluster_frames import is_cluster_outline
 from designer.drawing.diagram.replica_arrow import interval_texts
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.marks import bounds_of, text_bounds, texts_of
@@ -18,9 +20,10 @@ from designer.model.array import Array, LunPair, model_name
 from designer.model.design import Design, Element
 from designer.model.drives import drive_size_text
 from designer.model.link import NetworkLink, ReplicationLink
+from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.pool import StoragePool
-from designer.model.site import Site
+from designer.model.witness import Witness
 from designer.planning.network.fabrics import FabricSwitch, PortKind, fabric_switches, inter_switch_links, san_ports
 from designer.replica.clusters import clusters_of
 
@@ -56,11 +59,16 @@ def loose_item_at(scene: Scene, point: Point) -> SceneItem | None:
     return next((item for item in near if (_value_at(item, point) if item.is_line else _is_derived(item))), None)
 
 
+def cluster_name_at(scene: Scene, point: Point) -> SceneItem | None:
+    """Return the name on a cluster's outline. It belongs to no element, so picking misses it."""
+    return next((item for item in scene.upper if is_cluster_outline(item) and item.bounds.holds(point)), None)
+
+
 def part_at(design: Design, item: SceneItem, point: Point, shown: Callable[[Message | str], str]) -> ClickedPart:
     """A spot names its field; any other text is recognised by its value, which ``shown`` words as the picture does."""
     if item.z == BADGE_Z:
         return ClickedPart(item.element_id, badge=item.key.removeprefix("badge:"))
-    if not item.element_id:
+    if not item.element_id and not is_cluster_outline(item):
         return ClickedPart("", derived=item.key)
     if spot := next((spot for spot in item.spots if spot.rect.holds(point)), None):
         return ClickedPart(spot.element_id or item.element_id, spot.path)
@@ -68,6 +76,8 @@ def part_at(design: Design, item: SceneItem, point: Point, shown: Callable[[Mess
     count = item.key.removeprefix(f"{item.element_id}:")
     if count in {"more", "replicas"} and bounds_of(item.marks).grown(_REACH).holds(point):
         return replace(part, is_vm_count=True, is_replica_count=count == "replicas")
+    if isinstance(element, Witness | Mediator) and is_boxed(design, element.id) and _is_title(item, part.text):
+        return replace(part, text=element.name)
     if element is None or not part.text or part.is_name(getattr(element, "name", "")):
         return part
     for text, setting in _settings(design, element):
@@ -126,12 +136,9 @@ def _replication_ports(design: Design, array_id: str) -> ClickedPart:
 
 
 def _settings(design: Design, element: Element) -> Iterator[tuple[Message | str, ClickedPart]]:
-    """Yield the texts on a site or on the replicas' arrow that are not about that element."""
+    """Yield the texts on the replicas' arrow that are not about that element."""
     look = architecture_look(design)
-    if isinstance(element, Site) and look.framed_nodes(element):
-        yield design.cluster.name, ClickedPart("", "name")
-        yield clusters_of(design).standby.cluster.name, ClickedPart("", "replica.standby_name")
-    elif (link := look.arrow_link()) is not None and link.id == element.id:
+    if (link := look.arrow_link()) is not None and link.id == element.id:
         clusters, interval = clusters_of(design), ClickedPart("", "replica.interval_s")
         yield from ((text, interval) for text in interval_texts(design))
         yield clusters.settings.product_name, ClickedPart("", "replica.product_name")
@@ -163,6 +170,12 @@ def _values(element: Element, key: str) -> Iterator[tuple[Message | str, str]]:
         case ReplicationLink():
             yield element.protocol.value.upper(), "protocol"
             yield rate_text(element.rate_mbit), "rate_mbit"
+
+
+def _is_title(item: SceneItem, text: str) -> bool:
+    """Whether the text is the title in the arbiters' box, which is drawn last and stands for the arbiter's name."""
+    texts = [mark.text for mark, _ in texts_of(item.marks)]
+    return texts[-1:] == [text]
 
 
 def _is_derived(item: SceneItem) -> bool:

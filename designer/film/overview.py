@@ -4,6 +4,7 @@ from dataclasses import replace
 from functools import lru_cache
 
 from designer.base.texts import Translator
+from designer.drawing.diagram.cluster_frames import is_cluster_outline
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.diagram.placement import places_of
 from designer.drawing.diagram.replica_arrow import sending_arrows
@@ -97,10 +98,13 @@ class FilmOverview:
         diagram = compose(
             self._design, lettering.ruler, lettering.translator, options=self._options, condition=condition
         )
+        partitions = tuple(partition_items(self._design, state, self._cards, lettering))
+        # The regions of the partitions take the place of the cluster's outline.
+        kept = (item for item in diagram.items if not (partitions and is_cluster_outline(item)))
         items = (
-            *diagram.items,
+            *kept,
             *self._vms.items(condition),
-            *partition_items(self._design, state, self._cards, lettering),
+            *partitions,
             *(self._strip.counts(state) if self._strip else ()),
         )
         return items, sending_arrows(self._design, condition, diagram.items)

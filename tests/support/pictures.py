@@ -5,6 +5,7 @@ from itertools import combinations, pairwise
 
 from designer.assets.loader import sample_names
 from designer.base.texts import ENGLISH
+from designer.drawing.diagram.cluster_frames import is_cluster_outline
 from designer.drawing.diagram.compose import PictureOptions, compose
 from designer.drawing.graphics.geometry import Point, Rect, crosses
 from designer.drawing.graphics.marks import Text, flattened, text_bounds, texts_of
@@ -59,6 +60,7 @@ def overlapping_symbols(design: Design, least_text: float = 0.0) -> list[tuple[s
     """The keys of the cards, labels and sites that cover each other. Labels and pools may cross the edge of a site."""
     scene = drawn(design, options=PictureOptions(least_text=least_text, legend=False))
     items = [item for item in scene.items if not item.key.endswith(":group")]  # a group's panel lies behind its nodes
+    items = [item for item in items if item.z >= LABEL_Z or not is_cluster_outline(item)]  # and an outline round them
     solid = [(item, item.outline.bounds()) for item in items if not item.is_line and not item.part_of]
     pools = {pool.id for pool in design.pools}
     overlaps = []

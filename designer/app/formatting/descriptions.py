@@ -10,6 +10,7 @@ from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.ink import Role
 from designer.editing.support.lookups import caption
 from designer.help.role_texts import role_counts, role_kind_name
+from designer.help.vote_texts import missing_vote_text
 from designer.model.array import Array, ConsistencyGroup, LunCopy, LunPair
 from designer.model.design import Design, Element
 from designer.model.link import Network, NetworkLink, ReplicationLink, SanLink, WitnessPath
@@ -172,6 +173,8 @@ def tip_of(context: AppContext, design: Design, element: Element, judgement: Che
     """Return the same as a multi-line tooltip, omitting a problem count of zero."""
     *lines, trouble = _description_lines(design, element, judgement)
     shown = (*lines, trouble) if _open_problems(element, judgement) else lines
+    if isinstance(element, Node) and (reason := missing_vote_text(design, element)):
+        shown = (*shown, (reason,))
     return "\n".join(" · ".join(map(context.text, line)) for line in shown if line)
 
 

@@ -15,8 +15,10 @@ from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, card
 from designer.drawing.graphics.scene import SITE_Z, SceneItem, placed
 from designer.drawing.symbols.display_state import DisplayState, Health, down_word
+from designer.drawing.symbols.pictograms import scales, target
 from designer.drawing.symbols.site import RADIUS, title_text
 from designer.drawing.symbols.witness import arbiter_sign, kind_name, mediator_facts
+from designer.model.defaults.typed_names import is_typed
 from designer.model.design import Design
 from designer.model.mediator import Mediator
 from designer.model.site import Site, SiteRole
@@ -38,6 +40,16 @@ class ArbiterBox:
     @property
     def is_shared(self) -> bool:
         return len(self.arbiters) > 1
+
+    @property
+    def typed_name(self) -> str:
+        """The witness's own name, which stands below the title; empty if the program named it."""
+        first = self.arbiters[0]
+        return first.name if isinstance(first, Witness) and is_typed(first.name) else ""
+
+    @property
+    def place(self) -> Message | str:
+        return title_text(self.site.name, self.site.place) if self.site else msg_in("kind of witness", "cloud")
 
     @property
     def ids(self) -> tuple[str, ...]:
@@ -78,6 +90,8 @@ def boxed(placing: Placing, box: ArbiterBox | None, lettering: Lettering) -> Pla
         return placing
     anchor, style = placing.cards[box.arbiters[0].id], _name_style(lettering)
     words = sum(lettering.width(text, style) + _space(lettering) for text in _words(box))
+    if box.typed_name:
+        words = max(words, lettering.width(_joined(box.typed_name, box.place), _FACTS))
     width = min(max(_LEAST_WIDTH, words + 2 * _INSET), 2 * _LEAST_WIDTH * lettering.weight)
     width += _sign_room(lettering)
     height = max(_LEAST_HEIGHT, 2.6 * style.size + 2 * _INSET)
@@ -95,24 +109,23 @@ def box_items(
     is_off = all(condition.health_of(arbiter.id) is Health.OFF for arbiter in failed)
     health = Health.OFF if is_off else Health.DOWN
     role = health.role_or(Role.THIRD) if len(failed) == len(box.arbiters) else Role.THIRD
-    place = title_text(box.site.name, box.site.place) if box.site else msg_in("kind of witness", "cloud")
     state = votes
     why = down_word(health)
     if failed:
         state = msg("{name}: {value}", name=_kind(failed[0]), value=why)
     if (box.site is not None and condition.health_of(box.site.id).is_down) or failed[1:]:
         state = why
-    texts: tuple[Message | str, ...] = (place,)
-    if state is not None:
-        texts = (msg("{name} · {facts}", name=place, facts=state), state) if box.ids[1:] else (state,)
+    texts = _second_lines(box, state, has_failed=bool(failed))
     indent, side = _sign_room(lettering), _sign_room(lettering) - _INSET / 2
     style, room = replace(_FACTS, role=health.role_or(Role.DIM)) if failed else _FACTS, rect.width - indent - _INSET
     at = Point((indent + rect.width) / 2, baseline(0.7 * rect.height, lettering.size(style)))
     tint = TINT_OF[role] if role is Role.THIRD else health.tint_or(Role.TRACK)
+    sign = scales if isinstance(box.arbiters[0], Witness) else target
+    second_line = lettering.line(lettering.fitting(texts, style, room), at, style, anchor="middle", room=room)
     frame = (
         card(Rect(0, 0, rect.width, rect.height), RADIUS, tint, Stroke(role, lettering.weight)),
-        *arbiter_sign(Rect(_INSET, (rect.height - side) / 2, side, side), role),
-        lettering.line(lettering.fitting(texts, style, room), at, style, anchor="middle", room=room),
+        *arbiter_sign(sign, Rect(_INSET, (rect.height - side) / 2, side, side), role),
+        second_line,
     )
     first, *others = _names(box, rect, condition, lettering)
     if box.site is None:
@@ -121,9 +134,29 @@ def box_items(
     else:
         yield placed(box.site.id, frame, rect, RADIUS, z=SITE_Z, title=box.site.name)
         yield first
-        line = Rect(rect.x + _INSET, rect.y + 0.56 * rect.height, rect.width - 2 * _INSET, 0.3 * rect.height)
+        left = _INSET
+        if box.typed_name and not failed:  # a click on the name selects the witness
+            left = second_line.origin.x + min(lettering.width(box.typed_name, style), second_line.width)
+        line = Rect(rect.x + left, rect.y + 0.56 * rect.height, rect.width - _INSET - left, 0.3 * rect.height)
         yield placed(f"{box.site.id}:place", (), line, 4, element_id=box.site.id, part_of=first.key, hint=texts[0])
     yield from (replace(other, part_of=first.key) for other in others)
+
+
+def _second_lines(box: ArbiterBox, state: Message | None, *, has_failed: bool) -> tuple[Message | str, ...]:
+    """``FSW01 · Brno · 1 vote`` and its shorter forms. A failure outlasts the name, and the name outlasts the vote."""
+    unnamed: tuple[Message | str, ...] = (box.place,)
+    if state is not None:
+        unnamed = (_joined(box.place, state), state) if box.ids[1:] else (state,)
+    if not box.typed_name:
+        return unnamed
+    fullest = _joined(box.typed_name, unnamed[0])
+    if has_failed:
+        return fullest, *unnamed
+    return fullest, _joined(box.typed_name, box.place), box.typed_name
+
+
+def _joined(name: Message | str, facts: Message | str) -> Message:
+    return msg("{name} · {facts}", name=name, facts=facts)
 
 
 def _names(box: ArbiterBox, rect: Rect, condition: DisplayState, lettering: Lettering) -> Iterator[SceneItem]:
@@ -147,7 +180,7 @@ def _names(box: ArbiterBox, rect: Rect, condition: DisplayState, lettering: Lett
 def _words(box: ArbiterBox) -> tuple[Message | str, ...]:
     if box.is_shared:
         return msg_in("before “mediator”", "Witness and"), msg_in("after “Witness and”", "mediator")
-    return (box.arbiters[0].name,)
+    return (msg("Witness") if box.typed_name else box.arbiters[0].name,)
 
 
 def _kind(arbiter: Witness | Mediator) -> Message:
@@ -165,7 +198,7 @@ def _name_style(lettering: Lettering) -> Style:
 
 
 def _sign_room(lettering: Lettering) -> float:
-    """Return the width that the scales take at the left of the box."""
+    """Return the width that the sign takes at the left of the box."""
     return 20 + 1.7 * _name_style(lettering).size
 
 

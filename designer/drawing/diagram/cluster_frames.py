@@ -1,113 +1,193 @@
-"""What tells two clusters apart in the diagram: their frames, their replicas, and a single host's own disks."""
+"""The dashed, named outline round the nodes of each cluster.
 
-from collections import Counter
-from collections.abc import Iterable, Iterator
+A stretched cluster has one outline across its sites, with its name in the gap between them. Where that would take in
+storage, as when the sites are stacked, each site gets an outline with the same name. A single host has none.
+
+The outline is drawn last and gives way to everything: its name takes the first free place on its edge, and the dashes
+stop short of each card and text in their way. Only the name can be clicked.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import pairwise
 
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.by_architecture import architecture_look
+from designer.drawing.diagram.lan_lines import bus_rise
 from designer.drawing.diagram.placement import Placing
-from designer.drawing.graphics.geometry import Point, Rect, around, polyline, rounded_rectangle
+from designer.drawing.graphics.geometry import Curve, Point, Rect, around, boxes_along
 from designer.drawing.graphics.ink import Face, Role, Stroke
+from designer.drawing.graphics.interrupted import interrupted_frame
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Group, Mark, Path, bounds_of, card
-from designer.drawing.graphics.scene import SYMBOL_Z, SceneItem
-from designer.drawing.symbols.display_state import DisplayState, Health
-from designer.drawing.symbols.link import LinkKind, stroke_of
-from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum
-from designer.drawing.symbols.pill import label_height, label_style
+from designer.drawing.graphics.marks import Path, Text, flattened, text_bounds, texts_of
+from designer.drawing.graphics.scene import LABEL_Z, SITE_Z, SYMBOL_Z, SceneItem, Spot, boxed
 from designer.drawing.symbols.site import RADIUS
 from designer.model.design import Design
-from designer.model.drives import drive_size_text
 from designer.model.node import Node
 from designer.model.site import Site
-from designer.planning.auto_layout import CLUSTER_HEAD, SITE_HEAD, SITE_PADDING
-from designer.replica.clusters import clusters_of
+from designer.planning.auto_layout import SITE_PADDING
+from designer.replica.clusters import each_cluster
 
-_MEMBERS = Style(11.5, role=Role.DIM)
-_LAN_ROOM, _NAME_MARGIN = 11.0, 6.0
-_DISKS_HEIGHT, _DISKS_INSET = 48.0, 8.0
+_KEY = "cluster-outline:"
+_NAME_FIELDS = ("name", "replica.standby_name")
+"""The settings that hold the names of the first cluster and of the second."""
+_NAME = Style(12, Face.SEMIBOLD)
+_MARGIN = SITE_PADDING / 2
+_HEAD = 16.0
+"""The room above the nodes, or above their LAN."""
+_HEADING_HEIGHT = 34.0
+_CLEARANCE = 3.0
+_NAME_INSET = 20.0
+_NAME_SHARES = (0.0, 1.0, 0.5, 0.25, 0.75)
 
 
-def replicas_off(design: Design, condition: DisplayState) -> Counter[str]:
-    """Count, for each node, the copies that are off: the replica of each VM, or its original after a failover."""
-    if not (clusters := clusters_of(design)).replicated or not clusters.standby.nodes or clusters.copies_volumes:
-        return Counter()
-    homes, standby = {vm.id: vm.node for vm in clusters.with_replicas.vms}, clusters.standby.node_ids
-    moved = {vm_id for vm_id, shown in condition.vms.items() if shown.node in standby}
-    return Counter(vm.node if vm.id in moved else homes[vm.id] for vm in clusters.replicated)
+def cluster_items(
+    design: Design, placing: Placing, others: Sequence[SceneItem], lettering: Lettering
+) -> Iterator[SceneItem]:
+    """Yield the outlines and their names, clear of the ``others``."""
+    headings = _headings(placing, others)
+    taken = [*headings, *(item.bounds for item in others if _is_card_or_label(item))]
+    lines = [item for item in others if item.is_line]
+    for cluster, field in zip(each_cluster(design), _NAME_FIELDS, strict=False):
+        for nodes in _enclosed_together(cluster, placing):
+            key, node_ids = _KEY + nodes[0].id, tuple(node.id for node in nodes)
+            frame = _frame(design, nodes, placing, headings)
+            places = _NamePlaces(frame, nodes, placing, lettering)
+            name = places.first_free(_name_forms(design, cluster), taken, lines)
+            if name is not None:
+                box = text_bounds(name).grown(_CLEARANCE)
+                taken.append(box)
+                hint = msg("Cluster {name}", name=cluster.cluster.name)
+                label = boxed(f"{key}:name", "", (name,), LABEL_Z, hint=hint, area=box)
+                yield replace(label, ends=node_ids, spots=(Spot(box, field),))
+            weight = lettering.weight**0.75
+            yield outline_item(key, frame, node_ids, Stroke(Role.DIM, weight, (5 * weight, 4 * weight)), taken=taken)
 
 
-def idle_standby(design: Design, condition: DisplayState) -> frozenset[str]:
-    """Return the standby sites that run no VM in this condition, so that their storage is a copy."""
-    busy_nodes = ((condition.vms.get(vm.id) or vm).node for vm in design.vms)
-    return architecture_look(design).idle_standby_sites(busy_nodes)
+def outline_item(
+    key: str, frame: Rect, node_ids: tuple[str, ...], stroke: Stroke, *, taken: Sequence[Rect] = ()
+) -> SceneItem:
+    """Build an outline. Its hit area is a diagonal, which has the frame's size but catches no click."""
+    in_the_way = [rect.grown(_CLEARANCE - 1) for rect in taken if rect.overlaps(frame, _CLEARANCE)]
+    marks = (Path(interrupted_frame(frame, RADIUS, in_the_way), None, stroke),)
+    diagonal = Curve("ML", (frame.x, frame.y, frame.right, frame.bottom))
+    return SceneItem(key, "", SITE_Z + 1, marks, diagonal, frame.grown(stroke.width), ends=node_ids)
+
+
+def is_cluster_outline(item: SceneItem) -> bool:
+    """Whether the item is an outline or its name."""
+    return item.key.startswith(_KEY)
 
 
 def cluster_frame(design: Design, site: Site, placing: Placing) -> Rect | None:
-    """Return the frame round the nodes of a site's own cluster, with a head where there is room."""
-    if not (nodes := architecture_look(design).framed_nodes(site)):
-        return None
-    box = _around_nodes(nodes, placing).grown(SITE_PADDING / 2)
-    below_head = placing.sites[site.id].y + SITE_HEAD
-    if box.y - below_head < CLUSTER_HEAD:  # no LAN is drawn here, so its room is free for the name
-        below_head -= _LAN_ROOM
-    top = min(box.y, max(box.y - CLUSTER_HEAD - SITE_PADDING, below_head))
+    """Return the outline of the cluster that a site has to itself, beside another one."""
+    nodes = architecture_look(design).framed_nodes(site)
+    return _frame(design, nodes, placing, ()) if nodes else None
+
+
+def _enclosed_together(cluster: Design, placing: Placing) -> list[Sequence[Node]]:
+    """Return the nodes of each outline of a cluster."""
+    if len(cluster.nodes) < 2:
+        return []
+    by_site: list[Sequence[Node]] = [nodes for site in cluster.sites if (nodes := cluster.nodes_in(site.id))]
+    whole = _around_nodes(cluster.nodes, placing).grown(_MARGIN)
+    stores = (placing.cards.get(store.id) for store in (*cluster.arrays, *cluster.pools))
+    takes_in_storage = any(whole.overlaps(store) for store in stores if store is not None)
+    is_side_by_side = all(gap.width > 0 for gap in _gaps(cluster.nodes, placing))
+    return [cluster.nodes] if is_side_by_side and not takes_in_storage else by_site
+
+
+def _gaps(nodes: Sequence[Node], placing: Placing) -> list[Rect]:
+    """Return the room between each two of the nodes' sites; its width is negative if one is above the other."""
+    sites = sorted((placing.sites[site_id] for site_id in {node.site for node in nodes}), key=lambda site: site.x)
+    return [Rect(left.right, left.y, right.x - left.right, left.height) for left, right in pairwise(sites)]
+
+
+def _around_nodes(nodes: Sequence[Node], placing: Placing) -> Rect:
+    return around(placing.cards[node.id] for node in nodes)
+
+
+def _frame(design: Design, nodes: Sequence[Node], placing: Placing, headings: Sequence[Rect]) -> Rect:
+    """Return the outline's rectangle. Its top runs below the site's heading, and above the LAN if there is room."""
+    highest = min(nodes, key=lambda node: placing.cards[node.id].y)
+    card, site = placing.cards[highest.id], placing.sites[highest.site]
+    has_lan = any(architecture_look(design).wired_sites(link) for link in design.network_links)
+    content_top = card.y - bus_rise(site, card) if has_lan else card.y
+    own_headings = (heading.bottom + _CLEARANCE for heading in headings if site.contains(heading))
+    top = max(content_top - _HEAD, site.y + _HEADING_HEIGHT, *own_headings)
+    if top > content_top - _CLEARANCE:
+        top = card.y - _MARGIN / 2
+    box = _around_nodes(nodes, placing).grown(_MARGIN)
     return Rect(box.x, top, box.width, box.bottom - top)
 
 
-def _around_nodes(nodes: Iterable[Node], placing: Placing) -> Rect:
-    return around(placing.cards[node.id] for node in nodes if node.id in placing.cards)
+def _headings(placing: Placing, items: Sequence[SceneItem]) -> list[Rect]:
+    sites = (item for item in items if item.z == SITE_Z and item.key in placing.sites)
+    return [transform.apply_to_rect(text_bounds(text)) for item in sites for text, transform in texts_of(item.marks)]
 
 
-def frame_marks(design: Design, site: Site, placing: Placing, role: Role, *, lettering: Lettering) -> Iterator[Mark]:
-    """Draw a cluster's dashed frame, from the site's corner, with its name and members if they fit."""
-    if (frame := cluster_frame(design, site, placing)) is None:
-        return
-    nodes, corner = design.nodes_in(site.id), placing.sites[site.id]
-    frame, cards = (rect.moved(-corner.x, -corner.y) for rect in (frame, _around_nodes(nodes, placing)))
-    weight, name = lettering.weight**0.75, Style(12.5, Face.SEMIBOLD, role)
-    yield Path(rounded_rectangle(frame, RADIUS), None, Stroke(role, weight, (5 * weight, 4 * weight)))
-    if cards.y - frame.y < lettering.size(name) + _NAME_MARGIN:
-        return
-    cluster, y = clusters_of(design).cluster_of(nodes[0].id), baseline((frame.y + cards.y) / 2, lettering.size(name))
-    title = lettering.line(cluster.cluster.name, Point(cards.x, y), name, room=cards.width)
-    yield title
-    count, room = msg_n("{n} node", "{n} nodes", len(cluster.nodes)), cards.width - title.width - SITE_PADDING
-    forms = (msg("{nodes} and a witness", nodes=count), count) if cluster.witness else (count,)
-    if lettering.width(members := lettering.fitting(forms, _MEMBERS, room), _MEMBERS) <= room:
-        yield lettering.line(members, Point(cards.right, y), _MEMBERS, anchor="end")
+def _is_card_or_label(item: SceneItem) -> bool:
+    return item.z >= SYMBOL_Z and not item.is_line and (not item.part_of or item.key.endswith(":disks"))
 
 
-def own_disks_texts(host: Node) -> tuple[Message, ...]:
-    """``own disks · 4 × 1.92 TB`` and its shorter forms; only the words if the drives are not known."""
-    words = msg("own disks")
-    drives = msg("{n}\u00a0× {facts}", n=host.drives, facts=drive_size_text(host.drive_gib))
-    return (msg("{name} · {facts}", name=words, facts=drives), drives, words) if host.drives else (words,)
+def _name_forms(design: Design, cluster: Design) -> list[Message | str]:
+    """``Cluster HVCL01`` and the bare name. Two clusters also count their members, which their sites do not."""
+    name = cluster.cluster.name
+    title = name if name.casefold().startswith("cluster") else msg("Cluster {name}", name=name)
+    if cluster is design:
+        return [title, name]
+    count = msg_n("{n} node", "{n} nodes", len(cluster.nodes))
+    members = (msg("{nodes} and a witness", nodes=count), count) if cluster.witness else (count,)
+    return [*(msg("{name} · {facts}", name=title, facts=facts) for facts in members), title, name]
 
 
-def disk_items(design: Design, placing: Placing, condition: DisplayState, lettering: Lettering) -> Iterator[SceneItem]:
-    """Yield a drum with a few words below each host that uses its own disks."""
-    for host in architecture_look(design).hosts_on_own_disks():
-        node = placing.cards[host.id]
-        floor = placing.sites[host.site].bottom - 2
-        height = max(label_height(lettering), min(_DISKS_HEIGHT, floor - node.bottom - SITE_PADDING))
-        top = min(node.bottom + SITE_PADDING, floor - height)
-        drum_height = 0.76 * height
-        indent = 2 * _DISKS_INSET + DRUM_ASPECT * drum_height
-        style, room = label_style(Role.REPLICATION), node.width - indent - _DISKS_INSET
-        text = lettering.fitting(own_disks_texts(host), style, room)
-        width = indent + min(lettering.width(text, style), room) + _DISKS_INSET
-        box = Rect(node.centre.x - width / 2, top, width, height)
-        stem = polyline((Point(node.centre.x, node.bottom), box.centre))
-        at = Point(box.x + indent, baseline(box.centre.y, lettering.size(style)))
-        sign = Rect(box.x + _DISKS_INSET, box.centre.y - drum_height / 2, DRUM_ASPECT * drum_height, drum_height)
-        is_writable = host.site not in idle_standby(design, condition)
-        health = condition.health_of(host.id) if condition.health_of(host.id).is_down else Health.UP
-        marks = (
-            Path(stem, None, stroke_of(LinkKind.DRIVES, weight=lettering.weight)),
-            card(box, RADIUS, Role.PANEL, Stroke(Role.LINE, lettering.weight)),
-            Group(drum(sign, is_writable=is_writable, health=health)),
-            lettering.line(text, at, style, room=room + 0.1),
-        )
-        outline = rounded_rectangle(box, RADIUS)
-        yield SceneItem(f"{host.id}:disks", host.id, SYMBOL_Z, marks, outline, bounds_of(marks), part_of=host.id)
+class _NamePlaces:
+    """The places for a name on an outline: in a gap between the sites, then along its top, then along its bottom."""
+
+    def __init__(self, frame: Rect, nodes: Sequence[Node], placing: Placing, lettering: Lettering) -> None:
+        self._frame = frame
+        self._cards = _around_nodes(nodes, placing)
+        self._gaps = _gaps(nodes, placing)
+        self._lettering = lettering
+
+    def first_free(
+        self, forms: Sequence[Message | str], taken: Sequence[Rect], lines: Sequence[SceneItem]
+    ) -> Text | None:
+        """Write the longest form that has a free place."""
+        for name in self._candidates(forms):
+            box = text_bounds(name)
+            if not any(map(box.overlaps, taken)) and not any(_runs_through(line, box) for line in lines):
+                return name
+        return None
+
+    def _candidates(self, forms: Sequence[Message | str]) -> Iterator[Text]:
+        lettering, frame = self._lettering, self._frame
+        size = lettering.size(_NAME)
+        for form in forms:
+            for gap in self._gaps:
+                if lettering.width(form, _NAME) <= gap.width - 2 * _CLEARANCE:
+                    at = Point(gap.centre.x, baseline(frame.bottom, size))
+                    yield lettering.line(form, at, _NAME, anchor="middle")
+        # Large text moves outwards, off the cards.
+        reach = 0.6 * size + _CLEARANCE
+        levels = min(frame.y, self._cards.y - reach), max(frame.bottom, self._cards.bottom + reach)
+        room = frame.width - 2 * _NAME_INSET
+        for form in forms:
+            spare = room - lettering.width(form, _NAME)
+            if spare < 0 and form is not forms[-1]:
+                continue
+            for level in levels:
+                for share in _NAME_SHARES:
+                    at = Point(frame.x + _NAME_INSET + share * max(spare, 0.0), baseline(level, size))
+                    yield lettering.line(form, at, _NAME, room=room)
+
+
+def _runs_through(line: SceneItem, box: Rect) -> bool:
+    if not line.bounds.overlaps(box):
+        return False
+    for mark, _ in flattened(line.marks):
+        pieces = boxes_along(mark.curve) if isinstance(mark, Path) else ()
+        for left, top, right, bottom in pieces:
+            if box.overlaps(Rect(left, top, right - left, bottom - top), _CLEARANCE):
+                return True
+    return False

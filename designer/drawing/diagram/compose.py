@@ -6,13 +6,14 @@
 2. It routes the links around those rectangles (the *wiring*). This is the costly step, so ``link_cache`` keeps it.
 3. ``_SceneBuilder`` makes the sites and the cards. For a node, say, it collects what the card shows in a ``NodeLook``,
    and ``symbols.node`` turns that into marks.
-4. It adds the user's boxes, arrows and notes, the flows of a simulation and the legend, and sorts all items by z-order.
+4. It adds the user's boxes, arrows and notes, the cluster's outline, the flows of a simulation and the legend, and
+   sorts all items by z-order.
 
 The ``condition`` is a ``DisplayState``: where the picture differs from the design, such as a failed node or a VM that
 has moved. A moment of a simulation is therefore drawn by the same code as the design itself.
 """
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
@@ -22,7 +23,7 @@ from designer.base.texts import Message, Translator, msg, msg_n
 from designer.base.units import memory_text
 from designer.drawing.by_architecture import architecture_look
 from designer.drawing.diagram.arbiter_box import arbiter_box, box_items, boxed
-from designer.drawing.diagram.cluster_frames import disk_items, frame_marks, idle_standby, replicas_off
+from designer.drawing.diagram.cluster_frames import cluster_items
 from designer.drawing.diagram.failed_switches import failed_switch_items
 from designer.drawing.diagram.flows import flow_items
 from designer.drawing.diagram.legibility import LARGEST_TEXT
@@ -34,9 +35,11 @@ from designer.drawing.diagram.placement import Placing, places_of
 from designer.drawing.diagram.replica_arrow import arrow_items
 from designer.drawing.diagram.storage_cards import StorageCards
 from designer.drawing.diagram.surroundings import surrounding_items
+from designer.drawing.diagram.unstretched import disk_items, idle_standby, replicas_off
+from designer.drawing.diagram.vm_chips import HostedVm, slots_for_all, vm_items, vms_text
 from designer.drawing.graphics.geometry import Rect, around
 from designer.drawing.graphics.ink import Role, Stroke
-from designer.drawing.graphics.lettering import Lettering, Style
+from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import card as rounded_box
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import SITE_Z, Scene, SceneItem, ordered, placed
@@ -51,13 +54,11 @@ from designer.drawing.symbols.display_state import (
     VmDisplayState,
     VmStatus,
     standby_key,
-    status_name,
 )
 from designer.drawing.symbols.legend import LegendEntry
 from designer.drawing.symbols.link import LinkKind
-from designer.drawing.symbols.vm_tally import replica_marks, tally_marks
+from designer.drawing.symbols.vm_tally import replica_marks
 from designer.drawing.symbols.witness import WitnessLook, kind_name, witness_card
-from designer.help.role_texts import role_kind_name
 from designer.model.design import Design
 from designer.model.link import NetworkLink, SanLink, WitnessPath
 from designer.model.mediator import Mediator
@@ -91,11 +92,9 @@ _LEGEND_ORDER = (
 _CACHE_SIZE = 4096
 _COUNTED_UP_TO = 30.0
 """The text size up to which a node counts its VMs; in a simulation it always does."""
-_CHIP_NAME = Style(11)
 _WITHOUT_MEMORY = frozenset({VmStatus.OFFLINE, VmStatus.FAILED})
 
 
-_HostedVm = tuple[VirtualMachine, chips.ChipLook]
 _chip_look = lru_cache(maxsize=_CACHE_SIZE)(chips.ChipLook)
 
 
@@ -146,6 +145,7 @@ def compose(
     plain = _plain_wiring(wiring, groups) if design.arrows else wiring
     items += surrounding_items(wiring, plain, tuple(items), dark)
     items += note_items(design, placing, lettering)
+    items += tuple(cluster_items(design, placing, items, lettering))
     items += flow_items(wiring, condition)
     down = {key for key, health in condition.health.items() if health is Health.DOWN}
     if down:
@@ -211,9 +211,7 @@ class _SceneBuilder:
             counts = look.caption or sites.counts_text(look.nodes, look.votes, look.configured)
             title = sites.title_text(site.name, site.place)
             hint = msg("{name} – {facts}", name=title, facts=counts) if counts else title
-            role = look.health.role_or(sites.ROLE_OF[site.role])
-            frame = frame_marks(self.design, site, self.placing, role, lettering=self.lettering)
-            marks = (*sites.site_container(look, self.lettering), *frame)
+            marks = sites.site_container(look, self.lettering)
             yield placed(site.id, marks, rect, sites.RADIUS, z=SITE_Z, hint=hint, title=site.name)
 
     def cards(self) -> Iterator[SceneItem]:
@@ -264,16 +262,13 @@ class _SceneBuilder:
         return votes.get(self._witness_key(cluster), usual), configured
 
     def paper_entries(self, lines: Collection[LinkKind]) -> list[LegendEntry]:
-        """Return the legend of these lines, of the drums and of a missing vote; on a screen, tooltips explain them."""
+        """Return the legend of these lines and of the drums; on a screen, tooltips explain them."""
         entries = [legend.line_entry(kind) for kind in _LEGEND_ORDER if kind in lines]
         access = self._storage.access_shown()
         for host in architecture_look(self.design).hosts_on_own_disks():
             access.add(host.site not in idle_standby(self.design, self.condition))
         if False in access:
             entries += [legend.drum_entry(is_writable=it) for it in (True, False) if it in access]
-        running = (node for node in self.design.nodes if not self.condition.health_of(node.id).is_down)
-        if any(not self.configured[node.id] for node in running):
-            entries.append(legend.no_vote_entry())
         return entries
 
     def vm_entries(self) -> list[LegendEntry]:
@@ -287,7 +282,7 @@ class _SceneBuilder:
         roles = {vm.kind for vm in self.design.vms if not vm.is_vm}
         return entries + [legend.role_entry(kind) for kind in sorted(roles)]
 
-    def _node(self, node: Node, tenants: list[_HostedVm]) -> Iterator[SceneItem]:
+    def _node(self, node: Node, tenants: list[HostedVm]) -> Iterator[SceneItem]:
         rect = self.placing.cards[node.id]
         site = self.design.site(node.site)
         health = self.condition.health_of(node.id)
@@ -308,11 +303,12 @@ class _SceneBuilder:
         elif tenants and self.options.vms:
             yield from self._chips(node, rect, tenants)
 
-    def _replica_count(self, node: Node, card: Rect, tenants: list[_HostedVm]) -> Iterator[SceneItem]:
+    def _replica_count(self, node: Node, card: Rect, tenants: list[HostedVm]) -> Iterator[SceneItem]:
         """Yield ``60 replicas, off``: below the node's own VMs if their chips fit one row, else after their count."""
         area = nodes.vm_area(self.lettering).moved(card.x, card.y)
         running = vms_text([vm for vm, _ in tenants]) if tenants else None
-        if tenants and not tenants[2:] and not self.lettering.is_brief:
+        slots = slots_for_all([vm for vm, _ in tenants], self.lettering)
+        if len({slot.y for slot in slots}) == 1 and not self.lettering.is_brief:
             yield from self._chips(node, card, tenants)
             running, area = None, Rect(area.x, area.centre.y, area.width, area.height / 2)
         marks = replica_marks(self._replicas[node.id], running, area, self.lettering)
@@ -347,42 +343,8 @@ class _SceneBuilder:
         vms = [vm for node in members for vm in self.design.vms_on(node.id)]
         return (msg("{name} · {facts}", name=hardware, facts=vms_text(vms)), hardware) if vms else (hardware,)
 
-    def _chip_slots(self, tenants: list[_HostedVm]) -> tuple[Rect, ...]:
-        widest = widest_chip(
-            tuple(vm.name for vm, _ in tenants), self.lettering, tuple(vm.name for vm, _ in tenants if not vm.is_vm)
-        )
-        return nodes.chip_slots(len(tenants), widest, self.lettering)
-
-    @cached_property
-    def _counts_vms(self) -> bool:
-        """If one brief card cannot name its VMs, all count them, so that a VM looks the same throughout."""
-        if not self.lettering.is_brief:
-            return False
-        return any(len(self._chip_slots(tenants)) < len(tenants) for tenants in self._vms_by_node.values())
-
-    def _chips(self, node: Node, card: Rect, tenants: list[_HostedVm]) -> Iterator[SceneItem]:
-        if self._counts_vms:
-            yield self._vm_count(node, card, tenants)
-            return
-        slots = [slot.moved(card.x, card.y) for slot in self._chip_slots(tenants)]
-        shown, hidden = (tenants, []) if len(tenants) == len(slots) else _split_visible(tenants, len(slots) - 1)
-        for (vm, look), slot in zip(shown, slots, strict=False):
-            yield chip_item(vm, look, slot, node.id, lettering=self.lettering)
-        if hidden:
-            marks = chips.more_chip(len(hidden), slots[-1].width, self.lettering)
-            hint = msg("{items}", items=tuple(vm.name for vm, _ in hidden))
-            yield placed(f"{node.id}:more", marks, slots[-1], 5, part_of=node.id, element_id=node.id, hint=hint)
-
-    def _vm_count(self, node: Node, card: Rect, tenants: list[_HostedVm]) -> SceneItem:
-        """Build ``20 VMs``, or their counts by state."""
-        vms, area = [vm for vm, _ in tenants], nodes.vm_area(self.lettering)
-        statuses = (look.status for _, look in tenants if not look.ghost)
-        planned = sum(vm.id in self.condition.planned_off for vm in vms)
-        marks = tally_marks(vms_text(vms), statuses, area, self.lettering, planned=planned)
-        hint = msg("{items}", items=tuple(vm.name for vm in vms))
-        return placed(
-            f"{node.id}:more", marks, area.moved(card.x, card.y), 5, part_of=node.id, element_id=node.id, hint=hint
-        )
+    def _chips(self, node: Node, card: Rect, tenants: list[HostedVm]) -> Iterator[SceneItem]:
+        return vm_items(node.id, card, tenants, self.lettering, planned_off=self.condition.planned_off)
 
     @cached_property
     def _replicas(self) -> Mapping[str, int]:
@@ -409,12 +371,12 @@ class _SceneBuilder:
         return [(vm, self.condition.vms.get(vm.id) or at_home[vm.node]) for vm in self.design.vms]
 
     @cached_property
-    def _vms_by_node(self) -> dict[str, list[_HostedVm]]:
+    def _vms_by_node(self) -> dict[str, list[HostedVm]]:
         """Return each node's VMs with their chip looks; a migrating VM also appears as a ghost at its target.
 
         VMs from other nodes come last, so that existing chips do not move when one arrives.
         """
-        tenants: dict[str, list[_HostedVm]] = {}
+        tenants: dict[str, list[HostedVm]] = {}
         for vm, condition in sorted(self._vm_conditions, key=lambda pair: pair[0].node != pair[1].node):
             target = self.condition.targets.get(vm.id)
             look = _chip_look(vm.name, 0.0, condition.status, moving=target is not None)
@@ -426,7 +388,7 @@ class _SceneBuilder:
                 tenants.setdefault(target, []).append((vm, ghost))
         return tenants
 
-    def _memory_used(self, node: Node, tenants: list[_HostedVm]) -> int:
+    def _memory_used(self, node: Node, tenants: list[HostedVm]) -> int:
         """Return the MiB used by the node's VMs, including overhead: simulated if known, else statically allocated."""
         present = tuple(vm for vm, look in tenants if look.status not in _WITHOUT_MEMORY)
         if not present:
@@ -509,6 +471,7 @@ def _node_item(  # noqa: PLR0913, PLR0917 - all that a node's card shows
         brief_facts=(_hardware_text(node), memory_text(node.memory_mib)),
         is_empty=is_empty,
         is_paused=is_paused,
+        is_grouped=used_mib is None,
     )
     where = msg("{place} · {facts}", place=site.place or site.name, facts=sizes)
     hint = msg("{name} – {facts}", name=node.name, facts=where)
@@ -520,54 +483,3 @@ def _hardware_text(node: Node) -> Message:
     """``32 cores · 512 GiB``."""
     cores = msg_n("{n} core", "{n} cores", node.sockets * node.cores_per_socket)
     return msg("{name} · {facts}", name=cores, facts=memory_text(node.memory_mib))
-
-
-def vms_text(vms: Sequence[VirtualMachine]) -> Message:
-    if all(vm.is_vm for vm in vms):
-        return msg_n("{n} VM", "{n} VMs", len(vms))
-    return msg_n("{n} role", "{n} roles", len(vms))
-
-
-@lru_cache(maxsize=_CACHE_SIZE)
-def widest_chip(names: tuple[str, ...], lettering: Lettering, with_icon: tuple[str, ...] = ()) -> float:
-    """Return the width that the widest chip needs; ``with_icon`` names the roles that are not VMs."""
-    widths = (lettering.width(name, _CHIP_NAME) + chips.ICON_WIDTH * (name in with_icon) for name in names)
-    return max(widths) + sum(chips.text_margins(lettering))
-
-
-def vm_hint(vm: VirtualMachine, status: VmStatus) -> Message:
-    """Return the tooltip of a VM or another role."""
-    if not vm.is_vm:
-        return msg(
-            "{name} – {state} · {kind} · {access}",
-            name=vm.name,
-            state=status_name(status),
-            kind=role_kind_name(vm.kind),
-            access=" · ".join((vm.network_name or vm.name, *vm.addresses)),
-        )
-    return msg(
-        "{name} – {state} · {memory} · {processors}",
-        name=vm.name,
-        state=status_name(status),
-        memory=memory_text(vm.memory.startup_mib),
-        processors=msg_n("{n} vCPU", "{n} vCPUs", vm.vcpus),
-    )
-
-
-def chip_item(vm: VirtualMachine, look: chips.ChipLook, slot: Rect, node_id: str, *, lettering: Lettering) -> SceneItem:
-    """Build a VM's chip in a slot of a node card."""
-    marks = chips.chip(replace(look, width=slot.width, kind=vm.kind), lettering)
-    hint = vm_hint(vm, look.status)
-    key = f"{vm.id}@{node_id}" if look.ghost else vm.id
-    return placed(key, marks, slot, 5, part_of=node_id, element_id=vm.id, hint=hint)
-
-
-def _split_visible(tenants: list[_HostedVm], room: int) -> tuple[list[_HostedVm], list[_HostedVm]]:
-    """Split the VMs into shown and hidden; those that are not simply running are shown first."""
-
-    def is_calm(place: int) -> bool:
-        look = tenants[place][1]
-        return look.status is VmStatus.RUNNING and not look.ghost and not look.moving
-
-    order = sorted(range(len(tenants)), key=is_calm)
-    return [tenants[index] for index in sorted(order[:room])], [tenants[index] for index in sorted(order[room:])]

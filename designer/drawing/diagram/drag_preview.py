@@ -4,14 +4,15 @@ Composing thousands of symbols would take longer than a frame. The scene is comp
 preview needs only correct positions.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from typing import Self
 
 from designer.base.record import record
+from designer.drawing.diagram.cluster_frames import is_cluster_outline, outline_item
 from designer.drawing.diagram.excerpt import ends_in_order
 from designer.drawing.diagram.placement import members_of
-from designer.drawing.graphics.geometry import Curve, Point, Rect, polyline, translation
+from designer.drawing.graphics.geometry import Curve, Point, Rect, around, polyline, translation
 from designer.drawing.graphics.ink import Stroke
 from designer.drawing.graphics.marks import Group, Mark, Path, first_stroke
 from designer.drawing.graphics.scene import Scene, SceneItem
@@ -32,6 +33,16 @@ class _RubberBand:
     stroke: Stroke
 
 
+@record
+class _StretchedOutline:
+    """A cluster's outline of which only some nodes move: the room that it takes round those, and round the others."""
+
+    index: int
+    moving: Rect
+    staying: Rect
+    stroke: Stroke
+
+
 @dataclass(frozen=True)
 class DragPreview:
     """A scene prepared once per drag, so that its dragged part can be translated cheaply."""
@@ -39,6 +50,7 @@ class DragPreview:
     scene: Scene
     shifted: tuple[int, ...]
     rubber: tuple[_RubberBand, ...]
+    outlines: tuple[_StretchedOutline, ...] = ()
 
     @classmethod
     def begin(cls, scene: Scene, design: Design, element_ids: Iterable[str]) -> Self:
@@ -60,7 +72,7 @@ class DragPreview:
             if stroke is not None:
                 points = item.outline.flattened()[0]
                 rubber.append(_RubberBand(index, points[0], points[-1], pair[0] in moved, stroke))
-        return cls(scene, shifted, tuple(rubber))
+        return cls(scene, shifted, tuple(rubber), tuple(_stretched_outlines(scene, moved)))
 
     def at(self, dx: float, dy: float) -> tuple[Scene, tuple[SceneItem, ...]]:
         """Return the scene at this offset, and the items that changed."""
@@ -69,7 +81,11 @@ class DragPreview:
             items[index] = moved_item(items[index], dx, dy)
         for band in self.rubber:
             items[band.index] = _stretched(items[band.index], band, dx, dy)
-        changed = tuple(items[index] for index in self.shifted) + tuple(items[band.index] for band in self.rubber)
+        for outline in self.outlines:
+            old, frame = items[outline.index], outline.staying.united(outline.moving.moved(dx, dy))
+            items[outline.index] = outline_item(old.key, frame, old.ends, outline.stroke)
+        redrawn = [band.index for band in self.rubber] + [outline.index for outline in self.outlines]
+        changed = tuple(items[index] for index in (*self.shifted, *redrawn))
         return Scene(tuple(items)), changed
 
 
@@ -112,6 +128,23 @@ def _stretched(item: SceneItem, line: _RubberBand, dx: float, dy: float) -> Scen
     left, top = min(start.x, end.x), min(start.y, end.y)
     box = Rect(left, top, abs(end.x - start.x), abs(end.y - start.y)).grown(line.stroke.width)
     return replace(item, marks=marks, outline=curve, bounds=box)
+
+
+def _stretched_outlines(scene: Scene, moved: set[str]) -> Iterator[_StretchedOutline]:
+    for index, item in enumerate(scene.items):
+        if not is_cluster_outline(item) or (stroke := first_stroke(item.marks)) is None:
+            continue
+        moving = [scene.by_key[key].bounds for key in item.ends if key in moved]
+        staying = [scene.by_key[key].bounds for key in item.ends if key not in moved]
+        if moving and staying:
+            frame, cards = item.outline.bounds(), around((*moving, *staying))
+            yield _StretchedOutline(index, _framed(moving, cards, frame), _framed(staying, cards, frame), stroke)
+
+
+def _framed(part: Iterable[Rect], cards: Rect, frame: Rect) -> Rect:
+    """Give a part of the cards the margins that the frame leaves round all of them."""
+    box = around(part).moved(frame.x - cards.x, frame.y - cards.y)
+    return Rect(box.x, box.y, box.width + frame.width - cards.width, box.height + frame.height - cards.height)
 
 
 def _dragged_ids(design: Design, element_ids: Iterable[str]) -> set[str]:

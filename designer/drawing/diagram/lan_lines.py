@@ -7,7 +7,7 @@ from itertools import chain
 from designer.base.texts import Message, msg
 from designer.base.units import rate_text
 from designer.drawing.by_architecture import architecture_look
-from designer.drawing.diagram.links import BUS_RISE, LinkPainter, down_texts, link_hint
+from designer.drawing.diagram.links import BUS_RISE, LinkPainter, distance_text, down_texts, link_hint
 from designer.drawing.graphics.geometry import (
     Point,
     Rect,
@@ -27,8 +27,10 @@ from designer.drawing.routes.routing import (
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.legend import kind_name
 from designer.drawing.symbols.link import CORNER, LinkKind, line_marks
+from designer.model.defaults.typed_names import is_typed
 from designer.model.link import NetworkLink, NetworkRole
 from designer.planning.auto_layout import NODE_WIDTH, SITE_HEAD
+from designer.topology.carriers import carried_links
 
 _RISER_INSET = 8.0
 _ROW_TOLERANCE = 24.0
@@ -77,7 +79,11 @@ def _wire_line(wiring: LinkPainter, links: Sequence[NetworkLink], lane: int) -> 
     is_cut = wiring.is_down(link.id) and not wiring.is_down(link.a, link.b)
     rate = rate_text(sum(route.rate_mbit for route in links))  # for a name that is wider than the gap
     texts = down_texts(texts[-1]) if is_cut else (*texts, rate)
-    wiring.add_label(link.id, texts, crossing, role=stroke.role, cut=is_cut)
+    captions: list[Message | str] = [route.name for route in links if is_typed(route.name)]
+    has_replication_label = carried_links(wiring.design) or architecture_look(wiring.design).arrow_link()
+    if lane == 0 and not has_replication_label and (distance := distance_text(wiring.design)):
+        captions.append(distance)
+    wiring.add_label(link.id, texts, crossing, role=stroke.role, cut=is_cut, captions=captions)
 
 
 def _label_texts(links: Sequence[NetworkLink]) -> tuple[Message | str, ...]:
@@ -106,7 +112,7 @@ def _network_ports(wiring: LinkPainter, link: NetworkLink, lane: int) -> tuple[L
 
 def _bus_level(wiring: LinkPainter, site_id: str, site: Rect, lane: int) -> float:
     rows = _rows(wiring, site_id)
-    level = rows[0][0] - _rise(site, rows[0][1][0]) if rows else site.y + 40.0
+    level = rows[0][0] - bus_rise(site, rows[0][1][0]) if rows else site.y + 40.0
     return min(max(level, site.y + 12), site.bottom - 12) + lane * _LINK_STEP
 
 
@@ -117,7 +123,7 @@ def _to_bus(wiring: LinkPainter, site_id: str, gate: LinkAnchor) -> tuple[Point,
     return gate.point, Point(riser, gate.point.y), Point(riser, level)
 
 
-def _rise(site: Rect, card: Rect) -> float:
+def bus_rise(site: Rect, card: Rect) -> float:
     """Return how far above its first card the LAN runs; higher where there is room."""
     room = max(card.y - site.y - SITE_HEAD, 0.0) / 2
     return BUS_RISE + min(room, BUS_RISE) if card.width == NODE_WIDTH else max(BUS_RISE, room)

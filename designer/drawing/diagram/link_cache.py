@@ -13,6 +13,7 @@ from designer.drawing.diagram.storage_links import wire_storage
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState
 from designer.model.design import Design
+from designer.planning.sizing.distance import stated_distance_km
 from designer.replica.clusters import used_witness_paths
 from designer.topology.carriers import carried_links
 
@@ -76,6 +77,7 @@ def _routing_inputs(design: Design) -> tuple[object, ...]:
         design.san_links,
         design.network_links,
         design.networks,
+        stated_distance_km(design),
         architecture_look(design).arrow_link(),
         carried_links(design),
         bool(design.switches),

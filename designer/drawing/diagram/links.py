@@ -12,29 +12,34 @@ from designer.drawing.diagram.placement import Placing
 from designer.drawing.graphics.geometry import (
     Point,
     Rect,
+    crosses,
     distance,
+    joined,
     length_of,
     point_along,
     rectangle,
     rounded_polyline,
 )
 from designer.drawing.graphics.ink import Role, Stroke
-from designer.drawing.graphics.lettering import Lettering
-from designer.drawing.graphics.marks import Mark, bounds_of
+from designer.drawing.graphics.lettering import Lettering, baseline
+from designer.drawing.graphics.marks import Mark, Text, bounds_of
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.routes.routing import (
     LinkRouter,
 )
 from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState, Health
 from designer.drawing.symbols.link import CORNER, LinkKind, cross, stroke_of
-from designer.drawing.symbols.pill import label, label_height, label_width
+from designer.drawing.symbols.pill import label, label_height, label_style, label_width
 from designer.model.design import Design
 from designer.model.link import SanLink
+from designer.planning.auto_layout import SITE_GAP
+from designer.planning.sizing.distance import stated_distance_km
 
 BUS_RISE = 8.0
 """How far above its nodes a LAN runs at least."""
 
 _LABEL_SHARES = (0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74)
+_CAPTION_ROOM, _CAPTION_GAP, _CAPTION_LEADING = SITE_GAP - 12.0, 6.0, 1.25
 _LINE_GROWTH = 0.75
 """Lines grow less than text, as an exponent."""
 
@@ -108,17 +113,57 @@ class LinkPainter:
         return texts[best[1]], best[2]
 
     def add_label(
-        self, element_id: str, texts: Sequence[Message | str], points: Sequence[Point], *, role: Role, cut: bool = False
+        self,
+        element_id: str,
+        texts: Sequence[Message | str],
+        points: Sequence[Point],
+        *,
+        role: Role,
+        cut: bool = False,
+        captions: Sequence[Message | str] = (),
     ) -> None:
-        """Put a label on a path if it has room there; ``cut`` adds a cross beside it."""
+        """Put a label on a path if it has room there; ``cut`` adds a cross beside it.
+
+        The ``captions``, such as a typed name, stand above the label, except those that it says itself.
+        """
         text, at = self.place_label(texts, points)
         shown = label(self.lettering, text, at, role=role)
         if not self.has_room_for(shown.rect):
             return
-        self.labels.append(shown.rect)
-        marks = (*cross(_beside(shown.rect, points)), *shown.marks) if cut else shown.marks
-        key, outline = f"{element_id}:label", rectangle(shown.rect)
+        said = self.lettering.shown(text).split(" · ")
+        unsaid = [caption for caption in captions if self.lettering.shown(caption) not in said]
+        lines = self._caption_lines(unsaid, shown.rect, points, role)
+        rects = (shown.rect, bounds_of(lines)) if lines else (shown.rect,)
+        self.labels += rects
+        marks = (*cross(_beside(shown.rect, points)), *shown.marks, *lines) if cut else (*shown.marks, *lines)
+        key, outline = f"{element_id}:label", joined(map(rectangle, rects))
         self.items.append(SceneItem(key, element_id, LABEL_Z, marks, outline, bounds_of(marks), hint=texts[0]))
+
+    def _caption_lines(
+        self, captions: Sequence[Message | str], pill: Rect, points: Sequence[Point], role: Role
+    ) -> tuple[Text, ...]:
+        """Write a line for each caption: above the pill, else below or beside it, clear of the path and the cards."""
+        if not captions:
+            return ()
+        style = label_style(role)
+        size = self.lettering.size(style)
+        pitch = _CAPTION_LEADING * size
+        width = min(max(self.lettering.width(caption, style) for caption in captions), _CAPTION_ROOM)
+        height = len(captions) * pitch
+        left = pill.centre.x - width / 2
+        above = Rect(left, pill.y - _CAPTION_GAP - height, width, height)
+        below = Rect(left, pill.bottom + _CAPTION_GAP, width, height)
+        beside = Rect(pill.right + _CAPTION_GAP, pill.centre.y - height / 2, width, height)
+        for box in (above, below, beside):
+            is_on_path = any(crosses(start, end, box) for start, end in pairwise(points))
+            if is_on_path or self.router.count_near(box, 0) or any(map(box.overlaps, self.labels)):
+                continue
+            lines = []
+            for row, caption in enumerate(captions):
+                at = Point(box.centre.x, baseline(box.y + (row + 0.5) * pitch, size))
+                lines.append(self.lettering.line(caption, at, style, anchor="middle", room=_CAPTION_ROOM))
+            return tuple(lines)
+        return ()
 
     def has_room_for(self, text: Rect) -> bool:
         """Whether to show a text here: an enlarged one goes rather than cover something, except in a simulation."""
@@ -166,6 +211,12 @@ def san_hint(link: SanLink, a: str, b: str) -> Message:
 def link_hint(name: Message | str, rate_mbit: int, rtt_us: int) -> Message:
     """Name a link with its bandwidth and latency."""
     return msg("{name} · {rate} · {delay}", name=name, rate=rate_text(rate_mbit), delay=milliseconds_text(rtt_us))
+
+
+def distance_text(design: Design) -> Message | None:
+    """``60 km``, if the architect has stated a distance between the sites."""
+    distance_km = stated_distance_km(design)
+    return msg("{value}\u00a0km", value=distance_km) if distance_km else None
 
 
 def down_texts(name: Message | str) -> tuple[Message | str, ...]:

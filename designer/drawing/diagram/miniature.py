@@ -102,7 +102,7 @@ class Miniature:
             for place in self.server_places(site):
                 first, front = place.nodes[0], place.front
                 health = _health(first.id, self.down.nodes, self.off.nodes)
-                yield from server_front(front, health, has_vote=bool(first.votes))
+                yield from server_front(front, health)
                 if len(place.nodes) > 1:
                     at = Point(front.x - 3 * self.unit, baseline(front.centre.y, style.size))
                     yield self.lettering.line(_count_text(place.nodes), at, style, anchor="end")

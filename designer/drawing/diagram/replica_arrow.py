@@ -7,7 +7,7 @@ from designer.backup.plan import inter_site_backup_mbit
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import exact_duration_text, microseconds, rate_text
 from designer.drawing.by_architecture import architecture_look
-from designer.drawing.diagram.links import LinkPainter, link_hint
+from designer.drawing.diagram.links import LinkPainter, distance_text, link_hint
 from designer.drawing.graphics.geometry import Point, Rect, around, distance, point_along, rectangle, rounded_polyline
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
@@ -17,6 +17,7 @@ from designer.drawing.routes.routing import LinkAnchor, facing_ports, facing_sid
 from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState, ReplicaArrow
 from designer.drawing.symbols.link import CORNER, LinkKind, cross, directed
 from designer.drawing.symbols.pill import label, label_height, label_style
+from designer.model.defaults.typed_names import is_typed
 from designer.model.design import Design
 from designer.model.link import NetworkLink
 from designer.model.site import SiteRole
@@ -63,7 +64,7 @@ def arrow_items(wiring: LinkPainter, condition: DisplayState) -> Iterator[SceneI
     halt = msg_in("state of a line", "cut") if is_cut else msg_in("state of an element", "stopped")
     piece = max(pairwise(points), key=lambda piece: distance(*piece))
     room = max(distance(*piece) - _CLEARANCE, _NARROWEST)
-    interval = lettering.fitting(interval_texts(design), label_style(colour), room - 2 * label_height(lettering))
+    interval = lettering.fitting(_pill_texts(design), label_style(colour), room - label_height(lettering))
     middle, height = point_along(piece, 0.5), label_height(lettering)
     is_level = piece[0].y == piece[1].y
     at = middle if condition is AS_DESIGNED or not is_level else Point(middle.x, middle.y + 0.9 * height)
@@ -97,6 +98,14 @@ def sending_arrows(design: Design, condition: DisplayState, items: Sequence[Scen
     return tuple(item for item in items if (arrow := arrows.get(item.key)) and arrow.is_sending)
 
 
+def _pill_texts(design: Design) -> tuple[Message, ...]:
+    """``every 5 min · 60 km`` and its shorter forms; without the distance unless it is stated."""
+    intervals = interval_texts(design)
+    if (kilometres := distance_text(design)) is None:
+        return intervals
+    return (*(msg("{name} · {facts}", name=interval, facts=kilometres) for interval in intervals), *intervals)
+
+
 def _fitting_parts(wiring: LinkPainter, parts: Sequence[tuple[Mark, ...]]) -> tuple[Mark, ...]:
     """Join those parts of the label that have room; the first matters most."""
     marks: tuple[Mark, ...] = ()
@@ -109,11 +118,17 @@ def _fitting_parts(wiring: LinkPainter, parts: Sequence[tuple[Mark, ...]]) -> tu
 def _link_lines(
     design: Design, link: NetworkLink, pill: Rect, room: float, *, lettering: Lettering
 ) -> tuple[Mark, ...]:
-    """Write below the pill as many of the link's facts as fit between the sites."""
+    """Write below the pill as many of the link's facts as fit between the sites, and a typed name."""
     facts, role = _link_facts(design, link)
     style = Style(11, role=role)
     fitting = tuple(takewhile(lambda fact: lettering.width(fact, style) <= room, facts))
-    return tuple(_lines(fitting, style, pill, room, lettering=lettering))
+    lines = tuple(_lines(fitting, style, pill, room, lettering=lettering))
+    if not is_typed(link.name):
+        return lines
+    name_style, size = label_style(Role.REPLICATION), lettering.size(style)
+    top = bounds_of(lines).bottom if lines else pill.bottom + 4
+    at = Point(pill.centre.x, baseline(top + _LEADING * size / 2, size))
+    return *lines, lettering.line(link.name, at, name_style, anchor="middle", room=room)
 
 
 def _link_facts(design: Design, link: NetworkLink) -> tuple[tuple[Message, Message], Role]:

@@ -45,7 +45,7 @@ def _wire_link(wiring: LinkPainter, link: ReplicationLink) -> None:
     texts = look.state_texts() or look.usual_texts()
     if is_down:
         texts = down_texts(look.name) if is_cut else (msg("mirror stopped"), msg_in("state of an element", "stopped"))
-    wiring.add_label(link.id, texts, points, role=stroke.role, cut=is_cut)
+    wiring.add_label(link.id, texts, points, role=stroke.role, cut=is_cut, captions=look.captions())
 
 
 def _port_pairs(first: Rect, second: Rect, share: float) -> list[tuple[LinkAnchor, LinkAnchor]]:

@@ -5,15 +5,21 @@ from dataclasses import dataclass
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import milliseconds_text, percent_text
+from designer.drawing.diagram.links import distance_text
 from designer.drawing.symbols.display_state import DisplayState
 from designer.drawing.symbols.volume_look import look_of
 from designer.model.array import LunPair, PairState, ReplicationMode
+from designer.model.defaults.typed_names import is_typed
 from designer.model.design import Design
 from designer.model.link import ReplicationLink
 from designer.model.products import product_of, words_of
 from designer.model.storage.product import StorageProduct
 
 _IN_SYNC = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
+_MODE_NAMES = {
+    ReplicationMode.SYNC: msg_in("replication mode", "synchronous"),
+    ReplicationMode.ASYNC: msg_in("replication mode", "asynchronous"),
+}
 _COPYING = frozenset({PairState.SYNC_IN_PROGRESS, PairState.R1_UPDATING})
 
 
@@ -64,11 +70,23 @@ class ReplicationLook:
         )
 
     def usual_texts(self) -> tuple[Message | str, ...]:
-        """``sync · 1 ms``. Where the nodes replicate, the product's name takes the place of the latency."""
+        """``synchronous · 60 km``. Without a stated distance it has the latency, or the product if nodes replicate."""
         name = self.link.name if len(self.design.replication_links) > 1 else self.short_name
+        if distance := distance_text(self.design):
+            modes = {lun.mode for lun in self.luns}
+            is_named_by_mode = len(modes) == 1 and len(self.design.replication_links) == 1
+            names = (_MODE_NAMES[modes.pop()], name) if is_named_by_mode else (name,)
+            return (*(msg("{name} · {facts}", name=form, facts=distance) for form in names), name)
         if not self.is_between_hosts:
             return msg("{name} · {delay}", name=name, delay=milliseconds_text(self.link.rtt_us)), name
         return msg("{name} · {facts}", name=look_of(self.design, self.luns[0]).replicator, facts=name), name
+
+    def captions(self) -> list[Message | str]:
+        """Return what stands above the label: a typed name, and the product if the distance has taken its place."""
+        captions: list[Message | str] = [self.link.name] if is_typed(self.link.name) else []
+        if self.is_between_hosts and distance_text(self.design):
+            captions.append(look_of(self.design, self.luns[0]).replicator)
+        return captions
 
     def directions(self) -> tuple[bool, bool, bool]:
         """Return whether writes flow from a to b, whether from b to a, and whether any pair is replicating."""

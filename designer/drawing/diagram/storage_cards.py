@@ -9,9 +9,9 @@ from designer.base.lazy import cached_property
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
 from designer.base.units import percent_text
 from designer.drawing.by_architecture import architecture_look
-from designer.drawing.diagram.cluster_frames import idle_standby
 from designer.drawing.diagram.placement import Placing, sites_of_pool
 from designer.drawing.diagram.storage_links import path_key
+from designer.drawing.diagram.unstretched import idle_standby
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.scene import SceneItem, placed

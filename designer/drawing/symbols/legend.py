@@ -14,7 +14,7 @@ from designer.drawing.graphics.marks import Group, Mark, Path, bounds_of
 from designer.drawing.graphics.scene import LABEL_Z, SceneItem
 from designer.drawing.symbols.display_state import VmStatus, status_name
 from designer.drawing.symbols.link import STROKES, LinkKind
-from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum, no_vote_sign
+from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum
 from designer.drawing.symbols.vm import ICON_WIDTH, kind_icon, state_dot
 from designer.help.role_texts import role_kind_name
 from designer.model.workload import WorkloadKind
@@ -56,11 +56,6 @@ def line_entry(kind: LinkKind) -> LegendEntry:
 def drum_entry(*, is_writable: bool) -> LegendEntry:
     box = Rect(0, -_SIGN / 2, DRUM_ASPECT * _SIGN, _SIGN)
     return LegendEntry(drum(box, is_writable=is_writable), box.width, access_name(is_writable=is_writable))
-
-
-def no_vote_entry() -> LegendEntry:
-    sign = no_vote_sign(Point(_SIGN / 2, 0), 0.4 * _SIGN, Role.TEXT)
-    return LegendEntry((sign,), _SIGN, msg_in("in a legend", "no vote"))
 
 
 def status_entry(status: VmStatus, lettering: Lettering) -> LegendEntry:

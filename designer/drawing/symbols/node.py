@@ -13,13 +13,11 @@ from designer.drawing.graphics.marks import Group, Mark, area, card
 from designer.drawing.symbols.display_state import Health, down_word
 from designer.drawing.symbols.pictograms import DRUM_ASPECT, drum, label_end, server_front
 from designer.drawing.symbols.pill import Pill, pill
-from designer.drawing.symbols.vm import CHIP_HEIGHT, chip_height
 from designer.planning.auto_layout import NODE_HEIGHT, NODE_WIDTH
 
 RADIUS = 9.0
 PADDING = 12.0
 CHIPS_TOP = 78.0
-CHIP_GAP = 4.0
 _ROOM = NODE_WIDTH - 2 * PADDING
 _FRONT = Rect(PADDING, 10, _ROOM, 28)
 _BARE_FRONT_HEIGHT = 54.0
@@ -28,6 +26,7 @@ _MOST_NAME_LINES = 2
 _NAME = Style(13, Face.SEMIBOLD)
 _FACTS = Style(11, role=Role.DIM)
 _FIGURES = Style(10.5, role=Role.DIM)
+_VOTE = Style(11, Face.MEDIUM, Role.THIRD)
 _FULL = Style(10.5, Face.SEMIBOLD, Role.FAILED)
 _STATES = {
     Health.PENDING: (msg_in("state of an element", "stopped"), Role.PENDING, Role.PANEL),
@@ -59,6 +58,8 @@ class NodeLook:
     is_empty: bool = False
     """The node has neither VMs nor replicas."""
     is_paused: bool = False
+    is_grouped: bool = False
+    """The node is drawn as a front without a card."""
 
 
 def node_card(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
@@ -106,27 +107,6 @@ def vm_area(lettering: Lettering) -> Rect:
     return Rect(PADDING, top, _ROOM, NODE_HEIGHT - 5 - top)
 
 
-def chip_slots(count: int, widest: float, lettering: Lettering | None = None) -> tuple[Rect, ...]:
-    """Return the chip slots row by row: three per row if chips of width ``widest`` fit, else two.
-
-    There are at most two rows, so there may be fewer slots than ``count``. A brief card has none that cut a name.
-    """
-    if lettering is not None and lettering.is_bare:
-        return ()
-    columns, rows, top, height = 3 if widest <= _chip_width(3) else 2, 2, CHIPS_TOP, CHIP_HEIGHT
-    if lettering is not None and lettering.is_brief:
-        room, height = vm_area(lettering), chip_height(lettering)
-        columns = next((number for number in (3, 2, 1) if widest <= _chip_width(number)), 0)
-        top, rows = room.y, int((room.height + CHIP_GAP) // (height + CHIP_GAP))
-    width = _chip_width(max(columns, 1))
-    return tuple(
-        Rect(
-            PADDING + index % columns * (width + CHIP_GAP), top + index // columns * (height + CHIP_GAP), width, height
-        )
-        for index in range(min(count, rows * columns))
-    )
-
-
 def memory_bar(box: Rect, used_mib: int, available_mib: int, health: Health = Health.UP) -> tuple[Mark, ...]:
     """Draw how much of the memory is used."""
     share = min(1.0, used_mib / available_mib) if available_mib else float(used_mib > 0)
@@ -152,10 +132,6 @@ def memory_figures(used_mib: int, available_mib: int) -> Message:
 
 def _gib(mib: int) -> Decimal:
     return Decimal(mib / MIB_PER_GIB, 0 if mib >= _WHOLE_GIB_FROM else 1, keep_zeros=False)
-
-
-def _chip_width(columns: int) -> float:
-    return (_ROOM - (columns - 1) * CHIP_GAP) / columns
 
 
 def _bare_front_height(lettering: Lettering) -> float:
@@ -186,11 +162,10 @@ def _server(look: NodeLook, box: Rect, lettering: Lettering) -> tuple[Mark, ...]
     if own is not None:
         health = Health.PENDING if look.failed_drives and look.health is Health.UP else look.health
         drives = drum(own, health=health)
-    has_vote = look.configured > 0
     label = _label(look, front, lettering)
     blank = 0.0 if label is None else label.rect.width + _GAP / 2
     lamp = Health.PENDING if look.is_paused and look.health is Health.UP else look.health
-    pictogram = Group((*server_front(front, lamp, has_vote=has_vote, blank=blank), *drives))
+    pictogram = Group((*server_front(front, lamp, blank=blank), *drives))
     return (pictogram,) if label is None else (pictogram, *label.marks)
 
 
@@ -212,29 +187,52 @@ def _label(look: NodeLook, front: Rect, lettering: Lettering) -> Pill | None:
         text, role, ground = _STATES[look.health]
     elif look.is_paused:
         text, role, ground = _PAUSED, Role.PENDING, Role.PANEL
-    elif look.votes == look.configured == 1:
-        return None
+    elif (vote := _unusual_vote(look)) and not _is_vote_beside_name(look, lettering):
+        text, role, ground = vote, Role.THIRD, Role.PANEL
     else:
-        text, role, ground = votes_text(look.votes, look.configured), Role.DIM, Role.PANEL
+        return None
     if look.health is Health.DOWN:  # the cross is in the middle
         start, end = front.centre.x + 0.3 * front.height, front.right - 3
+    elif role is Role.THIRD:
+        start, end = front.x + 0.7 * front.height, label_end(front)
     else:
-        start, end = front.x + 1.8 * front.height, label_end(front, has_vote=look.configured > 0)
+        start, end = front.x + 1.8 * front.height, label_end(front)
     label = pill(lettering, text, Point(end, front.centre.y), role=role, ground=ground)
     return label if label.rect.x >= start and label.rect.height <= front.height - 4 else None
 
 
+def _unusual_vote(look: NodeLook) -> Message | None:
+    """Return ``no vote`` or ``vote in reserve``; None for the usual one vote, and for a node that is down."""
+    if look.votes == look.configured == 1 or look.health.is_down:
+        return None
+    return votes_text(look.votes, look.configured) if look.configured else msg_in("on a node", "no vote")
+
+
+def _is_vote_beside_name(look: NodeLook, lettering: Lettering) -> bool:
+    """Whether an unusual vote has room in the name's line. Otherwise it is a label on the front."""
+    vote = _unusual_vote(look)
+    if vote is None or lettering.is_bare or look.is_grouped or look.failed_drives:
+        return False
+    return lettering.width(look.name, _card_name_style(lettering)) + _GAP + lettering.width(vote, _VOTE) <= _ROOM
+
+
+def _card_name_style(lettering: Lettering) -> Style:
+    return Style(1.06 * lettering.size(_NAME), Face.SEMIBOLD)
+
+
 def _name_and_facts(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
-    """Write the name, and at the other end of its line the longest facts that fit."""
+    """Write the name with an unusual vote, and at the other end of its line the longest facts that fit."""
     size = lettering.size(_NAME)
     y = _FRONT.bottom + 5 + 0.8 * size
-    name = lettering.line(look.name, Point(PADDING, y), Style(1.06 * size, Face.SEMIBOLD), room=_ROOM)
+    texts = [lettering.line(look.name, Point(PADDING, y), _card_name_style(lettering), room=_ROOM)]
+    if (vote := _unusual_vote(look)) and _is_vote_beside_name(look, lettering):
+        texts.append(lettering.line(vote, Point(PADDING + texts[0].width + _GAP, y), _VOTE))
     forms, style = (look.facts, *look.brief_facts), _FACTS
     if look.failed_drives:
         forms, style = (msg_n("{n} drive failed", "{n} drives failed", look.failed_drives),), _FULL
-    room = _ROOM - name.width - 0.6 * size
+    room = PADDING + _ROOM - texts[-1].origin.x - texts[-1].width - 0.6 * size
     facts = lettering.line(lettering.fitting(forms, style, room), Point(PADDING + _ROOM, y), style, anchor="end")
-    return (name, facts) if facts.width <= room else (name,)
+    return (*texts, facts) if facts.width <= room else tuple(texts)
 
 
 def _memory(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:

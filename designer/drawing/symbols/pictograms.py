@@ -4,8 +4,7 @@ Every diagram, thumbnail and film draws them from here. Each fills the rectangle
 no text. A state shows in the shape as well as the colour, so that it survives grey print:
 
 - what has failed is hollow and crossed out;
-- a drum is filled where it is writable, and outlined where it is a copy;
-- a server without a vote has a slashed ring in place of its last drive bays.
+- a drum is filled where it is writable, and outlined where it is a copy.
 """
 
 from functools import lru_cache
@@ -17,7 +16,6 @@ from designer.drawing.graphics.geometry import (
     Transform,
     circle,
     joined,
-    polyline,
     rectangle,
     rounded_rectangle,
 )
@@ -36,9 +34,7 @@ _ARC = 0.5523
 
 
 @lru_cache(maxsize=_CACHE_SIZE)
-def server_front(
-    box: Rect, health: Health = Health.UP, *, has_vote: bool = True, blank: float = 0.0
-) -> tuple[Mark, ...]:
+def server_front(box: Rect, health: Health = Health.UP, *, blank: float = 0.0) -> tuple[Mark, ...]:
     """Draw a rack server from the front: drive bays and a lamp. It looks best three to eight times as wide as high.
 
     The bays leave the width ``blank`` free for a label, which ends at ``label_end``.
@@ -49,15 +45,11 @@ def server_front(
         return _unlit_chassis(box)
     unit = box.height
     lamp = Point(box.right - 0.45 * unit, box.centre.y)
-    vote = Point(lamp.x - 0.7 * unit, box.centre.y)
-    bays_end = label_end(box, has_vote=has_vote) - blank
+    bays_end = label_end(box) - blank
     left = box.x + 0.25 * unit
     bays = _slots(Rect(left, box.y + 0.22 * unit, bays_end - left, 0.56 * unit), _MOST_BAYS)
-    marks: list[Mark] = [area(rounded_rectangle(box, 0.14 * unit), Role.CHASSIS), area(bays, Role.BAY)]
-    marks.append(_lamp(lamp, 0.13 * unit, health))
-    if not has_vote:
-        marks.append(no_vote_sign(vote, 0.26 * unit, Role.ON_CHASSIS))
-    return tuple(marks)
+    chassis = area(rounded_rectangle(box, 0.14 * unit), Role.CHASSIS)
+    return chassis, area(bays, Role.BAY), _lamp(lamp, 0.13 * unit, health)
 
 
 def small_server(_role: Role) -> tuple[Mark, ...]:
@@ -66,9 +58,9 @@ def small_server(_role: Role) -> tuple[Mark, ...]:
     return (Group(tuple(fronts), opacity=0.7),)
 
 
-def label_end(front: Rect, *, has_vote: bool = True) -> float:
-    """Return the x at which the bays or a label on a server's front must end, clear of the lamp and the vote sign."""
-    return front.right - (0.95 if has_vote else 1.65) * front.height
+def label_end(front: Rect) -> float:
+    """Return the x at which the bays or a label on a server's front must end, clear of the lamp."""
+    return front.right - 0.95 * front.height
 
 
 @lru_cache(maxsize=_CACHE_SIZE)
@@ -111,20 +103,21 @@ def building(box: Rect, role: Role) -> tuple[Mark, ...]:
 
 
 def scales(box: Rect, role: Role = Role.THIRD) -> tuple[Mark, ...]:
-    """Draw the sign of a witness or mediator into a square."""
+    """Draw the sign of a witness into a square."""
     return _enlarged(icons.scales_icon(role), box)
+
+
+def target(box: Rect, role: Role) -> tuple[Mark, ...]:
+    """Draw the sign of a mediator into a square: rings round the point that both arrays race for."""
+    centre, unit = box.centre, box.height / icons.SIZE
+    rings = joined((circle(centre, 6.8 * unit), circle(centre, 3.8 * unit)))
+    return (Group((line(rings, role, 1.3 * unit), dot(centre, 1.3 * unit, role))),)
 
 
 def cross(centre: Point, reach: float) -> Mark:
     """Draw the sign of a failure."""
     left, right, top, bottom = centre.x - reach, centre.x + reach, centre.y - reach, centre.y + reach
     return line(Curve("MLML", (left, top, right, bottom, right, top, left, bottom)), Role.FAILED, 0.42 * reach)
-
-
-def no_vote_sign(centre: Point, radius: float, role: Role) -> Mark:
-    reach = 0.7 * radius
-    slash = polyline((Point(centre.x - reach, centre.y + reach), Point(centre.x + reach, centre.y - reach)))
-    return line(joined((circle(centre, radius), slash)), role, 0.3 * radius)
 
 
 def _lamp(centre: Point, radius: float, health: Health) -> Mark:

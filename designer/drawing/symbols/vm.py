@@ -1,6 +1,7 @@
 """Clustered roles: chips with a state dot and letter. A role that is not a VM also has the icon of its kind."""
 
 from functools import lru_cache
+from math import ceil
 
 from designer.base.record import record
 from designer.base.texts import Message
@@ -14,6 +15,7 @@ from designer.drawing.symbols.vm_mark import vm_mark
 from designer.model.workload import WorkloadKind
 
 CHIP_HEIGHT = 19.0
+CHIP_GAP = 3.0
 ICON_WIDTH = 13.0
 _ICONS = {
     WorkloadKind.FILE_SERVER: folder_icon,
@@ -25,6 +27,8 @@ _RADIUS = 5.6
 _TEXT_LEFT = 20.0
 _TEXT_RIGHT = 6.0
 _NAME = Style(11)
+_COUNT = Style(11, Face.MEDIUM, Role.DIM)
+_SHORTEST_NAME_EMS = 6.0
 _GHOST_DASH = (3.0, 2.0)
 
 
@@ -58,11 +62,23 @@ def chip(look: ChipLook, lettering: Lettering) -> tuple[Mark, ...]:
 
 def text_margins(lettering: Lettering) -> tuple[float, float]:
     """Return the room that a chip needs to the left and to the right of its name."""
-    return _TEXT_LEFT, _TEXT_RIGHT / 2 if lettering.is_brief else _TEXT_RIGHT
+    return (_TEXT_LEFT - 2, _TEXT_RIGHT - 2) if lettering.is_brief else (_TEXT_LEFT, _TEXT_RIGHT)
 
 
 def chip_height(lettering: Lettering) -> float:
-    return max(CHIP_HEIGHT, 1.5 * lettering.least)
+    return max(CHIP_HEIGHT, 1.22 * lettering.least)
+
+
+@lru_cache(maxsize=4096)
+def chip_width(name: str, kind: WorkloadKind, lettering: Lettering) -> float:
+    """Return the width of a chip that shows the whole name."""
+    icon = ICON_WIDTH if kind in _ICONS else 0.0
+    return ceil(lettering.width(name, _NAME) + icon + sum(text_margins(lettering)))
+
+
+def shortest_chip_width(lettering: Lettering) -> float:
+    """Return the width below which a shortened name would say too little."""
+    return _SHORTEST_NAME_EMS * lettering.size(_NAME) + sum(text_margins(lettering))
 
 
 @lru_cache(maxsize=512)
@@ -103,7 +119,11 @@ def state_dot(lettering: Lettering, centre: Point, status: VmStatus) -> tuple[Ma
 
 def more_chip(count: int, width: float, lettering: Lettering) -> tuple[Mark, ...]:
     """Draw the overflow chip with the number of hidden VMs."""
-    box = card(Rect(0, 0, width, CHIP_HEIGHT), 5, Role.BACKGROUND, Stroke(Role.LINE, 1.0))
-    style = Style(11, Face.MEDIUM, Role.DIM)
-    at = Point(width / 2, baseline(CHIP_HEIGHT / 2, style.size))
-    return box, lettering.line(f"+{count}", at, style, anchor="middle")
+    height = chip_height(lettering)
+    box = card(Rect(0, 0, width, height), 5, Role.BACKGROUND, Stroke(Role.LINE, 1.0))
+    at = Point(width / 2, baseline(height / 2, lettering.size(_COUNT)))
+    return box, lettering.line(f"+{count}", at, _COUNT, anchor="middle")
+
+
+def more_chip_width(count: int, lettering: Lettering) -> float:
+    return ceil(lettering.width(f"+{count}", _COUNT) + 2 * _TEXT_RIGHT)

@@ -1,6 +1,6 @@
 """The cards of the two arbiters: the cluster's witness and the arrays' mediator."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
@@ -10,7 +10,8 @@ from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, card
 from designer.drawing.symbols.display_state import Health, down_word
 from designer.drawing.symbols.node import votes_text
-from designer.drawing.symbols.pictograms import cross, scales
+from designer.drawing.symbols.pictograms import cross, scales, target
+from designer.model.defaults.typed_names import is_typed
 from designer.model.witness import WitnessKind
 from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
 
@@ -19,6 +20,8 @@ _SIGN = Rect(8, 10, 36, 36)
 _FACTS_UP_TO = 22.0
 _NAME = Style(12.5, Face.SEMIBOLD)
 _FACTS = Style(11, role=Role.DIM)
+
+Sign = Callable[[Rect, Role], tuple[Mark, ...]]
 
 
 @record
@@ -39,7 +42,8 @@ def witness_card(look: WitnessLook, lettering: Lettering) -> tuple[Mark, ...]:
     role = look.health.role_or(Role.THIRD)
     state = down_word(look.health) if down else votes_text(look.votes, look.configured)
     facts = msg("{kind} · {votes}", kind=kind_name(look.kind, mirrored=look.mirrored), votes=state)
-    return _small_card((look.name, msg("Witness")), (facts, state), role, lettering=lettering)
+    short_name = look.name if is_typed(look.name) else msg("Witness")
+    return _small_card((look.name, short_name), (facts, state), role, scales, lettering=lettering)
 
 
 def mediator_card(name: str, health: Health, lettering: Lettering, *, in_cloud: bool) -> tuple[Mark, ...]:
@@ -51,15 +55,16 @@ def mediator_card(name: str, health: Health, lettering: Lettering, *, in_cloud: 
         (name, msg("Mediator")),
         (facts,) if down else (facts, mediator_facts(in_cloud=False)),
         role,
+        target,
         lettering=lettering,
     )
 
 
-def arbiter_sign(box: Rect, role: Role) -> tuple[Mark, ...]:
-    """Draw the scales; those of a failed arbiter are grey and crossed out."""
+def arbiter_sign(sign: Sign, box: Rect, role: Role) -> tuple[Mark, ...]:
+    """Draw the scales or the target; that of a failed arbiter is grey and crossed out."""
     if role is not Role.FAILED:
-        return scales(box, role)
-    return (Group((*scales(box, Role.OFFLINE), cross(box.centre, 0.3 * box.height))),)
+        return sign(box, role)
+    return (Group((*sign(box, Role.OFFLINE), cross(box.centre, 0.3 * box.height))),)
 
 
 def mediator_facts(*, in_cloud: bool) -> Message:
@@ -67,20 +72,20 @@ def mediator_facts(*, in_cloud: bool) -> Message:
 
 
 def _small_card(
-    names: tuple[str, Message], facts: tuple[Message, ...], role: Role, *, lettering: Lettering
+    names: tuple[str, Message | str], facts: tuple[Message, ...], role: Role, sign: Sign, *, lettering: Lettering
 ) -> tuple[Mark, ...]:
     """Draw the card; ``names`` and ``facts`` are longest first, and only a brief card uses the shorter names."""
     box = Rect(0, 0, WITNESS_WIDTH, WITNESS_HEIGHT)
     outline = Stroke(role, (1.6 if role is Role.FAILED else 1.0) * lettering.weight)
-    marks = [card(box, _RADIUS, Role.PANEL, outline), *arbiter_sign(_SIGN, role)]
+    marks = [card(box, _RADIUS, Role.PANEL, outline), *arbiter_sign(sign, _SIGN, role)]
     rows: list[tuple[Sequence[Message | str], Style]] = [
         (names if lettering.is_brief else names[:1], Style(_NAME.size, _NAME.face, role))
     ]
     left, pitch = _SIGN.right + 6, 8 + 0.72 * lettering.size(_NAME)
     room = WITNESS_WIDTH - 5 - left
     if lettering.is_bare and all(lettering.width(name, _NAME) > room for name in names):
-        sign = _SIGN.moved(box.centre.x - _SIGN.centre.x, 0)  # the scales alone say more than a part of the word
-        return (marks[0], *arbiter_sign(sign, role))
+        centred = _SIGN.moved(box.centre.x - _SIGN.centre.x, 0)  # the sign alone says more than a part of the word
+        return (marks[0], *arbiter_sign(sign, centred, role))
     if lettering.least <= _FACTS_UP_TO and lettering.width(facts[-1], _FACTS) <= room:
         rows.append((facts, _FACTS))
     for number, (texts, style) in enumerate(rows):

@@ -7,7 +7,7 @@ from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import rate_text
 from designer.drawing.by_architecture import architecture_look
-from designer.drawing.diagram.cluster_frames import own_disks_texts
+from designer.drawing.diagram.unstretched import own_disks_texts
 from designer.drawing.graphics.geometry import Curve, Point, Rect, polyline, rounded_polyline
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Style, baseline

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from designer.base.lazy import cached_property
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
-from designer.drawing.diagram.compose import vms_text
+from designer.drawing.diagram.vm_chips import vms_text
 from designer.drawing.symbols.display_state import PairLook
 from designer.drawing.symbols.volume_look import VolumeLook, look_of
 from designer.drawing.views.frame import Frame, NodeSet

@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from designer.drawing.diagram.compose import chip_item
+from designer.drawing.diagram.vm_chips import chip_item
 from designer.drawing.graphics.geometry import Point, Rect, rectangle, scaling, translation
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
