@@ -13,7 +13,6 @@ from designer.drawing.diagram.replica_arrow import interval_texts
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.marks import bounds_of, text_bounds, texts_of
 from designer.drawing.graphics.scene import BADGE_Z, SITE_Z, Scene, SceneItem
-from designer.drawing.symbols.vm_tally import square_at
 from designer.drawing.views.san_switches import fabric_key
 from designer.drawing.views.volume_sets import size_text
 from designer.model.array import Array, LunPair, model_name
@@ -59,11 +58,6 @@ def loose_item_at(scene: Scene, point: Point) -> SceneItem | None:
     return next((item for item in near if (_value_at(item, point) if item.is_line else _is_derived(item))), None)
 
 
-def cluster_name_at(scene: Scene, point: Point) -> SceneItem | None:
-    """Return the name on a cluster's outline. It belongs to no element, so picking misses it."""
-    return next((item for item in scene.upper if is_cluster_outline(item) and item.bounds.holds(point)), None)
-
-
 def part_at(design: Design, item: SceneItem, point: Point, shown: Callable[[Message | str], str]) -> ClickedPart:
     """A spot names its field; any other text is recognised by its value, which ``shown`` words as the picture does."""
     if item.z == BADGE_Z:
@@ -86,14 +80,6 @@ def part_at(design: Design, item: SceneItem, point: Point, shown: Callable[[Mess
     words = f" {_plain(part.text)}"
     paths = (path for value, path in _values(element, item.key) if words.endswith(f" {_plain(shown(value))}"))
     return replace(part, path=next(paths, ""))
-
-
-def vm_at(design: Design, scene: Scene, node_id: str, point: Point) -> str | None:
-    """Return the id of the VM whose square on this node's card is at the point."""
-    item = scene.by_key.get(f"{node_id}:more")
-    place = None if item is None else square_at(item.marks, point)
-    vms = design.vms_on(node_id)
-    return vms[place].id if place is not None and place < len(vms) else None
 
 
 def name_rect(item: SceneItem, name: str) -> Rect | None:

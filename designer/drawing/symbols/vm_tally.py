@@ -6,10 +6,10 @@ from functools import lru_cache
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n
-from designer.drawing.graphics.geometry import Point, Rect, joined, rounded_rectangle, translation
+from designer.drawing.graphics.geometry import Point, Rect, translation
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Group, Mark, Path, area, bounds_of, flattened, texts_of
+from designer.drawing.graphics.marks import Group, Mark, bounds_of, texts_of
 from designer.drawing.graphics.ruler import ELLIPSIS
 from designer.drawing.symbols.display_state import STATUS_ROLE, VmStatus
 from designer.drawing.symbols.vm import vm_count
@@ -23,7 +23,6 @@ _COUNTED = (
 )
 _SHORT = {VmStatus.OFFLINE: msg_in("count of VMs", "off")}
 _SPACE = 0.25
-_SQUARE_PITCH, _SQUARE_GAP = 15.0, 4.0
 _OVERHANG = 8.0
 """What two lines may take of the margins above and below their box."""
 
@@ -49,46 +48,20 @@ def tally(statuses: Iterable[VmStatus], planned: int = 0) -> tuple[StatusCount, 
 def tally_marks(
     whole: Message, statuses: Iterable[VmStatus], box: Rect, lettering: Lettering, *, planned: int = 0
 ) -> tuple[Mark, ...]:
-    """Draw the longest form that fits. While all VMs run, it is a square for each and ``whole``, such as ``20 VMs``."""
+    """Draw the longest form that fits. While all VMs run, it is ``whole``, such as ``20 VMs``."""
     running, *others = tally(statuses, planned)
     if not others:
-        return _squares(whole, running.number, box, lettering)
+        return _plain_count(whole, box, lettering)
     return _aligned(_by_state(running, others, box, lettering), box, lettering)
 
 
 @lru_cache(maxsize=512)
-def _squares(whole: Message, count: int, box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
-    """Draw a square for each VM, as far as they fit beside the count. A node without a card has only the count."""
+def _plain_count(whole: Message, box: Rect, lettering: Lettering) -> tuple[Mark, ...]:
     style = Style(lettering.size(Style(11)), Face.MEDIUM, Role.DIM)
     y = baseline(box.height / 2, style.size)
     if lettering.is_bare:
         return (lettering.line(whole, Point(box.width / 2, y), style, anchor="middle", room=box.width),)
-    words = lettering.line(whole, Point(box.width, y), style, anchor="end", room=box.width)
-    columns = max(int((box.width - words.width - _SQUARE_GAP) // _SQUARE_PITCH), 0)
-    shown = min(count, 2 * columns)
-    if not shown:
-        return (words,)
-    rows = 1 if shown <= columns else 2
-    top, side = (box.height - rows * _SQUARE_PITCH + _SQUARE_GAP) / 2, _SQUARE_PITCH - _SQUARE_GAP
-    squares = []
-    for number in range(shown):
-        row, column = divmod(number, columns)
-        squares.append(rounded_rectangle(Rect(column * _SQUARE_PITCH, top + row * _SQUARE_PITCH, side, side), side / 5))
-    return area(joined(squares), Role.ONLINE), words
-
-
-def square_at(marks: Iterable[Mark], point: Point) -> int | None:
-    """Return the place, from 0, of the point in the grid of squares that these marks draw; None outside it."""
-    for mark, transform in flattened(marks):
-        if not isinstance(mark, Path) or mark.fill is not Role.ONLINE:
-            continue
-        grid = transform.apply_to_rect(bounds_of((mark,))).grown(_SQUARE_GAP / 2)
-        if grid.holds(point):
-            columns = round(grid.width / _SQUARE_PITCH)
-            row = int((point.y - grid.y) // _SQUARE_PITCH)
-            column = int((point.x - grid.x) // _SQUARE_PITCH)
-            return row * columns + min(column, columns - 1)
-    return None
+    return (lettering.line(whole, Point(box.width, y), style, anchor="end", room=box.width),)
 
 
 def _aligned(marks: tuple[Mark, ...], box: Rect, lettering: Lettering) -> tuple[Mark, ...]:

@@ -13,7 +13,8 @@ from designer.drawing.graphics.geometry import Curve, Point, Rect, polyline
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, card, dot, line
-from designer.drawing.symbols.pictograms import scales
+from designer.drawing.symbols.pictograms import scales, target
+from designer.drawing.symbols.witness import Sign
 from designer.film.joint.census import Census
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
@@ -36,7 +37,8 @@ class _Row:
     has_failed: bool
     ends: frozenset[str]
     cut_ends: frozenset[str] = frozenset()
-    is_arbiter: bool = False
+    sign: Sign | None = None
+    """The symbol of an arbiter; None for a link."""
 
 
 def connections_height(design: Design) -> float:
@@ -80,21 +82,21 @@ def _rows(design: Design, down: Down, off: Down) -> list[_Row]:
         rows.append(_Row(link.name, role, link.id in down.links, all_sites))
     if witness := design.witness:
         home = design.site_of(witness.array) if witness.array and not witness.mirrored else design.share_site
-        row = _arbiter_row(design, down, msg("Witness"), home, has_failed=is_witness_down(design, down))
+        row = _arbiter_row(design, down, msg("Witness"), home, sign=scales, has_failed=is_witness_down(design, down))
         rows.append(replace(row, role=Role.OFFLINE) if is_witness_down(design, off) else row)
     if mediator := mediator_of(design):
-        row = _arbiter_row(design, down, msg("Mediator"), mediator.site, has_failed=down.mediator)
+        row = _arbiter_row(design, down, msg("Mediator"), mediator.site, sign=target, has_failed=down.mediator)
         rows.append(replace(row, role=Role.OFFLINE) if off.mediator else row)
     return rows
 
 
-def _arbiter_row(design: Design, down: Down, name: Message, home: str | None, *, has_failed: bool) -> _Row:
+def _arbiter_row(design: Design, down: Down, name: Message, home: str | None, *, sign: Sign, has_failed: bool) -> _Row:
     """An arbiter at one of the two sites hangs on that site alone."""
     data_sites = frozenset(site.id for site in design.sites if site.role is not SiteRole.THIRD)
     if home in data_sites:
-        return _Row(name, Role.THIRD, has_failed, data_sites & {home}, is_arbiter=True)
+        return _Row(name, Role.THIRD, has_failed, data_sites & {home}, sign=sign)
     cut_ends = frozenset(path.site for path in design.witness_paths if path.id in down.links)
-    return _Row(name, Role.THIRD, has_failed, data_sites, cut_ends, is_arbiter=True)
+    return _Row(name, Role.THIRD, has_failed, data_sites, cut_ends, sign=sign)
 
 
 def _half_line(row: _Row, site_id: str, dark_sites: frozenset[str], course: Curve) -> Mark:
@@ -108,12 +110,12 @@ def _half_line(row: _Row, site_id: str, dark_sites: frozenset[str], course: Curv
 def _label(row: _Row, lettering: Lettering, middle: Point, *, room: float) -> Iterator[Mark]:
     """A link's name interrupts its line; an arbiter is a box on it."""
     style = Style(12, Face.SEMIBOLD, Role.FAILED) if row.has_failed else Style(12, role=Role.TEXT)
-    sign_width = 2 * _CROSS_RADIUS + 4 if row.has_failed or row.is_arbiter else 0
+    sign_width = 2 * _CROSS_RADIUS + 4 if row.has_failed or row.sign else 0
     origin = Point(middle.x + sign_width / 2, baseline(middle.y, style.size))
     name = lettering.line(row.name, origin, style, anchor="middle", room=room - sign_width)
     width = name.width + sign_width + 2 * _PADDING
     box = Rect(middle.x - width / 2, middle.y - _LABEL_HEIGHT / 2, width, _LABEL_HEIGHT)
-    if not row.is_arbiter:
+    if not row.sign:
         yield card(box, 4, Role.PANEL, Stroke(Role.PANEL))
     elif row.has_failed:
         yield card(box, 4, Role.FAILED_TINT, Stroke(Role.FAILED))
@@ -122,6 +124,6 @@ def _label(row: _Row, lettering: Lettering, middle: Point, *, room: float) -> It
     sign = Point(box.x + _PADDING + _CROSS_RADIUS, middle.y)
     if row.has_failed:
         yield from cross(sign, _CROSS_RADIUS)
-    elif row.is_arbiter:
-        yield from scales(Rect(sign.x, sign.y, 0, 0).grown(_CROSS_RADIUS + 1), row.role)
+    elif row.sign:
+        yield from row.sign(Rect(sign.x, sign.y, 0, 0).grown(_CROSS_RADIUS + 1), row.role)
     yield name

@@ -124,15 +124,15 @@ def test_a_fix_says_what_it_costs_and_moves_no_button(window: MainWindow, worksp
 
 
 @pytest.mark.slow
-def test_dragging_a_square_moves_that_vm_and_sets_it(window: MainWindow) -> None:
+def test_dragging_a_chip_of_a_crowded_node_moves_that_vm_and_sets_it(window: MainWindow) -> None:
     take(window, "sites", "nodes", "storage")
     drop(window, "vm", on(window, "p1"))
     QTest.keyClicks(window.canvas.host.vm_count.field, "12\r")
-    view, squares = window.canvas.view, window.canvas.picture.by_key["p1:more"].outline.bounds()
-    second_square = view.mapFromScene(squares.x + 20, squares.centre.y - 4)
+    view = window.canvas.view
+    second_chip = on(window, window.canvas.design.vms[1].id)
     target = on(window, "s1")
 
-    QTest.mousePress(view.viewport(), _LEFT, pos=second_square)
+    QTest.mousePress(view.viewport(), _LEFT, pos=second_chip)
     QTest.mouseMove(view.viewport(), target)
     QTest.mouseRelease(view.viewport(), _LEFT, pos=target)
 

@@ -150,7 +150,9 @@ def test_a_crowded_node_counts_its_vms_by_state():
     first = overview.frame(Cue(1, 0, 0))
 
     assert words(first, "p1:more") == [f"{len(design.vms_on('p1'))} down"]
-    assert words(first, "p2:more") == [f"{own} VMs"]
+    named = sum(vm.id in first.by_key for vm in design.vms_on("p2"))
+    assert 0 < named < own
+    assert words(first, "p2:more") == [f"+{own - named}"]
     assert counts(first) == (40 - len(design.vms_on("p1")), 0, len(design.vms_on("p1")))
     assert words(overview.frame(Cue(1, booting, 0)), "p2:more")[:2] == [f"{own} running,", "1 starting,"]
 

@@ -136,7 +136,7 @@ class CanvasScene(QObject):
     def element_at(self, point: Point) -> str | None:
         """Return the id of the topmost pickable element at the point, or None."""
         item = self.pickable_at(point)
-        return None if item is None else item.element_id
+        return None if item is None else item.element_id or None
 
     def pickable_at(self, point: Point) -> SceneItem | None:
         place = Rect(*point, 0, 0)
@@ -167,7 +167,8 @@ class CanvasScene(QObject):
         return all(item.key in keys for item in self._value.symbols_of(element_id))
 
     def _pickable(self, place: Rect) -> Iterator[SceneItem]:
-        return (item for item in self._hit(place) if item.element_id)
+        """Yield what stands for an element, or for a setting, as the cluster's name does."""
+        return (item for item in self._hit(place) if item.element_id or item.spots)
 
     def _hit(self, place: Rect) -> Iterator[SceneItem]:
         """Yield the items hit by the rectangle, topmost first."""

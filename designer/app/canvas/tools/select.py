@@ -14,7 +14,7 @@ from designer.app.canvas.tools.tool import Pointer
 from designer.app.canvas.tools.wire import LinkDrag
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.drawing.clicked_part import ClickedPart, vm_at
+from designer.drawing.clicked_part import ClickedPart
 from designer.drawing.diagram.arbiter_box import moved_as_one
 from designer.drawing.graphics.geometry import Point, corners_of, distance
 from designer.drawing.graphics.scene import BADGE_Z
@@ -142,7 +142,6 @@ class SelectTool(SelectingTool):
         if self._gesture is _Gesture.PRESSED:
             if self._pressed is None or (pointer.screen - self._pressed.screen).manhattanLength() < _DRAG_PIXELS:
                 return
-            self._element = self._square_at(self._pressed) or self._element
             self._gesture = _Gesture.BANDING if self._is_inside else self._gesture_for(self._element)
             self._begin_drag()
             self._host.adorn(handles_of=None)
@@ -242,6 +241,8 @@ class SelectTool(SelectingTool):
         if self._element is None:
             if not pointer.holds(Qt.KeyboardModifier.ShiftModifier):
                 self._host.select(())
+                if (setting := self._host.part_at(pointer.at)) is not None:
+                    self._open(setting)
         elif pointer.holds(Qt.KeyboardModifier.ControlModifier):
             chosen = self._host.selection
             without = tuple(element_id for element_id in chosen if element_id != self._element)
@@ -354,13 +355,6 @@ class SelectTool(SelectingTool):
         return Qt.CursorShape.SizeAllCursor if moves else Qt.CursorShape.ArrowCursor
 
     # Dragging
-
-    def _square_at(self, pointer: Pointer) -> str | None:
-        """Return the VM of a square on the pressed node. A click there is on the node, but a drag takes the VM."""
-        design, node = self._host.design, self._find(self._element)
-        if design is None or not isinstance(node, Node) or len(self._host.selection) > 1:
-            return None
-        return vm_at(design, self._host.picture, node.id, pointer.at)
 
     def _gesture_for(self, element_id: str | None) -> _Gesture:
         element = self._find(element_id)
@@ -480,8 +474,6 @@ class SelectTool(SelectingTool):
             self._host.adorn(carried=None)
         else:
             self._host.adorn(carried=Point(pointer.at.x - pressed.at.x, pointer.at.y - pressed.at.y))
-            if self._host.picture.symbol_of(self._element or "") is None:  # a square has no symbol to carry
-                self._host.show_hint(msg("Drop the VM on a node."))
 
     def _vm_drag(self, design: Design, pointer: Pointer) -> _Drag | None:
         vms = tuple(

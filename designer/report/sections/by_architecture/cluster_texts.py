@@ -10,6 +10,7 @@ from designer.base.units import rate_text
 from designer.help.network_names import name_service_texts
 from designer.help.role_texts import role_counts
 from designer.model.defaults.names import at_site_text
+from designer.model.defaults.typed_names import is_typed
 from designer.model.design import Design
 from designer.model.policy import QuorumMode
 from designer.model.reference import limits
@@ -108,7 +109,12 @@ def witness_needs(cluster: Design, title: Message) -> Iterator[tuple[Message, Me
     elif witness and witness.kind is WitnessKind.FILE_SHARE and (host := witness.hosted_by or witness.site):
         name = cluster.name_of(host)
         where = msg("in {vm}", vm=name) if witness.hosted_by else at_site_text(name)
-        yield title, msg("A file share {where} that every node reaches on TCP 445.", where=where)
+        need = msg("A file share {where} that every node reaches on TCP 445.", where=where)
+        if is_typed(witness.name):
+            need = msg(
+                "The file share {name} {where}, which every node reaches on TCP 445.", name=witness.name, where=where
+            )
+        yield title, need
 
 
 def link_rates(design: Design) -> tuple[Message, ...]:

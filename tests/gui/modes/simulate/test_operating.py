@@ -57,11 +57,6 @@ def right_click(page, what):
     return page.operator.menu
 
 
-def first_square(page, node_id) -> QPoint:
-    box = page.canvas.canvas.value.by_key[f"{node_id}:more"].outline.bounds()
-    return page.canvas.mapFromScene(box.x + 5, box.centre.y - 4)
-
-
 def then(page, query):
     QTest.keyClick(page.column.then, Qt.Key.Key_Space)
     QTest.keyClicks(page.operator.dialog.search, query)
@@ -117,8 +112,9 @@ def test_a_paused_node_says_why_it_takes_no_vm_and_empty_canvas_still_pans(simul
     page = simulate("three-variants", "drain p1")
     canvas, gesture = page.canvas, page.operator.drag
 
-    end = carry(canvas, first_square(page, "p2"), "p1")
-    assert (gesture.ghost.isVisible(), gesture.ghost.text()) == (True, "erp-db")
+    mail = next(vm for vm in page.facts.design.vms if vm.name == "mail")
+    end = carry(canvas, mail.id, "p1")
+    assert (gesture.ghost.isVisible(), gesture.ghost.text()) == (True, "mail")
     assert (canvas.adornments.flashed, canvas.adornments.refused) == (("s1",), {"p1"})
     assert gesture.reason.isVisible()
     QTest.mouseRelease(canvas.viewport(), LEFT, pos=end)
@@ -135,7 +131,7 @@ def test_a_nodes_menu_follows_its_state_through_a_patch_night(simulate, qtbot):
     page = simulate("three-variants")
 
     for offered, chosen in (
-        (["Drain", "Shut down", "Remove its vote", "Virtual machines", "Fail"], "Drain"),
+        (["Drain", "Shut down", "Remove its vote", "Fail"], "Drain"),
         (["Resume", "Shut down", "Remove its vote", "Fail"], "Shut down"),
         (["Start", "Remove its vote"], "Start"),
         (["Resume", "Shut down", "Remove its vote", "Fail"], "Resume"),
@@ -148,11 +144,10 @@ def test_a_nodes_menu_follows_its_state_through_a_patch_night(simulate, qtbot):
     assert played(qtbot, page) == ["drain p1", "shutdown p1", "start p1", "resume p1"]
 
 
-def test_a_counted_vm_is_reached_by_its_square_and_by_its_nodes_menu(simulate, qtbot):
+def test_a_vm_of_a_crowded_node_is_reached_by_its_chip_and_by_its_nodes_menu(simulate, qtbot):
     page = simulate("stretch-or-replicate")
 
-    menu = right_click(page, first_square(page, "p1"))
-    assert next(iter(entries(menu))) == "VM-01"
+    menu = right_click(page, "vm-01")
     pick(menu, "Shut down")
     played(qtbot, page)
     listed = open_submenu(right_click(page, "p1"), "Virtual machines")

@@ -144,7 +144,7 @@ def test_the_legend_on_paper_names_the_lines_and_signs_in_use():
 
     lines, drums = ["network", "storage path", "replication"], ["read/write", "copy"]
     assert entries(Blueprint(1, 1)) == [*lines, *drums]
-    assert entries(Blueprint(2, 1, WitnessPlace.THIRD, no_votes=("p2",))) == [*lines, "quorum", *drums, "no vote"]
+    assert entries(Blueprint(2, 1, WitnessPlace.THIRD, no_votes=("p2",))) == [*lines, "quorum", *drums]
 
 
 def test_the_legend_stands_clear_of_everything_and_can_be_left_out():
@@ -181,7 +181,7 @@ def test_a_card_says_name_facts_memory_and_votes():
 
     words = [text.text for text, _ in texts_in(drawn(design).by_key["p2"])]
 
-    assert words == ["P2", "12 cores · 96\u00a0GiB", "12 of 93\u00a0GiB", "0 votes"]
+    assert words == ["P2", "no vote", "12 cores · 96\u00a0GiB", "12 of 93\u00a0GiB"]
 
 
 def test_the_hint_of_a_card_says_its_place_and_sockets():

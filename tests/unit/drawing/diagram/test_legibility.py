@@ -53,7 +53,7 @@ def test_a_fitted_diagram_is_readable(product, nodes):
 
 def test_vms_that_do_not_fit_are_counted():
     design = _design("activecluster", 1, 1)
-    assert _words(_scene(design, 20).by_key[f"{design.nodes[0].id}:more"]) == ["7 VMs"]
+    assert _words(_scene(design, 24).by_key[f"{design.nodes[0].id}:more"]) == ["7 VMs"]
 
 
 @pytest.mark.every_case

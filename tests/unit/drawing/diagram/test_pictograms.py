@@ -42,14 +42,13 @@ def test_the_pictograms_stay_at_every_size(least):
     assert scales_icon(Role.THIRD)[0] in _paths(items["site-w"].marks)
 
 
-@every_size
-def test_a_node_without_a_vote_has_a_sign_on_its_front(least):
-    def has_sign(item):
-        return any(path.stroke and path.stroke.role is Role.ON_CHASSIS for path in _paths(item.marks))
-
+@pytest.mark.parametrize("least", [0, 12, 18, 22, 28])
+def test_a_node_without_a_vote_says_so_in_the_colour_of_the_witness(least):
     items = _items(least)
 
-    assert (has_sign(items["p1"]), has_sign(items["p2"])) == (False, True)
+    assert [text.role for text, _ in texts_in(items["p2"]) if text.text == "no vote"] == [Role.THIRD]
+    assert "no vote" not in _words(items["p1"])
+    assert {Role.CHASSIS, Role.LAMP} <= _fills(items["p2"])
 
 
 @every_size
@@ -66,14 +65,6 @@ def test_the_far_zoom_keeps_the_pictograms(least, scale):
 
     for key, fill in (("p1", Role.CHASSIS), ("array-p", Role.REPLICATION)):
         assert fill in {path.fill for path in _paths(far_marks(items[key], items[key].marks, scale, RULER))}
-
-
-def test_each_vm_without_a_chip_is_a_square():
-    count = _items(16)["p1:more"]
-
-    (squares,) = _paths(count.marks)
-    assert squares.curve.verbs.count("M") == 7
-    assert _words(count) == ["7 VMs"]
 
 
 def test_an_empty_node_says_so():

@@ -6,24 +6,12 @@ from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.overlays.overlay import condition_at
 from designer.engine.run import run
 from designer.model.scenario import Action, ActionKind, Scenario
-from designer.planning.blueprint import Blueprint, build
 from designer.planning.repository_boxes import with_repository_boxes
 from tests.support.pictures import drawn, words_of
 from tests.support.pool_designs import stretch
 from tests.support.restores import two_tiers
 
 ON_A_SLIDE = PictureOptions(least_text=20)
-
-
-@pytest.mark.parametrize(("vms", "named"), [(4, 4), (9, 0)])
-def test_all_nodes_name_their_vms_or_none(vms, named):
-    design = build(Blueprint(2, 1, vms=vms))
-    first, *others = design.vms
-    design = design.evolve(vms=(first.evolve(node="p1"), *(vm.evolve(node="p2") for vm in others)))
-
-    scene = drawn(design, options=PictureOptions(least_text=12))
-
-    assert sum(vm.id in scene.by_key for vm in design.vms) == named
 
 
 def test_a_pool_says_in_words_of_how_many_volumes_it_is_the_source():

@@ -89,7 +89,7 @@ class Operator(QObject):
             self.dialog.reject()
 
     def _name_vm(self, position: QPoint, at: Point) -> None:
-        """A square has no name of its own."""
+        """A chip may have shortened the name."""
         choices = self._choices_now()
         if choices is None:
             return
@@ -124,9 +124,6 @@ class Operator(QObject):
     def _fill_for_element(self, menu: QMenu, menus: ActionMenus, choices: StateChoices, ids: tuple[str, ...]) -> None:
         name, drawn = choices.design.name_of(ids[0]), self._canvas.canvas.value.by_key
         menu.setAccessibleName(name)
-        if ids[0] not in drawn and isinstance(choices.design.by_id[ids[0]], VirtualMachine):
-            menu.addAction(name.replace("&", "&&")).setEnabled(False)
-            menu.addSeparator()
         menus.fill(menu, ids, lists_vms=any(vm_id not in drawn for vm_id in choices.vms_on(ids[0])))
         menus.explain_if_empty(menu)
 

@@ -5,9 +5,7 @@ from collections.abc import Iterable
 from designer.app.canvas.rendering.canvas_scene import CanvasScene
 from designer.app.modes.simulate.operating.choices import StateChoices
 from designer.drawing.graphics.geometry import Point
-from designer.drawing.graphics.scene import Scene, SceneItem
-from designer.drawing.symbols.vm_tally import square_at
-from designer.engine.kernel.state import VmCondition
+from designer.drawing.graphics.scene import Scene
 from designer.model.workload import VirtualMachine
 from designer.resilience.failover.dependencies import VM
 
@@ -17,8 +15,6 @@ def elements_at(canvas: CanvasScene, choices: StateChoices, point: Point) -> tup
     item = canvas.pickable_at(point)
     if item is None:
         return ()
-    if (vm_id := _vm_of_square(item, choices, point)) is not None:
-        return (vm_id,)
     sharing = (member for part in canvas.value.items_of(item.element_id) if part.is_line for member in part.members)
     element_ids = dict.fromkeys((item.element_id, *sharing))
     return tuple(element_id for element_id in element_ids if element_id in choices.design.by_id)
@@ -39,14 +35,3 @@ def node_at(scene: Scene, node_ids: Iterable[str], point: Point) -> str | None:
     """Return the node whose card holds the point, whatever is drawn on it."""
     cards = ((node_id, scene.symbol_of(node_id)) for node_id in node_ids)
     return next((node_id for node_id, card in cards if card is not None and card.outline.bounds().holds(point)), None)
-
-
-def _vm_of_square(item: SceneItem, choices: StateChoices, point: Point) -> str | None:
-    """A node that counts its VMs draws a square for each, as long as they all run."""
-    if item.key != f"{item.part_of}:more":
-        return None
-    vm_ids, place = choices.vms_on(item.part_of), square_at(item.marks, point)
-    if place is None or place >= len(vm_ids):
-        return None
-    do_all_run = all(choices.state.vm(vm_id).condition is VmCondition.RUNNING for vm_id in vm_ids)
-    return vm_ids[place] if do_all_run else None
