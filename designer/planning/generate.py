@@ -22,6 +22,7 @@ from designer.model.set_values import (
     is_fixed,
     with_each,
 )
+from designer.model.site import SiteRole
 from designer.model.tiers import tier_groups
 from designer.model.value_kind import ValueKind
 from designer.planning.network.switching import with_fitting_switches
@@ -88,6 +89,18 @@ def with_generated_values(design: Design) -> Design:
     for step in _STEPS:
         design = step.run(design)
     return design
+
+
+def with_gathered_vms(design: Design) -> Design:
+    """Undo the spreading of the VMs: each one that is free to move returns to the primary site, with its disks."""
+    homeless_ids = {vm.id for vm in design.vms if vm.home_site is None}
+
+    def with_home(homed: Design, role: SiteRole | None) -> Design:
+        vms = (vm.evolve(home_site=role) if vm.id in homeless_ids else vm for vm in homed.vms)
+        return homed.evolve(vms=tuple(vms))
+
+    gathered = with_balanced_vms(with_home(design, SiteRole.PRIMARY), movable_volumes(design), on_equal_nodes=True)
+    return with_packed_volumes(with_home(gathered, None))
 
 
 def _with_second_copies(design: Design) -> Design:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.products import product_named
-from designer.model.set_values import PLACEMENT, with_automatic
+from designer.model.set_values import PLACEMENT, is_fixed, with_automatic, with_set
 from designer.model.storage.catalogue import CHOICES, CLASSIC_ARRAY
 from designer.model.storage.product import StorageProduct
 from designer.model.value_kind import ValueKind
@@ -15,6 +15,7 @@ from designer.planning.extent import node_counts
 from designer.planning.generate import generate
 from designer.planning.owned_equipment import keeping_owned
 from designer.planning.reshape import Shape, reshape, shape_of, with_witness_at, witness_after
+from designer.planning.sizing.placement import lone_standby
 from designer.planning.sizing.votes import with_all_votes_set, with_fewest_votes_set
 from designer.planning.storage_choice import StorageChoice, storage_choice_of
 from designer.planning.structure.storage_change import with_storage
@@ -28,6 +29,7 @@ def variant_of(
     Its votes are automatic, unless the shape removes some or ``exact_votes`` asks for the shape's in any case.
     """
     variant = keeping_owned(with_automatic(design, PLACEMENT), lambda planned: reshape(planned, shape, words))
+    variant = _with_vms_drawn_at_standby(design, variant)
     # The description and the costs that were entered for the original stay with it.
     shared_costs = variant.cluster.costs.evolve(named_costs=())
     variant = variant.evolve(description="", cluster=variant.cluster.evolve(costs=shared_costs))
@@ -60,6 +62,16 @@ def with_product(design: Design, choice: StorageChoice, words: DefaultNames = EN
     changed = _with_defaults_of(design, changed, choice.product)
     changed = generate(with_automatic(changed, (ValueKind.VOLUMES, ValueKind.SECOND_COPY, ValueKind.DIRECTION)))
     return changed.evolve(layout=carried_layout(design, changed))
+
+
+def _with_vms_drawn_at_standby(original: Design, variant: Design) -> Design:
+    """Set on the variant's lone standby the VMs that were dragged to its site. Generating would move them away."""
+    is_drawn = original.platform is not None
+    standby = lone_standby(variant)
+    if standby is None or not is_drawn or variant.cluster.spreads_vms:
+        return variant
+    dragged_ids = {vm.id for vm in original.vms if is_fixed(vm, ValueKind.NODE)}
+    return with_set(variant, [(vm.id, ValueKind.NODE) for vm in variant.vms_on(standby.id) if vm.id in dragged_ids])
 
 
 def _with_defaults_of(before: Design, design: Design, product: StorageProduct) -> Design:

@@ -42,6 +42,7 @@ from designer.model.switch import Switch
 from designer.model.value_kind import ValueKind
 from designer.model.witness import Witness
 from designer.model.workload import VirtualMachine
+from designer.planning.generate import with_gathered_vms
 from designer.topology.fibre import usual_rtt_us
 
 Value = object
@@ -117,8 +118,11 @@ class SetClusterSetting(DesignCommand):
 
 
 def with_setting(design: Design, path: str, value: Value) -> Design:
-    """A replication interval counts as set from then on."""
+    """A replication interval counts as set from then on. VMs that are no longer spread return to the primary site."""
     changed = design.evolve(cluster=_with_value(design.cluster, path, value, msg("The cluster")))
+    ends_spreading = design.cluster.spreads_vms and not changed.cluster.spreads_vms
+    if ends_spreading and design.is_stretched and design.node_count(SiteRole.PRIMARY):
+        return with_gathered_vms(changed)
     return with_set(changed, [REPLICA_INTERVAL]) if path == REPLICA_INTERVAL_PATH else changed
 
 
