@@ -23,6 +23,14 @@ class Severity(StrEnum):
 
 
 @record
+class SharedCause:
+    """A problem and its remedy in words that name no subject, so that the findings of many can be told as one."""
+
+    text: Message
+    remedy: Message
+
+
+@record
 class Finding:
     """A rule violation: the affected elements, the problem and its remedy.
 
@@ -39,6 +47,7 @@ class Finding:
     standing: Standing = Standing.PUBLISHED
     waived: bool = False
     waiver: Waiver | None = None
+    cause: SharedCause | None = None
 
     @property
     def is_open_error(self) -> bool:

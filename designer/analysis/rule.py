@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 from designer.analysis.by_architecture import analysis_of
-from designer.analysis.finding import Finding, Severity
+from designer.analysis.finding import Finding, Severity, SharedCause
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.model.design import Design
@@ -34,7 +34,8 @@ class Observation:
     """The result of a rule's check function, from which the rule builds a finding.
 
     ``severity`` overrides the rule's own. ``limit`` is the limit that was exceeded, if the rule has several; the
-    finding then cites that limit's source.
+    finding then cites that limit's source. A rule that observes each VM or node singly gives the ``cause``, by which
+    the findings are merged.
     """
 
     subjects: tuple[str, ...]
@@ -42,6 +43,7 @@ class Observation:
     remedy: Message
     severity: Severity | None = None
     limit: Limit[Any] | None = None
+    cause: SharedCause | None = None
 
 
 Check = Callable[[Design], Iterable[Observation]]
@@ -82,5 +84,6 @@ class Rule:
                 remedy=observation.remedy,
                 references=self.references if observation.limit is None else observation.limit.references,
                 standing=self.standing if observation.limit is None else observation.limit.standing,
+                cause=observation.cause,
             )
             yield analysis.cited(finding)

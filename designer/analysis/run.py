@@ -41,6 +41,7 @@ from designer.analysis.rules import (
     storage_replica,
     write_load,
 )
+from designer.analysis.shared_causes import merged_findings
 from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.model.design import Design
@@ -93,9 +94,10 @@ def analyse(design: Design, today: str = "") -> tuple[Finding, ...]:
     """Return the findings sorted by severity, rule and subjects; waived ones are marked, not omitted.
 
     ``today`` (YYYY-MM-DD) lets waivers expire; without it they all apply. The layout is ignored. Incomplete designs are
-    accepted, and their missing parts are not checked.
+    accepted, and their missing parts are not checked. Findings with one cause are merged.
     """
-    return tuple(_with_waiver(finding, design.waivers, today) for finding in _sorted_findings(design))
+    findings = (_with_waiver(finding, design.waivers, today) for finding in _sorted_findings(design))
+    return tuple(merged_findings(design, findings))
 
 
 @record

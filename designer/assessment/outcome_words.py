@@ -21,6 +21,7 @@ from designer.resilience.evaluation.verdict import Verdict
 from designer.resilience.failover.replica_failover import load_after
 from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, worded_for
+from designer.topology.down import Down
 
 
 class Judgement(StrEnum):
@@ -79,6 +80,9 @@ OUTCOME_WORDS: Mapping[Outcome, OutcomeWords] = {
     ),
 }
 _RESTARTS_ON_SITE = SiteText(msg_in("outcome", "Restarts on site"), msg_in("outcome", "Restarts in the rack"))
+_RESTARTS_ELSEWHERE = SiteText(
+    msg_in("outcome", "Restarts at the other site"), msg_in("outcome", "Restarts in the other rack")
+)
 ASSUMED_LOSS = msg("data loss assumed")
 _DATA_LOSS_NOTES = {
     DataLoss.SECONDS: msg("seconds of data lost"),
@@ -116,7 +120,10 @@ def outcome_impact(outcome: Outcome) -> Impact:
 
 
 def impact_of(design: Design, verdict: Verdict) -> Impact:
-    """Describe a verdict. A restart on storage that both sites share is a failover if VMs change site."""
+    """Describe a verdict. A restart on storage that both sites share is a failover if VMs change site.
+
+    Where a single failed node sends its VMs to the other site, the label says so: their own site is still there.
+    """
     if verdict.branches:
         return _race_impact(design, verdict)
     words = OUTCOME_WORDS[verdict.outcome]
@@ -134,12 +141,19 @@ def impact_of(design: Design, verdict: Verdict) -> Impact:
         verdict.outcome is Outcome.O and fails_over_in_part(design, verdict)
     ):
         label = _MANUAL_FAILOVER
+    if label is _AUTOMATIC_FAILOVER and _is_one_node(verdict.after.down) and changes_site(design, verdict):
+        label = worded_for(_RESTARTS_ELSEWHERE, design)
     notes = (
         _only_local(design, verdict)
         if verdict.outcome is Outcome.O and label is words.label
         else _notes(design, verdict)
     )
     return Impact(label, Judgement.BAD if verdict.not_started else words.tone, notes)
+
+
+def _is_one_node(down: Down) -> bool:
+    """Whether one node has failed, and neither a site nor its storage or connections."""
+    return len(down.nodes) == 1 and not (down.sites or down.arrays or down.fabrics or down.links or down.switches)
 
 
 def _only_local(design: Design, verdict: Verdict) -> tuple[Message, ...]:

@@ -8,6 +8,7 @@ from designer.analysis.finding import Finding, Severity, source_text
 from designer.analysis.lookups import groups_with_vm, ids, links_between, owners, pairs_by_arrays
 from designer.analysis.rules.products import PRODUCT_LABELS
 from designer.analysis.run import RULES
+from designer.analysis.shared_causes import merged_findings
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.commands.connections import Connect
@@ -101,7 +102,7 @@ def find_obstacles(design: Design, choices: EnablerChoices | None = None) -> tup
         ]
         subjects = tuple(dict.fromkeys(subject for finding in findings for subject in finding.subjects))
         common = tuple(_fixes(design, rule.id, subjects)) if findings and rule.id in _FIXED_TOGETHER else None
-        obstacles += (_from_finding(design, finding, common) for finding in findings)
+        obstacles += (_from_finding(design, finding, common) for finding in merged_findings(after, findings))
     return tuple(
         sorted(obstacles, key=lambda obstacle: (list(EnablerStage).index(obstacle.stage), not obstacle.blocking))
     )

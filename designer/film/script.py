@@ -6,7 +6,10 @@ from dataclasses import dataclass
 from itertools import chain
 
 from designer.assessment.run_kind import needs_headline
+from designer.base.record import evolve
 from designer.base.texts import Message
+from designer.engine.kernel.state import ClusterState
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.narration.lines import lines_of
 from designer.film.beat import Beat, FilmAct
@@ -35,6 +38,19 @@ class Script:
     def beat_of(self, step: int) -> int:
         """Return the index of the beat that tells the step with this index."""
         return bisect_right(self.beats, step, key=lambda beat: beat.steps.start) - 1
+
+    def state_shown(self, timeline: Timeline, step: int) -> ClusterState:
+        """Return the state after the step. During a wait it has the backlog of the wait's end, as the caption does."""
+        state = timeline.state_after(step)
+        if step < 0 or state.replica is None or not state.replica.behind:
+            return state
+        told = self.beats[self.beat_of(step)].steps
+        if not told or timeline.steps[told.start].kind is not StepKind.WAITING:
+            return state
+        at_end = timeline.state_after(told[-1]).replica
+        if at_end is None or not at_end.behind:
+            return state
+        return evolve(state, replica=evolve(state.replica, backlog_mb=at_end.backlog_mb))
 
 
 def is_told_by_action(timeline: Timeline) -> bool:

@@ -15,7 +15,7 @@ from designer.analysis.figures.replication_link import (
     round_trip_text,
     write_budget,
 )
-from designer.analysis.finding import Severity
+from designer.analysis.finding import Severity, SharedCause
 from designer.analysis.lookups import ids, links_between, pairs_by_arrays
 from designer.analysis.product_labels import replication_label
 from designer.analysis.rule import OWNERSHIP, Observation, Rule
@@ -327,6 +327,12 @@ def single_host_path(design: Design) -> Iterator[Observation]:
                 msg("Give {node} an adapter on each of two iSCSI networks, with a path through each.", node=node.name)
                 if design.uses_iscsi
                 else msg("Give {node} two HBAs on two fabrics, with a path through each.", node=node.name),
+                cause=SharedCause(
+                    msg("Nodes have {short} each. A single failure disconnects all disks of a node.", short=short),
+                    msg("Give each node an adapter on each of two iSCSI networks, with a path through each.")
+                    if design.uses_iscsi
+                    else msg("Give each node two HBAs on two fabrics, with a path through each."),
+                ),
             )
     for array in design.arrays:
         if array.host_ports < least_paths:

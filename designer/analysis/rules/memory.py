@@ -16,7 +16,7 @@ from designer.analysis.figures.survivors import (
     left_out_for,
     settled,
 )
-from designer.analysis.finding import Severity
+from designer.analysis.finding import Severity, SharedCause
 from designer.analysis.headroom import missed_headroom, verdict_text
 from designer.analysis.lookups import ids, oldest_era, owners
 from designer.analysis.rule import CAPACITY, MEMORY, VOTES, Observation, Rule, eras_before
@@ -229,6 +229,10 @@ def invalid_memory(design: Design) -> Iterator[Observation]:
                 (vm.id,),
                 msg("{vm}: {faults}. Hyper-V rejects these settings.", vm=vm.name, faults=tuple(faults)),
                 msg("Correct the memory settings of {vm}.", vm=vm.name),
+                cause=SharedCause(
+                    msg("Hyper-V rejects these memory settings: {faults}.", faults=tuple(faults)),
+                    msg("Correct the memory settings of these VMs."),
+                ),
             )
 
 

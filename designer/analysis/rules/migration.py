@@ -9,7 +9,7 @@ from itertools import combinations, combinations_with_replacement
 from designer.analysis.bandwidth_remedy import bandwidth_remedy
 from designer.analysis.by_architecture import analysis_of
 from designer.analysis.figures.migration_estimate import migration_mbit, moves_of
-from designer.analysis.finding import Severity
+from designer.analysis.finding import Severity, SharedCause
 from designer.analysis.lookups import ids, ip_between, swaps_roles
 from designer.analysis.rule import CAPACITY, WRITES, Observation, Rule, eras_before
 from designer.base.grouping import group_by
@@ -112,6 +112,9 @@ def no_migration_network(design: Design) -> Iterator[Observation]:
             msg("Use two clusters with replication instead of a stretched one."),
             needed_mbit=limits.MIGRATION_MBIT.value,
         )
+        no_network = SharedCause(
+            msg("Nodes have no common live migration network. Running VMs cannot be migrated."), remedy
+        )
         yield Observation(
             (*concerned, *(link.id for link in links)),
             msg(
@@ -126,6 +129,7 @@ def no_migration_network(design: Design) -> Iterator[Observation]:
                 nodes=named(design, concerned),
             ),
             remedy,
+            cause=None if mbit else no_network,
         )
 
 

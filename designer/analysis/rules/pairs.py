@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from designer.analysis.by_architecture import analysis_of
-from designer.analysis.finding import Severity
+from designer.analysis.finding import Severity, SharedCause
 from designer.analysis.lookups import copy_arrays, groups_with_vm, ids, needed_gib, owner_sites, owners, pairs
 from designer.analysis.rule import Observation, Rule
 from designer.analysis.tier_findings import group_targets, of_group
@@ -96,7 +96,16 @@ def data_at_one_site(design: Design) -> Iterator[Observation]:
                         group=group.name,
                     ),
                     msg("Replicate {lun} to an array at {sites}.", lun=lun.name, sites=named(design, bare)),
+                    cause=_missing_copies(design, bare),
                 )
+
+
+def _missing_copies(design: Design, site_ids: list[str]) -> SharedCause:
+    sites = named(design, site_ids)
+    return SharedCause(
+        msg("Volumes have no copy at {sites}, so their VMs cannot start at that site.", sites=sites),
+        msg("Replicate the volumes to an array at {sites}.", sites=sites),
+    )
 
 
 def shared_luns(design: Design) -> Iterator[Observation]:
@@ -183,6 +192,13 @@ def missing_consistency_group(design: Design) -> Iterator[Observation]:
                     n=len(luns),
                 ),
                 msg("Put the LUNs of {group} into one consistency group.", group=group.name),
+                cause=SharedCause(
+                    msg(
+                        "VMs have several LUNs and no consistency group. In a rolling failure, the remote copies may "
+                        "be from different points in time."
+                    ),
+                    msg("Put the LUNs of each VM into one consistency group."),
+                ),
             )
 
 
@@ -290,6 +306,13 @@ def both_copies_visible(design: Design) -> Iterator[Observation]:
                     luns=named(design, ids(seen)),
                 ),
                 msg("Mask the secondary images from {node}, or have the Cluster Enabler manage them.", node=node.name),
+                cause=SharedCause(
+                    msg(
+                        "Nodes can access both copies of their LUNs, and nothing keeps the secondary write-disabled. "
+                        "Windows would see two disks with the same signature and could write to either."
+                    ),
+                    msg("Mask the secondary images from these nodes, or have the Cluster Enabler manage them."),
+                ),
             )
 
 
@@ -347,6 +370,14 @@ def vms_away_from_storage(design: Design) -> Iterator[Observation]:
                 arrays=named(design, arrays),
             ),
             msg("Make the copy that {node} can access writable, or start the VMs at the other site.", node=node.name),
+            cause=SharedCause(
+                msg(
+                    "VMs are placed on nodes that have no access to their writable storage on {arrays}. They cannot "
+                    "run in this variant.",
+                    arrays=named(design, arrays),
+                ),
+                msg("Make the copy that these nodes can access writable, or start the VMs at the other site."),
+            ),
         )
 
 

@@ -3,7 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterator
 
-from designer.analysis.finding import Severity
+from designer.analysis.finding import Severity, SharedCause
 from designer.analysis.lookups import ids, networks_with
 from designer.analysis.rule import Observation, Rule
 from designer.analysis.rules.cabling import cluster_ports, only_switch
@@ -33,6 +33,11 @@ def storage_on_one_switch(design: Design) -> Iterator[Observation]:
             switch = only_switch(port for port in _ports_on(node, networks) if port.switch)
             if switch is not None and only_switch(cluster_ports(design, node)) is None:
                 by_switch[switch].append(node.id)
+        remedy = msg("Cable each node to two switches.")
+        on_one_switch = msg(
+            "All ports that a node has for {networks} end on one switch. Its failure stops that traffic.",
+            networks=named(design, networks),
+        )
         for switch, nodes in by_switch.items():
             yield Observation(
                 (*nodes, switch),
@@ -42,7 +47,8 @@ def storage_on_one_switch(design: Design) -> Iterator[Observation]:
                     networks=named(design, networks),
                     switch=design.name_of(switch),
                 ),
-                msg("Cable each node to two switches."),
+                remedy,
+                cause=SharedCause(on_one_switch, remedy),
             )
 
 

@@ -7,7 +7,7 @@ Simulations assume that this step has been done, and a caveat says so.
 
 from collections.abc import Iterator
 
-from designer.analysis.finding import Severity
+from designer.analysis.finding import Severity, SharedCause
 from designer.analysis.lookups import ids, oldest_era
 from designer.analysis.rule import CAPACITY, Observation, Rule
 from designer.base.grouping import multimap
@@ -124,6 +124,8 @@ def limit_exceeded(
     element: Node | VirtualMachine, count: int | Message, most: int | Message, what: Message, *, era: Era
 ) -> Observation:
     """Report a node or a VM that has more of something than its Windows version supports."""
+    remedy = msg("Stay within the limit of the Windows version, or use a newer one.")
+    limit = msg("{os} supports {most} {what}, not {count}.", os=facts(era).label, most=most, what=what, count=count)
     return Observation(
         (element.id,),
         msg(
@@ -134,7 +136,8 @@ def limit_exceeded(
             os=facts(era).label,
             most=most,
         ),
-        msg("Stay within the limit of the Windows version, or use a newer one."),
+        remedy,
+        cause=SharedCause(limit, remedy),
     )
 
 

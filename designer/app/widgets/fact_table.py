@@ -42,7 +42,7 @@ class FactCell:
     ``letter`` is a bold prefix. With ``background``, both are drawn on a badge of that colour, so that colour is
     never the only cue; text that does not fit beside the letter appears only in the tooltip (``hint``). ``key``
     identifies the cell on a click. ``wraps`` allows several lines. ``brief`` replaces the text when the columns are too
-    narrow. ``note`` qualifies the text, and follows it in dim type where there is room.
+    narrow. ``note`` qualifies the text, in dim type: beside it where there is room, or else below it.
     """
 
     text: str
@@ -194,6 +194,12 @@ class FactDelegate(QStyledItemDelegate):
         font, most = self._bold if cell.bold else self._font, _MAX_LINES if cell.wraps else 1
         return wrap_text(self.displayed(cell).text, font, room=width - self._non_text_width(cell), most=most)
 
+    def note_lines_in(self, cell: FactCell, width: int) -> tuple[str, ...]:
+        """Return the lines of the note below the text; none if it fits beside the text in this column width."""
+        if not cell.note or self.needed_width(self.displayed(cell)) <= width:
+            return ()
+        return wrap_text(cell.note, self._small, room=width - self._non_text_width(cell), most=_MAX_LINES)
+
     def _non_text_width(self, cell: FactCell) -> int:
         letter = QFontMetrics(self._bold).horizontalAdvance(cell.letter) + _LETTER_GAP if cell.letter else 0
         return letter + (2 * _BADGE_GAP + 4 if cell.background is not None else 2 * _GAP)
@@ -215,6 +221,9 @@ class FactDelegate(QStyledItemDelegate):
         painter.setFont(self._bold if cell.bold else self._font)
         room = max(0, int(inner.width()))
         metrics = painter.fontMetrics()
+        if self.note_lines_in(cell, int(area.width())):
+            self._paint_above_note(painter, inner, cell, int(area.width()))
+            return
         if cell.wraps and not fits(cell.text, metrics, room):
             middle = side | Qt.AlignmentFlag.AlignVCenter
             paint_lines(painter, cell.text, inner, font=painter.font(), most=_MAX_LINES, align=middle)
@@ -223,11 +232,19 @@ class FactDelegate(QStyledItemDelegate):
             return
         shown = metrics.elidedText(cell.text, Qt.TextElideMode.ElideRight, room)
         painter.drawText(inner, side | Qt.AlignmentFlag.AlignVCenter, shown)
-        if cell.note and (rest := room - metrics.horizontalAdvance(shown) - _GAP) >= _NARROW:
+        if cell.note:
             painter.setFont(self._small)
             painter.setPen(self._context.colour(Role.DIM))
-            note = painter.fontMetrics().elidedText(cell.note, Qt.TextElideMode.ElideRight, rest)
-            painter.drawText(inner, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter, note)
+            painter.drawText(inner, Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter, cell.note)
+
+    def _paint_above_note(self, painter: QPainter, area: QRectF, cell: FactCell, width: int) -> None:
+        lines, note_lines = len(self.lines_in(cell, width)), len(self.note_lines_in(cell, width))
+        text_height = lines * painter.fontMetrics().height()
+        spare = area.height() - text_height - note_lines * QFontMetrics(self._small).height()
+        area = area.adjusted(0, spare / 2, 0, 0)
+        paint_lines(painter, cell.text, area, font=painter.font(), most=lines)
+        painter.setPen(self._context.colour(Role.DIM))
+        paint_lines(painter, cell.note, area.adjusted(0, text_height, 0, 0), font=self._small, most=note_lines)
 
 
 class FactTable(QTableView):
@@ -320,10 +337,13 @@ class FactTable(QTableView):
         for place in range(len(self.facts.rows))[only or slice(None)]:
             row = self.facts.rows[place]
             cells = ((row.cells[column], width) for column, width in widths.items() if column < len(row.cells))
-            lines = max((len(self.painter.lines_in(cell, width)) for cell, width in cells if cell.wraps), default=1)
+            lines = max((self._line_count(cell, width) for cell, width in cells if cell.wraps), default=1)
             wanted = max(usual, line * lines + _ROW_EDGE if lines > 1 else 0)
             if rows.sectionSize(place) != wanted:
                 rows.resizeSection(place, wanted)
+
+    def _line_count(self, cell: FactCell, width: int) -> int:
+        return len(self.painter.lines_in(cell, width)) + len(self.painter.note_lines_in(cell, width))
 
     def mark_row(self, row: int, *, follow: bool = True) -> None:
         """Highlight the current row (-1 for none); ``follow`` scrolls it into view."""

@@ -78,6 +78,8 @@ def other_cluster(node: str) -> Message:
 
 
 def backlog_text(gb: float) -> Message:
+    if (mb := two_digits(gb * 1000)).value < 1000:
+        return msg("{value}\u00a0MB", value=mb)
     return msg("{value}\u00a0GB", value=two_digits(gb))
 
 

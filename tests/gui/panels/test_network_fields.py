@@ -418,3 +418,32 @@ def test_a_link_has_no_growth_of_its_own(growth):
     design = with_setting(_project().designs[0], "requirements.workload_growth_percent", growth)
     paths = {spec.path for section in sections_of(design, design.replication_links[0]) for spec in section.fields}
     assert "growth_percent" not in paths
+
+
+def _mode_offer(qtbot, inspector) -> QPushButton:
+    qtbot.wait(1)
+    (button,) = (offer for offer in inspector.form.findChildren(QPushButton, "otherMode") if not offer.isHidden())
+    return button
+
+
+@pytest.mark.slow
+def test_the_replication_link_offers_the_other_mode_for_all_its_volumes(inspector, controller, qtbot):
+    controller.select(("link-replication",))
+
+    for offer, mode in (("Replicate asynchronously", "async"), ("Replicate synchronously", "sync")):
+        button = _mode_offer(qtbot, inspector)
+        assert button.text() == offer
+        button.click()
+        assert {lun.mode.value for lun in controller.design.luns if lun.r2} == {mode}
+
+
+@pytest.mark.slow
+def test_active_active_arrays_offer_another_product_for_asynchronous_replication(qtbot, context):
+    controller = DocumentController(_project("activecluster"))
+    inspector = Inspector(controller, context)
+    qtbot.addWidget(inspector)
+    inspector.show()
+    controller.select(("link-replication",))
+
+    with qtbot.waitSignal(inspector.storage_asked):
+        _mode_offer(qtbot, inspector).click()

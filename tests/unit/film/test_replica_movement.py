@@ -8,9 +8,11 @@ from designer.base.texts import ENGLISH
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.overlays.overlay import condition_in
 from designer.engine.kernel.step_kind import StepKind
+from designer.engine.narration.replica import backlog_text
 from designer.engine.run import run
 from designer.film.chapters import told_phases
 from designer.film.film import Film
+from designer.model.scenario import Action, ActionKind, Scenario
 from tests.support.pictures import RULER, drawn, texts_in
 from tests.support.unstretched import PLANNED, replicated, script
 
@@ -103,3 +105,23 @@ def test_a_node_does_not_count_as_down_what_is_off_as_planned():
     scene = drawn(design, condition=condition, options=PictureOptions(least_text=14))
 
     assert words(scene, "p1:more") == ["7 down,", "2 off as planned"]
+
+
+@pytest.mark.slow
+def test_during_a_wait_the_arrow_has_the_backlog_of_the_caption():
+    sequence = (
+        Action(kind=ActionKind.FAIL, target="link:link-lan"),
+        Action(kind=ActionKind.WAIT, wait_ms=4 * 3_600_000),
+    )
+    film = Film(DESIGN, run(DESIGN, Scenario(id="wait", name="Wait", sequence=sequence)), RULER, ENGLISH)
+    (wait,) = (beat for beat in film.beats if str(beat.title) == "4 hours later")
+    size = str(wait.detail).partition("The backlog is ")[2].removesuffix(".")
+
+    for share in (0.05, 0.5, 0.95):
+        scene = film.frame(film.cue_at(wait.start_s + share * wait.length_s))
+        assert f"{size} behind" in words(scene, "link-lan:label")
+
+
+@pytest.mark.parametrize(("gb", "text"), [(0.031, "31 MB"), (0.9996, "1 GB"), (230, "230 GB")])
+def test_a_backlog_below_a_gigabyte_reads_in_megabytes(gb, text):
+    assert str(backlog_text(gb)) == text.replace(" ", "\u00a0")

@@ -134,7 +134,7 @@ def test_tests_are_cited_only_beside_the_test_plan_and_ids_only_if_a_text_refers
 def test_an_amber_failover_has_its_reason():
     node_fails = rows(options_chapter(gathered("three-variants")), "Criterion")["A node fails"]
 
-    assert node_fails[0].startswith("Automatic failover")
+    assert node_fails[0].startswith("Restarts at the other site")
     assert node_fails[0].endswith("misses restart on site")
 
 

@@ -46,10 +46,11 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.network import SetReplicationCarrier
+from designer.editing.commands.properties import SetProperty
 from designer.editing.support.replication_carrier import with_carrier
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
-from designer.model.array import Array, LunPair
+from designer.model.array import Array, LunPair, ReplicationMode
 from designer.model.design import Design, Element
 from designer.model.link import ReplicationLink
 from designer.model.mediator import Mediator
@@ -61,6 +62,7 @@ from designer.model.project import Project
 from designer.model.site import Site, SiteRole
 from designer.model.surroundings import FOLLOWS_POLICY, Arrow, ExternalBox
 from designer.model.workload import ResourceGroup, VirtualMachine
+from designer.storage.lookup import kind_of as kind_of_volume
 from designer.topology.carriers import is_on_routes
 
 if TYPE_CHECKING:
@@ -319,9 +321,26 @@ class InspectorForm(QScrollArea):
             button = self._add_link(msg("Resources and dependencies…"), "resourcesOfGroup")
             button.clicked.connect(partial(self._show_resources, element.id))
         elif isinstance(element, ReplicationLink):
+            self._offer_other_mode(design, element)
             self._offer_other_carrier(design, element)
         if isinstance(element, Array | StoragePool | Mediator | LunPair):
             self._add_link(msg("Change storage product…"), "changeStorage").clicked.connect(self.storage_asked)
+
+    def _offer_other_mode(self, design: Design, link: ReplicationLink) -> None:
+        """The mode is a field of each pair on the link. Active-active arrays are always synchronous."""
+        pairs = [lun for lun in design.luns_on(link.a) if link.b in lun.arrays]
+        if not pairs:
+            return
+        if any(lun.mode is ReplicationMode.ASYNC for lun in pairs):
+            mode, text = ReplicationMode.SYNC, msg("Replicate synchronously")
+        elif all(kind_of_volume(design, lun).has_one_source for lun in pairs):
+            mode, text = ReplicationMode.ASYNC, msg("Replicate asynchronously")
+        else:
+            text = msg("Replicate asynchronously with another product…")
+            self._add_link(text, "otherMode").clicked.connect(self.storage_asked)
+            return
+        command = MacroCommand(tuple(SetProperty(design.id, lun.id, "mode", mode) for lun in pairs), text)
+        self._add_link(text, "otherMode").clicked.connect(partial(self._controller.run, command))
 
     def _offer_other_carrier(self, design: Design, link: ReplicationLink) -> None:
         on_routes = not is_on_routes(design, link)
@@ -405,7 +424,7 @@ class InspectorForm(QScrollArea):
             self.layout_choice.show_design(design)
         if self.preset_bar is not None:
             self.preset_bar.show_elements(elements)
-        if len(elements) == 1 and isinstance(elements[0], ReplicationLink):  # the offer depends on the protocol
+        if len(elements) == 1 and isinstance(elements[0], ReplicationLink):  # the offers depend on its values
             self._fill_links(design, elements[0])
         self._show_rows(self._built, design, elements)
 

@@ -1,0 +1,56 @@
+"""Tell the findings that have one cause as one finding.
+
+An array that is dragged to the wrong site leaves 23 VMs without a copy of their data. The rule finds that for each VM,
+and gives all 23 findings the same :class:`SharedCause`. They are merged into one, which tells the cause and then counts
+and names the volumes and the VMs.
+
+Waivers are applied before the merging. A waiver for one VM therefore keeps that VM out of the open finding, and one for
+the merged finding covers each of its parts.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from designer.analysis.finding import Finding, SharedCause
+from designer.base.grouping import group_by
+from designer.base.texts import Message, msg, msg_n, sentences, with_semicolons
+from designer.help.role_texts import role_counts
+from designer.model.design import Design
+from designer.resilience.evaluation.name_lists import named
+
+
+def merged_findings(design: Design, findings: Iterable[Finding]) -> Iterator[Finding]:
+    """Yield the findings in their order, with those of one rule, cause and waiver in the place of the first."""
+    for alike in group_by(findings, _merge_key).values():
+        cause = alike[0].cause
+        if cause is None or len(alike) == 1:
+            yield from alike
+        else:
+            yield _merged(design, alike, cause)
+
+
+def _merge_key(finding: Finding) -> object:
+    if finding.cause is None:
+        return id(finding)
+    return finding.rule, finding.severity, finding.cause, finding.waiver
+
+
+def _merged(design: Design, findings: Sequence[Finding], cause: SharedCause) -> Finding:
+    subjects = tuple(dict.fromkeys(subject for finding in findings for subject in finding.subjects))
+    affected = msg("Affected: {elements}.", elements=with_semicolons(*_counted(design, set(subjects))))
+    return replace(findings[0], subjects=subjects, message=sentences(cause.text, affected), remedy=cause.remedy)
+
+
+def _counted(design: Design, subjects: set[str]) -> Iterator[Message]:
+    """Count and name the VMs, the volumes and the nodes among the subjects."""
+    vms = [vm for vm in design.vms if vm.id in subjects]
+    lun_ids = [lun.id for lun in design.luns if lun.id in subjects]
+    node_ids = [node.id for node in design.nodes if node.id in subjects]
+    kinds = (
+        (role_counts(vms), [vm.id for vm in vms]),
+        (msg_n("{n} volume", "{n} volumes", len(lun_ids)), lun_ids),
+        (msg_n("{n} node", "{n} nodes", len(node_ids)), node_ids),
+    )
+    for count, element_ids in kinds:
+        if element_ids:
+            yield msg("{label} ({note})", label=count, note=named(design, element_ids))
