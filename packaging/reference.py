@@ -37,7 +37,8 @@ _ADDRESS = re.compile(r"[a-z0-9.-]+\.[a-z]+/\S+")
 
 _RULES_INTRODUCTION = """\
 The window applies these {count} rules after every edit; `geocluster check` applies them to a file. A finding names its
-elements, the figures compared, a remedy and a source. Rule ids are stable and never reused.
+elements, the figures compared, a remedy and a source. One cause that affects many VMs or nodes is one finding.
+Rule ids are stable and never reused.
 
 - **Severity:** `error` means that the design cannot work or is unsupported, `warning` that it works with a risk, and
   `info` is advice. Some rules raise or lower the severity of a finding by how far a limit is exceeded.
@@ -46,8 +47,8 @@ elements, the figures compared, a remedy and a source. Rule ids are stable and n
   `to-verify` must be confirmed with the vendor. If a rule has several limits, a finding cites the one it compared.
 - **Remedy** lists what a finding can advise; it fills in each ‹placeholder› from your design.
 
-A waiver accepts a finding with a reason, an owner and an optional expiry date. The finding reopens after that date, or
-when it involves an element that the waiver does not name."""
+A waiver accepts a finding with a reason, an owner and an optional expiry date. The finding reopens after that date, and
+for an element that the waiver does not name."""
 
 _SOURCES_INTRODUCTION = """\
 Findings, simulation steps, field help, documents and these pages cite sources by number. Numbers are never reused, so

@@ -54,7 +54,7 @@ class FilmOverview:
             Lettering(ruler, translator, options.least_text),
         )
         self._cards = places_of(design).cards
-        script = script or script_of(design, timeline)
+        self._script = script = script or script_of(design, timeline)
         self._vms = VmLayer(design, visitors_of(timeline.start, script.visits), self._cards, self._lettering)
         self._glides = Glides(timeline, script)
         self._options = replace(options, legend=False, vms=False)
@@ -92,7 +92,7 @@ class FilmOverview:
 
     def _compose(self, step: int, intervals: tuple[Interval, ...]) -> tuple[tuple[SceneItem, ...], ...]:
         """Return all items but the clock, at rest, and the arrows that carry changes."""
-        state, lettering = self._timeline.state_after(step), self._lettering
+        state, lettering = self._script.state_shown(self._timeline, step), self._lettering
         condition = condition_in(self._design, state, intervals, self._timeline.planned_off)
         condition = replace(condition, flows=condition.flows[:_MOST_FLOWS])
         diagram = compose(
