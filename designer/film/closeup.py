@@ -20,7 +20,7 @@ from designer.film.closeup_memory import map_items, memory_maps, round_volumes
 from designer.film.closeup_pool import PoolStorage
 from designer.film.closeup_stack import Stack, online_directions, resources_of
 from designer.film.closeup_storage import StoragePainter, rows_for_replication
-from designer.film.closeup_surroundings import host_card, surroundings
+from designer.film.closeup_surroundings import host_card, surroundings, widest_small_name
 from designer.model.design import Design
 from designer.storage.lookup import kind_of
 
@@ -65,7 +65,8 @@ class CloseUp:
         self._design, self._timeline, self._migration = design, timeline, migration
         self._lettering = lettering = Lettering(ruler, translator)
         resources = resources_of(design, group)
-        self._layout = layout = lay_out(design, migration, max(len(resources), rows_for_replication(design, migration)))
+        rows = max(len(resources), rows_for_replication(design, migration))
+        self._layout = layout = lay_out(design, migration, rows, widest_small_name(design, lettering))
         self._stack = Stack(resources, layout, lettering)
         self._upwards = tuple(online_directions(timeline, migration))
         pooled = any(kind_of(design, design.lun(lun)).spans_racks for lun in design.vm(migration.vm).luns)

@@ -1,6 +1,7 @@
 """What a close-up is about, where its parts stand, and the helpers that all of its parts draw with."""
 
 from collections.abc import Iterable
+from math import ceil
 
 from designer.assessment.run_kind import has_one_move_at_most
 from designer.base.record import record
@@ -23,7 +24,8 @@ _ROW_GAP = 8.0
 _ROOMY_ROWS = 5
 _SITE_HEAD = 34.0
 _MARGIN = 8.0
-_COLUMN_WIDTH = 62.0
+_COLUMN_WIDTH, _WIDEST_COLUMN, _NAME_MARGINS = 62.0, 112.0, 8.0
+"""The column of the other nodes grows with their names."""
 _GAP = 200.0
 _REMOTE_WIDTH = 184.0
 _SAN_LENGTH = 32.0
@@ -107,8 +109,12 @@ class CloseupLayout:
         return Rect(card.x + PADDING, top, card.width - 2 * PADDING, self.row_pitch - _ROW_GAP)
 
 
-def lay_out(design: Design, migration: Migration, resources: int) -> CloseupLayout:
-    """Place the two nodes side by side above their storage, keeping the left-right order of the diagram."""
+def lay_out(design: Design, migration: Migration, resources: int, name_width: float) -> CloseupLayout:
+    """Place the two nodes side by side above their storage, keeping the left-right order of the diagram.
+
+    ``name_width`` is that of the longest name of a node.
+    """
+    column_width = min(max(_COLUMN_WIDTH, ceil(name_width + _NAME_MARGINS)), _WIDEST_COLUMN)
     placing = places_of(design)
     left, right = sorted(
         (design.node(migration.source), design.node(migration.target)),
@@ -123,7 +129,7 @@ def lay_out(design: Design, migration: Migration, resources: int) -> CloseupLayo
 
     def column(site_id: str) -> float:
         has_others = any(node.id not in {left.id, right.id} for node in design.nodes_in(site_id))
-        return _COLUMN_WIDTH + _MARGIN if has_others or witness_site_id == site_id else 0.0
+        return column_width + _MARGIN if has_others or witness_site_id == site_id else 0.0
 
     def box(site_id: str, start: float, end: float, *, others: tuple[float, float], storage: Rect) -> SiteBox:
         return SiteBox(
@@ -141,14 +147,14 @@ def lay_out(design: Design, migration: Migration, resources: int) -> CloseupLayo
     first = Rect(start + PADDING + column(left.site), _SITE_HEAD, NODE_WIDTH, node_height)
     second = first.moved(NODE_WIDTH + _GAP + (-PADDING if is_local else 2 * PADDING), 0)
     end = second.right + PADDING + (0 if is_local else column(right.site))
-    outer = (start + PADDING, _COLUMN_WIDTH)
+    outer = (start + PADDING, column_width)
     if is_local:
         shared = Rect((first.x + second.x) / 2 - 2 * PADDING, 0, NODE_WIDTH + 4 * PADDING, 0)
         sites = [box(left.site, start, end, others=outer, storage=shared)]
     else:
         sites = [
             box(left.site, start, first.right + PADDING, others=outer, storage=first),
-            box(right.site, second.x - PADDING, end, others=(second.right + _MARGIN, _COLUMN_WIDTH), storage=second),
+            box(right.site, second.x - PADDING, end, others=(second.right + _MARGIN, column_width), storage=second),
         ]
     if remote is not None:
         x = 0.0 if remote_first else end + 2 * PADDING

@@ -33,6 +33,12 @@ _NODE_HEALTHS = {
     NodeCondition.STOPPED: Health.PENDING,
 }
 _SMALL_HEIGHT, _SMALL_PITCH = 51.0, 56.0
+_SMALL_NAME_SIZE = 11.0
+
+
+def widest_small_name(design: Design, lettering: Lettering) -> float:
+    """Return the width that the longest name of a node takes on a small card."""
+    return max(lettering.width(node.name, Style(_SMALL_NAME_SIZE, Face.MEDIUM)) for node in design.nodes)
 
 
 def host_card(
@@ -168,9 +174,10 @@ def _small_card(
     title, note = texts
     place = texts_in or box.grown(-3)
     role, x, room = Role.FAILED if failed else Role.FAINT, place.centre.x, place.width
+    title_style = Style(_SMALL_NAME_SIZE, Face.MEDIUM, role)
     box_mark = card(box, 6, Role.PANEL, Stroke(Role.FAILED, 1.6) if failed else Stroke(Role.LINE))
     return (
         box_mark if failed else Group((box_mark,), opacity=0.6),
-        lettering.line(title, Point(x, place.bottom - 16), Style(11, Face.MEDIUM, role), anchor="middle", room=room),
+        lettering.line(title, Point(x, place.bottom - 16), title_style, anchor="middle", room=room),
         lettering.line(note, Point(x, place.bottom - 3), Style(10, role=role), anchor="middle", room=room),
     )

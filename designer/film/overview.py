@@ -99,8 +99,9 @@ class FilmOverview:
             self._design, lettering.ruler, lettering.translator, options=self._options, condition=condition
         )
         partitions = tuple(partition_items(self._design, state, self._cards, lettering))
-        # The regions of the partitions take the place of the cluster's outline.
-        kept = (item for item in diagram.items if not (partitions and is_cluster_outline(item)))
+        # The regions of a cluster's partitions take the place of its outline.
+        parted = {node_id for item in partitions for node_id in item.ends}
+        kept = (item for item in diagram.items if not is_cluster_outline(item) or parted.isdisjoint(item.ends))
         items = (
             *kept,
             *self._vms.items(condition),

@@ -1,14 +1,15 @@
 """The partitions of a split or shrunken cluster, as tinted regions with their votes."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
+from designer.base.record import record
 from designer.base.texts import Message, msg_n
 from designer.drawing.graphics.geometry import Point, Rect, around, rounded_rectangle
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Group, Mark, area, bounds_of, line
 from designer.drawing.graphics.scene import LABEL_Z, SITE_Z, SceneItem
-from designer.drawing.symbols.pill import label
+from designer.drawing.symbols.pill import label, label_height
 from designer.engine.kernel.state import ClusterState, NodeCondition, QuorumState
 from designer.model.design import Design
 
@@ -16,13 +17,23 @@ _MARGIN = 6.0
 _RADIUS = 13.0
 _TINT_OPACITY = 0.2
 _DASH = (5.0, 3.0)
-_LABEL_DROP = 5.0
+_LABEL_GAP = 1.0
+
+
+@record
+class _Region:
+    """The nodes of one partition at one site."""
+
+    node_ids: tuple[str, ...]
+    boxes: tuple[Rect, ...]
+    has_quorum: bool
+    text: Message
 
 
 def partition_items(
     design: Design, state: ClusterState, cards: Mapping[str, Rect], lettering: Lettering
 ) -> Iterator[SceneItem]:
-    """Yield a region and a label per partition and site; none while regrouping or if all nodes up have quorum."""
+    """Yield a region per partition and site, and their labels; none while regrouping or if all nodes up have quorum."""
     up = {node.id for node in state.nodes if node.condition is not NodeCondition.DOWN}
     for quorum in state.quorums:
         yield from _partition_items(design, quorum, up.intersection(dict(quorum.votes)), cards, lettering=lettering)
@@ -33,23 +44,52 @@ def _partition_items(
 ) -> Iterator[SceneItem]:
     if not quorum.settled or (running <= set(quorum.living) and quorum.forced_by is None):
         return
+    taken = list(cards.values())
+    for site in design.sites:
+        regions = list(_regions(quorum, [node.id for node in design.nodes_in(site.id)], running, cards))
+        yield from map(_region_item, regions)
+        # The partitions without quorum share a label, since the rows of nodes have no room for one each.
+        for has_quorum in (True, False):
+            if alike := [region for region in regions if region.has_quorum is has_quorum]:
+                shown = _label_item(alike, taken, lettering)
+                taken.append(shown.bounds)
+                yield shown
+
+
+def _regions(
+    quorum: QuorumState, at_site: Sequence[str], running: set[str], cards: Mapping[str, Rect]
+) -> Iterator[_Region]:
     for partition in quorum.partitions:
-        has_quorum = not set(partition).isdisjoint(quorum.living)
-        text = _votes_text(quorum, partition, has_quorum=has_quorum)
-        for site in design.sites:
-            at_site = [node.id for node in design.nodes_in(site.id)]
-            members = [node_id for node_id in at_site if node_id in partition and node_id in running]
-            if not members:
-                continue
+        members = [node_id for node_id in at_site if node_id in partition and node_id in running]
+        if members:
+            has_quorum = not set(partition).isdisjoint(quorum.living)
             boxes = _boxes(cards, members, [node_id for node_id in at_site if node_id not in members])
-            key = f"partition:{members[0]}"
-            marks = tuple(mark for box in boxes for mark in _region_marks(box, _RADIUS, has_quorum=has_quorum))
-            yield SceneItem(key, "", SITE_Z + 1, marks, rounded_rectangle(boxes[0], _RADIUS), bounds_of(marks))
-            lowest = max(boxes, key=lambda box: box.bottom)
-            at = Point(lowest.centre.x, lowest.bottom + _LABEL_DROP * lettering.weight**2)
-            shown = label(lettering, text, at, role=Role.ONLINE if has_quorum else Role.FAILED)
-            outline = rounded_rectangle(shown.rect, _RADIUS)
-            yield SceneItem(f"{key}:label", "", LABEL_Z, shown.marks, outline, bounds_of(shown.marks))
+            text = _votes_text(quorum, partition, has_quorum=has_quorum)
+            yield _Region(tuple(members), tuple(boxes), has_quorum, text)
+
+
+def _region_item(region: _Region) -> SceneItem:
+    marks = tuple(mark for box in region.boxes for mark in _region_marks(box, _RADIUS, has_quorum=region.has_quorum))
+    key, outline = f"partition:{region.node_ids[0]}", rounded_rectangle(region.boxes[0], _RADIUS)
+    return SceneItem(key, "", SITE_Z + 1, marks, outline, bounds_of(marks), ends=region.node_ids)
+
+
+def _label_item(regions: Sequence[_Region], taken: Sequence[Rect], lettering: Lettering) -> SceneItem:
+    """Put a label below the regions, and further down for as long as it would cover something."""
+    first = regions[0]
+    text = first.text
+    if len(regions) > 1:
+        text = msg_n("{n} partition · no quorum", "{n} partitions · no quorum", len(regions))
+    role = Role.ONLINE if first.has_quorum else Role.FAILED
+    boxes = [box for region in regions for box in region.boxes]
+    bottom = max(box.bottom for box in boxes)
+    x = around(box for box in boxes if box.bottom == bottom).centre.x
+    drop = _LABEL_GAP + label_height(lettering) / 2
+    shown = label(lettering, text, Point(x, bottom - _MARGIN + drop), role=role)
+    while covered := [rect for rect in taken if shown.rect.overlaps(rect)]:
+        shown = label(lettering, text, Point(x, around(covered).bottom + drop), role=role)
+    key, outline = f"partition:{first.node_ids[0]}:label", rounded_rectangle(shown.rect, _RADIUS)
+    return SceneItem(key, "", LABEL_Z, shown.marks, outline, bounds_of(shown.marks))
 
 
 def _region_marks(box: Rect, radius: float, *, has_quorum: bool) -> tuple[Mark, ...]:

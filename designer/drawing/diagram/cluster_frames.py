@@ -9,7 +9,7 @@ stop short of each card and text in their way. Only the name can be clicked.
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import pairwise
+from itertools import pairwise, product
 
 from designer.base.texts import Message, msg, msg_n
 from designer.drawing.by_architecture import architecture_look
@@ -163,11 +163,10 @@ class _NamePlaces:
     def _candidates(self, forms: Sequence[Message | str]) -> Iterator[Text]:
         lettering, frame = self._lettering, self._frame
         size = lettering.size(_NAME)
-        for form in forms:
-            for gap in self._gaps:
-                if lettering.width(form, _NAME) <= gap.width - 2 * _CLEARANCE:
-                    at = Point(gap.centre.x, baseline(frame.bottom, size))
-                    yield lettering.line(form, at, _NAME, anchor="middle")
+        for form, gap in product(forms, self._gaps):
+            if lettering.width(form, _NAME) <= gap.width - 2 * _CLEARANCE:
+                for level in (frame.bottom, frame.bottom - size):
+                    yield lettering.line(form, Point(gap.centre.x, baseline(level, size)), _NAME, anchor="middle")
         # Large text moves outwards, off the cards.
         reach = 0.6 * size + _CLEARANCE
         levels = min(frame.y, self._cards.y - reach), max(frame.bottom, self._cards.bottom + reach)

@@ -9,10 +9,12 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import bounds_of
 from designer.drawing.graphics.scene import LABEL_Z, SceneItem
 from designer.drawing.symbols.link import cross
-from designer.drawing.symbols.pill import label
+from designer.drawing.symbols.pill import label, label_height
 from designer.model.design import Design
 
 _CROSS_GAP = 12.0
+_MOST_INSIDE = 12.0
+"""How far the label may reach into the site without touching a card."""
 
 
 def failed_switch_items(
@@ -25,7 +27,8 @@ def failed_switch_items(
             continue
         name = msg_n("{n} switch", "{n} switches", len(failed)) if failed[1:] else failed[0].name
         text = msg("{name} · {facts}", name=name, facts=msg_in("state of a switch", "down"))
-        pill = label(lettering, text, Point(site.centre.x, site.bottom), role=Role.FAILED)
-        marks = (*pill.marks, *cross(Point(pill.rect.x - _CROSS_GAP, site.bottom)))
+        y = site.bottom + max(label_height(lettering) / 2 - _MOST_INSIDE, 0.0)
+        pill = label(lettering, text, Point(site.centre.x, y), role=Role.FAILED)
+        marks = (*pill.marks, *cross(Point(pill.rect.x - _CROSS_GAP, y)))
         outline, hint = rounded_rectangle(pill.rect, 0), ", ".join(switch.name for switch in failed)
         yield SceneItem(failed[0].id, failed[0].id, LABEL_Z, marks, outline, bounds_of(marks), hint=hint)

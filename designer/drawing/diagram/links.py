@@ -12,6 +12,7 @@ from designer.drawing.diagram.placement import Placing
 from designer.drawing.graphics.geometry import (
     Point,
     Rect,
+    around,
     crosses,
     distance,
     joined,
@@ -130,6 +131,10 @@ class LinkPainter:
         shown = label(self.lettering, text, at, role=role)
         if not self.has_room_for(shown.rect):
             return
+        # Large labels of two routes are taller than the distance between their lines.
+        if above := [other for other in self.labels if other.overlaps(shown.rect) and other.bottom < at.y]:
+            at = Point(at.x, around(above).bottom + shown.rect.height / 2 + 1)
+            shown = label(self.lettering, text, at, role=role)
         said = self.lettering.shown(text).split(" · ")
         unsaid = [caption for caption in captions if self.lettering.shown(caption) not in said]
         lines = self._caption_lines(unsaid, shown.rect, points, role)
@@ -150,7 +155,7 @@ class LinkPainter:
         pitch = _CAPTION_LEADING * size
         width = min(max(self.lettering.width(caption, style) for caption in captions), _CAPTION_ROOM)
         height = len(captions) * pitch
-        left = pill.centre.x - width / 2
+        left = self._off_the_sites(Rect(pill.centre.x - width / 2, pill.y, width, pill.height)).x
         above = Rect(left, pill.y - _CAPTION_GAP - height, width, height)
         below = Rect(left, pill.bottom + _CAPTION_GAP, width, height)
         beside = Rect(pill.right + _CAPTION_GAP, pill.centre.y - height / 2, width, height)
@@ -164,6 +169,15 @@ class LinkPainter:
                 lines.append(self.lettering.line(caption, at, style, anchor="middle", room=_CAPTION_ROOM))
             return tuple(lines)
         return ()
+
+    def _off_the_sites(self, text: Rect) -> Rect:
+        """Move a text sideways into the gap, if only its end reaches into a site."""
+        for site in self.placing.sites.values():
+            if text.overlaps(site, _CAPTION_GAP) and text.centre.x > site.right:
+                return text.moved(site.right + _CAPTION_GAP - text.x, 0)
+            if text.overlaps(site, _CAPTION_GAP) and text.centre.x < site.x:
+                return text.moved(site.x - _CAPTION_GAP - text.right, 0)
+        return text
 
     def has_room_for(self, text: Rect) -> bool:
         """Whether to show a text here: an enlarged one goes rather than cover something, except in a simulation."""

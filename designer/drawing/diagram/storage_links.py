@@ -106,7 +106,11 @@ def _around(wiring: LinkPainter, card: Rect, array: Rect, site: Rect) -> tuple[P
     # If a box or a note stands in the way above the site, the line passes below it.
     turn, level = start.x + (-_OUTSIDE if side == "left" else _OUTSIDE), site.y - _OUTSIDE
     lowered = (start, Point(turn, start.y), Point(turn, level), Point(x, level), Point(x, end.y), end)
-    points = next(filter(wiring.router.is_free, (direct, lowered)), ())
+    # If a card stands beside the array, the line passes below that.
+    foot = port(array, "bottom").point
+    floor = foot.y + _OUTSIDE / 2
+    from_below = (start, Point(x, start.y), Point(x, floor), Point(foot.x, floor), foot)
+    points = next(filter(wiring.router.is_free, (direct, lowered, from_below)), ())
     wiring.router.take(points)
     return points
 

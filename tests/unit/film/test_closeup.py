@@ -294,3 +294,13 @@ def test_frames_stay_within_bounds_and_texts_apart(case, language):
         assert len(scene.by_key) == len(scene.items)
         boxes = [(text.text, transform.apply_to_rect(text_bounds(text))) for text, transform in texts_of(scene.marks)]
         assert not [(a, b) for (a, first), (b, second) in combinations(boxes, 2) if first.overlaps(second)]
+
+
+def test_a_node_beside_the_close_up_keeps_its_name():
+    design = article_design()
+    renamed = tuple(node.evolve(name="FRA-HV-02") if node.id == "p2" else node for node in design.nodes)
+    film = film_of(design.evolve(nodes=renamed))
+
+    card = film.frame(film.step_cue(0)).by_key["p2"]
+
+    assert "FRA-HV-02" in [text.text for text, _ in texts_of(card.marks)]

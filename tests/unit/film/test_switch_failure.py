@@ -3,7 +3,7 @@
 import pytest
 
 from designer.base.texts import ENGLISH
-from designer.drawing.diagram.compose import DEFAULT_OPTIONS
+from designer.drawing.diagram.compose import DEFAULT_OPTIONS, PictureOptions
 from designer.engine.run import run
 from designer.film.beat import Cue
 from designer.film.captions import caption_of, closing_caption
@@ -14,7 +14,7 @@ from designer.film.topics import passages_of
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER
 from tests.support.cabled_designs import cabled, on_one_switch
-from tests.support.pictures import RULER, words_of
+from tests.support.pictures import RULER, sample_designs, words_of
 
 DESIGN = cabled(2, ACTIVECLUSTER)
 FAILURE = Scenario(id="switch", name="Switch", actions=(Action(kind=ActionKind.FAIL, target="switch:switch-p-a"),))
@@ -79,3 +79,18 @@ def test_a_cut_of_all_routes_stays_in_the_overview():
 
     assert "array-p" in keys
     assert "switch-p-b" not in keys
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("least_text", [17, 12, 22])
+def test_no_label_covers_a_node_after_both_switches_of_a_site_fail(least_text):
+    design = sample_designs()["active-active-four-plus-two"]
+    both = Action(kind=ActionKind.FAIL, target="switch:switch-p-a+switch:switch-p-b")
+    timeline = run(design, FAILURE.evolve(actions=(both,)))
+    overview = FilmOverview(design, timeline, RULER, ENGLISH, options=PictureOptions(least_text=least_text))
+
+    frame = overview.frame(Cue(1, len(timeline.steps) - 1, timeline.steps[-1].time_us))
+
+    nodes = [frame.by_key[node_id].outline.bounds() for node_id in design.node_ids]
+    assert "4 partitions · no quorum" in words_of(frame)
+    assert [item.key for item in frame.upper if any(map(item.outline.bounds().overlaps, nodes))] == []
