@@ -42,15 +42,16 @@ class FactDifference:
     @property
     def text(self) -> Message:
         """Such as: Distance: 30 km in “3+3”; 200 km in “3+2 Replica”."""
-        parts = (
-            msg(
-                "{value} in {variants}",
-                value=self.values[ids[0]],
-                variants=tuple(msg("“{title}”", title=self.labels[key]) for key in ids),
-            )
-            for ids in group_by(self.values, lambda key: str(self.values[key])).values()
-        )
-        return msg("{title}: {values}.", title=self.title, values=with_semicolons(*parts))
+        return values_text(self.title, self.values, self.labels)
+
+
+def values_text(title: Message, values: Mapping[str, Message | str], labels: Mapping[str, str]) -> Message:
+    """Say which variants have which value. Both mappings are by the design's id."""
+    parts = []
+    for design_ids in group_by(values, lambda design_id: str(values[design_id])).values():
+        variants = tuple(msg("“{title}”", title=labels[design_id]) for design_id in design_ids)
+        parts.append(msg("{value} in {variants}", value=values[design_ids[0]], variants=variants))
+    return msg("{title}: {values}.", title=title, values=with_semicolons(*parts))
 
 
 def differences(designs: Sequence[Design]) -> tuple[FactDifference, ...]:

@@ -14,7 +14,7 @@ from designer.planning.generate import generate
 from designer.planning.network.circuit_speeds import bandwidth_text
 from designer.resilience.evaluation.name_lists import named
 
-_TITLES = {
+SIZE_TITLES = {
     ValueKind.MEMORY: msg("Memory"),
     ValueKind.CPU: msg("Cores"),
     ValueKind.DRIVES: msg("Drives"),
@@ -54,7 +54,7 @@ def fixed_shortages(variant: Assessment) -> tuple[Message, ...]:
 
     needed = {element.id: element for element in generated_elements(free)}
     sizes = [
-        (key, _TITLES[kind], _size_text(design, elements[key], kind), _size_text(design, needed[key], kind))
+        (key, SIZE_TITLES[kind], size_text(design, elements[key], kind), size_text(design, needed[key], kind))
         for key, kind in too_small
     ]
     for key, needed_gib in arrays.items():
@@ -77,7 +77,7 @@ def _lines(design: Design, sizes: list[tuple[str, Message, Message, Message]]) -
     return tuple(lines)
 
 
-def _size_text(design: Design, element: Generated, kind: ValueKind) -> Message:
+def size_text(design: Design, element: Generated, kind: ValueKind) -> Message:
     if isinstance(element, NetworkLink | ReplicationLink):
         return bandwidth_text(design, element)
     numbers = value_of(element, kind)

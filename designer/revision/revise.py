@@ -30,6 +30,7 @@ from designer.requirements.inheritance import (
     with_inherited_facts,
     with_kept_equipment,
 )
+from designer.requirements.like_for_like.commands import MakeEqual
 from designer.requirements.out_of_date import brought_up_to_date
 from designer.requirements.quotations import with_kept_quotations
 from designer.requirements.surroundings import without_unseen_surroundings
@@ -223,10 +224,10 @@ def _with_common_servers(design: Design, others: Sequence[Design]) -> Design:
 
 
 def _is_about_whole_variants(command: Command) -> bool:
-    """Whether it keeps or releases all values of the variants that it names, which is not meant for any other."""
+    """Whether it keeps, releases or copies values in the variants that it names, which is not meant for any other."""
     if isinstance(command, MacroCommand):
         return any(map(_is_about_whole_variants, command.commands))
-    return isinstance(command, KeepValues | Regenerate)
+    return isinstance(command, KeepValues | Regenerate | MakeEqual)
 
 
 def _brings_facts(command: Command) -> bool:

@@ -95,7 +95,7 @@ def test_vms_that_make_room_are_neither_announced_nor_flashed(controller, notice
     controller.undo()
     controller.redo()
 
-    assert not notices
+    assert [str(notice.message) for notice in notices] == ["Changed only in N2."]
     assert flashed == [({vm.id, controller.design.group_of(vm.id).id}, (vm.id,))] * 2
 
 

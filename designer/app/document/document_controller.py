@@ -7,7 +7,7 @@ An edit, ``controller.run(command)``, takes these steps:
    values follow. If the command is refused, the project stays as it is and the reason becomes a notice.
 3. The ``Session`` records the new project as an undo step.
 4. Removed elements leave the selection, and ``document_changed`` carries both projects and their difference.
-5. One notice says what the edit did beyond what was asked.
+5. One notice says which variants the edit reached, and what it did beyond what was asked.
 
 The controller also holds the *view state* that several views share: the mode, the shown variant, the selection, the
 findings and the current run. That state is neither saved nor undone. The controller computes neither findings nor runs;
@@ -414,25 +414,32 @@ class DocumentController(QObject):
         self.noticed.emit(notice)
 
     def confirm_edit(self, notice: Notice) -> None:
-        """Show the caller's own notice of the edit that it has just run, without hiding the sizes that followed."""
+        """Show the caller's own notice of the edit that it has just run, with its reach and the sizes that followed."""
+        from designer.app.document import edit_notice  # noqa: PLC0415 - loads the analysis
+
         revision = self._revision
         if self._has_edited and revision is not None and revision.project is self.project:
+            notice = edit_notice.with_reach(notice, revision)
             notice = self._with_consequences(notice, revision) or notice
         self.notify(notice)
 
     def _edit_notice(self, command: Command, before: Project, revision: "RevisedProject") -> Notice | None:
         from designer.app.document import edit_notice  # noqa: PLC0415 - loads the analysis
+        from designer.requirements.like_for_like.commands import MakeEqual  # noqa: PLC0415 - loads the analysis
         from designer.revision.regenerate import Regenerate  # noqa: PLC0415 - loads the analysis
 
         if isinstance(command, Regenerate):
             return edit_notice.updated_notice(revision.before, self.project, self._design_id)
         notice: Notice | None
-        if revision.facts:
+        if isinstance(command, MakeEqual):
+            notice = edit_notice.equalised_notice(command, self.project)
+        elif revision.facts:
             is_for_all_variants = self._mode is Mode.REQUIREMENTS and not self.shows_vm_sheet
             shown = "" if is_for_all_variants else self._design_id
             notice = edit_notice.shared_notice(revision, shown, partial(self._amend, revision, revision.unshared))
         else:
             notice = hardware_notice(before, self.project, self._design_id, self.run)
+            notice = notice or edit_notice.local_notice(revision, partial(self._amend_by, revision))
         return self._with_consequences(notice, revision)
 
     def _with_consequences(self, notice: Notice | None, revision: "RevisedProject") -> Notice | None:
@@ -451,6 +458,19 @@ class DocumentController(QObject):
         if self.project is revision.project:
             self._session.amend(result())
             self._emit_change(revision.project, None)
+
+    def _amend_by(self, revision: "RevisedProject", command: Command) -> None:
+        """Make one more command part of the last edit."""
+        if self.project is not revision.project:
+            return
+        try:
+            further = self._with_text_bases(self.revised(command))
+        except DesignerError as refusal:
+            self.notify(notice_of(refusal))
+            return
+        self._amend(revision, lambda: further.project)
+        if report := self._edit_notice(command, revision.project, further):
+            self.notify(report)
 
     def _emit_change(self, before: Project, initiator: object | None) -> None:
         after = self.project

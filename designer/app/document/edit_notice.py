@@ -1,36 +1,75 @@
-"""The one notice after an edit. It says what the edit did beyond what was asked, and offers to take each part back.
+"""The one notice after an edit. It says which variants the edit reached and what followed, and offers the alternatives.
 
-For example: "Growth: also changed in 1 other variant. 2+2: 512 → 768 GiB a server.", with "Only in this variant" and
-"Keep the sizes". Such an offer amends the edit, which stays one undo step.
+A fact gives "Growth: also changed in 3+3. 2+2: 512 → 768 GiB a server.", with "Only in this variant" and "Keep the
+sizes". Equipment gives "Array capacity: changed only in 2+2.", with "Apply to all variants". Such an offer amends the
+edit, which stays one undo step.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import replace
+from functools import partial
 
+from designer.analysis.design_cache import is_equal_but_for
 from designer.app.document.hardware_notices import has_other_product
 from designer.app.document.size_texts import SizeChanges, lost_prices_text, size_phrases, sizes_text
-from designer.app.services.notices import Notice
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.costs.lost_prices import lost_prices
+from designer.editing.undo.command import Command
 from designer.editing.unfinished import missing_steps
-from designer.model.design import Design
+from designer.model.design import ANNOTATIONS, Design
 from designer.model.project import Project
+from designer.requirements.like_for_like.commands import MakeEqual
+from designer.requirements.like_for_like.edited import edited_equipment
+from designer.requirements.like_for_like.unequal import MAKE_AUTOMATIC
 from designer.requirements.out_of_date import can_be_sized
 from designer.revision.following import has_same_inputs
 from designer.revision.revise import RevisedProject
 
+_MOST_NAMED = 3
+_PRESENTATION = frozenset({"label", "description", "layout", "is_proposal", *ANNOTATIONS})
+"""The fields of a design that nobody expects to reach another variant, or that are shared with a notice of theirs."""
+
 
 def shared_notice(revision: RevisedProject, shown: str, keep_to_one: Callable[[], object]) -> Notice:
     """Say what was shared. The offer names the edited variant if that is not the one shown."""
-    message = msg_n(
-        "{facts}: also changed in {n} other variant.",
-        "{facts}: also changed in {n} other variants.",
-        len(revision.reached),
-        facts=revision.facts,
-    )
+    message = _also_changed_text(revision.facts, revision.project, revision.reached)
     edited = next(design for design in revision.before_sharing.designs if design not in revision.before.designs)
     offer = msg("Only in this variant") if edited.id == shown else msg("Only in {label}", label=edited.label)
     return Notice(message, action_text=offer, action=keep_to_one)
+
+
+def local_notice(revision: RevisedProject, amend: Callable[[Command], object]) -> Notice | None:
+    """Say that an edit stayed in its variant. ``amend`` makes one more command part of the edit."""
+    edited = _only_edited_design(revision)
+    if edited is None:
+        return None
+    before, after = revision.before.design(edited.id), revision.project.design(edited.id)
+    equipment = edited_equipment(before, after, revision.project.designs)
+    if not equipment.titles:
+        return Notice(_changed_only_text(after))
+    notice = Notice(msg("{what}: changed only in {label}.", what=equipment.titles, label=after.label))
+    if equipment.apply_to_all is not None:
+        notice = notice.with_offer(msg("Apply to all variants"), partial(amend, equipment.apply_to_all))
+    if equipment.make_automatic is not None:
+        notice = notice.with_offer(MAKE_AUTOMATIC, partial(amend, equipment.make_automatic))
+    return notice
+
+
+def with_reach(notice: Notice, revision: RevisedProject) -> Notice:
+    """Add to a caller's own notice of the edit which variants that reached."""
+    if revision.facts:
+        return _with_text(notice, _also_changed_text(revision.facts, revision.project, revision.reached))
+    edited = _only_edited_design(revision)
+    return notice if edited is None else _with_text(notice, _changed_only_text(revision.project.design(edited.id)))
+
+
+def equalised_notice(command: MakeEqual, project: Project) -> Notice:
+    """Say which variants have got the equipment of which."""
+    sources = _labels(project, [copy.source_id for copy in command.copies])
+    targets = _labels(project, [copy.target_id for copy in command.copies])
+    message = msg("{what}: copied from {sources} to {targets}.", what=command.titles, sources=sources, targets=targets)
+    return Notice(message, NoticeSeverity.DONE)
 
 
 def with_followed_sizes(
@@ -58,6 +97,39 @@ def updated_notice(before: Project, after: Project, shown: str) -> Notice:
     if not changes:
         return Notice(msg("The automatic values are up to date. The hardware stays the same."))
     return Notice(sizes_text(before, after, changes, shown), is_long=True)
+
+
+def _also_changed_text(facts: tuple[Message, ...], project: Project, reached: Collection[str]) -> Message:
+    if len(reached) <= _MOST_NAMED:
+        return msg("{facts}: also changed in {labels}.", facts=facts, labels=_labels(project, reached))
+    return msg_n(
+        "{facts}: also changed in {n} other variant.",
+        "{facts}: also changed in {n} other variants.",
+        len(reached),
+        facts=facts,
+    )
+
+
+def _changed_only_text(design: Design) -> Message:
+    return msg("Changed only in {label}.", label=design.label)
+
+
+def _labels(project: Project, design_ids: Collection[str]) -> tuple[str, ...]:
+    return tuple(design.label for design in project.designs if design.id in design_ids)
+
+
+def _only_edited_design(revision: RevisedProject) -> Design | None:
+    """Return the one variant of several in which the edit changed more than its looks, unless it is being drawn."""
+    before, after = revision.before.designs, revision.before_following.designs
+    if len(after) < 2 or [design.id for design in before] != [design.id for design in after]:
+        return None
+    edited = []
+    for old, new in zip(before, after, strict=True):
+        if not is_equal_but_for((old,), (new,), _PRESENTATION):
+            edited.append(new)
+    if len(edited) != 1 or _is_being_drawn(revision.before.design(edited[0].id), edited[0]):
+        return None
+    return edited[0]
 
 
 def _with_lost_prices(notice: Notice | None, before: Project, after: Project) -> Notice | None:

@@ -19,8 +19,8 @@ from designer.model.project import Project
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.platforms import platform_of
 from designer.requirements.changes import hardware_changes
+from designer.requirements.like_for_like.choices import ARRAY_MODEL_FIELDS
 
-_ARRAY_FIELDS = ("family", "model", "preset", "storage_processors", "host_ports")
 _Run = Callable[[Command], object]
 
 
@@ -44,6 +44,8 @@ def _product_notice(old: Design, new: Design, others: Sequence[Design], run: _Ru
     if not (lines := hardware_changes(old, new)):
         return None
     changes = reduce(sentences, (msg("{what}.", what=line) for line in lines))
+    if others:
+        changes = sentences(msg("Changed only in {label}.", label=new.label), changes)
     notice = Notice(changes, NoticeSeverity.DONE, is_long=True)
     if new.san is not old.san and new.arrays and (misfit := iscsi_misfit(platform_of(new).product)):
         message = sentences(misfit, msg("The design now uses Fibre Channel."))
@@ -53,7 +55,9 @@ def _product_notice(old: Design, new: Design, others: Sequence[Design], run: _Ru
     unnamed = without_replication(None).array
     behind = [design for design in others if design.arrays and new.arrays]
     steps: list[SetProperties | SetSan] = [
-        SetProperties(design.id, tuple((array.id, field, getattr(new.arrays[0], field)) for field in _ARRAY_FIELDS))
+        SetProperties(
+            design.id, tuple((array.id, field, getattr(new.arrays[0], field)) for field in ARRAY_MODEL_FIELDS)
+        )
         for design in behind
         if not products_of(design)  # otherwise the arrays belong to its own product
         for array in design.arrays
@@ -85,5 +89,5 @@ def _node_notice(old: Design, new: Design, others: Sequence[Design], run: _Run) 
     if not steps:
         return None
     offer = msg("Add to all variants")
-    message = msg("Added: {nodes}.", nodes=tuple(node.name for node in added))
+    message = msg("Added only in {label}: {nodes}.", label=new.label, nodes=tuple(node.name for node in added))
     return Notice(message, action_text=offer, action=partial(run, MacroCommand(tuple(steps), offer)))

@@ -38,6 +38,7 @@ from designer.model.project import Project
 from designer.persistence.clock import local_date
 from designer.persistence.files import load
 from designer.requirements.differences import differences
+from designer.requirements.like_for_like.unequal import unequal_equipment, unequal_note
 from designer.requirements.out_of_date import out_of_date_designs
 from designer.resilience.cluster.outcome import Outcome
 
@@ -132,6 +133,10 @@ def _document(
                 "values": {design_id: console.text(value) for design_id, value in difference.values.items()},
             }
             for difference in differences([column.design for column in comparison.columns])
+        ],
+        "unequal": [
+            {"designs": list(unequal.design_ids), "text": console.text(unequal.text)}
+            for unequal in unequal_equipment([column.design for column in comparison.columns])
         ],
         "overview": _overview(comparison, ids, console),
         "criteria": [_criterion(criterion, ids, console) for criterion in comparison.criteria],
@@ -287,6 +292,8 @@ def _print_overview(comparison: Comparison | Ranking, console: Console) -> None:
     console.table(("", *labels), [(title, *texts) for title, texts in zip(titles, cells, strict=True)])
     for caveat in key_caveats(comparison):
         console.section(caveat)
+    if unequal := unequal_note(designs):
+        console.section(unequal)
 
 
 def _answer_text(answer: OverviewAnswer, width: int, console: Console) -> str:

@@ -1,6 +1,6 @@
 """Where the money goes: a stacked bar for each variant, in amounts for the architect or in per cent for the client."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, capitalised, msg
@@ -31,8 +31,8 @@ _ROLES = {
 _SERIES = tuple(BarSeries(capitalised(CATEGORY_NAMES[category]), _ROLES[category]) for category in CostCategory)
 
 
-def amount_bars(lettering: Lettering, project: Project, width: float) -> Scene:
-    """Chart the amounts of all variants for the screen. The estimated ones are marked ≈."""
+def amount_bars(lettering: Lettering, project: Project, width: float, left_out_ids: Collection[str] = ()) -> Scene:
+    """Chart the amounts of all variants for the screen. Estimates are marked ≈, and unranked variants as left out."""
     prices = comparable_prices(project)
     currency, _ = cost_terms(project.designs[0], prices)
     bars = []
@@ -40,7 +40,10 @@ def amount_bars(lettering: Lettering, project: Project, width: float) -> Scene:
         total = total_of(design, prices)
         costs = cost_by_category(total, prices).values()
         texts = [amount_text(cost.amount, total, is_estimated=cost.is_estimated) for cost in costs]
-        bars.append(_bar(design, [cost.amount for cost in costs], texts, total_figure(total, currency)))
+        figure = total_figure(total, currency)
+        if design.id in left_out_ids:
+            figure = msg("{amount} (left out)", amount=figure)
+        bars.append(_bar(design, [cost.amount for cost in costs], texts, figure))
     return flat_bars(lettering, bars, _SERIES, width)
 
 

@@ -22,6 +22,7 @@ from designer.report.wording.notices import check_text, outdated_text
 from designer.report.wording.outdated import outdated_texts
 from designer.report.wording.states import CheckReason, PassageState, printed_fields
 from designer.requirements.differences import differences
+from designer.requirements.like_for_like.unequal import unequal_equipment
 from designer.requirements.out_of_date import out_of_date_text
 
 
@@ -80,6 +81,8 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
     for difference in differences(designs):
         text = msg("The variants differ. {difference}", difference=difference.text)
         yield OpenItem(text, CheckPlace.REQUIREMENTS, difference.fact)
+    for unequal in unequal_equipment(designs):
+        yield OpenItem(msg("The variants differ. {difference}", difference=unequal.text), CheckPlace.COMPARE)
     suggestion = subject.comparison and subject.comparison.suggestion
     if suggestion and subject.assessment.meets_targets:
         yield OpenItem(sentences(suggestion.sentence, msg("It would then rank first.")), CheckPlace.COMPARE)

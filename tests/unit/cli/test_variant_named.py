@@ -42,3 +42,14 @@ def test_json_lists_the_differences_of_the_compared_variants(run):
 
     assert (first["fact"], first["values"]) == ("vms", {"one-plus-one": "1 VM", "two-plus-two": "2 VMs"})
     assert json.loads(run("compare", "--json", "--designs", "1+1").stdout)["differences"] == []
+
+
+@pytest.mark.slow
+def test_compare_names_unequal_equipment(run, tmp_path):
+    small, large = (build(Blueprint(nodes, nodes, WitnessPlace.THIRD)) for nodes in (1, 2))
+    small = small.evolve(arrays=tuple(array.evolve(model="CX4-960") for array in small.arrays))
+    save(Project(designs=(small, large)), tmp_path / "p.geocluster")
+    text = "Array model: CLARiiON CX4-960 in “1+1”; CLARiiON CX4-240 in “2+2”."
+
+    assert json.loads(run("compare", "--json").stdout)["unequal"] == [{"designs": [small.id, large.id], "text": text}]
+    assert text in " ".join(run("compare").stdout.decode().split())

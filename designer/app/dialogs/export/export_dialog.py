@@ -141,7 +141,8 @@ class ExportDialog(Dialog):
         if self._has_document and self._review is None and not self._is_reviewing:
             self._is_reviewing = True
             today = QDate.currentDate().toString(Qt.DateFormat.ISODate)
-            job = partial(review_export, self._controller.project, self._document, today)
+            left_out_ids = self._context.settings.left_out_ids
+            job = partial(review_export, self._controller.project, self._document, today, left_out_ids)
             name = msg("Checking the document")
             self._context.tasks.submit(_CHANNEL, job, self._on_reviewed, name=name, heavy=True)
         self.single.setVisible(self.one_file.isChecked())

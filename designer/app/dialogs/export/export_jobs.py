@@ -1,6 +1,6 @@
 """The export dialog's background jobs."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import replace
 from pathlib import Path
 
@@ -22,6 +22,7 @@ from designer.report.wording.basis import design_facts
 from designer.report.wording.outdated import outdated_texts
 from designer.report.wording.states import CheckReason, PassageState
 from designer.report.wording.typed_texts import TypedText, typed_texts
+from designer.requirements.out_of_date import quoted_labels
 
 
 @record
@@ -41,7 +42,10 @@ class ExportReview:
     facts: str
 
 
-def review_export(project: Project, order: DocumentOrder, today: str) -> ExportReview:
+def review_export(
+    project: Project, order: DocumentOrder, today: str, left_out_ids: Collection[str] = ()
+) -> ExportReview:
+    """``left_out_ids`` are the variants that are unticked in Compare."""
     # Own wording is checked against the generated text, part of which comes from the comparison.
     compares = bool(project.document.passages) and order.design_id is None and len(project.designs) > 1
     subject = find_subject(project, order.design_id, with_comparison=compares, today=today)
@@ -57,6 +61,12 @@ def review_export(project: Project, order: DocumentOrder, today: str) -> ExportR
     outdated = (*_outdated_passages(project, passages), *outdated_texts(project, subject.design.id))
     changed = [state for state in passages if state.check_reason not in {None, CheckReason.FACTS_CHANGED}]
     items = [item for item in open_items(subject, today, passages) if item.place is not CheckPlace.TEXTS]
+    left_out = [variant.design for variant in subject.variants if variant.design.id in left_out_ids]
+    if left_out and len(subject.variants) > 1:
+        text = msg(
+            "The documents also rank what you left out in Compare: {variants}.", variants=quoted_labels(left_out)
+        )
+        items.insert(0, OpenItem(text, CheckPlace.COMPARE))
     if outdated:
         items.insert(0, OpenItem(_outdated_count_text(len(outdated)), CheckPlace.TEXTS))
     return ExportReview(

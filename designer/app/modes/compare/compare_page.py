@@ -442,6 +442,7 @@ class ComparePage(QWidget):
     def _set_choice(self, choice: VariantChoice) -> None:
         self._context.settings.left_out_ids = choice.left_out
         self._context.settings.asked_for_ids = choice.asked_for
+        self.cost.mark_left_out()
         self._set_chosen(choice.first_columns(self._controller.project, self._chosen))
 
     def _toggle_variant(self, design_id: str, checked: bool) -> None:

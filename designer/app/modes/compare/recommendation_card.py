@@ -13,6 +13,7 @@ from designer.app.layouts import LEFT, aligned, column, container, grows, row, s
 from designer.app.modes.compare.decision_dialog import DecisionDialog
 from designer.app.modes.compare.question_card import TEXT_POINTS, QuestionCard
 from designer.app.modes.compare.recommendation_details import RecommendationDetails
+from designer.app.modes.unequal_box import UnequalBox
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.parts import (
@@ -37,6 +38,8 @@ from designer.editing.commands.reshape import AddDerivedDesign, AddShape
 from designer.editing.commands.variants import AddRegisterEntry, RecommendDesign
 from designer.editing.undo.command import Command
 from designer.requirements.differences import differences
+from designer.requirements.like_for_like.unequal import UnequalEquipment, unequal_equipment
+from designer.requirements.out_of_date import quoted_labels
 
 _SHORT_LABEL = 16
 """Names of up to this many characters are set large."""
@@ -165,9 +168,29 @@ class RecommendationCard(QWidget):
             self._texts.addWidget(link, 0, Qt.AlignmentFlag.AlignLeft)
             link.show()
         self._add(recommendation.deciding)
+        self._show_left_out()
+        self._show_unequal()
         if recommendation.price_warning is not None:
             self._add(recommendation.price_warning, Role.PENDING)
         self._show_questions(recommendation)
+
+    def _show_left_out(self) -> None:
+        left_out_ids = self._context.settings.left_out_ids
+        left_out = [design for design in self._controller.project.designs if design.id in left_out_ids]
+        if left_out:
+            self._add(msg("Left out of this comparison: {variants}.", variants=quoted_labels(left_out)), Role.PENDING)
+
+    def _show_unequal(self) -> None:
+        if found := self._unequal_equipment():
+            box = UnequalBox(self._controller, self._context)
+            self._add_widget(box)
+            box.show_unequal(found)
+
+    def _unequal_equipment(self) -> tuple[UnequalEquipment, ...]:
+        """Every variant that is ranked counts, even one without a column."""
+        left_out_ids = self._context.settings.left_out_ids
+        ranked = [design for design in self._controller.project.designs if design.id not in left_out_ids]
+        return unequal_equipment(ranked)
 
     def _show_rest(self, comparison: Comparison | Ranking, recommendation: Recommendation) -> None:
         project = self._controller.project

@@ -19,6 +19,7 @@ from designer.app.modes.requirements.owned_summary import OwnedSummary
 from designer.app.modes.requirements.register_summary import RegisterSummary
 from designer.app.modes.requirements.sizing_choices import SizingChoices
 from designer.app.modes.requirements.tier_table import TierTable
+from designer.app.modes.unequal_box import UnequalBox
 from designer.app.panels.properties.fold import Fold
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
@@ -39,6 +40,7 @@ from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
 from designer.planning.owned_equipment import with_known_equipment
 from designer.requirements.differences import VMS, differences
+from designer.requirements.like_for_like.unequal import unequal_equipment
 from designer.requirements.primary_site import PRIMARY_SITE, both_sites
 from designer.requirements.table import (
     ACCEPTED_STORAGE,
@@ -82,6 +84,7 @@ class RequirementsPage(QWidget):
         self.swap.setFixedWidth(_COLUMN_GAP)
         self.swap.setStyleSheet("QToolButton { padding-left: 0; padding-right: 0; }")
         self.primary_note, self.owned = DifferenceNote(controller, context), OwnedSummary(controller, context)
+        self.unequal = UnequalBox(controller, context)
         self.backup = BackupSummary(controller, context)
         self.sizing = SizingChoices(controller, context)
         self.registers = RegisterSummary(controller, context)
@@ -136,7 +139,7 @@ class RequirementsPage(QWidget):
             self._grid(requirement_fields.WORKLOAD),
             *self._section(msg("Targets"), self.tiers, self.tier_note, self._targets, self.backup, self.registers),
             *self._section(msg("Sites"), self._no_sites, self._sites(), self.primary_note, self.sizing),
-            *self._section(msg("Windows and equipment"), self._platform()),
+            *self._section(msg("Windows and equipment"), self._platform(), self.unequal),
             *self._section(msg("Network and names"), self._grid(requirement_fields.NAMES)),
             column(self._network_fold, self.other_note, self._rare_fold, spacing=0),
             STRETCH,
@@ -198,6 +201,7 @@ class RequirementsPage(QWidget):
         primary = self.editors[requirement_fields.SITES[0][0].name].source
         self.swap.setVisible(primary is not None and both_sites(primary, designs) is not None)
         self.owned.show_designs(with_known_equipment(designs))
+        self.unequal.show_unequal(unequal_equipment(project.designs))
         self.backup.show_design(designs[0])
         self.sizing.show_designs(project.designs)
         self.registers.show_project(project)

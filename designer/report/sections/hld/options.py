@@ -46,6 +46,7 @@ from designer.report.sections.story.advice import step_name
 from designer.report.sections.story.headlines import as_sentence, options_headline
 from designer.report.sections.story.price import ComparedCosts
 from designer.report.terms import JUDGEMENT
+from designer.requirements.like_for_like.unequal import unequal_note
 from designer.requirements.stored_texts import current_description
 
 _ABREAST, _MOST_COLUMNS = 3, 4
@@ -171,6 +172,7 @@ def _overview(evidence: Evidence) -> Iterator[Table]:
         basis_note([variant.design for variant in comparison.assessments]),
         msg("The best of a row, and whatever comes close, is in bold."),
         *key_caveats(comparison),
+        unequal_note([variant.design for variant in comparison.assessments]),
     )
     step = ceil(len(titles) / ceil(len(titles) / _MOST_COLUMNS))
     for start in range(0, len(titles), step):

@@ -24,6 +24,7 @@ from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.requirements import errors_note
 from designer.report.sections.story.headlines import is_closest_to_targets
 from designer.report.sections.story.need import need_text
+from designer.requirements.like_for_like.unequal import unequal_note
 from designer.requirements.out_of_date import quoted_labels
 from designer.resilience.evaluation.reasons import never_running_text
 
@@ -141,9 +142,10 @@ class ClientAdvice:
 
     @property
     def ranking_caveats(self) -> tuple[Message, ...]:
-        differing = differences_note([variant.design for variant in self.evidence.designs], with_values=1)
+        designs = [variant.design for variant in self.evidence.designs]
+        differing = differences_note(designs, with_values=1)
         price_warning = None if self.ranking is None else self.ranking.price_warning
-        return tuple(filter(None, (differing, price_warning)))
+        return tuple(filter(None, (differing, unequal_note(designs, most=1), price_warning)))
 
     @property
     def design_caveats(self) -> tuple[Message, ...]:

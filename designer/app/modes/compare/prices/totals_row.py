@@ -62,7 +62,8 @@ class TotalsRow(QTableWidget):
         prices = comparable_prices(project)
         for column, design in enumerate(project.designs, start=FIRST_VARIANT):
             total = total_of(design, prices)
-            self._put(column, total_figure(total, currency), self._hint(design.label, total))
+            role = Role.FAINT if design.id in self._context.settings.left_out_ids else Role.TEXT
+            self._put(column, total_figure(total, currency), self._hint(design.label, total), role)
         self._follow_columns()
 
     def texts(self) -> list[str]:
@@ -73,8 +74,8 @@ class TotalsRow(QTableWidget):
     def widest_total(self) -> int:
         return max(map(self.fontMetrics().horizontalAdvance, self.texts())) + 2
 
-    def _put(self, column: int, text: Message, hint: str = "") -> None:
-        item = cell_item(self._context, text, Role.TEXT, hint)
+    def _put(self, column: int, text: Message, hint: str = "", role: Role = Role.TEXT) -> None:
+        item = cell_item(self._context, text, role, hint)
         item.setTextAlignment(alignment_of(column))
         self.setItem(0, column, item)
 

@@ -1,7 +1,7 @@
 """The Cost tab: a bar for each variant, the table in which prices are typed, and the totals.
 
 It is for the architect, so it gives estimated amounts too, marked ≈. It reads the project, not the comparison: it has
-every variant in the project's order, and works while the ranking is being computed.
+every variant in the project's order, also those that are left out, and works while the ranking is being computed.
 """
 
 from functools import partial
@@ -82,6 +82,10 @@ class CostPanel(QWidget):
         if not part_kind and needs_exchange_rate(self._controller.project):
             self._open_terms()
 
+    def mark_left_out(self) -> None:
+        """Show which variants Compare now leaves out."""
+        self._lazy.ask()
+
     def leave_room(self, height: int) -> None:
         """Keep the totals above a notice that covers this much of the page."""
         self.setContentsMargins(0, 0, 0, height)
@@ -124,8 +128,10 @@ class CostPanel(QWidget):
         self.table.show_project(project)
         self.totals.show_project(project)
         self.table.header.make_room_for(self.totals.widest_total())
+        left_out_ids = context.settings.left_out_ids
         self.bars.show_chart(
-            lambda width, _height: amount_bars(context.lettering, project, width), self._bars_area.accessibleName()
+            lambda width, _height: amount_bars(context.lettering, project, width, left_out_ids),
+            self._bars_area.accessibleName(),
         )
         self._bars_area.setFixedHeight(min(self.bars.sizeHint().height(), _MOST_BARS_HEIGHT))
         has_parts = bool(self.table.rows)

@@ -1,0 +1,90 @@
+"""The notice of an edit says which variants it reached."""
+
+import pytest
+
+from designer.app.services.notices import Notice
+from designer.base.texts import msg
+from designer.editing.commands.placement import MoveElements
+from designer.editing.commands.properties import SetProperty, SetVote
+from designer.requirements.commands import SetFact
+from tests.support.shipped import sample_project
+
+pytestmark = pytest.mark.slow
+FIFTY_TIB = 50 * 1024
+
+
+@pytest.fixture
+def notices(controller):
+    project = sample_project("three-variants")
+    controller.adopt(project, None)
+    controller.show_design(project.designs[1].id)
+    seen = []
+    controller.noticed.connect(seen.append)
+    return seen
+
+
+def type_capacity(controller):
+    controller.run(SetProperty(controller.design_id, controller.design.arrays[0].id, "usable_gib", FIFTY_TIB))
+
+
+def capacities(controller):
+    return [design.arrays[0].usable_gib for design in controller.project.designs]
+
+
+def test_an_array_is_applied_to_all_variants_in_the_same_undo_step(controller, notices):
+    before = controller.project
+    type_capacity(controller)
+    (notice,) = notices
+    assert str(notice.message) == "Array capacity: changed only in 2+1."
+    assert str(notice.action_text) == "Apply to all variants"
+    assert capacities(controller) == [None, FIFTY_TIB, None]
+
+    notice.action()
+
+    assert capacities(controller) == [FIFTY_TIB] * 3
+    assert str(notices[-1].message) == "Array capacity: copied from 2+1 to 1+1 and 2+2."
+    controller.undo()
+    assert controller.project is before
+
+
+def test_a_server_among_other_node_counts_can_be_made_automatic(controller, notices):
+    controller.run(SetProperty(controller.design_id, controller.design.nodes[0].id, "memory_mib", 2048 * 1024))
+    (notice,) = notices
+    assert str(notice.message).startswith("Memory: changed only in 2+1.")
+    assert str(notice.action_text) == "Make automatic"
+
+    notice.action()
+
+    assert controller.design.nodes[0].memory_mib == 384 * 1024
+
+
+def test_any_other_choice_says_that_it_stayed(controller, notices):
+    controller.run(SetVote(controller.design_id, controller.design.nodes[0].id, 0))
+
+    assert [(str(notice.message), notice.action) for notice in notices] == [("Changed only in 2+1.", None)]
+
+
+def test_a_callers_own_notice_says_so_too(controller, notices):
+    type_capacity(controller)
+    controller.confirm_edit(Notice(msg("Done.")))
+
+    assert str(notices[-1].message) == "Done. Changed only in 2+1."
+
+
+def test_a_fact_names_the_variants_that_it_reached(controller, notices):
+    controller.run(SetFact(controller.design_id, "growth", 21))
+
+    assert "also changed in 1+1 and 2+2." in str(notices[0].message)
+
+
+def test_a_position_gives_no_notice(controller, notices):
+    assert controller.run(MoveElements(controller.design_id, (controller.design.nodes[0].id,), 8, 0))
+
+    assert notices == []
+
+
+def test_a_single_variant_gives_no_notice(controller, notices):
+    controller.adopt(controller.project.evolve(designs=(controller.design,), recommended=None, scenarios=()), None)
+    type_capacity(controller)
+
+    assert notices == []
