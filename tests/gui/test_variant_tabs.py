@@ -86,7 +86,7 @@ def test_a_node_cut_out_of_one_variant_brings_its_vms_into_another(
     window.actions_set.trigger("edit.paste")
 
     assert len(controller.project.design(full.id).vms) == 3
-    assert [vm.node for vm in controller.design.vms] == ["p2", "p2"]
+    assert [vm.node for vm in controller.design.vms] == ["p1", "p2"]  # their nodes are automatic
     assert str(window.strip.notice.message).startswith("1 VM was not pasted")
 
 

@@ -10,6 +10,8 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetProperty
+from designer.editing.copying.clipboard import Paste
+from designer.editing.copying.duplicate import CopyBeside, CopyElements
 from designer.editing.layout.bounds import Box, boxes, site_at
 from designer.editing.layout.slots import dropped_card
 from designer.editing.quick_fixes import missing_parts
@@ -264,7 +266,7 @@ _Command = TypeVar("_Command", bound=Command)
 
 def with_wording(command: _Command, wording: DefaultNames) -> _Command:
     """Return the command with ``wording`` set, which supplies the default names of added elements."""
-    if isinstance(command, AddElement):
+    if isinstance(command, AddElement | Paste | CopyElements | CopyBeside):
         return replace(command, wording=wording)
     if isinstance(command, MacroCommand):
         return replace(command, commands=tuple(with_wording(step, wording) for step in command.commands))

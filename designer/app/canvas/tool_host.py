@@ -176,7 +176,7 @@ class CanvasToolHost(QObject):
 
     def commit_copies(self, command: Command) -> bool:
         before = self.design
-        if not self.commit(command):
+        if not self.commit(with_wording(command, self._context.wording)):
             return False
         after = self.design
         assert before is not None

@@ -69,7 +69,7 @@ class VmCount(QFrame):
         if self._first is None or (design := self._controller.design) is None:
             return
         before, first = self._first
-        steps = (first,) if count == 1 else _for_several(design, first, count)
+        steps = (first,) if count == 1 else several_vms(design, first, count)
         self._is_adding = True
         self._controller.withdraw(before)
         self._controller.run(MacroCommand(steps, msg_n("Add {n} VM", "Add {n} VMs", count)))
@@ -86,7 +86,7 @@ class VmCount(QFrame):
         self.hide()
 
 
-def _for_several(design: Design, first: Command, count: int) -> tuple[Command, ...]:
+def several_vms(design: Design, first: Command, count: int) -> tuple[Command, ...]:
     """Several VMs belong to the site, even if the first was dropped on a node. Any host that it brought still comes."""
     *hosts, adding = first.commands if isinstance(first, MacroCommand) else (first,)
     assert isinstance(adding, AddElement)

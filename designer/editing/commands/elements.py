@@ -15,7 +15,7 @@ from designer.editing.layout.slots import kept_level, kept_over_gap, slot_of
 from designer.editing.layout.spacing import dropped, uncovered, with_free_positions
 from designer.editing.support import allowed_connections, auto_wiring, new_elements
 from designer.editing.support.auto_storage import with_volumes_at_own_site, with_volumes_following
-from designer.editing.support.cabling import cabled
+from designer.editing.support.cabling import cabled, cabled_like
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import (
     captions,
@@ -42,7 +42,7 @@ from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.project import Project
 from designer.model.set_values import as_set
-from designer.model.site import SiteRole
+from designer.model.site import Site, SiteRole
 from designer.model.surroundings import Arrow, BoxIcon, ExternalBox
 from designer.model.value_kind import ValueKind
 from designer.model.witness import Witness, WitnessKind
@@ -72,7 +72,8 @@ class AddElement(BaseCommand):
     ``workload_kind`` makes a VM another clustered role, such as a file server. A box is in a site only by ``inside``.
 
     With ``wired``, as in the window, the element follows the design's platform and brings its links, volumes, mediator
-    or third site (see :mod:`designer.editing.support.auto_wiring`).
+    or third site (see :mod:`designer.editing.support.auto_wiring`). A site, node or array can be the copy of an
+    ``original``, which need not be in this design.
     """
 
     design_id: str
@@ -86,6 +87,7 @@ class AddElement(BaseCommand):
     wording: DefaultNames = ENGLISH_NAMES
     workload_kind: WorkloadKind = WorkloadKind.VIRTUAL_MACHINE
     wired: bool = False
+    original: Site | Node | Array | None = None
 
     def label(self, project: Project) -> Message:
         what = new_elements.kind_label(self.kind, self.workload_kind)
@@ -114,7 +116,8 @@ class AddElement(BaseCommand):
             return self._placed(design)
         design = auto_wiring.prepared(design)
         after = self._placed(design)
-        return auto_wiring.wired(design, after, _new_id(design, after, self.kind), self.wording)
+        new_id = _new_id(design, after, self.kind)
+        return auto_wiring.wired(design, after, new_id, self.wording, is_copy=self.original is not None)
 
     def _with_box(self, box_id: str, design: Design) -> Design:
         """Without a point, the box is left to the automatic layout."""
@@ -145,10 +148,7 @@ class AddElement(BaseCommand):
         """Return the design with the element, and the id that needs a position, if any."""
         match self.kind:
             case ElementKind.NODE:
-                site = new_elements.host_site(design, Node, self.inside, self._point)
-                wired = new_elements.with_first_networks(design)
-                node = new_elements.new_node(wired, site, self.name)
-                return cabled(new_elements.with_node(wired, node), (node.id,)), node.id
+                return self._with_node(design)
             case ElementKind.WITNESS:
                 witness = self._witness(design)
                 return new_elements.with_witness(design, witness), witness.id
@@ -159,6 +159,15 @@ class AddElement(BaseCommand):
                 return self._with_vm(design), None
             case _:
                 return self._create_single(design)
+
+    def _with_node(self, design: Design) -> tuple[Design, str]:
+        site = new_elements.host_site(design, Node, self.inside, self._point)
+        design = new_elements.with_first_networks(design)
+        node = new_elements.new_node(design, site, self.name)
+        if not isinstance(self.original, Node):
+            return cabled(new_elements.with_node(design, node), (node.id,)), node.id
+        node = new_elements.node_like(design, self.original, node)
+        return cabled_like(new_elements.with_node(design, node), node, self.original), node.id
 
     def _with_vm(self, design: Design) -> Design:
         """A VM that is put on a node is set there. A home site keeps it at its site, also in the other variants."""
@@ -178,10 +187,13 @@ class AddElement(BaseCommand):
         match self.kind:
             case ElementKind.SITE:
                 site = new_elements.new_site(design, self.role, self.name, self.wording)
+                if isinstance(self.original, Site):
+                    site = site.evolve(fabrics=self.original.fabrics)
                 return with_new(design, [site]), site.id
             case ElementKind.ARRAY:
                 host = new_elements.host_site(design, Array, self.inside, self._point)
-                array = new_elements.new_array(design, host, self.name, self.wording)
+                original = self.original if isinstance(self.original, Array) else None
+                array = new_elements.new_array(design, host, self.name, self.wording, original=original)
                 return cabled(with_new(design, [array]), (array.id,)), array.id
             case ElementKind.LUN:
                 lun = new_elements.new_lun(design, new_elements.host_storage(design, self.inside), self.name)

@@ -15,6 +15,7 @@ from typing import Any
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.editing.copying.cut_restore import Cutting, restore_cut
+from designer.editing.copying.equipment import draw_equipment
 from designer.editing.copying.paste import Fragment, count_skipped, pasted
 from designer.editing.layout import bounds
 from designer.editing.support.lookups import in_design, in_listing_order, shortened
@@ -23,6 +24,7 @@ from designer.editing.support.variant_labels import with_following_label
 from designer.editing.support.volumes import is_shared
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.array import LunPair
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import COLLECTION_TYPES, Design, Element
 from designer.model.layout import Place, Route
 from designer.model.link import SanProtocol
@@ -62,6 +64,7 @@ def _document(design: Design, chosen: set[str]) -> dict[str, Any]:
     collections = {
         name: [_to_json(element) for element in getattr(design, name) if element.id in ids] for name in kinds
     }
+    groups = [group for group in design.groups if group.id in ids]
     document: dict[str, Any] = {
         "format": FORMAT,
         "elements": {name: members for name, members in collections.items() if members},
@@ -70,6 +73,7 @@ def _document(design: Design, chosen: set[str]) -> dict[str, Any]:
         "background": sorted(background),
         "network_layout": design.network_layout,
         "san": design.san,
+        "unrestricted": [group.id for group in groups if design.node_ids.issubset(group.possible_owners)],
     }
     if design.witness is not None and design.witness.id in ids:
         document["witness"] = _to_json(design.witness)
@@ -109,8 +113,8 @@ class Paste(BaseCommand):
     """Paste elements into a design at an offset, with new ids where theirs are taken.
 
     Without an offset they go to the free position nearest the originals, in the same site. ``inside`` names the site
-    for nodes and arrays, or the node for VMs, that are pasted without their own. See
-    :mod:`designer.editing.copying.paste` for how references are resolved.
+    for nodes and arrays, or the node for VMs, that are pasted without their own. Sites, nodes and arrays are drawn by
+    :mod:`designer.editing.copying.equipment`, and the rest is added by :mod:`designer.editing.copying.paste`.
 
     ``cutting`` is the cut that produced the text. The first paste restores the originals (see
     :mod:`designer.editing.copying.cut_restore`); later ones add copies.
@@ -124,6 +128,7 @@ class Paste(BaseCommand):
     cutting: Cutting | None = None
     is_duplicate: bool = False
     """True for Duplicate, which bypasses the clipboard; affects only the label."""
+    wording: DefaultNames = ENGLISH_NAMES
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         fragment = fragment_of(self.text)
@@ -137,21 +142,28 @@ class Paste(BaseCommand):
         fragment = fragment_of(self.text)
         if fragment is None:
             raise refusal("clipboard-unreadable", msg("The clipboard contains no design elements."))
-        offset = None if self.dx is None or self.dy is None else (self.dx, self.dy)
-
-        def received(design: Design) -> Design:
-            if self.cutting is not None:
-                back = restore_cut(design, self.cutting, offset=offset, inside=self.inside)
-                if back is not None:
-                    return back
-            return pasted(design, fragment, offset=offset, inside=self.inside, elsewhere=shared_ids(project))
-
-        after, own = in_design(project, self.design_id, received), project.design(self.design_id)
+        after, own = self._received(project, fragment), project.design(self.design_id)
         was = self.cutting.before if self.cutting else None
         if was is None or (was.id, was.label) != (own.id, own.label):
             return after
         # A label that matches the node counts only since the cut is the user's own.
         return after.with_design(with_following_label(project, was, after.design(own.id).evolve(label=own.label)))
+
+    def _received(self, project: Project, fragment: Fragment) -> Project:
+        offset = None if self.dx is None or self.dy is None else (self.dx, self.dy)
+        if self.cutting is not None:
+            restored = restore_cut(project.design(self.design_id), self.cutting, offset=offset, inside=self.inside)
+            if restored is not None:
+                return in_design(project, self.design_id, lambda _: restored)
+        drawn = draw_equipment(project, self.design_id, fragment, offset=offset, inside=self.inside, words=self.wording)
+        if any(isinstance(element, Site) and element.id in drawn.new_ids for element in fragment.elements):
+            offset = None  # the site has taken its usual place
+
+        def with_rest(design: Design) -> Design:
+            taken = shared_ids(project)
+            return pasted(design, drawn.rest, offset=offset, inside=self.inside, elsewhere=taken, drawn=drawn.new_ids)
+
+        return in_design(drawn.project, self.design_id, with_rest)
 
 
 def _with_hosted_vms(design: Design, ids: set[str]) -> set[str]:
@@ -209,12 +221,14 @@ def fragment_of(text: str) -> Fragment | None:
         background = frozenset(str(key) for key in document.get("background", ()))
         along = frozenset(str(key) for key in document.get("along", ()))
         halves = tuple(LunPair.model_validate_json(json.dumps(lun)) for lun in document.get("halves", ()))
+        unrestricted = frozenset(str(key) for key in document.get("unrestricted", ()))
         layout = NetworkLayout(word) if (word := document.get("network_layout")) else None
         san = SanProtocol(document.get("san", SanProtocol.FC))
     except (ValueError, TypeError, AttributeError, RecursionError):
         return None
-    fragment = Fragment(tuple(elements), tuple(places), tuple(routes), background, along, halves, layout, san)
-    return fragment if elements else None
+    if not elements:
+        return None
+    return Fragment(tuple(elements), tuple(places), tuple(routes), background, along, halves, layout, san, unrestricted)
 
 
 def _fragment_caption(fragment: Fragment) -> Message | str:

@@ -23,11 +23,12 @@ from designer.editing.support.lookups import (
 )
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.array import Array
+from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design, Element
 from designer.model.node import Node
 from designer.model.project import Project
 from designer.model.set_values import Generated, as_set, kind_at, with_changes_set
-from designer.model.site import Site
+from designer.model.site import Site, SiteRole
 from designer.model.value_kind import ValueKind
 
 
@@ -89,7 +90,7 @@ class CopyElements(BaseCommand):
     """Copy elements to an offset, connected like the originals.
 
     ``inside`` names the site for nodes and arrays, or the node for VMs; the default is the originals' host. Refused if
-    an element is not allowed there, and for sites, since a design has one site per role.
+    an element is not allowed there. The copy of a site becomes the other site, and takes its usual place.
     """
 
     design_id: str
@@ -97,6 +98,7 @@ class CopyElements(BaseCommand):
     dx: int = 0
     dy: int = 0
     inside: str | None = None
+    wording: DefaultNames = ENGLISH_NAMES
 
     def label(self, project: Project) -> Message:
         design = design_for_label(project, self.design_id)
@@ -113,14 +115,14 @@ class CopyElements(BaseCommand):
         target = None if self.inside is None else element_of(design, self.inside)
         for element_id in in_listing_order(design, self.element_ids):
             element = element_of(design, element_id)
-            if isinstance(element, Site):
-                new_elements.new_site(design, element.role, "")
+            if isinstance(element, Site) and element.role is SiteRole.THIRD:
+                new_elements.free_role(design, element.role)
             if isinstance(element, Node | Array) and isinstance(target, Site):
                 reason = allowed_connections.placement_refusal(design, type(element), target.id)
                 if reason is not None:
                     raise refusal("cannot-stand-there", reason, element_id, target.id)
         text = clipboard.copy(self._with_boxes_outside(design), self.element_ids)
-        return Paste(self.design_id, text, self.dx, self.dy, inside=self.inside).apply(project)
+        return Paste(self.design_id, text, self.dx, self.dy, inside=self.inside, wording=self.wording).apply(project)
 
     def _with_boxes_outside(self, design: Design) -> Design:
         """Take the boxes whose copies land outside all sites out of their site."""
@@ -142,6 +144,7 @@ class CopyBeside(BaseCommand):
     element_id: str
     dx: int
     dy: int
+    wording: DefaultNames = ENGLISH_NAMES
 
     def label(self, project: Project) -> Message:
         what = captions(design_for_label(project, self.design_id), (self.element_id,))
@@ -152,7 +155,8 @@ class CopyBeside(BaseCommand):
         if not isinstance(element_of(design, self.element_id), Node | Array):
             raise refusal("not-to-copy", msg("Only nodes and arrays can be copied with their links."), self.element_id)
         dx, dy = self._free_place(design)
-        return Paste(self.design_id, clipboard.copy(design, (self.element_id,)), dx, dy).apply(project)
+        text = clipboard.copy(design, (self.element_id,))
+        return Paste(self.design_id, text, dx, dy, wording=self.wording).apply(project)
 
     def _free_place(self, design: Design) -> tuple[int, int]:
         room = free_space_for(design, (self.element_id,), copied=True)

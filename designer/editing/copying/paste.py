@@ -1,5 +1,8 @@
 """Paste a fragment into a design: assign new ids and names, and resolve references.
 
+Sites, nodes and arrays come this way only when they start a design or return to it; ``equipment`` draws their other
+copies beforehand.
+
 A reference resolves to the copy pasted with it, else to the element with that id in the target design, else to the
 first suitable element there. An unresolved optional reference is dropped; an unresolved required one refuses the paste.
 A design has one site per role and one witness: duplicates are not added, and a duplicate site's members go into the
@@ -11,7 +14,7 @@ or array that changed sites, or whose links have no other end, is cabled like it
 """
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 
 from designer.base.errors import EditRefused
@@ -89,7 +92,8 @@ class Fragment:
     ``background`` lists networks and consistency groups that are added only to a design that has none. ``along`` lists
     VMs and their dependants that are pasted only if the design can hold them. ``halves`` are LUNs that had a copy on an
     array in the fragment; that copy is restored where the design's LUN lacks it. A design whose first nodes these are
-    takes their ``network_layout`` and ``san``, unless it has a layout.
+    takes their ``network_layout`` and ``san``, unless it has a layout. ``unrestricted`` are the groups that every node of
+    their design may own.
     """
 
     elements: tuple[Element, ...]
@@ -100,6 +104,7 @@ class Fragment:
     halves: tuple[LunPair, ...] = ()
     network_layout: NetworkLayout | None = None
     san: SanProtocol = SanProtocol.FC
+    unrestricted: frozenset[str] = frozenset()
 
 
 def pasted(
@@ -109,13 +114,17 @@ def pasted(
     offset: tuple[int, int] | None,
     inside: str | None,
     elsewhere: frozenset[str] = frozenset(),
+    drawn: Mapping[str, str] | None = None,
 ) -> Design:
     """Add the fragment at the offset or at a free position; refuse if nothing can be added.
 
-    Boxes and arrows also avoid the ids that are in use ``elsewhere``.
+    Boxes and arrows also avoid the ids that are in use ``elsewhere``. ``drawn`` gives the ids of the copies that the
+    design has already, by those of their originals.
     """
-    receiver = _PasteContext(design, inside, fragment.along, elsewhere)
+    receiver = _PasteContext(design, inside, fragment.along, elsewhere, fragment.unrestricted, dict(drawn or {}))
     added = tuple(receiver.receive(_wanted(design, fragment)))
+    if not added and drawn:
+        return design
     if not added and any(isinstance(element, Witness) for element in fragment.elements):
         raise refusal("nothing-to-paste", msg("This cluster already has a witness and can have only one."))
     if not added and any(isinstance(element, Mediator) for element in fragment.elements):
@@ -208,6 +217,7 @@ class _PasteContext:
     inside: str | None
     along: frozenset[str] = frozenset()
     elsewhere: frozenset[str] = frozenset()
+    unrestricted: frozenset[str] = frozenset()
     new_ids: dict[str, str] = field(default_factory=dict)
     added: dict[str, Element] = field(default_factory=dict)
     met: dict[str, str] = field(default_factory=dict)
@@ -301,7 +311,8 @@ class _PasteContext:
         if element.is_floating:
             return element
         home, brings_site = self._resolve(element.site, Site), element.site in self.new_ids | self.met
-        if element.is_repository or (brings_site and element in self.design.boxes):
+        is_there_already = brings_site and home == element.site and element in self.design.boxes
+        if element.is_repository or is_there_already:
             return None
         site_id = home if brings_site else self._resolve(self.inside, Site) or home
         if site_id != element.site:
@@ -327,7 +338,7 @@ class _PasteContext:
         if isinstance(element, StoragePool):
             site = self._resolve(element.site, Site)
             if element.site is not None and site is None:
-                raise _no_host_error(element.name, self.design.label)
+                raise no_host_error(element.name, self.design.label)
             return element.evolve(site=site)
         site = self._resolve(self.inside, Site) or self._resolve(element.site, Site)
         if site != element.site:
@@ -339,7 +350,7 @@ class _PasteContext:
             return None
         array = self._resolve(witness.array, Array)
         if witness.kind is WitnessKind.DISK and array is None:
-            raise _no_host_error(witness.name, self.design.label)
+            raise no_host_error(witness.name, self.design.label)
         host = self._resolve(witness.hosted_by, (Node, VirtualMachine))
         return witness.evolve(site=self._resolve(witness.site, Site), array=array, hosted_by=host)
 
@@ -353,7 +364,7 @@ class _PasteContext:
                 if site_id not in {own, element.site}:
                     self.strayed.add(element.id)
                 return self._at_site(element, site_id)
-        raise _no_host_error(element.name, self.design.label)
+        raise no_host_error(element.name, self.design.label)
 
     def _is_allowed_in(self, kind: type[Node | Array], site_id: str) -> bool:
         return allowed_connections.placement_refusal(self.design, kind, site_id) is None
@@ -375,7 +386,7 @@ class _PasteContext:
         """Return the switch without its peer link. A design without a network layout cannot hold one."""
         site_id = self._resolve(self.inside, Site) or self._resolve(switch.site, Site)
         if site_id is None or self.design.network_layout is None:
-            raise _no_host_error(switch.name, self.design.label)
+            raise no_host_error(switch.name, self.design.label)
         return switch.evolve(site=site_id, peer=None)
 
     def _lun(self, lun: LunPair) -> LunPair:
@@ -387,7 +398,7 @@ class _PasteContext:
         if not copies:
             copies += [lun.r1.evolve(array=store.id) for store in self.design.arrays[:1] or self.design.pools[:2]]
         if not copies:
-            raise _no_host_error(lun.name, self.design.label)
+            raise no_host_error(lun.name, self.design.label)
         writable = self._resolve(lun.writable, (Array, StoragePool))
         resolved = lun.evolve(
             r1=copies[0],
@@ -439,7 +450,7 @@ class _PasteContext:
         own = self.new_ids.get(vm.node)
         home = own or chosen or self._resolve(vm.node, Node) or next((node.id for node in self._nodes()), None)
         if home is None:
-            raise _no_host_error(vm.name, self.design.label)
+            raise no_host_error(vm.name, self.design.label)
         networks = self._resolve_all(vm.migration_networks, Network)
         luns = self._resolve_all(vm.luns, LunPair)
         if vm.luns and not luns:
@@ -454,7 +465,9 @@ class _PasteContext:
         vm_id = self.new_ids.get(group.vm)
         if vm_id is None:
             return None
-        possible = self._resolve_all(group.possible_owners, Node) or tuple(node.id for node in self._nodes())
+        possible = self._resolve_all(group.possible_owners, Node)
+        if not possible or group.id in self.unrestricted:
+            possible = tuple(dict.fromkeys((*possible, *(node.id for node in self._nodes()))))
         return group.with_hosts(lambda hosts: self._resolve_all(hosts, Node)).evolve(
             vm=vm_id, preferred_owners=self._resolve_all(group.preferred_owners, Node), possible_owners=possible
         )
@@ -512,6 +525,6 @@ def _adapters(node: Node) -> tuple[int, set[tuple[str, str]]]:
     return len(node.ports), {(nic.network, nic.port) for nic in node.nics}
 
 
-def _no_host_error(name: str, design: str) -> Exception:
+def no_host_error(name: str, design: str) -> Exception:
     message = msg("{what} cannot be pasted: {design} has no element that can host it.", what=name, design=design)
     return refusal("nowhere-to-paste", message)

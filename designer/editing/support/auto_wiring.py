@@ -30,7 +30,7 @@ from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import USUAL_DISK_GIB, VirtualMachine
 from designer.planning.extent import main_sites
 from designer.planning.generate import generate_values
-from designer.planning.network.layouts import suitable_layout, with_network
+from designer.planning.network.layouts import suitable_layout, with_following_network, with_network
 from designer.planning.platforms import platform_of, template
 from designer.planning.sizing.distance import is_one_location, site_distance_km, with_stated_distance
 from designer.planning.storage_choice import MediatorPlace, is_unstretched, mediator_places
@@ -49,15 +49,18 @@ def prepared(design: Design) -> Design:
     return started_on(design, platform_of(design))
 
 
-def wired(before: Design, after: Design, element_id: str, words: DefaultNames) -> Design:
-    """Return ``after``, which is ``before`` with the element, with all that the element needs."""
+def wired(before: Design, after: Design, element_id: str, words: DefaultNames, *, is_copy: bool = False) -> Design:
+    """Return ``after``, which is ``before`` with the element, with all that the element needs.
+
+    The first array becomes the product's usual one, unless it ``is_copy`` of another.
+    """
     match element := after.by_id[element_id]:
         case Site(role=role) if role is not SiteRole.THIRD:
             return _with_site(before, after, element)
         case Node():
             return _with_node(before, after, element, words)
         case Array():
-            return _with_array(before, after, element, words)
+            return _with_array(before, after, element, words, is_copy=is_copy)
         case VirtualMachine():
             return _with_vm(before, after, element)
         case Witness(kind=WitnessKind.FILE_SHARE) if (array := _witness_array(after, element)) is not None:
@@ -136,7 +139,9 @@ def _with_node(before: Design, design: Design, node: Node, words: DefaultNames) 
     if is_first_at_primary and design.platform is not None and not is_unstretched(design):
         design = _with_quorum_site(design, node.site, platform)
 
-    design = auto_storage.with_node_storage(before, design, design.node(node.id))
+    with_storage = auto_storage.with_node_storage(before, design, design.node(node.id))
+    # The first node has brought the network layout, which does not know of its paths to the other site's array yet.
+    design = with_storage if before.nodes else with_following_network(design, with_storage)
     # Without arrays, the nodes' drives are the storage, so this node may be the one that completes a pool.
     if not kind_for(platform.product).has_arrays and not auto_storage.has_storage_at_both_sites(design):
         design = auto_storage.with_wired_storage(design, words)
@@ -177,15 +182,17 @@ def _with_quorum_site(design: Design, site_id: str, platform: Platform) -> Desig
     return design.evolve(cluster=design.cluster.evolve(quorum=quorum))
 
 
-def _with_array(before: Design, design: Design, array: Array, words: DefaultNames) -> Design:
+def _with_array(before: Design, design: Design, array: Array, words: DefaultNames, *, is_copy: bool) -> Design:
     usual = template(platform_of(before)).arrays
     if (not usual and not before.arrays) or design.site(array.site).role in platform_of(before).product.pooled_sites:
         reason = msg("Storage Spaces Direct uses the nodes' own drives. For arrays, change the storage product.")
         raise refusal("cannot-stand-there", reason, array.site)
     if not usual or before.arrays_in(array.site):
         return design
-    if not before.arrays:
+    if not before.arrays and not is_copy:
         design = with_element(design, usual[0].evolve(id=array.id, name=array.name, site=array.site))
+    if design.site(array.site).role is SiteRole.PRIMARY:  # it is listed first, whichever array was drawn first
+        design = design.evolve(arrays=(design.array(array.id), *before.arrays))
     design = auto_storage.with_wired_storage(design, words)
     return with_element(design, *map(without_drives, design.nodes_in(array.site)))
 

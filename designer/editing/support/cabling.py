@@ -24,6 +24,14 @@ def cabled(design: Design, newcomers: Collection[str]) -> Design:
     return _cable_arrays(_cable_nodes(design, newcomers), newcomers)
 
 
+def cabled_like(design: Design, node: Node, original: Node) -> Design:
+    """Give a copy the SAN links of its original if that stands in the same site, else those of its neighbours."""
+    is_neighbour = any(other.id == original.id for other in design.nodes_in(node.site))
+    if is_neighbour:
+        return _with_links(design, _copy_links(design.san_links_of(original.id), node))
+    return cabled(design, (node.id,))
+
+
 def _cable_nodes(design: Design, newcomers: Collection[str]) -> Design:
     bare = [node for node in design.nodes if node.id in newcomers and not design.san_links_of(node.id)]
     usual = {site_id: _most_common_links(design, site_id, newcomers) for site_id in {node.site for node in bare}}

@@ -35,6 +35,7 @@ from designer.model.pool import StoragePool
 from designer.model.products import products_of
 from designer.model.set_values import set_in_all
 from designer.model.site import Site, SiteRole
+from designer.model.value_kind import ValueKind
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine, WorkloadKind, change_by_class
 from designer.planning.arithmetic.packing import owners_by_turn
@@ -99,6 +100,25 @@ def new_node(design: Design, site: Site, name: str) -> Node:
     return like.evolve(id=new_id, name=wanted, site=site.id, votes=1, owned=False)
 
 
+def node_like(design: Design, original: Node, new: Node) -> Node:
+    """Give a new node the hardware and the set values of the original, which may come from another design."""
+    node = original.evolve(id=new.id, name=new.name, site=new.site, owned=False)
+    if ValueKind.VOTE not in original.set_values:
+        node = node.evolve(votes=new.votes)
+
+    # Adapters and drives suit the networks and the storage of one design. Those that do not fit here are replaced.
+    fits_networks = any(_adapters(other) == _adapters(node) for other in design.nodes)
+    if not fits_networks:
+        node = node.with_fields_of(new, ("nics", "ports", "teaming", "hbas", "hba_rate_mbit"))
+    if ValueKind.DRIVES not in original.set_values:
+        node = node.with_fields_of(new, ("drives", "drive_gib", "pool_reserve_mib"))
+    return node
+
+
+def _adapters(node: Node) -> tuple[object, ...]:
+    return node.without_addresses().nics, node.ports, node.hbas
+
+
 def with_first_networks(design: Design) -> Design:
     """Add the default networks to a design without nodes or networks; existing LAN links carry them."""
     if design.nodes or design.networks:
@@ -132,15 +152,19 @@ def groups_with_owners(design: Design, nodes: Sequence[Node]) -> tuple[ResourceG
     return change_by_class(design.groups, widened)
 
 
-def new_array(design: Design, site: Site, name: str, words: DefaultNames = ENGLISH_NAMES) -> Array:
-    """Create an array like the existing ones; the first one gets a replication licence."""
+def new_array(
+    design: Design, site: Site, name: str, words: DefaultNames = ENGLISH_NAMES, *, original: Array | None = None
+) -> Array:
+    """Create an array like the original, or else like the existing ones; the first one gets a replication licence."""
     letter = ROLE_LETTERS[site.role]
     new_id = free_id(f"array-{letter}", design.by_id)
     wanted = _name(design, name or words.array_at(letter.upper()))
+    if original is not None:
+        return original.evolve(id=new_id, name=wanted, site=site.id, owned=False)
     like = next(iter(design.arrays_in(site.id)), next(iter(design.arrays), None))
     if like is None:
         return Array(id=new_id, name=wanted, site=site.id, licences=(ReplicationLicence.MIRRORVIEW_S,))
-    return like.evolve(id=new_id, name=wanted, site=site.id, owned=False)
+    return like.evolve(id=new_id, name=wanted, site=site.id, owned=False, address="", wwpns=())
 
 
 def new_workloads(design: Design, wanted: Iterable[tuple[Node, str]], *, shares: bool = True) -> list[Element]:

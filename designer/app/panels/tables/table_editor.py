@@ -194,6 +194,7 @@ class TableEditor(QWidget):
     def _paste_elements(self, paste: Paste) -> None:
         """Add whole elements regardless of the current cell; nothing is overwritten."""
         before = self._controller.design
+        paste = replace(paste, wording=self._context.wording)
         if before is not None and self._controller.run(paste) and (after := self._controller.design) is not None:
             fresh = main_elements(after, (element_id for element_id in after.by_id if element_id not in before.by_id))
             self._controller.select(fresh)

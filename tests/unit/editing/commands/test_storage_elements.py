@@ -135,7 +135,10 @@ def test_all_of_a_stretch_cluster_can_be_pasted(target):
     source = design_on(S2D_STRETCH)
     design = design_on(target) if target else Design(id="empty", label="Empty")
 
-    pasted = after(design, Paste(design.id, copy(source, [element.id for element in source.elements()])))
+    # A design that has both sites takes only what stands in them.
+    chosen = source.by_id.keys() - {site.id for site in design.sites}
+
+    pasted = after(design, Paste(design.id, copy(source, chosen)))
 
     assert len(pasted.vms) == len(design.vms) + 4
     assert [pool.site for pool in pasted.pools] == ([None] if target is S2D_CAMPUS else ["site-p", "site-s"])

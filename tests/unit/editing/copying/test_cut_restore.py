@@ -97,18 +97,18 @@ def test_the_second_paste_makes_a_copy_on_the_same_array_and_networks():
     assert after.node("p3").nics == after.node("p1").nics
 
 
-def test_a_copied_array_is_joined_like_its_original():
+def test_a_copied_array_is_joined_like_a_dragged_one():
     after = Paste(D, copy(two_plus_one(), ["array-p"])).apply(project_of()).design(D)
 
     assert [link.node for link in after.san_links if link.array == "array-p-2"] == ["p1", "p2"]
-    assert [(link.a, link.b) for link in after.replication_links][1:] == [("array-p-2", "array-s")]
+    assert [(link.a, link.b) for link in after.replication_links] == [("array-p", "array-s")]
     assert _pairs(after) == _pairs(two_plus_one())
 
 
 def test_a_copied_array_at_the_site_of_its_partner_does_not_replicate_inside_it():
     after = Paste(D, copy(two_plus_one(), ["array-p"]), inside="site-s").apply(project_of()).design(D)
 
-    assert after.array("array-p-2").site == "site-s"
+    assert after.array("array-s-2").site == "site-s"
     assert len(after.replication_links) == 1
 
 

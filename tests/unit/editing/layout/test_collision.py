@@ -164,4 +164,6 @@ def test_copies_go_to_the_site_and_to_the_place_that_are_named():
     (copy,) = [node for node in after.nodes if node.id not in before]
     assert copy.site == "site-s"
     assert (boxes(after)[copy.id].x, boxes(after)[copy.id].y) == (before["p1"].x + 900, before["p1"].y + 400)
-    assert boxes(after)["site-p"] == before["site-p"]
+    primary, secondary = boxes(after)["site-p"], boxes(after)["site-s"]
+    assert (primary.x, primary.width) == (before["site-p"].x, before["site-p"].width)
+    assert (primary.y, primary.height) == (secondary.y, secondary.height)

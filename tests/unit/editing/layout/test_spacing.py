@@ -21,6 +21,7 @@ D = "two-plus-one"
 spots = st.integers(-600, 1400)
 steps = st.integers(-700, 700)
 cards = st.lists(st.sampled_from(["p1", "p2", "s1", "array-p", "array-s", "site-p", "site-s"]), min_size=1, unique=True)
+copyable = st.lists(st.sampled_from(["p1", "p2", "s1", "array-p", "array-s"]), min_size=1, unique=True)
 edits = st.one_of(
     st.builds(
         lambda kind, x, y, inside: AddElement(D, kind, x=x, y=y, inside=inside),
@@ -37,8 +38,8 @@ edits = st.one_of(
         steps,
         steps,
     ),
-    st.builds(lambda ids, dx, dy: Paste(D, copy(two_plus_one(), ids), dx, dy), cards, steps, steps),
-    st.builds(lambda ids: Paste(D, copy(two_plus_one(), ids)), cards),
+    st.builds(lambda ids, dx, dy: Paste(D, copy(two_plus_one(), ids), dx, dy), copyable, steps, steps),
+    st.builds(lambda ids: Paste(D, copy(two_plus_one(), ids)), copyable),
 )
 
 

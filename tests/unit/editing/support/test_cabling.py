@@ -93,8 +93,9 @@ def test_a_node_pasted_where_its_array_has_another_id_reaches_that_one():
 
 
 def test_a_copy_of_a_node_without_storage_has_none_either():
-    alone = RemoveElements("two-plus-one", ("san-p1",)).apply(project_of()).design("two-plus-one")
+    alone = RemoveElements("two-plus-one", ("san-p1",)).apply(project_of())
 
-    after, (new_id,) = _pasted_where_ids_differ(alone, "p1")
+    after = Paste("two-plus-one", copy(alone.designs[0], ["p1"])).apply(alone).designs[0]
 
-    assert not after.san_links_of(new_id)
+    assert "p3" in after.node_ids
+    assert not after.san_links_of("p3")
