@@ -139,12 +139,12 @@ def vm_ways(drawing: Drawing) -> list[Way]:
     if design.vms:
         original = drawing.chance.choice(design.vms).id
         ways.append(lambda: drawing.duplicate(original))
-        ways.append(lambda: drawing.paste(original, original))
+        ways.append(lambda: drawing.paste(original, drawing.chance.choice([original, "site-p"])))
     return ways
 
 
 def witness_ways(drawing: Drawing) -> list[Way]:
-    if drawing.design.witness is not None or not drawing.design.sites:
+    if drawing.design.witness is not None:
         return []
     return [lambda: drawing.drag("witness", (600, -200)), lambda: drawing.insert("witness", drawing.anything())]
 

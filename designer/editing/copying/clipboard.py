@@ -113,8 +113,8 @@ class Paste(BaseCommand):
     """Paste elements into a design at an offset, with new ids where theirs are taken.
 
     Without an offset they go to the free position nearest the originals, in the same site. ``inside`` names the site
-    for nodes and arrays, or the node for VMs, that are pasted without their own. Sites, nodes and arrays are drawn by
-    :mod:`designer.editing.copying.equipment`, and the rest is added by :mod:`designer.editing.copying.paste`.
+    for nodes and arrays, or the node or site for VMs, that are pasted without their own. ``equipment`` draws the
+    sites, nodes and arrays, and ``paste`` adds the rest.
 
     ``cutting`` is the cut that produced the text. The first paste restores the originals (see
     :mod:`designer.editing.copying.cut_restore`); later ones add copies.

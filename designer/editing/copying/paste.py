@@ -19,7 +19,7 @@ from dataclasses import dataclass, field
 
 from designer.base.errors import EditRefused
 from designer.base.record import record
-from designer.base.texts import msg
+from designer.base.texts import Message, msg
 from designer.editing.layout.shifting import ends_of, pinned, with_places
 from designer.editing.layout.spacing import collision_free_offset, with_free_positions
 from designer.editing.support import allowed_connections
@@ -35,7 +35,13 @@ from designer.editing.support.naming import (
     next_node_name,
     node_id,
 )
-from designer.editing.support.new_elements import QUORUM_MODES, groups_with_owners, with_mediator_paths
+from designer.editing.support.new_elements import (
+    QUORUM_MODES,
+    emptiest_node,
+    groups_with_owners,
+    with_home_site,
+    with_mediator_paths,
+)
 from designer.editing.support.volumes import fitted_lun, fitted_node, shared_volume, volume_loads, with_set_csv_count
 from designer.editing.undo.command import refusal
 from designer.model.addresses import Address
@@ -49,7 +55,7 @@ from designer.model.note import Note
 from designer.model.ownership import as_bought
 from designer.model.pool import StoragePool
 from designer.model.reference import limits
-from designer.model.set_values import as_set
+from designer.model.set_values import as_automatic, as_set
 from designer.model.site import Site
 from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.switch import NetworkLayout, Switch
@@ -92,8 +98,8 @@ class Fragment:
     ``background`` lists networks and consistency groups that are added only to a design that has none. ``along`` lists
     VMs and their dependants that are pasted only if the design can hold them. ``halves`` are LUNs that had a copy on an
     array in the fragment; that copy is restored where the design's LUN lacks it. A design whose first nodes these are
-    takes their ``network_layout`` and ``san``, unless it has a layout. ``unrestricted`` are the groups that every node of
-    their design may own.
+    takes their ``network_layout`` and ``san``, unless it has a layout. ``unrestricted`` are the groups that every node
+    of their design may own.
     """
 
     elements: tuple[Element, ...]
@@ -125,14 +131,8 @@ def pasted(
     added = tuple(receiver.receive(_wanted(design, fragment)))
     if not added and drawn:
         return design
-    if not added and any(isinstance(element, Witness) for element in fragment.elements):
-        raise refusal("nothing-to-paste", msg("This cluster already has a witness and can have only one."))
-    if not added and any(isinstance(element, Mediator) for element in fragment.elements):
-        raise refusal("nothing-to-paste", msg("The design {design} already has a mediator.", design=design.label))
     if not added:
-        raise refusal(
-            "nothing-to-paste", msg("The variant “{design}” already contains all these elements.", design=design.label)
-        )
+        raise refusal("nothing-to-paste", _why_nothing_is_added(design, fragment))
     new_nodes = tuple(element.id for element in added if isinstance(element, Node))
     after = cabled(with_new(design, added), receiver.newcomers(fragment.elements))
     if all(isinstance(element, LunPair) for element in added):
@@ -152,6 +152,14 @@ def pasted(
     if new_nodes and not design.nodes and design.network_layout is None and fragment.network_layout is not None:
         after = with_network(with_supported_san(after.evolve(san=fragment.san)), fragment.network_layout)
     return _with_layout(after, fragment, receiver, offset)
+
+
+def _why_nothing_is_added(design: Design, fragment: Fragment) -> Message:
+    if any(isinstance(element, Witness) for element in fragment.elements):
+        return msg("This cluster already has a witness and can have only one.")
+    if any(isinstance(element, Mediator) for element in fragment.elements):
+        return msg("The design {design} already has a mediator.", design=design.label)
+    return msg("The variant “{design}” already contains all these elements.", design=design.label)
 
 
 def count_skipped(design: Design, fragment: Fragment, *, inside: str | None) -> tuple[int, int]:
@@ -251,7 +259,7 @@ class _PasteContext:
                 fitted = self._lun(element) if element.id not in self.along or self._can_hold(element) else None
             case VirtualMachine():
                 is_held = element.id not in self.along or all(self._is_lun_available(lun_id) for lun_id in element.luns)
-                fitted = self._vm(element) if is_held else None
+                fitted = self._vm(self._at_selected_site(element)) if is_held else None
             case ResourceGroup():
                 fitted = self._group(element)
             case ReplicationLink() | NetworkLink() | SanLink() | WitnessPath():
@@ -444,6 +452,15 @@ class _PasteContext:
             first, second = (back, here.r1) if copies[0] is back else (here.r1, back)
             writable = None if was.writable is None else self.new_ids.get(was.writable, was.writable)
             yield here.evolve(r1=first, r2=second, writable=writable)
+
+    def _at_selected_site(self, vm: VirtualMachine) -> VirtualMachine:
+        """A VM that is pasted into another site belongs to that site, as one that is dropped there."""
+        site_id = self._resolve(self.inside, Site)
+        node_ids = {node.id for node in self.design.nodes if node.site == site_id}
+        if site_id is None or not node_ids or vm.node in node_ids or vm.node in self.new_ids:
+            return vm
+        moved = vm.evolve(node=emptiest_node(self.design, site_id).id, home_site=None)
+        return with_home_site(self.design, as_automatic(moved, ValueKind.NODE))
 
     def _vm(self, vm: VirtualMachine) -> VirtualMachine:
         chosen = self._resolve(self.inside, Node)

@@ -136,3 +136,12 @@ def test_a_vm_that_was_copied_before_the_second_site_came_may_run_there(one_site
     design = edited(duplicated(one_site, "site-p"), Paste(ID, text)).design(ID)
 
     assert set(design.group_of(design.vms[-1].id).possible_owners) == {"p1", "p2", "s1", "s2"}
+
+
+def test_a_vm_that_is_pasted_into_the_other_site_belongs_to_it_as_a_dropped_one(one_site):
+    two_sites = duplicated(one_site, "site-p")
+
+    pasted = duplicated(two_sites, "vm-01", inside="site-s").design(ID).vms[-1]
+
+    assert (pasted.node, pasted.home_site, pasted.set_values) == ("s1", SiteRole.SECONDARY, ())
+    assert pasted == edited(two_sites, add(ElementKind.VM, "site-s")).design(ID).vms[-1]
