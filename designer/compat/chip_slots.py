@@ -5,7 +5,7 @@ from designer.drawing.symbols.node import CHIPS_TOP, PADDING
 from designer.drawing.symbols.vm import CHIP_HEIGHT
 from designer.planning.auto_layout import NODE_WIDTH
 
-_GAP = 4.0
+CHIP_GAP = 4.0
 _ROWS = 2
 
 
@@ -16,10 +16,10 @@ def chip_slots(count: int, widest: float) -> tuple[Rect, ...]:
     slots = []
     for number in range(min(count, _ROWS * columns)):
         row, column = divmod(number, columns)
-        top = CHIPS_TOP + row * (CHIP_HEIGHT + _GAP)
-        slots.append(Rect(PADDING + column * (width + _GAP), top, width, CHIP_HEIGHT))
+        top = CHIPS_TOP + row * (CHIP_HEIGHT + CHIP_GAP)
+        slots.append(Rect(PADDING + column * (width + CHIP_GAP), top, width, CHIP_HEIGHT))
     return tuple(slots)
 
 
 def _width(columns: int) -> float:
-    return (NODE_WIDTH - 2 * PADDING - (columns - 1) * _GAP) / columns
+    return (NODE_WIDTH - 2 * PADDING - (columns - 1) * CHIP_GAP) / columns

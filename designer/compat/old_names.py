@@ -465,7 +465,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "Flow": "MemoryTransfer",
         "VmCondition": "VmDisplayState",
     },
-    "drawing.symbols.node": {"chip_slots": "compat.chip_slots:chip_slots"},
+    "drawing.symbols.node": {"CHIP_GAP": "compat.chip_slots:CHIP_GAP", "chip_slots": "compat.chip_slots:chip_slots"},
     "drawing.symbols.icons": {
         "array_icon": "compat.icons:array_icon",
         "disk_icon": "compat.icons:disk_icon",

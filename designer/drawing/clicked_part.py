@@ -94,6 +94,12 @@ def name_rect(item: SceneItem, name: str) -> Rect | None:
     return around(lines) if lines else None
 
 
+def title_rect(item: SceneItem) -> Rect | None:
+    """Return the place of an item's only text, which stands for its name, as "Witness" does."""
+    boxes = [transform.apply_to_rect(text_bounds(text)) for text, transform in texts_of(item.marks)]
+    return boxes[0] if len(boxes) == 1 else None
+
+
 def fabric_switch_of(design: Design, part: ClickedPart) -> FabricSwitch | None:
     switches = fabric_switches(design) if part.derived else ()
     return next((switch for switch in switches if fabric_key(switch.site, switch.fabric) == part.derived), None)

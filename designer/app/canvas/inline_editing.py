@@ -11,7 +11,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.app.services.text_limit import TextLimit
 from designer.base.texts import msg, msg_in
-from designer.drawing.clicked_part import name_rect
+from designer.drawing.clicked_part import name_rect, title_rect
 from designer.drawing.graphics.geometry import Rect, point_along
 from designer.drawing.graphics.scene import SceneItem
 from designer.editing.commands.elements import RenameElement
@@ -85,7 +85,7 @@ class InlineEditing(QObject):
             label = self._view.canvas.value.by_key.get(f"{item.key}:label")
             middle = point_along(item.outline.flattened()[0], 0.5)
             covered = self._on_screen(label.outline.bounds() if label else Rect(*middle, 0, 0))
-        elif (text := name_rect(item, name)) is not None:
+        elif (text := name_rect(item, name) or title_rect(item)) is not None:
             width = max(text.width, min(box.right - text.x, _WIDEST))
             covered = self._on_screen(Rect(text.x, text.y, width, text.height)).adjusted(-_TEXT_INSET, -2, 0, 2)
         else:

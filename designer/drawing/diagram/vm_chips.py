@@ -28,7 +28,7 @@ from designer.drawing.symbols.vm import (
 )
 from designer.drawing.symbols.vm_tally import tally_marks
 from designer.help.role_texts import role_kind_name
-from designer.model.workload import VirtualMachine
+from designer.model.workload import VirtualMachine, WorkloadKind
 
 HostedVm = tuple[VirtualMachine, ChipLook]
 
@@ -110,7 +110,6 @@ def _slots_with_shortening(widths: tuple[float, ...], lettering: Lettering) -> t
     return slots
 
 
-@lru_cache(maxsize=_CACHE_SIZE)
 def _slots(widths: tuple[float, ...], lettering: Lettering, count_width: float = 0.0) -> tuple[Rect, ...]:
     """Put each chip into the first row that has room for it; return nothing if one finds none.
 
@@ -143,20 +142,29 @@ def _split_visible(
 
     VMs that are not simply running are named first.
     """
-    row_width = vm_area(lettering).width
-    count_width = more_chip_width(len(tenants), lettering)
     by_urgency = sorted(range(len(tenants)), key=lambda place: _is_calm(tenants[place]))
+    candidates = tuple((place, tenants[place][0].name, tenants[place][0].kind) for place in by_urgency[:_MOST_CHIPS])
+    named, slots = _fitting_candidates(candidates, len(tenants), lettering)
+    shown = [tenants[place] for place in named]
+    hidden = [tenant for place, tenant in enumerate(tenants) if place not in named]
+    return shown, hidden, slots
+
+
+@lru_cache(maxsize=_CACHE_SIZE)
+def _fitting_candidates(
+    candidates: tuple[tuple[int, str, WorkloadKind], ...], total: int, lettering: Lettering
+) -> tuple[tuple[int, ...], tuple[Rect, ...]]:
+    """Try each VM, given by its place, name and kind; return the places of those that fit, and the slots."""
+    row_width = vm_area(lettering).width
+    count_width = more_chip_width(total, lettering)
     widths: dict[int, float] = {}
     slots: tuple[Rect, ...] = ()
-    for place in by_urgency[:_MOST_CHIPS]:
-        vm = tenants[place][0]
-        tried = widths | {place: min(chip_width(vm.name, vm.kind, lettering), row_width)}
+    for place, name, kind in candidates:
+        tried = widths | {place: min(chip_width(name, kind, lettering), row_width)}
         in_order = tuple(tried[key] for key in sorted(tried))
         if fitting := _slots(in_order, lettering, count_width):
             widths, slots = tried, fitting
-    shown = [tenants[place] for place in sorted(widths)]
-    hidden = [tenant for place, tenant in enumerate(tenants) if place not in widths]
-    return shown, hidden, slots
+    return tuple(sorted(widths)), slots
 
 
 def _tally_item(

@@ -117,6 +117,7 @@ def state_dot(lettering: Lettering, centre: Point, status: VmStatus) -> tuple[Ma
     return disc, lettering.line(STATUS_LETTER[status], at, style, anchor="middle")
 
 
+@lru_cache(maxsize=512)
 def more_chip(count: int, width: float, lettering: Lettering) -> tuple[Mark, ...]:
     """Draw the overflow chip with the number of hidden VMs."""
     height = chip_height(lettering)

@@ -6,6 +6,7 @@ that holds both of their ends, as in draw.io itself. Last come the design's elem
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from designer.drawing.diagram.cluster_frames import is_cluster_outline
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.marks import bounds_of, flattened
 from designer.drawing.graphics.nesting import NestedItem, nested_items
@@ -66,7 +67,8 @@ class _Page:
         rect = item.outline.bounds()
         cells = symbol_cells(self._id_of(item.key), self._parent_of(item), item.marks, rect, name=name)
         symbol, is_frame = cells[0], item.z in {SITE_Z, FRAME_Z}
-        if item.z == FRAME_Z:
+        is_outline = is_cluster_outline(item) and item.z < LABEL_Z
+        if item.z == FRAME_Z or is_outline:
             # A click inside the frame reaches what lies under it.
             symbol.style["pointerEvents"] = 0
         elif is_frame and not self._is_filled_by_card(item):
@@ -78,7 +80,7 @@ class _Page:
         if shape is not None:
             add_shape_data(symbol, shape)
         self._vertices[symbol.id] = symbol
-        if item.z < LABEL_Z:
+        if item.z < LABEL_Z and not is_outline:
             self._terminals.append(Terminal(symbol.id, symbol.rect, is_frame))
         return cells
 

@@ -8,9 +8,7 @@ from designer.analysis.run import analyse
 from designer.assessment.effects import FailureKind, single_effects
 from designer.base.errors import EditRefused
 from designer.comparison.summary.if_this_fails import if_this_fails
-from designer.drawing.diagram.cluster_frames import cluster_frame
 from designer.drawing.diagram.compose import PictureOptions
-from designer.drawing.diagram.placement import places_of
 from designer.editing.changes import diff
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.drawing import SetPlatform
@@ -221,9 +219,11 @@ def test_a_witness_disk_is_offered_below_its_array_clear_of_the_san_lines() -> N
 
 @pytest.mark.slow
 @pytest.mark.parametrize("least", [0, 15, 20])
-def test_the_frame_of_a_drawn_cluster_passes_between_the_names(least: int) -> None:
+def test_the_frame_of_a_drawn_cluster_and_its_name_clear_the_heading(least: int) -> None:
     design = _two_clusters().design(DESIGN)
-    site = pictures.drawn(design, options=PictureOptions(least_text=least)).by_key["site-p"]
-    names = {text.text: box for text, box in pictures.texts_in(site)}
-    frame = cluster_frame(design, design.site("site-p"), places_of(design))
-    assert names["Primary site"].bottom < frame.y < names["HVCLUSTER"].y
+    items = pictures.drawn(design, options=PictureOptions(least_text=least)).by_key
+    names = {text.text: box for text, box in pictures.texts_in(items["site-p"])}
+    outline = f"cluster-outline:{design.nodes_in('site-p')[0].id}"
+    ((_, cluster_name),) = pictures.texts_in(items[f"{outline}:name"])
+    assert names["Primary site"].bottom < items[outline].bounds.y
+    assert not any(map(cluster_name.overlaps, names.values()))

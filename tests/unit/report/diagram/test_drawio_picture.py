@@ -162,12 +162,14 @@ def test_a_label_of_a_line_is_a_child_of_its_edge_and_lies_where_the_scene_has_i
 
 
 @pytest.mark.every_case
-def test_only_sites_the_legend_and_lines_between_sites_are_loose():
+def test_only_sites_the_legend_and_what_spans_the_sites_are_loose():
     page = Page(SMALL)
 
     loose = {key for key in page.visible("vertex") if page.cells[key].get("parent") == "1"}
 
-    assert loose == {"site-site-p", "site-site-s", "site-site-w", "drawn-legend"}
+    outline = "drawn-cluster-outline:p1"
+    assert loose == {"site-site-p", "site-site-s", "site-site-w", "drawn-legend", outline, f"{outline}:name"}
+    assert "pointerEvents=0" in page.cells[outline].get("style")
     assert page.ancestors("vm-vm-01")[:2] == ["node-p1", "site-site-p"]
     assert page.cells["line-san-p1"].get("parent") == "site-site-p"
     assert page.cells["line-link-replication"].get("parent") == "1"
