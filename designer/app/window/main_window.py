@@ -290,7 +290,7 @@ class MainWindow(QMainWindow):
         bind("file.recovered", self.recovered_asked.emit)
         self._edit.table_wanted.connect(self._panel.paste_table)
         bind("edit.preferences", partial(self.open_preferences, None))
-        bind("insert.quick", self._popups.insert_at_pointer)
+        bind("insert.quick", self._popups.insert_at_selection)
         bind("document.registers", self.pages.show_registers)
         bind("window.reset", self.saved_layout.reset)
         bind("window.next_project", partial(self.project_stepped.emit, 1))

@@ -3,8 +3,8 @@
 from collections.abc import Callable
 
 import pytest
-from PySide6.QtCore import QEvent, QPointF, Qt
-from PySide6.QtGui import QMouseEvent
+from PySide6.QtCore import QEvent, QPoint, QPointF, Qt
+from PySide6.QtGui import QCursor, QMouseEvent
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
@@ -64,6 +64,11 @@ def copy_and_paste(window: MainWindow) -> None:
 
 
 def test_insert_puts_the_witness_at_the_third_site_and_asks_how_many_vms(window: MainWindow) -> None:
+    viewport = window.canvas.view.viewport()
+    resting = viewport.rect().center() + QPoint(viewport.width() // 4, 0)  # where the second site will be
+    QCursor.setPos(viewport.mapToGlobal(resting))
+    QTest.mouseMove(viewport, resting)
+
     insert(window, "Site", "Node", "Node", "Array", "Site", "Node", "Array", "Witness", "Virtual machine")
     answer_how_many(window, 6)
 
