@@ -11,7 +11,7 @@ from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import SITE_Z, Scene, SceneItem, ordered
 from designer.drawing.overlays.overlay import condition_in
 from designer.drawing.symbols.display_state import DisplayState, Health
-from designer.drawing.views.view import compose_view
+from designer.drawing.views.view import cluster_scene
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Timeline
 from designer.film.beat import Cue
@@ -71,13 +71,6 @@ class NetworkFrames:
     def _compose(self, failed: frozenset[str]) -> tuple[SceneItem, ...]:
         """Return the view without the table of networks below the sites."""
         lettering, condition = self._lettering, DisplayState(health=dict.fromkeys(failed, Health.DOWN))
-        scene = compose_view(
-            self._design,
-            View.NETWORK,
-            lettering.ruler,
-            lettering.translator,
-            options=self._options,
-            condition=condition,
-        )
+        scene = cluster_scene(self._design, View.NETWORK, lettering, self._options, condition=condition)
         bottom = max(item.bounds.bottom for item in scene.items if item.z == SITE_Z)
         return tuple(item for item in scene.items if item.bounds.y < bottom)

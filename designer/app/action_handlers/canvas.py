@@ -94,6 +94,8 @@ class CanvasHandlers(WindowPart):
             return
         source = chosen[-1]
         targets = _targets(design, source)
+        if design.view_of(source) is self._canvas.shown_view:
+            targets = tuple(filter(self._canvas.picture.symbol_of, targets))
         if targets:
             self._canvas.use_join(source, targets)
         else:

@@ -1,5 +1,6 @@
 """Action handlers for the Edit, Insert and Arrange menus."""
 
+from collections.abc import Iterable
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
@@ -25,12 +26,14 @@ from designer.editing.commands.placement import (
 )
 from designer.editing.commands.switches import RemovePort
 from designer.editing.copying import clipboard
+from designer.editing.copying.between_views import for_view, holds_only_annotations
 from designer.editing.copying.clipboard import Paste
 from designer.editing.copying.cut_restore import Cutting
 from designer.editing.layout import bounds
 from designer.editing.layout.shifting import ends_of
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.model.view import View
 
 if TYPE_CHECKING:
     from designer.app.panels.tables.table_cells import Rows
@@ -211,10 +214,14 @@ class EditHandlers(QObject):
             self._canvas.rename(chosen[0])
 
     def select_all(self) -> None:
-        """Select every placed element."""
+        """Select every placed element but the boxes and notes of the other views."""
         design = self._controller.design
         if design is not None:
-            self._controller.select(element.id for element in design.elements() if bounds.has_place(element))
+            self._select_shown(design, (element.id for element in design.elements() if bounds.has_place(element)))
+
+    def _select_shown(self, design: Design, element_ids: Iterable[str]) -> None:
+        views = {None, self._canvas.shown_view}
+        self._controller.select(key for key in element_ids if design.view_of(key) in views)
 
     def select_none(self) -> None:
         self._controller.select(())
@@ -224,7 +231,7 @@ class EditHandlers(QObject):
         design = self._controller.design
         if design is not None:
             kinds = {type(design.by_id[element_id]) for element_id in self._controller.selection}
-            self._controller.select(element.id for element in design.elements() if type(element) in kinds)
+            self._select_shown(design, (element.id for element in design.elements() if type(element) in kinds))
 
     def select_connected(self) -> None:
         """Extend the selection to its links and their other endpoints."""
@@ -232,9 +239,11 @@ class EditHandlers(QObject):
         if design is not None:
             chosen = set(self._controller.selection)
             met = [(link.id, *ends_of(design, link.id)) for link in design.links()]
-            met += [(arrow.id, arrow.a, arrow.b) for arrow in design.shown_arrows]
+            met += [
+                (arrow.id, arrow.a, arrow.b) for arrow in design.shown_arrows if arrow.view is self._canvas.shown_view
+            ]
             connected = [element_id for ids in met if chosen & set(ids) for element_id in ids]
-            self._controller.select((*self._controller.selection, *connected))
+            self._select_shown(design, (*self._controller.selection, *connected))
 
     def toggle_lock(self) -> None:
         """Lock the selected symbols where they are; unlock them when all are locked."""
@@ -277,7 +286,11 @@ class EditHandlers(QObject):
         design = self._controller.design
         if design is None:
             return
-        if self._canvas.commit_copies(paste):
+        if not holds_only_annotations(paste.text):
+            self._canvas.show_view(View.OVERVIEW)
+        elif (text := for_view(paste.text, self._canvas.shown_view)) != paste.text:
+            paste = replace(paste, text=text, cutting=None)
+        if self._canvas.host.commit_copies(paste):
             is_back = self._is_restored(design, paste.cutting)
             missing = None if is_back else clipboard.left_out(design, paste.text, inside=paste.inside)
             if missing is not None:

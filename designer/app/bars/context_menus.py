@@ -55,7 +55,7 @@ class ContextMenus(QObject):
 
     def insert_at_pointer(self) -> None:
         settles = self._canvas.host.uses_auto_placement
-        self.offer_insert(self._canvas.pointer_place(), None)
+        self.offer_insert(self._canvas.host.pointer_place(), None)
         self._settles = settles
 
     def insert_at_selection(self) -> None:

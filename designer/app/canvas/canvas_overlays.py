@@ -83,7 +83,8 @@ class CanvasOverlays(QObject):
 
     def show_selection(self, selection: tuple[str, ...]) -> None:
         """Outline and raise the selected elements; a single site, box, note or link also gets its handles."""
-        design = self._controller.design if self._drawn.is_overview else None
+        is_movable = all(map(self._drawn.is_movable, selection))
+        design = self._controller.design if is_movable else None
         resizable = link = None
         if design is not None and len(selection) == 1 and (item := self._symbol_of(selection[0])) is not None:
             if item.is_line:

@@ -30,9 +30,9 @@ from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.geometry import Point
 from designer.drawing.graphics.scene import Scene
-from designer.drawing.views.view import View
 from designer.editing.undo.command import Command
 from designer.model.design import Design
+from designer.model.view import View
 
 
 class DesignCanvas(QWidget):
@@ -112,7 +112,7 @@ class DesignCanvas(QWidget):
         return self._drawn.shown_view
 
     def show_view(self, view: View) -> None:
-        """Show the overview or another view. Whatever places, links or arranges elements returns to the overview."""
+        """Show the overview or another view. Whatever places, links or arranges the cluster returns to the overview."""
         if view is self.shown_view:
             return
         self._editor.commit_pending()
@@ -140,6 +140,8 @@ class DesignCanvas(QWidget):
 
     def use_link(self, name: str = LINK_ID, at: Point | None = None) -> None:
         """Draw a link or an arrow, from the element at the point if one is given."""
+        if name != ARROW_ID:
+            self.show_view(View.OVERVIEW)
         tool = ConnectTool(self.host, draws_arrows=name == ARROW_ID)
         self._use(name, tool)
         if at is not None:
@@ -147,30 +149,37 @@ class DesignCanvas(QWidget):
 
     def use_join(self, source: str, targets: tuple[str, ...]) -> None:
         """Let the user link ``source`` to one of the targets with the keyboard."""
+        self._show_home_of((source,))
         tool = JoinTool(self.host, source, targets)
         self._use("join", tool)
         tool.begin()
 
     def use_place(self, placeable: Placeable) -> None:
         """Place the palette entry with the next click."""
+        if not placeable.is_annotation:
+            self.show_view(View.OVERVIEW)
         self._use("place", PlaceTool(self.host, placeable))
 
     def place_at_pointer(self, placeable: Placeable) -> None:
         """Activate the place tool and preview the entry at once; without a pointer, also show a keyboard hint."""
         self.use_place(placeable)
-        at, settles, design = self.pointer_place(), self.host.uses_auto_placement, self.design
+        at, settles, design = self.host.pointer_place(), self.host.uses_auto_placement, self.design
         if design is None or not isinstance(self._tool, PlaceTool):
             return
         if self._tool.show_placing(placeable, at, settles=settles) and self._navigator.pointer_position() is None:
-            command = placeable.command(design, round(at.x), round(at.y), settles=settles)
+            command = self.host.placing_command(design, placeable, at, settles=settles)
             new_id = command.new_id(self._controller.project)
             self.show_hint(
                 msg("Enter places it here, Shift+Enter places it and adds another, Esc cancels."), beside=new_id
             )
 
+    def _show_home_of(self, element_ids: tuple[str, ...]) -> None:
+        """Switch to the view of the first box, arrow or note among the elements; without one, to the overview."""
+        design = self.design
+        views = () if design is None else map(design.view_of, element_ids)
+        self.show_view(next(filter(None, views), View.OVERVIEW))
+
     def _use(self, name: str, tool: Tool) -> None:
-        if name not in {"select", "pan"}:
-            self.show_view(View.OVERVIEW)
         self._tool = tool
         self.tool_name = name
         self._escape.setEnabled(name != "select")
@@ -211,22 +220,17 @@ class DesignCanvas(QWidget):
 
     def commit(self, command: Command) -> bool:
         """Run the command as a separate undo step; return whether it succeeded."""
-        self.show_view(View.OVERVIEW)
+        self._show_home_of(self._controller.selection)
         return self.host.commit(command)
 
     def commit_new(self, command: Creating) -> bool:
         """Run a command that creates an element, then select and reveal that element."""
-        self.show_view(View.OVERVIEW)
+        self._show_home_of(self._controller.selection)
         return self.host.commit_new(command)
-
-    def commit_copies(self, command: Command) -> bool:
-        """Run a command that creates copies, then select and reveal them."""
-        self.show_view(View.OVERVIEW)
-        return self.host.commit_copies(command)
 
     def rename(self, element_id: str) -> None:
         """Edit the name or note text inline; fall back to the inspector if the canvas shows neither."""
-        if self._drawn.is_overview:
+        if self._drawn.is_overview or self._drawn.is_movable(element_id):
             self.host.rename(element_id)
         else:
             self.host.show_properties()
@@ -237,6 +241,9 @@ class DesignCanvas(QWidget):
         """Place the palette entry and, in the same undo step, connect it to ``connected_to``."""
         design = self.design
         if design is None:
+            return
+        if not self._drawn.is_overview and placeable.is_annotation:
+            self.host.commit_placed(placeable, self.host.placing_command(design, placeable, at), asks=True)
             return
         if not self._drawn.is_overview:
             at = self.pointer_place()  # a point of another view means nothing in the overview

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection
 from dataclasses import replace
-from functools import partial
 
 from PySide6.QtCore import QObject, Signal
 
@@ -13,13 +12,16 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.services.context import AppContext
 from designer.base.errors import EditRefused
 from designer.base.texts import Message
-from designer.drawing.diagram.compose import PictureOptions, details_among
+from designer.drawing.diagram.compose import PictureOptions, compose, details_among
 from designer.drawing.diagram.drag_preview import DragPreview
 from designer.drawing.diagram.legibility import LARGEST_TEXT, SCREEN_TEXT, least_text_at
 from designer.drawing.graphics.geometry import Point, Rect, around
+from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.scene import Scene
 from designer.drawing.overlays.badges import badges_of, findings_overlay
-from designer.drawing.views.view import compose_view
+from designer.drawing.views.annotations import annotated
+from designer.drawing.views.forms import FormChange
+from designer.drawing.views.view import cluster_scene
 from designer.editing.commands.placement import MoveElements, MoveIntoSite
 from designer.editing.layout.slots import SHEET, is_on_sheet
 from designer.editing.undo.command import Command
@@ -52,6 +54,8 @@ class DrawnVariant(QObject):
         self._least_text = 0.0
         self._full_width = 0.0
         self.shown_view = View.OVERVIEW
+        self.form = FormChange()
+        """Leads from the stored places of the network or storage view's annotations to those on the screen."""
         controller.selection_changed.connect(self._follow_selection)
         view.settled.connect(self._compose_for_scale)
         view.scale_changed.connect(self._follow_zoom)
@@ -76,11 +80,13 @@ class DrawnVariant(QObject):
     def locked(self) -> frozenset[str]:
         """Ids of the elements whose position is locked."""
         design = self._composed
-        return (
-            frozenset()
-            if design is None or not self.is_overview
-            else frozenset(place.element for place in design.layout.places if place.locked)
-        )
+        places = () if design is None else design.layout.places
+        return frozenset(place.element for place in places if place.locked and self.is_movable(place.element))
+
+    def is_movable(self, element_id: str) -> bool:
+        """Whether the shown view is the one in which the user places the element."""
+        design = self._composed
+        return design is not None and (design.view_of(element_id) or View.OVERVIEW) is self.shown_view
 
     def bends(self, chosen: tuple[str, ...]) -> tuple[Point, ...]:
         """Return the waypoints of the selected link, including a preview; empty unless exactly one is selected."""
@@ -195,14 +201,24 @@ class DrawnVariant(QObject):
         """Return the scene without finding badges, cached per design and revealed details."""
         revealed = self._revealed(design)
         if self._plain is None or self._plain[0] is not design or self._plain[1] != revealed:
-            lettering = self._context.lettering
-            draw = partial(compose_view, design, self.shown_view, lettering.ruler, lettering.translator)
-            if not self.is_overview:
-                self._full_width = draw().bounds.width
-                self._least_text = self._wanted_text()
-            options = PictureOptions(least_text=self._least_text, is_on_screen=True, revealed=revealed)
-            self._plain = design, revealed, draw(options=options)
+            scene = self._overview(design, revealed) if self.is_overview else self._other_view(design)
+            self._plain = design, revealed, scene
         return self._plain[2]
+
+    def _overview(self, design: Design, revealed: frozenset[str]) -> Scene:
+        lettering = self._context.lettering
+        options = PictureOptions(least_text=self._least_text, is_on_screen=True, revealed=revealed)
+        return compose(design, lettering.ruler, lettering.translator, options=options)
+
+    def _other_view(self, design: Design) -> Scene:
+        """Compose the view in the form that fits. Annotations do not count, or a drag would change the form."""
+        view, lettering = self.shown_view, Lettering(self._context.lettering.ruler, self._context.lettering.translator)
+        full = cluster_scene(design, view, lettering)
+        self._full_width = full.bounds.width
+        self._least_text = self._wanted_text()
+        cluster = cluster_scene(design, view, lettering, PictureOptions(least_text=self._least_text, is_on_screen=True))
+        self.form = FormChange.between(full, cluster)
+        return annotated(cluster, design, view, self.form, lettering=lettering)
 
     def _revealed(self, design: Design) -> frozenset[str]:
         """Return the details that the overview draws because they are selected or have an error or a warning."""
@@ -219,7 +235,7 @@ class DrawnVariant(QObject):
     def _drag_large(self, command: MoveElements | MoveIntoSite) -> bool:
         """Preview a drag in a large diagram by shifting the moved items; return False if it must be recomposed."""
         design, picture = self._controller.design, self._view.canvas.value
-        if design is None or (self._moving is None and len(picture.items) <= MANY):
+        if design is None or not self.is_overview or (self._moving is None and len(picture.items) <= MANY):
             return False
         unshifted = replace(command, dx=0, dy=0)
         if self._moving is None or self._moving[0] != unshifted:

@@ -9,7 +9,7 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.services.page_settings import PageSettings
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.scene import SceneItem
-from designer.drawing.views.view import View
+from designer.model.view import View
 
 _MAX_FIT_SCALE = 1.5
 

@@ -13,6 +13,9 @@ from designer.model.design import Design
 from designer.model.note import Note
 from designer.model.workload import VirtualMachine
 
+_BESIDE_LABEL = 2.0
+"""A label lies over the lines, and would hide half of a leader's dot on its edge."""
+
 
 def note_items(design: Design, placing: Placing, lettering: Lettering) -> Iterator[SceneItem]:
     """Yield the cards of the overview's notes."""
@@ -49,5 +52,5 @@ def _target_in(scene: Scene, element_id: str, note: Rect) -> Rect | None:
         return item.outline.bounds()
     for other in scene.items_of(item.element_id):
         if other.z == LABEL_Z:
-            return other.outline.bounds()
+            return other.outline.bounds().grown(_BESIDE_LABEL)
     return Rect(*point_on_line(note, item.outline), 0, 0)

@@ -19,7 +19,9 @@ from designer.drawing.routes.routing import (
 )
 
 _SHARES = (0.5, 0.25, 0.75, 0.37, 0.63, 0.12, 0.88)
-_HEAD, _APART, _CLEAR = 16.0, 12.0, 12.0
+_HEAD, _CLEAR = 16.0, 12.0
+_APART = 22.0
+"""Two heads on one edge need this distance, since they grow when the diagram is shown small."""
 _COVERS_CARD, _COVERS_LINE, _BESIDE_LINE, _CRAMPED, _BEND = 900.0, 150.0, 60.0, 200.0, 70.0
 """Costs, as the length of a detour that is as bad."""
 

@@ -1,6 +1,7 @@
 """The views of a design, and the entry point that composes any of them."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from functools import partial
 
 from designer.base.texts import Translator
@@ -11,6 +12,8 @@ from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene, ordered
 from designer.drawing.graphics.whole_names import with_whole_names
 from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState
+from designer.drawing.views.annotations import annotated, is_annotated
+from designer.drawing.views.forms import FormChange
 from designer.drawing.views.frame import Frame
 from designer.drawing.views.network import network_items
 from designer.drawing.views.storage import storage_items
@@ -36,7 +39,24 @@ def compose_view(
     """
     if view is View.OVERVIEW:
         return compose(design, ruler, translator, options=options, condition=condition)
-    lettering = Lettering(ruler, translator, options.least_text)
+    lettering = Lettering(ruler, translator)
+    cluster = cluster_scene(design, view, lettering, options, condition=condition)
+    if not is_annotated(design, view):
+        return cluster
+    form = FormChange.between(cluster_scene(design, view, lettering), cluster)
+    return annotated(cluster, design, view, form, lettering=lettering)
+
+
+def cluster_scene(
+    design: Design,
+    view: View,
+    lettering: Lettering,
+    options: PictureOptions = DEFAULT_OPTIONS,
+    *,
+    condition: DisplayState = AS_DESIGNED,
+) -> Scene:
+    """Build the network or storage view without the architect's annotations; by default in its full form."""
+    lettering = replace(lettering, least=options.least_text)
     has_legend = options.legend and not options.is_on_screen
     frame = Frame(design, lettering.unweighted(), condition, lettering.is_brief, options.is_on_screen, has_legend)
     return ordered(_ITEMS[view](frame))

@@ -44,14 +44,13 @@ def drag(window, start, end):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("view", [View.OVERVIEW, View.NETWORK])
-def test_a_dropped_box_is_named_in_the_overview(window, view):
-    at = on(window, "site-s")
+@pytest.mark.parametrize(("view", "site"), [(View.OVERVIEW, "site-s"), (View.NETWORK, None), (View.STORAGE, None)])
+def test_a_dropped_box_is_named_and_stays_in_its_view(window, view, site):
     window.canvas.show_view(view)
-    drop(window, "box", at)
+    drop(window, "box", on(window, "site-s"))
     name_it(window, "Tape")
     box = window.canvas.design.boxes[-1]
-    assert (box.name, box.site, window.canvas.shown_view) == ("Tape", "site-s", View.OVERVIEW)
+    assert (box.name, box.site, box.view, window.canvas.shown_view) == ("Tape", site, view, view)
 
 
 @pytest.mark.slow

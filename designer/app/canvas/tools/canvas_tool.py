@@ -23,6 +23,7 @@ from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.project import Project
+from designer.model.view import View
 from designer.planning.auto_layout import COLUMN_GAP, ROW_GAP
 
 NUDGE, FAR_NUDGE, FINE_NUDGE = 8, 40, 1
@@ -85,12 +86,13 @@ class CanvasTool(Tool):
         design = self._host.design
         if design is None:
             return False
-        x, y = round(at.x), round(at.y)
-        command = placeable.command(design, x, y, settles=settles)
+        command = self._host.placing_command(design, placeable, at, settles=settles)
         refusal = self._host.preview(command)
         if refusal is None and placeable.kind in {ElementKind.NODE, ElementKind.ARRAY}:
             self._host.reveal((command.new_id(Project(designs=(design,))),))  # a full site grows, maybe out of view
-        self._host.adorn(target=placeable.host_at(design, x, y), is_target_allowed=refusal is None)
+        is_overview = self._host.shown_view is View.OVERVIEW
+        target = placeable.host_at(design, round(at.x), round(at.y)) if is_overview else None
+        self._host.adorn(target=target, is_target_allowed=refusal is None)
         self._host.show_hint(refusal)
         return refusal is None
 
@@ -102,8 +104,7 @@ class CanvasTool(Tool):
         self._host.show_hint(None)
         if design is None:
             return False
-        x, y = round(at.x), round(at.y)
-        command = placeable.command(design, x, y, settles=settles)
+        command = self._host.placing_command(design, placeable, at, settles=settles)
         return self._host.commit_placed(placeable, command, asks=asks)
 
     def _placeable(self, data: QMimeData) -> Placeable | None:

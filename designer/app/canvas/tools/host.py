@@ -7,9 +7,11 @@ from designer.base.texts import Message
 from designer.drawing.clicked_part import ClickedPart
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.scene import Scene
+from designer.drawing.views.forms import FormChange
 from designer.editing.undo.command import Command
 from designer.model.design import Design
 from designer.model.project import Project
+from designer.model.view import View
 
 
 class Creating(Command, Protocol):
@@ -29,6 +31,18 @@ class ToolHost(Protocol):
     @property
     def picture(self) -> Scene:
         """The scene on display, including any preview."""
+        ...
+
+    @property
+    def shown_view(self) -> View: ...
+
+    @property
+    def to_stored(self) -> FormChange:
+        """Leads from a place on the screen of the network or storage view to the one that the design stores."""
+        ...
+
+    def placing_command(self, design: Design, placeable: Placeable, at: Point, *, settles: bool = False) -> Creating:
+        """Return the command that puts the palette entry at this point of the shown view."""
         ...
 
     @property

@@ -1,10 +1,15 @@
-"""The select tool of the views that lay themselves out: it picks elements, and moves only cables."""
+"""The select tool of the views that lay themselves out: it picks elements, and moves cables and annotations."""
 
 from PySide6.QtCore import QMimeData, Qt
 
 from designer.app.canvas.overlays.adornments import Wire
+from designer.app.canvas.placer import ARROW_ID
+from designer.app.canvas.tools.annotation_drag import AnnotationDrag
 from designer.app.canvas.tools.canvas_tool import SelectingTool, entry_id_of
+from designer.app.canvas.tools.host import ToolHost
+from designer.app.canvas.tools.resize import corner_at
 from designer.app.canvas.tools.tool import Pointer
+from designer.app.canvas.tools.wire import LinkDrag
 from designer.base.texts import Message, msg
 from designer.drawing.clicked_part import ClickedPart, fabric_switch_of
 from designer.drawing.graphics.geometry import Point
@@ -12,49 +17,106 @@ from designer.drawing.graphics.scene import SITE_Z
 from designer.editing.commands.switches import recable
 from designer.editing.layout import bounds
 from designer.editing.support.new_elements import ElementKind
+from designer.editing.undo.command import Command
 from designer.model.node import Node
 
 _DRAG_PIXELS = 6
+_HOVER_PIXELS = 26
 _NOTHING = ClickedPart("")
 _SITED = frozenset({ElementKind.NODE, ElementKind.ARRAY})
 _ARROWS = frozenset({Qt.Key.Key_Left, Qt.Key.Key_Right, Qt.Key.Key_Up, Qt.Key.Key_Down})
 
 
 class PickTool(SelectingTool):
-    _pressed: Pointer | None = None
-    _is_cabling = False
+    def __init__(self, host: ToolHost) -> None:
+        super().__init__(host)
+        self._pressed: Pointer | None = None
+        self._is_cabling = False
+        self._pull = LinkDrag(host)
+        self._drag: AnnotationDrag | None = None
 
     @property
     def is_busy(self) -> bool:
-        return self._is_cabling
+        return self._is_cabling or self._drag is not None or self._pull.source is not None
+
+    def _is_annotation(self, element_id: str | None) -> bool:
+        design = self._host.design
+        return design is not None and design.view_of(element_id or "") is self._host.shown_view
 
     def press(self, pointer: Pointer) -> None:
         """Select the element under the pointer; Shift adds it to the selection, and Ctrl toggles it."""
         if not pointer.is_left:
             return
-        part, chosen = self._host.part_at(pointer.at) or _NOTHING, self._host.selection
+        design, chosen = self._host.design, self._host.selection
+        is_on_own_handle = self._pull.handle_at(pointer) is not None
+        if (is_on_own_handle or all(map(self._is_annotation, chosen))) and self._pull.grab(pointer):
+            return
+        if design is not None and (corner := corner_at(self._host, pointer)) is not None:
+            self._drag = AnnotationDrag(self._host, design, pointer.at, corner)
+            return
+        part = self._host.part_at(pointer.at) or _NOTHING
         element_id = part.element_id or None
         toggles = pointer.holds(Qt.KeyboardModifier.ControlModifier)
         keeps = toggles or pointer.holds(Qt.KeyboardModifier.ShiftModifier)
         kept = tuple(other for other in chosen if keeps and other != element_id)
-        self._host.select(kept if element_id is None or (toggles and element_id in chosen) else (*kept, element_id))
+        may_drag_selection = not keeps and element_id in chosen and self._is_annotation(element_id)
+        if not may_drag_selection:
+            is_dropped = element_id is None or (toggles and element_id in chosen)
+            self._host.select(kept if is_dropped else (*kept, part.element_id))
         self._pressed, self._clicked = (None, _NOTHING) if keeps else (pointer, part)
         self._host.adorn(selected=(part.derived,) if self._clicked.derived else self._host.selection)
 
     def move(self, pointer: Pointer) -> None:
-        """Pull the cable of the pressed port."""
-        if self._pressed is None or not self._clicked.path.endswith(".switch"):
-            return
-        self._is_cabling |= (pointer.screen - self._pressed.screen).manhattanLength() > _DRAG_PIXELS
-        if self._is_cabling:
+        """Go on with a drag, or start one: of the pressed port's cable, or of the selected annotations."""
+        design, pressed = self._host.design, self._pressed
+        if design is not None and pressed is not None and not self.is_busy:
+            if (pointer.screen - pressed.screen).manhattanLength() <= _DRAG_PIXELS:
+                return
+            self._is_cabling = self._clicked.path.endswith(".switch")
+            if self._clicked.element_id in design.floating_ids:
+                self._drag = AnnotationDrag(self._host, design, pressed.at, None)
+                self._host.adorn(handles_of=None)
+
+        if self._pull.source is not None:
+            self._pull.follow(pointer.at)
+        elif self._drag is not None:
+            self._host.show_hint(self._host.preview(self._drag_command(self._drag, pointer)))
+        elif pressed is None:
+            self._hover(pointer)
+        elif self._is_cabling:
             switch_id = self._switch_at(pointer.at)
-            self._host.adorn(wire=Wire(self._pressed.at, pointer.at, True if switch_id else None), target=switch_id)
+            self._host.adorn(wire=Wire(pressed.at, pointer.at, True if switch_id else None), target=switch_id)
             self._host.show_hint(None if switch_id else msg("Drop the cable on a switch of the node's site."))
+
+    def _drag_command(self, drag: AnnotationDrag, pointer: Pointer) -> Command:
+        return drag.command(pointer.at, snaps=self._host.snaps and not pointer.holds(Qt.KeyboardModifier.AltModifier))
+
+    def _hover(self, pointer: Pointer) -> None:
+        """Show the connection handles of a box or note, until the pointer is too far away to be heading for one."""
+        design, under = self._host.design, self._host.element_at(pointer.at)
+        held = self._host.picture.symbol_of(self._host.handled or "")
+        if design is not None and under in design.floating_ids:
+            self._host.adorn(handles_of=under)
+        elif held is not None and not held.bounds.grown(_HOVER_PIXELS / pointer.scale).holds(pointer.at):
+            self._host.adorn(handles_of=None)
+        corner = corner_at(self._host, pointer)
+        self.cursor = Qt.CursorShape.ArrowCursor if corner is None else corner.cursor
 
     def release(self, pointer: Pointer) -> None:
         """Open the pressed part. A pulled cable is plugged in for all nodes that its card stands for."""
-        if self._pressed is None or not pointer.is_left:
+        if not pointer.is_left:
             return
+        if self._pull.source is not None:
+            self._pull.end(pointer.at)
+            self._pull.drop()
+        elif self._drag is not None:
+            command = self._drag_command(self._drag, pointer)
+            self.cancel()
+            self._host.commit(command)
+        elif self._pressed is not None:
+            self._end_press(pointer)
+
+    def _end_press(self, pointer: Pointer) -> None:
         design, part = self._host.design, self._clicked
         switch_id = self._switch_at(pointer.at) if self._is_cabling else None
         item = self._host.picture.symbol_of(part.derived or part.element_id)
@@ -67,23 +129,35 @@ class PickTool(SelectingTool):
         self._open(part)
 
     def cancel(self) -> None:
-        self._pressed, self._is_cabling = None, False
+        if self._drag is not None:
+            self._host.preview(None)
+        if self._pull.source is not None:
+            self._pull.drop()
+        self._pressed, self._is_cabling, self._drag = None, False, None
         self._host.adorn(wire=None, target=None)
         self._host.show_hint(None)
 
     def double_click(self, pointer: Pointer) -> None:
-        if (part := self._host.part_at(pointer.at)) is not None:
+        part = self._host.part_at(pointer.at)
+        if part is not None and self._is_annotation(part.element_id):
+            self._host.rename(part.element_id)
+        elif part is not None:
             self._host.open_part(part, edits=True)
 
     def key(self, key: int, modifiers: Qt.KeyboardModifier) -> bool:
-        """Let the arrows move the selection, as they do with Alt in the overview."""
-        return super().key(key, Qt.KeyboardModifier.AltModifier if key in _ARROWS else modifiers)
+        """Let the arrows move the selection, as they do with Alt in the overview. Boxes and notes are nudged."""
+        design, chosen = self._host.design, self._host.selection
+        are_placed_here = all(map(self._is_annotation, chosen))
+        nudges = design is not None and bool(chosen) and are_placed_here and design.floating_ids.issuperset(chosen)
+        return super().key(key, Qt.KeyboardModifier.AltModifier if key in _ARROWS and not nudges else modifiers)
 
     def drag_over(self, data: QMimeData, at: Point) -> bool:
-        """Outline the site that would get the node or array. The other entries switch to the overview."""
+        """Outline the site that would get the node or array. The rest of the cluster switches to the overview."""
         placeable = self._placeable(data)
         if not entry_id_of(data):
             return False
+        if self._holds_annotation(data):
+            return super().drag_over(data, at)
         if placeable is None or placeable.kind not in _SITED:
             self._host.show_overview()
             return True
@@ -94,11 +168,17 @@ class PickTool(SelectingTool):
 
     def drop(self, data: QMimeData, at: Point) -> bool:
         """Add the node or array to the site under the pointer, at its next free place in the overview."""
+        if self._holds_annotation(data):
+            return super().drop(data, at)
         design, placeable, site_id = self._host.design, self._placeable(data), self._site_at(at)
         if design is None or placeable is None or site_id is None or placeable.kind not in _SITED:
             return False
         box = bounds.boxes(design)[site_id]
         return self.place(placeable, Point(box.x + box.width / 2, box.y + box.height / 2), settles=True)
+
+    def _holds_annotation(self, data: QMimeData) -> bool:
+        placeable = self._placeable(data)
+        return entry_id_of(data) == ARROW_ID or (placeable is not None and placeable.is_annotation)
 
     def _escape(self) -> bool:
         if self._clicked.derived:

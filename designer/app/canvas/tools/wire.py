@@ -1,9 +1,10 @@
 """Dragging a link from one element to another, shared by the link tool and the select tool's handles."""
 
-from designer.app.canvas.overlays.adornments import Wire
+from designer.app.canvas.overlays.adornments import END, HANDLE, Wire, end_points, handle_points
 from designer.app.canvas.tools.host import ToolHost
+from designer.app.canvas.tools.tool import Pointer
 from designer.base.texts import Message, msg
-from designer.drawing.graphics.geometry import Point
+from designer.drawing.graphics.geometry import Point, distance
 from designer.editing.commands.connections import AddArrow, Connect, MoveEnd, ends_of
 from designer.editing.support import allowed_connections
 from designer.model.array import Array
@@ -11,7 +12,7 @@ from designer.model.design import Design, Element
 from designer.model.node import Node
 from designer.model.note import Note
 from designer.model.site import Site
-from designer.model.surroundings import Arrow
+from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.view import View
 
 
@@ -43,6 +44,11 @@ class LinkDrag:
         return self._draws_arrows or self._moved_arrow is not None
 
     @property
+    def _is_from_box(self) -> bool:
+        design = self._host.design
+        return design is not None and isinstance(design.find(self._source or ""), ExternalBox)
+
+    @property
     def _is_callout(self) -> bool:
         design = self._host.design
         return design is not None and isinstance(design.find(self._source or ""), Note) and not self._is_arrow
@@ -50,6 +56,8 @@ class LinkDrag:
     def _is_joint(self, element: Element | None) -> bool:
         if self._is_callout:
             return element is not None
+        if self._is_from_box:
+            return allowed_connections.can_end_arrow(element)
         return (allowed_connections.can_end_arrow if self._is_arrow else allowed_connections.can_start_link)(element)
 
     def _refusal(self, design: Design, source: str, target: str) -> Message | None:
@@ -57,7 +65,42 @@ class LinkDrag:
             return allowed_connections.refusal(design, source, target)
         if (arrow := self._moved_arrow) is not None and source == arrow.b:
             source, target = target, source
-        return allowed_connections.arrow_refusal(design, source, target, View.OVERVIEW)
+        return allowed_connections.arrow_refusal(design, source, target, self._host.shown_view)
+
+    def grab(self, pointer: Pointer) -> bool:
+        """Start at an end of the selected link, or else at a connection handle, if the pointer is on one."""
+        if self._grab_link_end(pointer):
+            return True
+        handled = self.handle_at(pointer)
+        return handled is not None and self.begin(handled, pointer.at)
+
+    def handle_at(self, pointer: Pointer) -> str | None:
+        element_id = self._host.handled
+        item = None if element_id is None else self._host.picture.symbol_of(element_id)
+        if item is None:
+            return None
+        reach = HANDLE / pointer.scale
+        near = any(distance(point, pointer.at) <= reach for point in handle_points(item, pointer.scale))
+        return element_id if near else None
+
+    def end_at(self, pointer: Pointer) -> tuple[str, int, Point] | None:
+        """Return the selected link, the index of its end under the pointer, and the position of its other end."""
+        design, chosen = self._host.design, self._host.selection
+        item = self._host.picture.symbol_of(chosen[0]) if len(chosen) == 1 else None
+        if design is None or item is None or not item.is_line:
+            return None
+        points = end_points(item)
+        near = [place for place in (0, 1) if distance(points[place], pointer.at) <= END / pointer.scale]
+        return (chosen[0], near[0], points[1 - near[0]]) if near else None
+
+    def _grab_link_end(self, pointer: Pointer) -> bool:
+        """Start dragging an end of the selected link, if the pointer is on one."""
+        design, end = self._host.design, self.end_at(pointer)
+        if design is None or end is None:
+            return False
+        link_id, place, other = end
+        ends = ends_of(design, link_id)
+        return len(ends) == 2 and self.begin_at_end(link_id, ends[place], other)
 
     def begin(self, element_id: str, at: Point) -> bool:
         """Start at the element; return False if no link can start there."""
@@ -106,7 +149,7 @@ class LinkDrag:
             self.drop()
             return True
         if target is None:
-            is_new = self._reconnected is None and not self._draws_arrows
+            is_new = self._reconnected is None and not self._draws_arrows and self._host.shown_view is View.OVERVIEW
             self.drop()
             if is_new:
                 self._host.offer_insert(at, connected_to=source)
@@ -124,7 +167,8 @@ class LinkDrag:
         reconnected = self._reconnected
         self.drop()
         if reconnected is None:
-            is_done = self._host.commit_new((AddArrow if self._draws_arrows else Connect)(design.id, source, target))
+            arrow = AddArrow(design.id, source, target, self._host.shown_view)
+            is_done = self._host.commit_new(arrow if self._draws_arrows else Connect(design.id, source, target))
             if is_done and not repeats:
                 self._host.finish_tool()
                 if self._host.design and self._host.design.arrows != design.arrows:

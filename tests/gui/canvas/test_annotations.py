@@ -1,0 +1,105 @@
+"""Frames, callouts and the annotations of the network view, with the mouse and the keyboard."""
+
+import pytest
+from PySide6.QtCore import QPoint, Qt
+from PySide6.QtTest import QTest
+
+from designer.app.canvas.overlays.adornments import handle_points
+from designer.drawing.graphics.geometry import Point
+from designer.model.view import View
+from tests.support.builders import project_of, two_plus_one
+from tests.support.first_drawing import on
+from tests.support.surroundings import CORE, DMZ, REMARK, WALL, annotated
+
+pytestmark = pytest.mark.slow
+_LEFT = Qt.MouseButton.LeftButton
+
+
+@pytest.fixture
+def window(open_window):
+    return open_window(project_of(annotated(two_plus_one())))
+
+
+@pytest.fixture
+def network(window):
+    window.canvas.show_view(View.NETWORK)
+    return window
+
+
+def drag(window, start, end):
+    viewport = window.canvas.view.viewport()
+    QTest.mousePress(viewport, _LEFT, pos=start)
+    QTest.mouseMove(viewport, end)
+    QTest.mouseRelease(viewport, _LEFT, pos=end)
+
+
+def pull(window, source, end):
+    view = window.canvas.view
+    QTest.mouseMove(view.viewport(), on(window, source))
+    handle = handle_points(window.canvas.picture.symbol_of(source), view.current_scale)[0]
+    drag(window, view.mapFromScene(*handle), end)
+
+
+def rect_of(window, key):
+    return window.canvas.picture.by_key[key].outline.bounds()
+
+
+def test_a_frame_is_picked_only_by_its_edge_and_its_name(window):
+    rect = rect_of(window, DMZ.id)
+    points = Point(rect.x, rect.centre.y), Point(rect.x + 24, rect.y + 14), Point(rect.right - 40, rect.centre.y)
+    assert [window.canvas.host.element_at(point) for point in points] == [DMZ.id, DMZ.id, None]
+
+
+def test_the_context_menu_has_a_tick_for_a_frame(window):
+    action = window.actions.action("arrange.frame")
+    window.canvas.host.select((WALL.id,))
+    assert not action.isChecked()
+    action.trigger()
+    assert (window.canvas.design.find(WALL.id).is_frame, action.isChecked()) == (True, True)
+    window.controller.undo()
+    assert (window.canvas.design.find(WALL.id), action.isChecked()) == (WALL, False)
+
+
+def test_a_drag_from_a_note_to_a_link_makes_a_callout(window):
+    links = [link.id for link in window.canvas.design.network_links]
+    label = next(item for item in window.canvas.picture.upper if item.element_id in links)
+    pull(window, "note-7", window.canvas.view.mapFromScene(*label.bounds.centre))
+    assert window.canvas.design.find("note-7").about in links
+
+
+def test_a_box_of_the_network_view_is_moved_and_resized(network):
+    view, before = network.canvas.view, rect_of(network, CORE.id)
+    drag(network, on(network, CORE.id), view.mapFromScene(before.centre.x + 32, before.centre.y - 40))
+    moved = rect_of(network, CORE.id)
+    assert (moved.x, moved.y) == pytest.approx((before.x + 32, before.y - 40), abs=2)
+    drag(network, view.mapFromScene(moved.right, moved.bottom), view.mapFromScene(moved.right, moved.bottom + 48))
+    resized = rect_of(network, CORE.id)
+    assert (resized.y, resized.height) == pytest.approx((moved.y, moved.height + 48), abs=6)
+    assert network.canvas.shown_view is View.NETWORK
+
+
+def test_an_arrow_and_a_callout_lead_to_a_switch(network):
+    switch = network.canvas.design.switches[0].id
+    pull(network, REMARK.id, on(network, switch))
+    pull(network, CORE.id, on(network, switch) + QPoint(12, 0))
+    design = network.canvas.design
+    assert (design.find(REMARK.id).about, design.arrows[-1].b, design.arrows[-1].view) == (switch, switch, View.NETWORK)
+    assert design.arrows[-1].id in network.canvas.picture.by_key
+
+
+def test_the_keyboard_places_nudges_copies_and_deletes_in_the_network_view(network):
+    canvas = network.canvas
+    QTest.keyClick(canvas.view, Qt.Key.Key_T)
+    QTest.keyClick(canvas.view, Qt.Key.Key_Return)
+    assert canvas.design.notes[-1].view is View.NETWORK
+
+    canvas.host.select((CORE.id,))
+    before = rect_of(network, CORE.id)
+    QTest.keyClick(canvas.view, Qt.Key.Key_Left)
+    assert rect_of(network, CORE.id) == before.moved(-8, 0)
+    network.actions.trigger("edit.duplicate")
+    copy = canvas.design.boxes[-1]
+    assert (copy.name, copy.view) == (CORE.name, View.NETWORK)
+    assert not rect_of(network, copy.id).overlaps(rect_of(network, CORE.id))
+    network.actions.trigger("edit.delete")
+    assert (canvas.design.find(copy.id), canvas.shown_view) == (None, View.NETWORK)
