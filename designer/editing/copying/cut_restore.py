@@ -206,10 +206,10 @@ def _site_of(design: Design, element_id: str) -> str | None:
 
 def _free_offset(was: Design, design: Design, element_ids: tuple[str, ...]) -> tuple[int, int]:
     """Return the common offset that clears the symbols added or moved since the cut; usually zero."""
-    old, new = bounds.boxes(was), bounds.boxes(design)
+    old, new = bounds.solid_boxes(was), bounds.solid_boxes(design)
     sites = {site.id for site in design.sites}
     since = [box for key, box in new.items() if key not in {*sites, *element_ids} and old.get(key) != box]
-    if not _any_meet((new[key] for key in element_ids if key not in sites), since):
+    if not _any_meet((new[key] for key in element_ids if key in new and key not in sites), since):
         return 0, 0
     return collision_free_offset(design, element_ids)
 

@@ -9,6 +9,7 @@ from designer.drawing.graphics.whole_names import cut_texts
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
 from designer.model.site import SiteRole
+from designer.model.view import View
 from designer.report.content import (
     Block,
     Facts,
@@ -112,7 +113,8 @@ def caption_of(design: Design) -> Message:
     )
     if explained_products(design) or design.replica:
         caption = msg("{value} ({origin})", value=caption, origin=writer_of(design).product_names(design))
-    if boxes := dict.fromkeys((box.name, box.detail) for box in design.client_boxes):  # a small diagram omits details
+    shown = [box for box in design.client_boxes if box.view is View.OVERVIEW]
+    if boxes := dict.fromkeys((box.name, box.detail) for box in shown):  # a small diagram omits details
         names = [msg("{value} ({origin})", value=name, origin=detail) if detail else name for name, detail in boxes]
         return msg("{caption}. Shown but not assessed: {names}.", caption=caption, names=abbreviated_list(names))
     return caption

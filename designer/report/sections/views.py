@@ -2,6 +2,7 @@
 
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.diagram.legibility import LARGEST_TEXT, fitting_scale
+from designer.drawing.views.annotations import is_annotated
 from designer.drawing.views.view import compose_view
 from designer.model.view import View
 from designer.report.content import Block, Figure
@@ -17,7 +18,8 @@ def view_figures(evidence: Evidence, view: View) -> tuple[Block, ...]:
     """Fit the view into the text column, in a form that is legible there. An empty view gives no figure."""
     design = evidence.chosen.design
     shown = {View.OVERVIEW: design.nodes, View.NETWORK: design.switches, View.STORAGE: design.nodes and design.luns}
-    if not shown[view]:
+    has_drawing = bool(design.nodes) and is_annotated(design, view)
+    if not shown[view] and not has_drawing:
         return ()
     if view is View.OVERVIEW:
         return (overview_figure(evidence.chosen, caption_of(design), _OVERVIEW_HEIGHT, legend=True),)

@@ -5,7 +5,7 @@ from itertools import chain
 
 from PySide6.QtCore import Qt
 
-from designer.app.canvas.overlays.adornments import END, HANDLE, Guide, band_rect, end_points, handle_points
+from designer.app.canvas.overlays.adornments import Guide, band_rect
 from designer.app.canvas.snapping import SnapTargets, on_grid, snap_offset
 from designer.app.canvas.tools.canvas_tool import SelectingTool
 from designer.app.canvas.tools.host import ToolHost
@@ -19,7 +19,6 @@ from designer.drawing.diagram.arbiter_box import moved_as_one
 from designer.drawing.graphics.geometry import Point, corners_of, distance
 from designer.drawing.graphics.scene import BADGE_Z
 from designer.drawing.routes.waypoints import bend_at, bent_at_corner, bent_at_piece, is_level, piece_at
-from designer.editing.commands.connections import ends_of
 from designer.editing.commands.placement import MoveElements, MoveIntoSite, SetWaypoints
 from designer.editing.commands.properties import MoveVms
 from designer.editing.commands.surroundings import MoveOutOfSite
@@ -114,11 +113,7 @@ class SelectTool(SelectingTool):
         if not pointer.is_left:
             return
         self._pressed = pointer
-        if self._grab_link_end(pointer):
-            self._gesture = _Gesture.WIRING
-            return
-        handled = self._handle_at(pointer)
-        if handled is not None and self._pull.begin(handled, pointer.at):
+        if self._pull.grab(pointer):
             self._gesture = _Gesture.WIRING
             return
         part = self._host.part_at(pointer.at)
@@ -309,40 +304,12 @@ class SelectTool(SelectingTool):
         design = self._host.design
         return None if design is None or element_id is None else design.find(element_id)
 
-    def _handle_at(self, pointer: Pointer) -> str | None:
-        element_id = self._host.handled
-        item = None if element_id is None else self._host.picture.symbol_of(element_id)
-        if item is None:
-            return None
-        reach = HANDLE / pointer.scale
-        near = any(distance(point, pointer.at) <= reach for point in handle_points(item, pointer.scale))
-        return element_id if near else None
-
-    def _end_at(self, pointer: Pointer) -> tuple[str, int, Point] | None:
-        """Return the selected link, the index of its end under the pointer, and the position of its other end."""
-        design, chosen = self._host.design, self._host.selection
-        item = self._host.picture.symbol_of(chosen[0]) if len(chosen) == 1 else None
-        if design is None or item is None or not item.is_line:
-            return None
-        points = end_points(item)
-        near = [place for place in (0, 1) if distance(points[place], pointer.at) <= END / pointer.scale]
-        return (chosen[0], near[0], points[1 - near[0]]) if near else None
-
-    def _grab_link_end(self, pointer: Pointer) -> bool:
-        """Start dragging an end of the selected link, if the pointer is on one."""
-        design, end = self._host.design, self._end_at(pointer)
-        if design is None or end is None:
-            return False
-        link_id, place, other = end
-        ends = ends_of(design, link_id)
-        return len(ends) == 2 and self._pull.begin_at_end(link_id, ends[place], other)
-
     def _cursor_at(self, pointer: Pointer, under: str | None) -> Qt.CursorShape:
         """Return the cursor that shows what a press here would start."""
         badges = (item for item in self._host.picture.upper if item.z == BADGE_Z)
-        if self._end_at(pointer) is not None or any(badge.bounds.holds(pointer.at) for badge in badges):
+        if self._pull.end_at(pointer) is not None or any(badge.bounds.holds(pointer.at) for badge in badges):
             return Qt.CursorShape.PointingHandCursor
-        if self._handle_at(pointer) is not None:
+        if self._pull.handle_at(pointer) is not None:
             return Qt.CursorShape.CrossCursor
         if (corner := corner_at(self._host, pointer)) is not None:
             return corner.cursor
