@@ -10,6 +10,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.editing.commands.elements import AddElement
 from designer.editing.commands.properties import SetProperty
+from designer.editing.commands.view_annotations import ANNOTATION_KINDS, AddToView
 from designer.editing.copying.clipboard import Paste
 from designer.editing.copying.duplicate import CopyBeside, CopyElements
 from designer.editing.layout.bounds import Box, boxes, site_at
@@ -26,6 +27,7 @@ from designer.model.node import Node
 from designer.model.pool import StoragePool
 from designer.model.project import Project
 from designer.model.site import Site, SiteRole
+from designer.model.view import View
 from designer.model.witness import WitnessKind
 from designer.model.workload import WorkloadKind
 from designer.planning.auto_layout import (
@@ -87,6 +89,16 @@ class Placeable:
     def has_own_position(self) -> bool:
         """Whether the element has its own position on the canvas."""
         return self.kind in _SIZES
+
+    @property
+    def is_annotation(self) -> bool:
+        """Whether it can stand in any view."""
+        return self.kind in ANNOTATION_KINDS
+
+    def command_in_view(self, design: Design, view: View, x: int, y: int) -> AddToView:
+        """Return the command that centres an annotation at (x, y) of the network or storage view's full form."""
+        width, height = _SIZES[self.kind]
+        return AddToView(design.id, self.kind, view, x - width // 2, y - height // 2)
 
     def command(self, design: Design, x: int, y: int, *, settles: bool = False) -> AddElement | MacroCommand:
         """Return the command that centres the element at (x, y), snapped to the grid, or adds it to the host there.
@@ -266,7 +278,7 @@ _Command = TypeVar("_Command", bound=Command)
 
 def with_wording(command: _Command, wording: DefaultNames) -> _Command:
     """Return the command with ``wording`` set, which supplies the default names of added elements."""
-    if isinstance(command, AddElement | Paste | CopyElements | CopyBeside):
+    if isinstance(command, AddElement | AddToView | Paste | CopyElements | CopyBeside):
         return replace(command, wording=wording)
     if isinstance(command, MacroCommand):
         return replace(command, commands=tuple(with_wording(step, wording) for step in command.commands))

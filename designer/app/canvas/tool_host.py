@@ -22,11 +22,13 @@ from designer.base.texts import Message
 from designer.drawing.clicked_part import ClickedPart, loose_item_at, part_at
 from designer.drawing.graphics.geometry import Point, Rect
 from designer.drawing.graphics.scene import Scene
+from designer.drawing.views.forms import FormChange
 from designer.editing.layout import bounds
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.undo_selection import main_elements
 from designer.model.design import Design
+from designer.model.view import View
 
 _NUDGE_MERGE_MS = 1000
 """Nudges that follow each other within this time are merged into one undo step."""
@@ -90,6 +92,20 @@ class CanvasToolHost(QObject):
         return self._view.canvas.value
 
     @property
+    def shown_view(self) -> View:
+        return self._drawn.shown_view
+
+    @property
+    def to_stored(self) -> FormChange:
+        return self._drawn.form.reversed()
+
+    def placing_command(self, design: Design, placeable: Placeable, at: Point, *, settles: bool = False) -> Creating:
+        if placeable.is_annotation and not self._drawn.is_overview:
+            x, y = self.to_stored.point(at)
+            return placeable.command_in_view(design, self.shown_view, round(x), round(y))
+        return placeable.command(design, round(at.x), round(at.y), settles=settles)
+
+    @property
     def selection(self) -> tuple[str, ...]:
         return self._controller.selection
 
@@ -119,7 +135,9 @@ class CanvasToolHost(QObject):
 
     def part_at(self, point: Point) -> ClickedPart | None:
         loose = None if self._drawn.is_overview else loose_item_at(self.picture, point)
-        item = loose or self._view.canvas.pickable_at(point)
+        picked = self._view.canvas.pickable_at(point)
+        is_annotation = picked is not None and self._drawn.is_movable(picked.element_id)
+        item = picked if is_annotation else loose or picked
         return None if item is None or self.design is None else part_at(self.design, item, point, self._context.text)
 
     def is_shortcut(self, text: str) -> bool:

@@ -51,7 +51,7 @@ def test_a_frame_is_picked_only_by_its_edge_and_its_name(window):
 
 
 def test_the_context_menu_has_a_tick_for_a_frame(window):
-    action = window.actions.action("arrange.frame")
+    action = window.actions_set.action("arrange.frame")
     window.canvas.host.select((WALL.id,))
     assert not action.isChecked()
     action.trigger()
@@ -97,9 +97,9 @@ def test_the_keyboard_places_nudges_copies_and_deletes_in_the_network_view(netwo
     before = rect_of(network, CORE.id)
     QTest.keyClick(canvas.view, Qt.Key.Key_Left)
     assert rect_of(network, CORE.id) == before.moved(-8, 0)
-    network.actions.trigger("edit.duplicate")
+    network.actions_set.trigger("edit.duplicate")
     copy = canvas.design.boxes[-1]
     assert (copy.name, copy.view) == (CORE.name, View.NETWORK)
     assert not rect_of(network, copy.id).overlaps(rect_of(network, CORE.id))
-    network.actions.trigger("edit.delete")
+    network.actions_set.trigger("edit.delete")
     assert (canvas.design.find(copy.id), canvas.shown_view) == (None, View.NETWORK)
