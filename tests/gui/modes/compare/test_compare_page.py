@@ -10,7 +10,7 @@ from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.modes.compare.compare_page import ComparePage
 from designer.app.modes.compare.decision_dialog import DecisionDialog
 from designer.app.modes.compare.tabs.failure_panel import FailurePanel
-from designer.app.widgets.fact_table import FactCell, FactTable
+from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.wrapped_text import wrap_text
 from designer.assessment.outcome_words import impact_of
 from designer.base.texts import msg
@@ -450,3 +450,17 @@ def test_beside_a_single_variant_the_page_offers_ways_to_another(qtbot, open_win
     assert len(workspace.controller.project.designs) == 2
     qtbot.waitUntil(lambda: not window.pages.compare.is_stale, timeout=20_000)
     assert len(window.pages.compare.comparison.columns) == 2
+
+
+def test_a_note_without_room_beside_its_outcome_goes_below_it_in_full(qtbot, context):
+    cell = FactCell("Race for the witness", wraps=True, note="at worst: Manual failover")
+    table = FactTable(context, "outcomes")
+    qtbot.addWidget(table)
+    table.facts.show([FactCell("2+2")], [FactRow((cell,))])
+
+    table.fit_heights({0: 600})
+    one_line = table.rowHeight(0)
+    table.fit_heights({0: 220})
+
+    assert table.painter.note_lines_in(cell, 220) == ("at worst: Manual failover",)
+    assert table.rowHeight(0) > one_line

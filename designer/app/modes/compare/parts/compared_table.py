@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from PySide6.QtCore import QModelIndex, Signal
-from PySide6.QtGui import QKeyEvent, QResizeEvent
+from PySide6.QtGui import QKeyEvent, QResizeEvent, QShowEvent
 from PySide6.QtWidgets import QAbstractItemView, QWidget
 
 from designer.app.modes.compare.parts.compare_parts import is_enter
@@ -103,6 +103,11 @@ class WholeRows(QWidget):
         """Resize the table after its rows have changed."""
         self._table.setGeometry(0, 0, self.width(), self.height())
         self._table.setGeometry(0, 0, self.width(), self._table.whole_height(self.height()))
+
+    def showEvent(self, event: QShowEvent) -> None:
+        """A hidden table does not follow its width, so its rows get their heights only now."""
+        super().showEvent(event)
+        self.fit()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
