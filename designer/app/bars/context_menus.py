@@ -53,15 +53,11 @@ class ContextMenus(QObject):
         spot = view.viewport().mapToGlobal(view.mapFromScene(at.x, at.y))
         self._menus.insert_menu(self._canvas.insertable(at, joined_to), head).popup(spot)
 
-    def insert_at_pointer(self) -> None:
-        settles = self._canvas.host.uses_auto_placement
-        self.offer_insert(self._canvas.host.pointer_place(), None)
-        self._settles = settles
-
     def insert_at_selection(self) -> None:
         """Show the insert menu at the most recently selected element, regardless of the pointer."""
         self._canvas.view.leads = False
-        self.insert_at_pointer()
+        self.offer_insert(self._canvas.host.pointer_place(), None)
+        self._settles = True
 
     def _insert(self, placeable: Placeable) -> None:
         if self._at is not None:
