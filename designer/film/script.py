@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from itertools import chain
 
 from designer.assessment.run_kind import needs_headline
-from designer.base.record import evolve
 from designer.base.texts import Message
+from designer.drawing.overlays.replica_state import with_backlog_of
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
@@ -42,15 +42,10 @@ class Script:
     def state_shown(self, timeline: Timeline, step: int) -> ClusterState:
         """Return the state after the step. During a wait it has the backlog of the wait's end, as the caption does."""
         state = timeline.state_after(step)
-        if step < 0 or state.replica is None or not state.replica.behind:
-            return state
-        told = self.beats[self.beat_of(step)].steps
+        told = self.beats[self.beat_of(step)].steps if step >= 0 else range(0)
         if not told or timeline.steps[told.start].kind is not StepKind.WAITING:
             return state
-        at_end = timeline.state_after(told[-1]).replica
-        if at_end is None or not at_end.behind:
-            return state
-        return evolve(state, replica=evolve(state.replica, backlog_mb=at_end.backlog_mb))
+        return with_backlog_of(state, timeline.state_after(told[-1]))
 
 
 def is_told_by_action(timeline: Timeline) -> bool:

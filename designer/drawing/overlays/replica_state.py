@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import replace
 
+from designer.base.record import evolve
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text
 from designer.drawing.symbols.display_state import DisplayState, Health, ReplicaArrow, VmStatus, standby_key
@@ -53,6 +54,14 @@ def with_replica(
         replica_back=reverse if back and forth else None,
         captions=_roles(clusters, staying, is_reversed=bool(back)) if arrived else {},
     )
+
+
+def with_backlog_of(state: ClusterState, later: ClusterState) -> ClusterState:
+    """Give the state the backlog of a later one, if replicas are behind in both."""
+    now, then = state.replica, later.replica
+    if now is None or then is None or not (now.behind and then.behind):
+        return state
+    return evolve(state, replica=evolve(now, backlog_mb=then.backlog_mb))
 
 
 def _sent_by(arrow: ReplicaArrow, replica: ReplicaState, writers: set[str]) -> ReplicaArrow:

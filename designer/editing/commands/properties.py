@@ -121,7 +121,7 @@ def with_setting(design: Design, path: str, value: Value) -> Design:
     """A replication interval counts as set from then on. VMs that are no longer spread return to the primary site."""
     changed = design.evolve(cluster=_with_value(design.cluster, path, value, msg("The cluster")))
     ends_spreading = design.cluster.spreads_vms and not changed.cluster.spreads_vms
-    if ends_spreading and design.is_stretched and design.node_count(SiteRole.PRIMARY):
+    if ends_spreading and design.node_count(SiteRole.PRIMARY) and design.node_count(SiteRole.SECONDARY):
         return with_gathered_vms(changed)
     return with_set(changed, [REPLICA_INTERVAL]) if path == REPLICA_INTERVAL_PATH else changed
 

@@ -85,6 +85,16 @@ def test_ticking_spreads_the_vms_and_unticking_brings_them_back(storage):
     assert unticked.nodes == never_ticked.nodes
 
 
+def test_unticking_moves_no_vm_of_two_clusters():
+    ticked = edited(
+        drawn(), SetClusterSetting(ID, "spreads_vms", True), AddVariant(ID, 2, 2, storage="hyper-v-replica")
+    )
+
+    unticked = edited(ticked, SetClusterSetting("two-plus-two", "spreads_vms", False))
+
+    assert unticked.designs[1].vms == ticked.designs[1].vms
+
+
 def test_a_proposal_spreads_the_vms_unless_the_tick_was_removed():
     def is_spread(project):
         return search_start(project.designs, product_of(project.designs[0]), ENGLISH_NAMES).cluster.spreads_vms

@@ -31,6 +31,7 @@ from designer.app.panels.fields.field_table import (
     split_usual,
     value_at,
 )
+from designer.app.panels.fields.product_fields import unused_fields
 from designer.app.panels.fields.value_state import field_state
 from designer.app.panels.properties.field_help import FieldCard, help_for, meaning_of
 from designer.app.panels.properties.field_rows import LINE_CHARACTERS, ROWS, FieldRow, add_rows
@@ -62,7 +63,6 @@ from designer.model.project import Project
 from designer.model.site import Site, SiteRole
 from designer.model.surroundings import FOLLOWS_POLICY, Arrow, ExternalBox
 from designer.model.workload import ResourceGroup, VirtualMachine
-from designer.storage.lookup import kind_of as kind_of_volume
 from designer.topology.carriers import is_on_routes
 
 if TYPE_CHECKING:
@@ -333,7 +333,7 @@ class InspectorForm(QScrollArea):
             return
         if any(lun.mode is ReplicationMode.ASYNC for lun in pairs):
             mode, text = ReplicationMode.SYNC, msg("Replicate synchronously")
-        elif all(kind_of_volume(design, lun).has_one_source for lun in pairs):
+        elif all("mode" not in unused_fields(design, lun) for lun in pairs):
             mode, text = ReplicationMode.ASYNC, msg("Replicate asynchronously")
         else:
             text = msg("Replicate asynchronously with another product…")
