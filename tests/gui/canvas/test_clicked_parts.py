@@ -41,7 +41,9 @@ def window(open_window: Callable[[Project], MainWindow]) -> MainWindow:
 
 def place_of(window: MainWindow, element_id: str, words: str) -> QPoint:
     """Return the end of the first value on the element that ends with these words; a line may have several."""
-    marks = (mark for item in window.canvas.picture.items_of(element_id) for mark in item.marks)
+    picture = window.canvas.picture
+    items = picture.items_of(element_id) or (picture.by_key[element_id],)
+    marks = (mark for item in items for mark in item.marks)
     for text, transform in texts_of(marks):
         line = " ".join(text.text.split())
         head, found, _ = f"{line} · ".partition(f"{words} · ")
@@ -184,7 +186,9 @@ def test_the_speed_of_a_switch_is_that_of_its_cables_and_its_model_is_priced(win
 
 @pytest.mark.parametrize("twice", [False, True])
 def test_the_count_of_vms_opens_their_list(window: MainWindow, qtbot: QtBot, *, twice: bool) -> None:
-    click(window, "p1", "VMs", twice=twice)
+    ((count, _),) = texts_of(window.canvas.picture.by_key["p1:more"].marks)
+
+    click(window, "p1", count.text, twice=twice)
 
     qtbot.waitUntil(window.pages.vm_sheet.isVisible)
     assert set(window.canvas.host.selection) == {vm.id for vm in window.canvas.design.vms if vm.node == "p1"}
@@ -273,8 +277,8 @@ def replica(open_window: Callable[[Project], MainWindow]) -> MainWindow:
     [
         ("overview", "link-lan", "5 min", "replica.interval_s"),
         ("storage", "link-lan", "5 min", "replica.interval_s"),
-        ("overview", "site-s", "HVSTANDBY", "replica.standby_name"),
-        ("overview", "site-p", "HVCLUSTER", "name"),
+        ("overview", "cluster-outline:s1:name", "HVSTANDBY", "replica.standby_name"),
+        ("overview", "cluster-outline:p1:name", "HVCLUSTER", "name"),
     ],
 )
 @pytest.mark.parametrize("twice", [False, True])
