@@ -29,13 +29,14 @@ def is_annotated(design: Design, view: View) -> bool:
 def annotated(cluster: Scene, design: Design, view: View, form: FormChange, *, lettering: Lettering) -> Scene:
     """Add the view's annotations to its ``cluster``. ``form`` leads from the view's full form to that scene."""
     obstacles = list(_obstacles(cluster))
+    site_edges = list(_site_edges(cluster))
     frame_ids = {frame.id for frame in design.frames}
     rects = {}
     for key, stored in floating_rects(design, view).items():
         if key in frame_ids:
             rects[key] = form.frame(stored)
         else:
-            rects[key] = _clear_of(obstacles, form.card(stored))
+            rects[key] = _clear_of(obstacles + site_edges, form.card(stored))
             obstacles.append(rects[key])
 
     items = [box_item(box, rects[box.id], lettering) for box in design.boxes if box.id in rects]
@@ -54,6 +55,15 @@ def _obstacles(cluster: Scene) -> Iterator[Rect]:
             yield from (transform.apply_to_rect(text_bounds(text)) for text, transform in texts_of(item.marks))
         elif not item.is_line and not item.part_of:
             yield item.outline.bounds()
+
+
+def _site_edges(cluster: Scene) -> Iterator[Rect]:
+    """Yield the four sides of each site, so that a card stands wholly inside or outside."""
+    for item in cluster.items:
+        if item.z == SITE_Z:
+            site = item.outline.bounds()
+            yield from (Rect(site.x, y, site.width, 0) for y in (site.y, site.bottom))
+            yield from (Rect(x, site.y, 0, site.height) for x in (site.x, site.right))
 
 
 def _clear_of(obstacles: Sequence[Rect], rect: Rect) -> Rect:

@@ -6,7 +6,11 @@ from PySide6.QtTest import QTest
 
 from designer.app.canvas.overlays.adornments import handle_points
 from designer.drawing.graphics.geometry import Point
+from designer.model.era import Era
+from designer.model.switch import NetworkLayout
 from designer.model.view import View
+from designer.planning.blueprint import Blueprint
+from tests.support.blueprints import built
 from tests.support.builders import project_of, two_plus_one
 from tests.support.first_drawing import on
 from tests.support.surroundings import CORE, DMZ, REMARK, WALL, annotated
@@ -21,7 +25,8 @@ def window(open_window):
 
 
 @pytest.fixture
-def network(window):
+def network(open_window):
+    window = open_window(project_of(annotated(built(Blueprint(1, 1, era=Era.W2025, network=NetworkLayout.CONVERGED)))))
     window.canvas.show_view(View.NETWORK)
     return window
 
@@ -56,7 +61,7 @@ def test_the_context_menu_has_a_tick_for_a_frame(window):
     assert not action.isChecked()
     action.trigger()
     assert (window.canvas.design.find(WALL.id).is_frame, action.isChecked()) == (True, True)
-    window.controller.undo()
+    window.actions_set.trigger("edit.undo")
     assert (window.canvas.design.find(WALL.id), action.isChecked()) == (WALL, False)
 
 
