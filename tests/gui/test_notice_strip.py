@@ -29,7 +29,8 @@ def test_undo_takes_along_what_was_said_of_the_step(window: MainWindow, qtbot) -
     qtbot.waitUntil(grid.isVisible)
     QGuiApplication.clipboard().setText("Name\tMemory\nP1\t32 GiB\nP2\t48 GiB\n")
     QTest.keyClick(grid, Qt.Key.Key_V, Qt.KeyboardModifier.ControlModifier)
-    assert (window.strip.isVisible(), str(window.strip.notice.message)) == (True, "4 cells were pasted.")
+    assert window.strip.isVisible()
+    assert str(window.strip.notice.message) == "4 cells were pasted. Changed only in 2+1."
 
     window.actions_set.action("edit.undo").trigger()
 

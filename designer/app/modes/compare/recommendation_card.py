@@ -34,6 +34,7 @@ from designer.comparison.decision import options_of, takeover_label, translation
 from designer.comparison.questions.question import QUESTIONS_TITLE
 from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice, overruling_choice
 from designer.drawing.graphics.ink import Face, Role
+from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.reshape import AddDerivedDesign, AddShape
 from designer.editing.commands.variants import AddRegisterEntry, RecommendDesign
 from designer.editing.undo.command import Command
@@ -222,7 +223,11 @@ class RecommendationCard(QWidget):
 
     def _show_advice(self, comparison: Comparison | Ranking, recommendation: Recommendation) -> None:
         if (suggestion := comparison.suggestion) is not None:
-            self._add_offer(suggestion.title, suggestion.paragraph, suggestion.label, self.add_suggestion)
+            # The cause is a set size, which the box of unequal equipment may have named already.
+            remedies = [unequal.remedy for unequal in self._unequal_equipment()]
+            named_ids = [remedy.design_id for remedy in remedies if isinstance(remedy, MakeAutomatic)]
+            text = suggestion.sentence if suggestion.based_on in named_ids else suggestion.paragraph
+            self._add_offer(suggestion.title, text, suggestion.label, self.add_suggestion)
         elif (takeover := recommendation.takeover) is not None:
             label = takeover_label(self._label, takeover)
             command = AddShape(recommendation.design, takeover.shape, self._context.text(label))
