@@ -17,7 +17,7 @@ from designer.drawing.graphics.ink import TINT_OF, Face, Role, Stroke
 from designer.drawing.graphics.lettering import STACK_LEADING, Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, area, card, line
 from designer.drawing.symbols.display_state import AS_DESIGNED, Health
-from designer.drawing.symbols.pictograms import DRUM_ASPECT, building, drum, scales, server_front
+from designer.drawing.symbols.pictograms import DRUM_ASPECT, building, drum, no_vote_ring, scales, server_front
 from designer.drawing.symbols.site import ROLE_OF, name_forms
 from designer.drawing.symbols.store_sign import pool_drums, pool_frame
 from designer.model.design import Design
@@ -103,6 +103,8 @@ class Miniature:
                 first, front = place.nodes[0], place.front
                 health = _health(first.id, self.down.nodes, self.off.nodes)
                 yield from server_front(front, health)
+                if not first.votes:
+                    yield no_vote_ring(front)
                 if len(place.nodes) > 1:
                     at = Point(front.x - 3 * self.unit, baseline(front.centre.y, style.size))
                     yield self.lettering.line(_count_text(place.nodes), at, style, anchor="end")

@@ -2,7 +2,7 @@
 
 Chips fill the card's rows. If they do not all fit, the longest names are shortened, as far as that makes room for all.
 Otherwise the card names those that fit, and a last chip counts the rest. It only counts its VMs, by state, where it has
-room for no name, or where that last chip would hide a VM that is not running.
+room for no name or for one among many, or where that last chip would hide a VM that is not running.
 """
 
 from collections.abc import Collection, Iterator, Sequence
@@ -35,6 +35,7 @@ HostedVm = tuple[VirtualMachine, ChipLook]
 _CACHE_SIZE = 4096
 _RADIUS = 5.0
 _SHORTENING_STEP = 4.0
+_MOST_BESIDE_ONE_NAME = 4
 _MOST_CHIPS = 12
 """No card has room for more, however short the names."""
 
@@ -47,7 +48,8 @@ def vm_items(
     shown, hidden = list(tenants), []
     if not slots:
         shown, hidden, slots = _split_visible(tenants, lettering)
-    if not shown or not all(map(_is_running, hidden)):
+    is_name_a_mere_sample = len(shown) == 1 and len(hidden) > _MOST_BESIDE_ONE_NAME
+    if not shown or is_name_a_mere_sample or not all(map(_is_running, hidden)):
         yield _tally_item(node_id, card, tenants, lettering, planned_off=planned_off)
         return
     for (vm, look), slot in zip(shown, slots, strict=False):

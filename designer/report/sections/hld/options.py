@@ -117,7 +117,7 @@ def _diagrams(evidence: Evidence) -> Storyboard:
         for design in designs
     )
     has_silent = any(not node.votes for design in designs for node in design.nodes)
-    caption = msg("The variants; a server with a slashed ring has no vote") if has_silent else msg("The variants")
+    caption = msg("The variants; a server with a small ring has no vote") if has_silent else msg("The variants")
     if len(frames) == _ABREAST + 1:  # the last one would stand alone, perhaps on another page
         return Storyboard(caption, caption, frames, abreast=2, name="diagrams")
     return Storyboard(caption, caption, frames, _ABREAST, whole=len(frames) <= 2 * _ABREAST, name="diagrams")

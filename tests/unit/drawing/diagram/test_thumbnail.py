@@ -26,11 +26,12 @@ def sides(found: list[Rect]) -> str:
     return "".join("P" if box.centre.x < WIDTH / 2 else "S" for box in found)
 
 
-def test_each_node_is_a_server_at_its_site():
+def test_each_node_is_a_server_at_its_site_and_one_without_a_vote_has_a_ring():
     marks = thumbnail(built(Blueprint(3, 2, no_votes=("p3",))), LETTERING, WIDTH)
-    servers = boxes(marks, Role.CHASSIS)
+    servers, (ring,) = boxes(marks, Role.CHASSIS), boxes(marks, Role.PANEL, Role.THIRD)
 
     assert sides(servers) == "PPPSS"
+    assert [server.overlaps(ring) for server in servers] == [False, False, True, False, False]
 
 
 def test_the_arrow_points_from_the_filled_drum_to_the_outlined_one():

@@ -53,7 +53,7 @@ def test_only_a_name_that_is_too_long_is_shortened_and_paper_writes_it_out():
     assert long_name in "".join(words(with_whole_names(scene, RULER)))
 
 
-@pytest.mark.parametrize("least_text", [0, 12, 17, 22])
+@pytest.mark.parametrize("least_text", [0, 12, 17])
 def test_a_crowded_node_names_those_that_fit_and_counts_the_rest(least_text):
     design = with_vms_on_p1(*(f"app-{number}" for number in range(20)))
     scene = at_size(design, least_text)
