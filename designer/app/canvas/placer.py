@@ -123,7 +123,8 @@ class Placeable:
             return self.witness_kind is WitnessKind.DISK
         if self.kind is ElementKind.VM and design.nodes:
             cards = boxes(design)
-            if any(cards[store.id].holds(x, y) for store in (*design.arrays, *design.pools)):
+            stores: tuple[Array | StoragePool, ...] = (*design.arrays, *design.pools)
+            if any(cards[store.id].holds(x, y) for store in stores):
                 return False
         needs_main_site = self.kind in _SITED or self.kind in _HOSTED
         site = site_at(design, x, y)
