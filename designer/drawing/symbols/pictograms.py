@@ -53,9 +53,10 @@ def server_front(box: Rect, health: Health = Health.UP, *, blank: float = 0.0) -
 
 
 def no_vote_ring(front: Rect) -> Mark:
-    """Mark the corner of a front that is too small for the words "no vote"."""
-    radius = 0.36 * front.height
-    return Path(circle(Point(front.right, front.y), radius), Role.PANEL, Stroke(Role.THIRD, 0.45 * radius))
+    """Mark a front that is too small for the words "no vote", beside its lamp."""
+    radius = 0.32 * front.height
+    centre = Point(label_end(front) - radius, front.centre.y)
+    return Path(circle(centre, radius), Role.PANEL, Stroke(Role.THIRD, 0.45 * radius))
 
 
 def small_server(_role: Role) -> tuple[Mark, ...]:
