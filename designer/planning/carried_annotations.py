@@ -7,7 +7,7 @@ thus holds the fourth node of a 2+2, and a DMZ to the right of the sites moves o
 The bends of an arrow suit only the places that its ends had when it was bent, so they go when an end moves.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from designer.model.design import Design
 from designer.model.layout import Layout, Place
@@ -32,7 +32,7 @@ def carried_places(source: Design, target: Design) -> list[Place]:
     if not frames:
         return places
 
-    old, new = _rects(source), _rects(target)
+    old, new = symbol_rects(source), symbol_rects(target)
     across, down = _edge_moves(source, old, new)
     for box in source.laid_out_boxes:
         is_framed = any(_holds(old[frame.element], old[box.id]) for frame in frames)
@@ -55,13 +55,13 @@ def carried_places(source: Design, target: Design) -> list[Place]:
     return places
 
 
-def without_stale_bends(before: Design, after: Design) -> Layout:
+def without_stale_bends(before: Design, after: Design, rects_of: Callable[[Design], _Rects]) -> Layout:
     """Return the layout of ``after`` without the bends of those arrows of which one end has moved or grown."""
     bent = [before.find(route.link) for route in after.layout.routes if before.layout.route_of(route.link)]
     arrows = [arrow for arrow in bent if isinstance(arrow, Arrow)]
     if not arrows:
         return after.layout
-    old, new = _rects(before), _rects(after)
+    old, new = rects_of(before), rects_of(after)
     stale = frozenset(arrow.id for arrow in arrows if _span(before, arrow, old) != _span(after, arrow, new))
     return after.layout.without(stale) if stale else after.layout
 
@@ -73,7 +73,8 @@ def _span(design: Design, arrow: Arrow, rects: _Rects) -> tuple[Box, ...]:
     return tuple(end.moved(-ends[0].x, -ends[0].y) for end in ends)
 
 
-def _rects(design: Design) -> dict[str, Box]:
+def symbol_rects(design: Design) -> dict[str, Box]:
+    """Return the rectangle of every symbol. A site encloses its members."""
     places = (*arrange(design).places, *design.layout.places, *box_places(design))
     rects = {place.element: footprint(design.by_id[place.element], place) for place in places}
     for site in design.sites:

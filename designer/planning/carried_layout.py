@@ -24,7 +24,7 @@ from designer.planning.auto_layout import (
     site_members,
 )
 from designer.planning.box_places import box_places
-from designer.planning.carried_annotations import carried_places, without_stale_bends
+from designer.planning.carried_annotations import carried_places, symbol_rects, without_stale_bends
 from designer.planning.footprints import Box, bounding_box, footprint, padded, pool_room
 
 _COLUMN, _ROW = NODE_WIDTH + COLUMN_GAP, NODE_HEIGHT + ROW_GAP
@@ -36,7 +36,7 @@ def carried_layout(before: Design, after: Design) -> Layout:
     if not before.floating_ids and not layout.routes:
         return layout
     layout = layout.with_places(*carried_places(before, after.evolve(layout=layout)))
-    return without_stale_bends(before, after.evolve(layout=layout))
+    return without_stale_bends(before, after.evolve(layout=layout), symbol_rects)
 
 
 def _carried_cluster(before: Design, after: Design) -> Layout:

@@ -6,6 +6,7 @@ from designer.base.errors import EditRefused
 from designer.base.grouping import group_by
 from designer.base.ids import replace_by_id
 from designer.base.texts import Message, msg, msg_n
+from designer.editing.layout import bounds
 from designer.editing.layout.shifting import pinned
 from designer.editing.layout.spacing import kept_apart
 from designer.editing.support.by_architecture import editing_of
@@ -36,7 +37,7 @@ def in_design(project: Project, design_id: str, change: Callable[[Design], Desig
     after = kept_apart(before, pinned(before, changed))
     if after is before or after == before:
         return project
-    if (layout := without_stale_bends(before, after)) is not after.layout:
+    if (layout := without_stale_bends(before, after, bounds.boxes)) is not after.layout:
         after = after.evolve(layout=layout)
     return project.with_design(with_following_label(project, before, after))
 
