@@ -71,7 +71,7 @@ from designer.editing.commands.reshape import AddDerivedDesign, AddShape, AddVar
 from designer.editing.commands.resources import AddResource, RemoveResource, ReplaceResource, SetDependencies
 from designer.editing.commands.server_model import ServerScope, UseServerModel, UseUsualServers
 from designer.editing.commands.storage_product import ChangeStorage
-from designer.editing.commands.surroundings import MoveOutOfSite, ResizeBox, SetBoxIcon
+from designer.editing.commands.surroundings import MoveOutOfSite, ResizeBox, SetBoxIcon, SetFrame
 from designer.editing.commands.switches import RemovePort, SetPeer
 from designer.editing.commands.templates import LoadTemplate
 from designer.editing.commands.variants import (
@@ -92,6 +92,7 @@ from designer.editing.commands.variants import (
     ReplaceRegisterEntry,
     ReplaceScenario,
 )
+from designer.editing.commands.view_annotations import ANNOTATION_KINDS, AddToView
 from designer.editing.copying.clipboard import Paste, copy
 from designer.editing.copying.duplicate import CopyBeside, CopyElements, PasteProperties
 from designer.editing.layout.bounds import has_place
@@ -139,6 +140,7 @@ from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, S2D_CAMPUS,
 from designer.model.surroundings import BoxIcon
 from designer.model.switch import NetworkLayout
 from designer.model.value_kind import ValueKind
+from designer.model.view import View
 from designer.model.witness import WitnessKind
 from designer.model.workload import FurtherKind, FurtherResource
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -494,6 +496,8 @@ DESIGN_COMMANDS = (
     "MoveEnd",
     "AddArrow",
     "SetBoxIcon",
+    "SetFrame",
+    "AddToView",
     "MoveOutOfSite",
     "ResizeBox",
     "MoveElements",
@@ -724,6 +728,15 @@ def _design_commands(design: Design) -> dict[str, SearchStrategy[Command]]:
         | st.builds(Connect, this, known, known),
         "AddArrow": st.builds(AddArrow, this, known, known),
         "SetBoxIcon": st.builds(SetBoxIcon, this, _ids_of(design, "boxes"), st.sampled_from(BoxIcon)),
+        "SetFrame": st.builds(SetFrame, this, st.tuples(_ids_of(design, "boxes")), st.booleans()),
+        "AddToView": st.builds(
+            AddToView,
+            this,
+            st.sampled_from(sorted(ANNOTATION_KINDS)),
+            st.sampled_from((View.NETWORK, View.STORAGE)),
+            _coordinates,
+            _coordinates,
+        ),
         "ResizeBox": st.builds(
             ResizeBox, this, _ids_of(design, "boxes"), _coordinates, _coordinates, _coordinates, _coordinates
         ),
