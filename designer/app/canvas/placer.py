@@ -122,9 +122,8 @@ class Placeable:
         if self.kind in {ElementKind.WITNESS, ElementKind.MEDIATOR}:
             return self.witness_kind is WitnessKind.DISK
         if self.kind is ElementKind.VM and design.nodes:
-            cards = boxes(design)
-            stores: tuple[Array | StoragePool, ...] = (*design.arrays, *design.pools)
-            if any(cards[store.id].holds(x, y) for store in stores):
+            under = [design.by_id[key] for key, box in boxes(design).items() if box.holds(x, y)]
+            if any(isinstance(element, Array | StoragePool) for element in under):
                 return False
         needs_main_site = self.kind in _SITED or self.kind in _HOSTED
         site = site_at(design, x, y)

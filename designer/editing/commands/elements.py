@@ -48,6 +48,7 @@ from designer.model.value_kind import ValueKind
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VirtualMachine, WorkloadKind
 from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
+from designer.planning.sizing.placement import lone_standby
 
 _TYPES: dict[ElementKind, type[Element]] = {
     ElementKind.ARRAY: Array,
@@ -179,7 +180,7 @@ class AddElement(BaseCommand):
         if is_on_node:
             vm = as_set(vm, ValueKind.NODE)
         if self.inside is not None:
-            vm = new_elements.with_home_site(design, vm)
+            vm = with_home_site(design, vm)
         return with_element(after, vm)
 
     def _create_single(self, design: Design) -> tuple[Design, str | None]:
@@ -237,6 +238,15 @@ def _with_addition(design: Design, command: AddElement) -> Design:
     return kept_level(design, command.added_to(design))
 
 
+def with_home_site(design: Design, vm: VirtualMachine) -> VirtualMachine:
+    """Give the VM its node's site as its home, if generating could move it away, here or in another variant."""
+    site = design.site(design.node(vm.node).site)
+    standby = lone_standby(design)
+    has_hosts_elsewhere = any(node.site != site.id and node != standby for node in design.nodes)
+    could_leave = design.cluster.spreads_vms or site.role is not SiteRole.PRIMARY
+    return vm.evolve(home_site=site.role) if design.is_stretched and has_hosts_elsewhere and could_leave else vm
+
+
 def _new_id(before: Design, after: Design, kind: ElementKind) -> str:
     """Return the id of the added element, not of those that came with it."""
     fresh = [element for element in after.elements() if element.id not in before.by_id]
@@ -268,7 +278,7 @@ class AddVms(DesignCommand):
         on_nodes = []
         for vm, (_, node_id) in zip(added, self.vms, strict=True):
             if node_id:
-                on_nodes.append(new_elements.with_home_site(design, as_set(vm, ValueKind.NODE)))
+                on_nodes.append(with_home_site(design, as_set(vm, ValueKind.NODE)))
         after = with_element(after, *on_nodes)
         return with_volumes_at_own_site(after, after.by_id.keys() - design.by_id.keys())
 

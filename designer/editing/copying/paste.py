@@ -20,6 +20,7 @@ from dataclasses import dataclass, field
 from designer.base.errors import EditRefused
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.editing.commands.elements import with_home_site
 from designer.editing.layout.shifting import ends_of, pinned, with_places
 from designer.editing.layout.spacing import collision_free_offset, with_free_positions
 from designer.editing.support import allowed_connections
@@ -39,7 +40,6 @@ from designer.editing.support.new_elements import (
     QUORUM_MODES,
     emptiest_node,
     groups_with_owners,
-    with_home_site,
     with_mediator_paths,
 )
 from designer.editing.support.volumes import fitted_lun, fitted_node, shared_volume, volume_loads, with_set_csv_count

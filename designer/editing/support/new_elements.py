@@ -40,7 +40,6 @@ from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import ResourceGroup, VirtualMachine, WorkloadKind, change_by_class
 from designer.planning.arithmetic.packing import owners_by_turn
 from designer.planning.network.traffic import default_networks
-from designer.planning.sizing.placement import lone_standby
 from designer.storage.lookup import kinds_of
 
 
@@ -354,15 +353,6 @@ def host_node(design: Design, inside: str | None) -> Node:
     if design.nodes:
         return min(design.nodes, key=lambda node: design.site(node.site).role is not SiteRole.PRIMARY)
     raise refusal("no-node", msg("A VM needs a node. Add a node first."))
-
-
-def with_home_site(design: Design, vm: VirtualMachine) -> VirtualMachine:
-    """Give the VM its node's site as its home, if generating could move it away, here or in another variant."""
-    site = design.site(design.node(vm.node).site)
-    standby = lone_standby(design)
-    has_hosts_elsewhere = any(node.site != site.id and node != standby for node in design.nodes)
-    could_leave = design.cluster.spreads_vms or site.role is not SiteRole.PRIMARY
-    return vm.evolve(home_site=site.role) if design.is_stretched and has_hosts_elsewhere and could_leave else vm
 
 
 def emptiest_node(design: Design, site_id: str) -> Node:
