@@ -16,7 +16,9 @@ from designer.app.services.context import AppContext
 from designer.app.window.main_window import MainWindow
 from designer.assets.loader import resource_bytes
 from designer.base.texts import Message
+from designer.editing.commands.elements import AddElement
 from designer.editing.commands.placement import SetWaypoints
+from designer.editing.support.new_elements import ElementKind
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 
@@ -77,8 +79,11 @@ def test_every_action_has_a_menu_entry_or_a_key_and_is_in_the_palette(
 
     design = window._controller.design
     window._controller.run(SetWaypoints(design.id, "link-replication", ((400, 600),)))
+    window._controller.run(AddElement(design.id, ElementKind.BOX))
+    window._controller.select(("box-1",))
+    box_menu = window.menus.element_menu()
     window._controller.select(("link-replication",))
-    menus = window.menuBar(), window.menus.element_menu(), window.menus.background_menu()
+    menus = window.menuBar(), box_menu, window.menus.element_menu(), window.menus.background_menu()
     placed = {action.objectName() for menu in menus for entry in menu.actions() for action in _below(entry)}
     placed |= {spec.id for spec in SPECS.values() if key_text(spec)}
     placed |= {name for name in SPECS if name.startswith(("view.theme_", "view.language_"))}  # in Preferences
