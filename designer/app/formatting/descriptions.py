@@ -6,11 +6,11 @@ from designer.app.document.document_controller import CheckResult
 from designer.app.formatting.by_architecture import terms_of
 from designer.app.formatting.key_facts import key_facts
 from designer.app.services.context import AppContext
+from designer.assessment.missing_vote import missing_vote_text
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.drawing.graphics.ink import Role
 from designer.editing.support.lookups import caption
 from designer.help.role_texts import role_counts, role_kind_name
-from designer.help.vote_texts import missing_vote_text
 from designer.model.array import Array, ConsistencyGroup, LunCopy, LunPair
 from designer.model.design import Design, Element
 from designer.model.link import Network, NetworkLink, ReplicationLink, SanLink, WitnessPath

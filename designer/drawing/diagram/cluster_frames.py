@@ -91,7 +91,7 @@ def _enclosed_together(cluster: Design, placing: Placing) -> list[Sequence[Node]
         return []
     by_site: list[Sequence[Node]] = [nodes for site in cluster.sites if (nodes := cluster.nodes_in(site.id))]
     whole = _around_nodes(cluster.nodes, placing).grown(_MARGIN)
-    stores = (placing.cards.get(store.id) for store in (*cluster.arrays, *cluster.pools))
+    stores = (placing.cards.get(store.id) for store in cluster.stores)
     takes_in_storage = any(whole.overlaps(store) for store in stores if store is not None)
     is_side_by_side = all(gap.width > 0 for gap in _gaps(cluster.nodes, placing))
     return [cluster.nodes] if is_side_by_side and not takes_in_storage else by_site

@@ -45,7 +45,8 @@ def vm_items(
 ) -> Iterator[SceneItem]:
     """Yield the chips of a node's VMs, and the count of those that have none."""
     slots = slots_for_all([vm for vm, _ in tenants], lettering)
-    shown, hidden = list(tenants), []
+    shown = list(tenants)
+    hidden: list[HostedVm] = []
     if not slots:
         shown, hidden, slots = _split_visible(tenants, lettering)
     is_name_a_mere_sample = len(shown) == 1 and len(hidden) > _MOST_BESIDE_ONE_NAME

@@ -4,6 +4,7 @@ from itertools import combinations
 
 import pytest
 
+from designer.assessment.missing_vote import missing_vote_text
 from designer.base.texts import ENGLISH
 from designer.drawing.clicked_part import part_at
 from designer.drawing.diagram.compose import PictureOptions
@@ -11,7 +12,6 @@ from designer.drawing.graphics.marks import flattened
 from designer.drawing.graphics.whole_names import with_whole_names
 from designer.drawing.symbols.display_state import DisplayState, VmDisplayState, VmStatus
 from designer.drawing.symbols.icons import scales_icon
-from designer.help.vote_texts import missing_vote_text
 from designer.model.layout import Layout
 from designer.model.requirements import USUAL_DISTANCE_KM
 from designer.planning.blueprint import Blueprint, WitnessPlace, build

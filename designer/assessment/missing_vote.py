@@ -3,15 +3,18 @@
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.replica.clusters import each_cluster
 
 
 def missing_vote_text(design: Design, node: Node) -> Message | None:
     """Explain a node's missing vote; None if it has one."""
     if node.votes:
         return None
-    votes_by_site = [sum(member.votes for member in design.nodes_in(site.id)) for site in design.sites]
+    own_clusters = (cluster for cluster in each_cluster(design) if node.id in cluster.node_ids)
+    cluster = next(own_clusters, design)
+    votes_by_site = [sum(member.votes for member in cluster.nodes_in(site.id)) for site in cluster.sites]
     voting = [votes for votes in votes_by_site if votes]
     are_sites_equal = len(voting) == 2 and voting[0] == voting[1]
-    if design.is_stretched and design.witness is not None and are_sites_equal:
+    if cluster.witness is not None and are_sites_equal:
         return msg("No vote, so that both sites have equal votes and the witness decides. It still runs VMs.")
     return msg("No vote: the node does not count towards quorum. It still runs VMs.")
