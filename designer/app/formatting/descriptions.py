@@ -41,6 +41,8 @@ def kind_of(element: Element, design: Design | None = None) -> Message:
         return terms_of(design).link
     if isinstance(element, VirtualMachine):
         return role_kind_name(element.kind)
+    if isinstance(element, ExternalBox) and element.is_frame:
+        return msg_in("kind", "frame")
     if isinstance(element, LunPair) and (element.csv or element.r2 is None):
         return msg_in("kind", "CSV") if element.csv else msg("LUN")
     return _SITE_KINDS[element.role] if isinstance(element, Site) else _KINDS[type(element)]

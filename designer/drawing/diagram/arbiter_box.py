@@ -5,6 +5,7 @@ The box is still three elements: each name in it selects its own.
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from math import ceil
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
@@ -91,7 +92,7 @@ def boxed(placing: Placing, box: ArbiterBox | None, lettering: Lettering) -> Pla
     anchor, style = placing.cards[box.arbiters[0].id], _name_style(lettering)
     words = sum(lettering.width(text, style) + _space(lettering) for text in _words(box))
     if box.typed_name:
-        words = max(words, lettering.width(_joined(box.typed_name, box.place), _FACTS))
+        words = max(words, ceil(lettering.width(_joined(box.typed_name, box.place), _FACTS)) + 1)
     width = min(max(_LEAST_WIDTH, words + 2 * _INSET), 2 * _LEAST_WIDTH * lettering.weight)
     width += _sign_room(lettering)
     height = max(_LEAST_HEIGHT, 2.6 * style.size + 2 * _INSET)
@@ -117,7 +118,8 @@ def box_items(
         state = why
     texts = _second_lines(box, state, has_failed=bool(failed))
     indent, side = _sign_room(lettering), _sign_room(lettering) - _INSET / 2
-    style, room = replace(_FACTS, role=health.role_or(Role.DIM)) if failed else _FACTS, rect.width - indent - _INSET
+    style = replace(_FACTS, role=health.role_or(Role.DIM)) if failed else _FACTS
+    room = rect.width - indent - 2 * _INSET
     at = Point((indent + rect.width) / 2, baseline(0.7 * rect.height, lettering.size(style)))
     tint = TINT_OF[role] if role is Role.THIRD else health.tint_or(Role.TRACK)
     sign = scales if isinstance(box.arbiters[0], Witness) else target

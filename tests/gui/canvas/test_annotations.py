@@ -108,3 +108,13 @@ def test_the_keyboard_places_nudges_copies_and_deletes_in_the_network_view(netwo
     assert not rect_of(network, copy.id).overlaps(rect_of(network, CORE.id))
     network.actions_set.trigger("edit.delete")
     assert (canvas.design.find(copy.id), canvas.shown_view) == (None, View.NETWORK)
+
+
+def test_the_arrow_tool_makes_a_callout_of_a_note(window):
+    arrows = window.canvas.design.arrows
+    links = [link.id for link in window.canvas.design.replication_links]
+    label = next(item for item in window.canvas.picture.upper if item.element_id in links)
+    window.actions_set.action("tool.arrow").trigger()
+    drag(window, on(window, "note-7"), window.canvas.view.mapFromScene(*label.bounds.centre))
+    assert window.canvas.design.find("note-7").about in links
+    assert window.canvas.design.arrows == arrows

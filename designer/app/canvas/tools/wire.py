@@ -41,7 +41,7 @@ class LinkDrag:
 
     @property
     def _is_arrow(self) -> bool:
-        return self._draws_arrows or self._moved_arrow is not None
+        return (self._draws_arrows and not self._is_callout) or self._moved_arrow is not None
 
     @property
     def _is_from_box(self) -> bool:
@@ -50,8 +50,10 @@ class LinkDrag:
 
     @property
     def _is_callout(self) -> bool:
+        """Whatever the tool, a new line from a note is its leader."""
         design = self._host.design
-        return design is not None and isinstance(design.find(self._source or ""), Note) and not self._is_arrow
+        is_from_note = design is not None and isinstance(design.find(self._source or ""), Note)
+        return is_from_note and self._moved_arrow is None
 
     def _is_joint(self, element: Element | None) -> bool:
         if self._is_callout:
@@ -165,10 +167,11 @@ class LinkDrag:
             self._host.show_hint(self._refusals[target])
             return False
         reconnected = self._reconnected
+        is_arrow = self._is_arrow
         self.drop()
         if reconnected is None:
             arrow = AddArrow(design.id, source, target, self._host.shown_view)
-            is_done = self._host.commit_new(arrow if self._draws_arrows else Connect(design.id, source, target))
+            is_done = self._host.commit_new(arrow if is_arrow else Connect(design.id, source, target))
             if is_done and not repeats:
                 self._host.finish_tool()
                 if self._host.design and self._host.design.arrows != design.arrows:

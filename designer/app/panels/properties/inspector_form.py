@@ -261,7 +261,8 @@ class InspectorForm(QScrollArea):
         self._add_fields(usual, layout)
         if any(isinstance(element, ExternalBox) and element.is_repository for element in elements):
             layout.addWidget(styled_label(self._context.text(FOLLOWS_POLICY), role="field", wrap=True))
-        if usual and elements and (caveat := _NOT_SIMULATED.get(type(elements[0]))):
+        are_frames = all(isinstance(element, ExternalBox) and element.is_frame for element in elements)
+        if usual and not are_frames and (caveat := _NOT_SIMULATED.get(type(elements[0]))):
             layout.addWidget(styled_label(self._context.text(caveat), role="field", wrap=True))
         if not elements:
             self.layout_choice = LayoutChoice(self._controller, self._context)
