@@ -4,15 +4,16 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from designer.drawing.diagram.placement import Placing
-from designer.drawing.graphics.geometry import Rect
+from designer.drawing.graphics.geometry import Rect, translation
 from designer.drawing.graphics.lettering import Lettering
-from designer.drawing.graphics.marks import bounds_of
+from designer.drawing.graphics.marks import Group, bounds_of
 from designer.drawing.graphics.scene import LABEL_Z, LINE_Z, Scene, SceneItem, placed
-from designer.drawing.symbols.note import leader, note_card, point_on_line
+from designer.drawing.symbols.note import MOST_LENGTHENING, leader, note_card, note_height, point_on_line
 from designer.model.design import Design
 from designer.model.note import Note
 from designer.model.workload import VirtualMachine
 
+_WIDENING_STEP = 16.0
 _BESIDE_LABEL = 2.0
 """A label lies over the lines, and would hide half of a leader's dot on its edge."""
 
@@ -20,11 +21,15 @@ _BESIDE_LABEL = 2.0
 def note_items(design: Design, placing: Placing, lettering: Lettering) -> Iterator[SceneItem]:
     """Yield the cards of the overview's notes."""
     for note in design.laid_out_notes:
-        yield note_item(note, placing.cards[note.id], lettering)
+        rect = placing.cards[note.id]
+        yield note_item(note, rect, lettering, widening=_widening(note, placing, lettering))
 
 
-def note_item(note: Note, rect: Rect, lettering: Lettering) -> SceneItem:
-    marks = note_card(note.text, rect.width, rect.height, lettering, colour=note.colour)
+def note_item(note: Note, rect: Rect, lettering: Lettering, *, widening: float = 0.0) -> SceneItem:
+    """Build a note's card, which is drawn wider than its ``rect`` by ``widening`` on each side."""
+    marks = note_card(note.text, rect.width + 2 * widening, rect.height, lettering, colour=note.colour)
+    if widening:
+        marks = (Group(marks, translation(-widening, 0)),)
     first = next(iter(note.text.strip().splitlines()), "")
     item = placed(note.id, marks, rect, 6, hint=note.text or None, title=first)
     return replace(item, bounds=item.bounds.united(bounds_of(item.marks)))
@@ -41,6 +46,25 @@ def leader_items(design: Design, rects: Mapping[str, Rect], scene: Scene) -> Ite
         if target is not None:
             marks, curve = leader(rects[note.id], target, note.colour)
             yield SceneItem(f"{note.id}:leader", note.id, LINE_Z, marks, curve, bounds_of(marks), is_line=True)
+
+
+def _widening(note: Note, placing: Placing, lettering: Lettering) -> float:
+    """Let a note grow sideways with its enlarged text, as far as it needs to and has free room."""
+    rect = placing.cards[note.id]
+    if not lettering.is_brief:
+        return 0.0
+    obstacles = [card for key, card in placing.cards.items() if key != note.id]
+    obstacles += [site for site in placing.sites.values() if not site.overlaps(rect)]
+    own_sites = [site for site in placing.sites.values() if site.contains(rect)]
+    widening = 0.0
+    while note_height(note.text, rect.width + 2 * widening, lettering) > MOST_LENGTHENING * rect.height - 1:
+        further = widening + _WIDENING_STEP
+        wider = Rect(rect.x - further, rect.y, rect.width + 2 * further, MOST_LENGTHENING * rect.height)
+        leaves_site = any(wider.x < site.x or wider.right > site.right for site in own_sites)
+        if wider.width > lettering.weight * rect.width or leaves_site or any(map(wider.overlaps, obstacles)):
+            break
+        widening = further
+    return widening
 
 
 def _target_in(scene: Scene, element_id: str, note: Rect) -> Rect | None:

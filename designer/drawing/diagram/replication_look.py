@@ -6,7 +6,7 @@ from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import milliseconds_text, percent_text
 from designer.drawing.diagram.links import distance_text
-from designer.drawing.symbols.display_state import DisplayState
+from designer.drawing.symbols.display_state import AS_DESIGNED, DisplayState
 from designer.drawing.symbols.volume_look import look_of
 from designer.model.array import LunPair, PairState, ReplicationMode
 from designer.model.defaults.typed_names import is_typed
@@ -82,10 +82,13 @@ class ReplicationLook:
         return msg("{name} · {facts}", name=look_of(self.design, self.luns[0]).replicator, facts=name), name
 
     def captions(self) -> list[Message | str]:
-        """Return what stands above the label: a typed name, and the product if the distance has taken its place."""
+        """Return what stands above the label unless that says it: a typed name, the product and the distance."""
         captions: list[Message | str] = [self.link.name] if is_typed(self.link.name) else []
-        if self.is_between_hosts and distance_text(self.design):
+        distance = distance_text(self.design)
+        if distance and self.is_between_hosts:
             captions.append(look_of(self.design, self.luns[0]).replicator)
+        if distance and self.condition is AS_DESIGNED:
+            captions.append(distance)
         return captions
 
     def directions(self) -> tuple[bool, bool, bool]:

@@ -9,6 +9,8 @@ from designer.drawing.graphics.marks import Mark, area, card, dot, line
 from designer.drawing.symbols.card_colours import CARD_INKS, CardInk
 from designer.model.colour import CardColour
 
+MOST_LENGTHENING = 2
+"""Enlarged text may make a card this many times as high."""
 _LEADING = 15.0
 _PADDING = 12.0
 _FROM_CORNER = 20.0
@@ -58,12 +60,9 @@ def note_height(text: str, width: float, lettering: Lettering) -> float:
 def note_card(
     text: str, width: float, height: float, lettering: Lettering, *, colour: CardColour = CardColour.PLAIN
 ) -> tuple[Mark, ...]:
-    """The marks of a note, corner at the origin; what does not fit is cut with an ellipsis.
-
-    Enlarged text may lengthen the card, up to twice its height.
-    """
+    """The marks of a note, corner at the origin; what does not fit is cut with an ellipsis."""
     if lettering.is_brief:
-        height = min(max(height, note_height(text, width, lettering) + 1), 2 * height)
+        height = min(max(height, note_height(text, width, lettering) + 1), MOST_LENGTHENING * height)
     leading = _LEADING * lettering.weight
     lines = max(1, int((height - 2 * _PADDING + 4) // leading))
     at = Point(_PADDING + 4, _PADDING + 10 * lettering.weight)

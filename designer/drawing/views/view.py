@@ -21,6 +21,8 @@ from designer.model.design import Design
 from designer.model.view import View
 
 _SLIDE = 1100.0, 620.0
+_LEAST_NAME_SHARE = 2 / 3
+"""As on a slide, a long name shrinks this far before it moves into a key."""
 _ITEMS = {View.NETWORK: network_items, View.STORAGE: storage_items}
 
 
@@ -66,7 +68,7 @@ def exported_view(design: Design, view: View, ruler: TextRuler, translator: Tran
     """Build the scene of a picture file: the overview for a slide, the other views in full."""
     draw = partial(compose_view, design, view, ruler, translator)
     scene = for_slide(lambda options: draw(options=options)) if view is View.OVERVIEW else draw()
-    return with_whole_names(scene, ruler)
+    return with_whole_names(scene, ruler, _LEAST_NAME_SHARE)
 
 
 def for_slide(draw: Callable[[PictureOptions], Scene]) -> Scene:
