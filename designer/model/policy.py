@@ -330,8 +330,10 @@ class ClusterSettings(Frozen):
     host_peak_mib_s: float | None = Field(default=None, gt=0, le=1_000_000)
     """The sum of the peak disk throughputs of the hosts on which the VMs were measured."""
     requirements: Requirements = Requirements()
-    spreads_vms: bool | None = False
-    """Whether VMs run at both sites where they can. None until it is stated: they stay, but a proposal spreads them."""
+    spreads_vms: bool = False
+    """Whether VMs run at both sites where they can."""
+    is_spread_unstated: bool = False
+    """True of a drawn design until the architect sets ``spreads_vms``. Its VMs stay, but a proposal spreads them."""
     automatic_csvs: bool = False
     """Whether the number of CSVs follows the data."""
     same_servers: bool = False

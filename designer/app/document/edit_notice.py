@@ -17,7 +17,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.costs.lost_prices import lost_prices
 from designer.editing.undo.command import Command
 from designer.editing.unfinished import missing_steps
-from designer.model.design import ANNOTATIONS, Design
+from designer.model.design import Design
 from designer.model.project import Project
 from designer.requirements.like_for_like.commands import MakeEqual
 from designer.requirements.like_for_like.edited import edited_equipment
@@ -27,7 +27,7 @@ from designer.revision.following import has_same_inputs
 from designer.revision.revise import RevisedProject
 
 _MOST_NAMED = 3
-_PRESENTATION = frozenset({"label", "description", "layout", "is_proposal", *ANNOTATIONS})
+_PRESENTATION = frozenset({"label", "description", "layout", "is_proposal", "boxes", "arrows"})
 """The fields of a design that nobody expects to reach another variant, or that are shared with a notice of theirs."""
 
 

@@ -195,7 +195,7 @@ def _with_assumptions(design: Design, model: Design) -> Design:
         timings=theirs.timings.evolve(io_pause_ms=None),
         migration=theirs.migration.with_fields_of(MigrationSettings(), _MIGRATION_SETTINGS),
         costs=Costs(currency=theirs.costs.currency, years=theirs.costs.years),
-        spreads_vms=True if theirs.spreads_vms is None else theirs.spreads_vms,
+        spreads_vms=theirs.spreads_vms or theirs.is_spread_unstated,
         same_servers=True,
     )
     return design.evolve(cluster=cluster)

@@ -442,17 +442,18 @@ def put_into_site(design: Design, element_ids: tuple[str, ...], site_id: str) ->
     if all(isinstance(design.by_id[key], ExternalBox) for key in element_ids):
         return design
     carried = {vm.id for vm in design.vms if vm.node in newcomers}
-    design = cabled(without(design, _invalid_links(design)), newcomers)
+    design = cabled(without(design, _invalid_links(design, newcomers)), newcomers)
     return with_volumes_following(with_site_pools(design) if newcomers else design, carried)
 
 
-def _invalid_links(design: Design) -> tuple[str, ...]:
-    """Return the SAN links that cross sites without a carrier or have one needlessly, and an unused witness path."""
-    torn = [
-        link.id
-        for link in design.san_links
-        if (design.node(link.node).site != design.array(link.array).site) != (link.carried_by is not None)
-    ]
+def _invalid_links(design: Design, moved_ids: list[str]) -> tuple[str, ...]:
+    """Return the SAN links that now cross sites without a carrier or have one needlessly, and an idle witness path."""
+    torn = []
+    for link in design.san_links:
+        crosses_sites = design.node(link.node).site != design.array(link.array).site
+        has_moved = link.node in moved_ids or link.array in moved_ids
+        if has_moved and crosses_sites != (link.carried_by is not None):
+            torn.append(link.id)
     home = None if design.witness is None or design.mediator is not None else design.witness.site
     return (*torn, *(path.id for path in design.witness_paths if path.site == home))
 

@@ -120,6 +120,8 @@ class SetClusterSetting(DesignCommand):
 def with_setting(design: Design, path: str, value: Value) -> Design:
     """A replication interval counts as set from then on. VMs that are no longer spread return to the primary site."""
     changed = design.evolve(cluster=_with_value(design.cluster, path, value, msg("The cluster")))
+    if path == "spreads_vms" and changed.cluster.is_spread_unstated:
+        changed = changed.evolve(cluster=changed.cluster.evolve(is_spread_unstated=False))
     ends_spreading = design.cluster.spreads_vms and not changed.cluster.spreads_vms
     if ends_spreading and design.node_count(SiteRole.PRIMARY) and design.node_count(SiteRole.SECONDARY):
         return with_gathered_vms(changed)

@@ -78,10 +78,29 @@ def _to_only_array(design: Design, node: Node) -> list[SanLink]:
 
 
 def _from_hosts(design: Design, array: Array) -> list[SanLink]:
-    """Link each cabled node of the site to the array, with the same paths as to its first array."""
+    """Link each cabled node of the site to the array, with the same paths as to its first array.
+
+    Where hosts also reach the other site's array, the nodes there get their path to this one.
+    """
     nodes = design.nodes_in(array.site)
-    joined = [links[0].evolve(array=array.id) for node in nodes if (links := design.san_links_of(node.id))]
-    return joined or [_san_link(node, array.id) for node in nodes]
+    local = []
+    for node in nodes:
+        if links := design.san_links_of(node.id):
+            local.append(links[0].evolve(array=array.id, carried_by=None))
+    return (local or [_san_link(node, array.id) for node in nodes]) + _from_other_site(design, array)
+
+
+def _from_other_site(design: Design, array: Array) -> list[SanLink]:
+    carriers = {path.carried_by for path in design.san_links}
+    remote = []
+    for link in design.replication_links:
+        if link.id not in carriers or array.id not in {link.a, link.b}:
+            continue
+        for path in design.san_links:
+            is_to_partner = path.array in {link.a, link.b} and path.carried_by is None
+            if is_to_partner and design.node(path.node).site != array.site:
+                remote.append(path.evolve(array=array.id, carried_by=link.id))
+    return remote
 
 
 def _san_link(node: Node, array_id: str) -> SanLink:

@@ -121,7 +121,7 @@ def _with_defaults(design: Design, old: Platform, new: Platform) -> Design:
 def _settings(platform: Platform) -> ClusterSettings:
     """Return the wizard's cluster settings, without the client's facts and what depends on sites and a witness."""
     cluster = template(platform).cluster.with_fields_of(ClusterSettings(), ("requirements",))
-    cluster = cluster.evolve(spreads_vms=None)  # drawn VMs stay at the site where they were put
+    cluster = cluster.evolve(spreads_vms=False, is_spread_unstated=True)  # drawn VMs stay where they were put
     return cluster.evolve(quorum=ClusterSettings().quorum.evolve(dynamic=cluster.quorum.dynamic), replica=None)
 
 

@@ -6,6 +6,7 @@ import pytest
 
 from designer.comparison.proposal.start import product_of, search_start
 from designer.editing.commands.elements import AddElement, ElementKind
+from designer.editing.commands.placement import MoveIntoSite
 from designer.editing.commands.properties import MoveVms, SetClusterSetting
 from designer.editing.commands.reshape import AddVariant
 from designer.editing.commands.variants import AddEmptyDesign
@@ -101,3 +102,13 @@ def test_a_proposal_spreads_the_vms_unless_the_tick_was_removed():
 
     assert is_spread(drawn())
     assert not is_spread(edited(drawn(), SetClusterSetting(ID, "spreads_vms", False)))
+
+
+@pytest.mark.parametrize("storage", ["activecluster", "storage-replica"])
+def test_an_array_that_is_dragged_away_and_back_has_its_host_paths_again(storage):
+    def paths(project):
+        return {(link.node, link.array, link.carried_by, link.paths) for link in project.designs[0].san_links}
+
+    start = drawn(storage)
+    back = edited(start, MoveIntoSite(ID, ("array-p",), "site-s"), MoveIntoSite(ID, ("array-p",), "site-p"))
+    assert paths(back) == paths(start)
