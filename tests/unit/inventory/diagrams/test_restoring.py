@@ -293,7 +293,7 @@ def test_the_overview_is_found_behind_a_page_with_another_view(drawing):
 def test_vms_that_are_only_counted_stay_with_their_node_and_go_with_it():
     design = build(Blueprint(2, 1, vms=60))
     drawing = Drawing(design)
-    assert drawing.cell("vm-vm-01").get("visible") == "0"
+    assert drawing.cell("vm-vm-59").get("visible") == "0"
 
     drawing.delete("node-p1")
 
