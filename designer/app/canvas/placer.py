@@ -183,12 +183,7 @@ class Placeable:
             return None
         site = site_at(design, x, y)
         if site is None:
-            project = Project(designs=(design,))
-            offers = missing_parts.sites(design) if design.sites else ()
-            outlines = (
-                (offer, boxes(offer.apply(project).design(design.id))[offer.new_id(project)]) for offer in offers
-            )
-            return next((offer for offer, outline in outlines if outline.holds(x, y)), None)
+            return missing_parts.site_at_outline(design, x, y)
         if self.kind is ElementKind.VM and not design.nodes_in(site.id):
             return next((offer for offer in missing_parts.nodes(design) if offer.inside == site.id), None)
         if self.kind is ElementKind.LUN:

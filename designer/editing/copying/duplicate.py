@@ -7,11 +7,13 @@ from designer.base.frozen import INDIVIDUAL
 from designer.base.ids import ID_PATTERN
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.editing.commands.elements import AddElement
 from designer.editing.copying import clipboard
 from designer.editing.copying.clipboard import Paste, fragment_of
 from designer.editing.layout import bounds
 from designer.editing.layout.collision import free_space_for
 from designer.editing.layout.shifting import with_boxes_pinned
+from designer.editing.quick_fixes import missing_parts
 from designer.editing.support import allowed_connections, new_elements
 from designer.editing.support.design_command import DesignCommand
 from designer.editing.support.lookups import (
@@ -122,7 +124,18 @@ class CopyElements(BaseCommand):
                 if reason is not None:
                     raise refusal("cannot-stand-there", reason, element_id, target.id)
         text = clipboard.copy(self._with_boxes_outside(design), self.element_ids)
+        if (adding := self._missing_site(design)) is not None:
+            pasting = Paste(self.design_id, text, inside=adding.new_id(project), wording=self.wording)
+            return pasting.apply(adding.apply(project))
         return Paste(self.design_id, text, self.dx, self.dy, inside=self.inside, wording=self.wording).apply(project)
+
+    def _missing_site(self, design: Design) -> AddElement | None:
+        """Nodes and arrays that are copied onto the outline of the second site create it, as dropped ones do."""
+        are_cards = all(isinstance(design.find(key), Node | Array) for key in self.element_ids)
+        if self.inside is not None or not self.element_ids or not are_cards:
+            return None
+        card = bounds.boxes(design)[self.element_ids[0]].moved(self.dx, self.dy)
+        return missing_parts.site_at_outline(design, card.x + card.width // 2, card.y + card.height // 2, self.wording)
 
     def _with_boxes_outside(self, design: Design) -> Design:
         """Take the boxes whose copies land outside all sites out of their site."""

@@ -1,10 +1,12 @@
 """The commands that add the sites, nodes, VMs and arrays that a half-drawn design lacks."""
 
 from designer.editing.commands.elements import AddElement
+from designer.editing.layout.bounds import boxes, site_at
 from designer.editing.support.by_architecture import editing_of
 from designer.editing.support.new_elements import ElementKind
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
+from designer.model.project import Project
 from designer.model.site import Site
 from designer.model.witness import WitnessKind
 from designer.planning.extent import main_sites
@@ -18,6 +20,18 @@ USUAL_VMS, MOST_VMS = 6, 200
 def sites(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:
     roles = (role for role in editing_of(design).site_roles if design.site_with_role(role) is None)
     return tuple(AddElement(design.id, ElementKind.SITE, role=role, wording=words, wired=True) for role in roles)
+
+
+def site_at_outline(design: Design, x: int, y: int, words: DefaultNames = ENGLISH_NAMES) -> AddElement | None:
+    """Return the command that adds the missing site whose outline holds the point."""
+    if not design.sites or site_at(design, x, y) is not None:
+        return None
+    project = Project(designs=(design,))
+    for adding in sites(design, words):
+        outline = boxes(adding.apply(project).design(design.id))[adding.new_id(project)]
+        if outline.holds(x, y):
+            return adding
+    return None
 
 
 def nodes(design: Design, words: DefaultNames = ENGLISH_NAMES) -> tuple[AddElement, ...]:

@@ -92,6 +92,17 @@ def test_a_site_goes_into_the_empty_second_site_or_to_the_usual_place_wherever_i
     assert edited(one_site, CopyElements(ID, ("site-p",), 731, 57)).design(ID) == expected
 
 
+def test_a_node_that_is_copied_onto_the_outline_of_the_second_site_creates_it(one_site):
+    dragged = edited(one_site, add(ElementKind.SITE))
+    rects = boxes(dragged.design(ID))
+    across = rects["site-s"].x - rects["site-p"].x
+
+    design = edited(one_site, CopyElements(ID, ("p1",), across, 0)).design(ID)
+
+    assert [node.name for node in design.nodes_in("site-s")] == ["S1"]
+    assert boxes(design)["s1"].y == rects["p1"].y
+
+
 def test_a_third_site_with_nodes_is_refused(one_site):
     with pytest.raises(EditRefused, match="at most two sites with nodes"):
         duplicated(duplicated(one_site, "site-p"), "site-p")
