@@ -83,10 +83,8 @@ def _from_hosts(design: Design, array: Array) -> list[SanLink]:
     Where hosts also reach the other site's array, the nodes there get their path to this one.
     """
     nodes = design.nodes_in(array.site)
-    local = []
-    for node in nodes:
-        if links := design.san_links_of(node.id):
-            local.append(links[0].evolve(array=array.id, carried_by=None))
+    models = [links[0] for node in nodes if (links := design.san_links_of(node.id))]
+    local = [link.evolve(array=array.id, carried_by=None) for link in models]
     return (local or [_san_link(node, array.id) for node in nodes]) + _from_other_site(design, array)
 
 

@@ -9,7 +9,7 @@ from designer.base.texts import ENGLISH
 from designer.drawing.clicked_part import part_at
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.graphics.marks import flattened
-from designer.drawing.graphics.whole_names import with_whole_names
+from designer.drawing.graphics.whole_names import cut_texts, with_whole_names
 from designer.drawing.symbols.display_state import DisplayState, VmDisplayState, VmStatus
 from designer.drawing.symbols.icons import scales_icon
 from designer.model.layout import Layout
@@ -17,6 +17,7 @@ from designer.model.requirements import USUAL_DISTANCE_KM
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.sizing.distance import with_site_distance
 from tests.support.pictures import RULER, drawn, sample_designs, texts_in
+from tests.support.surroundings import annotated
 
 DESIGN = build(Blueprint(2, 1, WitnessPlace.THIRD))
 SAMPLES = sample_designs()
@@ -127,3 +128,14 @@ def test_a_missing_vote_is_explained_by_what_it_achieves():
     assert "both sites have equal votes" in ENGLISH.render(missing_vote_text(balanced, balanced.node("p2")))
     assert "equal" not in ENGLISH.render(missing_vote_text(lopsided, lopsided.node("s1")))
     assert missing_vote_text(balanced, balanced.node("p1")) is None
+
+
+@pytest.mark.slow
+def test_a_small_diagram_keeps_the_distance_and_the_words_of_a_note():
+    design = annotated(with_site_distance(DESIGN, 60))
+    note = design.notes[0].evolve(text="Dark fibre over two routes, ordered for March")
+    scene = at_size(design.evolve(notes=(note,)), 26)
+
+    assert "60 km" in " ".join(words(scene, "link-replication:label"))
+    assert note.text not in cut_texts(scene)
+    assert " ".join(words(scene, note.id)) == note.text
