@@ -134,7 +134,7 @@ def test_a_missing_vote_is_explained_by_what_it_achieves():
 def test_a_small_diagram_keeps_the_distance_and_the_words_of_a_note():
     design = annotated(with_site_distance(DESIGN, 60))
     note = design.notes[0].evolve(text="Dark fibre over two routes, ordered for March")
-    scene = at_size(design.evolve(notes=(note,)), 26)
+    scene = at_size(design.evolve(notes=(note, *design.notes[1:])), 26)
 
     assert "60 km" in " ".join(words(scene, "link-replication:label"))
     assert note.text not in cut_texts(scene)
