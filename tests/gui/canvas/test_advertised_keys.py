@@ -60,10 +60,10 @@ def test_the_key_that_the_empty_canvas_names_offers_the_elements(window, has_let
 
 @pytest.mark.slow
 def test_a_cluster_is_drawn_letter_by_letter(window):
-    for letter in "SSNNAMW":
+    for letter in "SSNNAW":
         press(letter, _ENTER)
-    for letter in "BBT":
-        press(letter, _ENTER, _ENTER)  # the second accepts the text
+    for letter in "MBBT":
+        press(letter, _ENTER, _ENTER)  # the second accepts the number of VMs, or the text
 
     design = window.canvas.design
     counts = [len(part) for part in (design.nodes, design.arrays, design.vms, design.boxes, design.notes)]

@@ -50,7 +50,7 @@ def test_explain_shows_the_values_remedy_basis_and_source(panel, way) -> None:
         panel.bar.explain.click()
 
     words = _read_card()
-    for part in ("P2 has 2,048\u00a0GiB", str(panel.chosen.remedy), "Basis: ", "Microsoft", "Rule: ME09"):
+    for part in ("not 2,048\u00a0GiB", "P2 and S1", str(panel.chosen.remedy), "Basis: ", "Microsoft", "Rule: ME09"):
         assert part in words
     assert not set(words) & set("‹{")
 
@@ -74,7 +74,7 @@ def test_a_finding_can_be_copied(panel) -> None:
     _choose(panel, "p2")
     _trigger(panel, "Copy finding")
 
-    assert "P2 has 2,048\u00a0GiB" in QGuiApplication.clipboard().text()
+    assert "not 2,048\u00a0GiB. Affected: 2 nodes (P2 and S1)" in QGuiApplication.clipboard().text()
 
 
 def test_findings_are_known_to_be_outdated_when_a_removal_changes_the_selection(controller) -> None:
@@ -88,7 +88,7 @@ def test_findings_are_known_to_be_outdated_when_a_removal_changes_the_selection(
 
 
 def _choose(panel: ProblemsPanel, node_id: str) -> None:
-    panel.table.selectRow([(found.rule, found.subjects) for found in panel.findings].index(("ME09", (node_id,))))
+    panel.table.selectRow([found.rule == "ME09" and node_id in found.subjects for found in panel.findings].index(True))
 
 
 def _trigger(panel: ProblemsPanel, text: str) -> None:
