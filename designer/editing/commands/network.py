@@ -1,6 +1,7 @@
 """The commands that choose a design's network layout, its SAN, and what carries its replication."""
 
 from collections.abc import Callable
+from functools import partial
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -32,10 +33,7 @@ class SetNetworkLayout(BaseCommand):
         return msg("Remove network layout") if self.layout is None else msg("Set network layout")
 
     def apply(self, project: Project) -> Project:
-        return _recabled(project, self.design_id, self._changed)
-
-    def _changed(self, design: Design) -> Design:
-        return without_network(design) if self.layout is None else with_network(design, self.layout)
+        return _recabled(project, self.design_id, partial(with_chosen_layout, layout=self.layout))
 
 
 @record
@@ -53,12 +51,7 @@ class SetSan(BaseCommand):
         reason = iscsi_misfit(platform_of(project.design(self.design_id)).product)
         if self.protocol is SanProtocol.ISCSI and reason is not None:
             raise refusal("storage-misfit", reason, self.design_id)
-        return _recabled(project, self.design_id, self._with_protocol)
-
-    def _with_protocol(self, design: Design) -> Design:
-        if design.san is not self.protocol:
-            design = design.evolve(has_chosen_fibre_channel=self.protocol is SanProtocol.FC)
-        return with_san(design, self.protocol)
+        return _recabled(project, self.design_id, partial(with_chosen_san, protocol=self.protocol))
 
 
 @record
@@ -81,15 +74,22 @@ class SetReplicationCarrier(DesignCommand):
         return after
 
 
+def with_chosen_layout(design: Design, layout: NetworkLayout | None) -> Design:
+    return _with_new_circuits(design, without_network(design) if layout is None else with_network(design, layout))
+
+
+def with_chosen_san(design: Design, protocol: SanProtocol) -> Design:
+    if design.san is not protocol:
+        design = design.evolve(has_chosen_fibre_channel=protocol is SanProtocol.FC)
+    return _with_new_circuits(design, with_san(design, protocol))
+
+
 def _recabled(project: Project, design_id: str, change: Callable[[Design], Design]) -> Project:
-    before = project.design(design_id)
-    changed = in_design(project, design_id, lambda design: _with_new_circuits(design, change))
-    return with_carried_scenarios(changed, before)
+    return with_carried_scenarios(in_design(project, design_id, change), project.design(design_id))
 
 
-def _with_new_circuits(design: Design, change: Callable[[Design], Design]) -> Design:
-    """Apply the change, and size the automatic replication links whose protocol it changes."""
-    protocols = {link.id: link.protocol for link in design.replication_links}
-    changed = change(design)
+def _with_new_circuits(before: Design, changed: Design) -> Design:
+    """Size the automatic replication links whose protocol has changed."""
+    protocols = {link.id: link.protocol for link in before.replication_links}
     links = [link for link in changed.replication_links if protocols.get(link.id) is not link.protocol]
     return generate_values(changed, [(link.id, ValueKind.BANDWIDTH) for link in links])

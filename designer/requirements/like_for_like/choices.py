@@ -12,14 +12,17 @@ from designer.analysis.lookups import ordered_gib
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.costs.short_names import capacity_text
+from designer.editing.commands.network import with_chosen_layout, with_chosen_san
 from designer.editing.layout.spacing import with_free_positions
 from designer.editing.support.lookups import with_element
 from designer.editing.support.new_elements import with_mediator_paths
 from designer.editing.support.replication_carrier import with_carrier
 from designer.help.choice_labels import name_of_choice
+from designer.help.field_labels import field_label
 from designer.model.array import Array, model_name
 from designer.model.design import Design
-from designer.model.link import IP_PROTOCOLS, NetworkLink, ReplicationLink
+from designer.model.link import IP_PROTOCOLS, NetworkLink, ReplicationLink, SanProtocol
+from designer.model.node import default_edition
 from designer.model.set_values import as_automatic
 from designer.model.site import SiteRole
 from designer.model.switch import Switch
@@ -67,6 +70,50 @@ class EquipmentChoice(ABC):
     @abstractmethod
     def copy(self, source: Design, source_id: str, design: Design, element_id: str) -> Design:
         """Return the design in which this element is like that of the source."""
+
+
+class _SanProtocol(EquipmentChoice):
+    title = field_label("san")
+
+    def read(self, design: Design) -> dict[Slot, Chosen]:
+        """Fibre Channel has precedence if the architect chose it, and not if it is only the default."""
+        if not design.arrays:
+            return {}
+        protocol = SanProtocol.ISCSI if design.uses_iscsi else SanProtocol.FC
+        precedence = 1 if design.uses_iscsi else 2 * design.has_chosen_fibre_channel
+        return {Slot(): Chosen(design.id, protocol, name_of_choice(protocol), precedence)}
+
+    def copy(self, source: Design, source_id: str, design: Design, element_id: str) -> Design:  # noqa: ARG002 - interface
+        return with_chosen_san(design, SanProtocol.ISCSI if source.uses_iscsi else SanProtocol.FC)
+
+
+class _NetworkLayout(EquipmentChoice):
+    title = field_label("network_layout")
+
+    def read(self, design: Design) -> dict[Slot, Chosen]:
+        layout = design.network_layout
+        text = msg("not set") if layout is None else name_of_choice(layout)
+        return {Slot(): Chosen(design.id, layout, text, precedence=layout is not None)}
+
+    def copy(self, source: Design, source_id: str, design: Design, element_id: str) -> Design:  # noqa: ARG002 - interface
+        return with_chosen_layout(design, source.network_layout)
+
+
+class _WindowsEdition(EquipmentChoice):
+    """Editions are compared within one Windows version. A variant that mixes them is left out."""
+
+    title = field_label("edition")
+
+    def read(self, design: Design) -> dict[Slot, Chosen]:
+        if len({(node.os, node.edition) for node in design.nodes}) != 1:
+            return {}
+        node = design.nodes[0]
+        is_typed = node.edition is not default_edition(node.os)
+        return {Slot(node.os): Chosen(node.id, node.edition, name_of_choice(node.edition), is_typed)}
+
+    def copy(self, source: Design, source_id: str, design: Design, element_id: str) -> Design:  # noqa: ARG002 - interface
+        edition = source.node(source_id).edition
+        return with_element(design, *(node.evolve(edition=edition) for node in design.nodes))
 
 
 class _ArrayCapacity(EquipmentChoice):
@@ -196,6 +243,9 @@ class _Bandwidth(EquipmentChoice):
 
 
 CHOICES = (
+    _SanProtocol(),
+    _NetworkLayout(),
+    _WindowsEdition(),
     _ArrayCapacity(),
     _ArrayModel(),
     _SwitchModel(),

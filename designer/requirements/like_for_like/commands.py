@@ -4,6 +4,7 @@ from functools import partial
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.editing.support.layout_effects import with_carried_scenarios
 from designer.editing.support.lookups import in_design
 from designer.editing.undo.command import BaseCommand, refusing
 from designer.model.design import Design
@@ -44,5 +45,6 @@ class MakeEqual(BaseCommand):
     def apply(self, project: Project) -> Project:
         for copy in self.copies:
             change = partial(copy.applied_to, source=project.design(copy.source_id))
-            project = in_design(project, copy.target_id, change)
+            before = project.design(copy.target_id)
+            project = with_carried_scenarios(in_design(project, copy.target_id, change), before)
         return project

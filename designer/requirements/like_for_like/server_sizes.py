@@ -36,13 +36,13 @@ def unusual_nodes(design: Design, kind: ValueKind) -> list[Node]:
 
 
 def set_size_text(design: Design, kind: ValueKind, nodes: Sequence[Node]) -> Message:
-    """Such as: Memory (P1) in “2+1”: set to 1 TiB; automatic would be 256 GiB."""
+    """Such as: Memory (P1) in “2+1”: 1 TiB, where the sizing gives 256 GiB."""
     automatic = _with_automatic_servers(design)
     sizes = dict.fromkeys(size_text(design, node, kind) for node in nodes)
     needed = dict.fromkeys(size_text(design, automatic.node(node.id), kind) for node in nodes)
     title = msg("{title} ({subject})", title=SIZE_TITLES[kind], subject=named(design, [node.id for node in nodes]))
     what = msg("{value} in {variants}", value=title, variants=msg("“{title}”", title=design.label))
-    return msg("{what}: set to {size}; automatic would be {needed}.", what=what, size=(*sizes,), needed=(*needed,))
+    return msg("{what}: {size}, where the sizing gives {needed}.", what=what, size=(*sizes,), needed=(*needed,))
 
 
 @memoize(same=is_)

@@ -18,6 +18,7 @@ from designer.model.value_kind import ValueKind
 from designer.planning.extent import node_counts
 from designer.planning.platforms import platform_of
 from designer.requirements.differences import values_text
+from designer.requirements.fixed_sizes import SIZE_TITLES
 from designer.requirements.like_for_like.choices import CHOICES, Chosen, EquipmentChoice, Slot
 from designer.requirements.like_for_like.commands import EquipmentCopy, MakeEqual
 from designer.requirements.like_for_like.server_sizes import (
@@ -38,6 +39,7 @@ class UnequalEquipment:
     """One difference between the variants ``design_ids``. The ``remedy`` ends it, and is offered as ``offer``."""
 
     design_ids: tuple[str, ...]
+    titles: tuple[Message, ...]
     text: Message
     offer: Message
     remedy: MakeEqual | MakeAutomatic
@@ -52,11 +54,14 @@ def unequal_equipment(designs: Sequence[Design]) -> tuple[UnequalEquipment, ...]
 
 
 def unequal_note(designs: Sequence[Design], *, most: int | None = None) -> Message | None:
-    """Word the differences, or the first few, for a text without a heading of its own; None if there are none."""
+    """Word the differences for a text without a heading; None if there are none. Beyond ``most``, only name them."""
     found = unequal_equipment(designs)
     if not found:
         return None
-    return sentences(msg("The variants' equipment differs."), *(unequal.text for unequal in found[:most]))
+    told = found[:most]
+    further_titles = tuple(dict.fromkeys(title for unequal in found[len(told) :] for title in unequal.titles))
+    further = msg("Further differences: {titles}.", titles=further_titles) if further_titles else None
+    return sentences(msg("The variants' equipment differs."), *(unequal.text for unequal in told), further)
 
 
 def families(designs: Sequence[Design]) -> Iterator[Sequence[Design]]:
@@ -83,6 +88,7 @@ def chosen_values(choice: EquipmentChoice, design: Design) -> dict[Slot, object]
 def unequal_servers(design: Design, family: Sequence[Design]) -> UnequalEquipment | None:
     """Tell of the sizes that are set in this variant's servers, while they are automatic in another's."""
     concerned_ids = {design.id}
+    titles = []
     texts = []
     values: list[ValueKey] = []
     for kind in SERVER_SIZES:
@@ -90,12 +96,14 @@ def unequal_servers(design: Design, family: Sequence[Design]) -> UnequalEquipmen
         nodes = unusual_nodes(design, kind) if rivals else []
         if nodes:
             concerned_ids.update(rival.id for rival in rivals)
+            titles.append(SIZE_TITLES[kind])
             texts.append(set_size_text(design, kind, nodes))
             values += [(node.id, kind) for node in nodes_with_set(design, kind)]
     if not texts:
         return None
     design_ids = tuple(variant.id for variant in family if variant.id in concerned_ids)
-    return UnequalEquipment(design_ids, sentences(*texts), MAKE_AUTOMATIC, MakeAutomatic(design.id, tuple(values)))
+    remedy = MakeAutomatic(design.id, tuple(values))
+    return UnequalEquipment(design_ids, tuple(titles), sentences(*texts), MAKE_AUTOMATIC, remedy)
 
 
 def _rivals_with_automatic(design: Design, kind: ValueKind, family: Sequence[Design]) -> list[Design]:
@@ -131,7 +139,7 @@ def _unequal_choice(choice: EquipmentChoice, family: Sequence[Design]) -> Unequa
     concerned = [design for design in designs if any(design.id in by_design for by_design in differing.values())]
     design_ids = tuple(design.id for design in concerned)
     text = _choice_text(choice, concerned, differing, is_whole=len(differing) == len(by_slot))
-    return UnequalEquipment(design_ids, text, msg("Make equal"), MakeEqual(tuple(copies)))
+    return UnequalEquipment(design_ids, (choice.title,), text, msg("Make equal"), MakeEqual(tuple(copies)))
 
 
 def _differs(by_design: _ChosenByDesign) -> bool:

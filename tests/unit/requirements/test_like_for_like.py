@@ -5,13 +5,16 @@ from functools import cache
 import pytest
 
 from designer.assets.loader import sample_names
-from designer.editing.commands.network import SetReplicationCarrier
+from designer.editing.commands.network import SetNetworkLayout, SetReplicationCarrier, SetSan
 from designer.editing.commands.properties import SetProperty
+from designer.model.link import SanProtocol
+from designer.model.node import Edition
 from designer.model.project import Project
 from designer.model.site import SiteRole
+from designer.model.switch import NetworkLayout
 from designer.report.handover.open_items import open_items
 from designer.report.subject import find_subject
-from designer.requirements.like_for_like.unequal import unequal_equipment
+from designer.requirements.like_for_like.unequal import unequal_equipment, unequal_note
 from designer.requirements.upgrade import upgrade
 from designer.revision.regenerate import KeepValues
 from designer.revision.revise import revise
@@ -71,6 +74,30 @@ def test_a_typed_model_is_given_to_the_others(collection):
     assert [getattr(design, collection)[0].model for design in after.designs] == ["X200"] * 3
 
 
+def test_another_san_protocol_is_named_before_a_set_server():
+    project = edited(three(), SetSan("two-plus-two", SanProtocol.FC))
+
+    assert texts(project) == ["SAN protocol: iSCSI in “1+1” and “2+1”; Fibre Channel in “2+2”."]
+    assert {design.san for design in remedied(project).designs} == {SanProtocol.FC}
+    note = plain(unequal_note(typed(project, "nodes", "memory_mib", 2048 * 1024).designs, most=1))
+    assert note.endswith("Fibre Channel in “2+2”. Further differences: Memory.")
+
+
+def test_another_network_layout_is_named():
+    other = next(layout for layout in NetworkLayout if layout is not three().designs[0].network_layout)
+    project = edited(three(), SetNetworkLayout("two-plus-two", other))
+
+    assert len({design.network_layout for design in remedied(project).designs}) == 1
+
+
+def test_another_edition_is_named():
+    project = typed(three(), "nodes", "edition", Edition.STANDARD, variant=0)
+    project = edited(project, SetProperty("one-plus-one", "s1", "edition", Edition.STANDARD))
+
+    assert texts(project) == ["Edition: Standard in “1+1”; Datacenter in “2+1” and “2+2”."]
+    assert {node.edition for design in remedied(project).designs for node in design.nodes} == {Edition.STANDARD}
+
+
 def test_equal_witnesses_stand_at_the_third_site():
     design = three().designs[0]
     project = edited(three(), SetProperty(design.id, design.witness.id, "site", design.nodes[0].site))
@@ -109,7 +136,7 @@ def test_a_bandwidth_that_was_kept_to_one_variant_is_named():
 def test_a_set_server_is_made_automatic_and_not_copied():
     project = typed(three(), "nodes", "memory_mib", 2048 * 1024)
 
-    assert texts(project) == ["Memory (P1) in “2+1”: set to 2,048 GiB; automatic would be 384 GiB."]
+    assert texts(project) == ["Memory (P1) in “2+1”: 2,048 GiB, where the sizing gives 384 GiB."]
     assert {node.memory_mib for design in remedied(project).designs for node in design.nodes} == {384 * 1024}
 
 
