@@ -201,6 +201,10 @@ class ConsistencyGroup(Frozen):
     name: str = Field(min_length=1, max_length=120)
 
 
+ARRAY_MODEL_FIELDS = ("family", "model", "preset", "storage_processors", "host_ports")
+"""The fields that come with an array's model."""
+
+
 def model_name(array: Array) -> str:
     """Return family and model, e.g. ``CLARiiON CX4-240``; empty if neither is known."""
     family = _FAMILY_NAMES.get(array.family, "")

@@ -12,14 +12,13 @@ from designer.editing.commands.network import SetSan
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
-from designer.model.array import ArrayFamily
+from designer.model.array import ARRAY_MODEL_FIELDS, ArrayFamily
 from designer.model.design import Design
 from designer.model.products import products_of, without_replication
 from designer.model.project import Project
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.platforms import platform_of
 from designer.requirements.changes import hardware_changes
-from designer.requirements.like_for_like.choices import ARRAY_MODEL_FIELDS
 
 _Run = Callable[[Command], object]
 

@@ -18,8 +18,7 @@ from designer.editing.support.lookups import with_element
 from designer.editing.support.new_elements import with_mediator_paths
 from designer.editing.support.replication_carrier import with_carrier
 from designer.help.choice_labels import name_of_choice
-from designer.help.field_labels import field_label
-from designer.model.array import Array, model_name
+from designer.model.array import ARRAY_MODEL_FIELDS, Array, model_name
 from designer.model.design import Design
 from designer.model.link import IP_PROTOCOLS, NetworkLink, ReplicationLink, SanProtocol
 from designer.model.node import default_edition
@@ -36,7 +35,6 @@ from designer.planning.reshape import with_witness_at, witness_place
 from designer.planning.sizing.links import with_set_rate
 from designer.topology.carriers import is_on_routes
 
-ARRAY_MODEL_FIELDS = ("family", "model", "preset", "storage_processors", "host_ports")
 _Placed = TypeVar("_Placed", Array, Switch)
 
 
@@ -73,7 +71,7 @@ class EquipmentChoice(ABC):
 
 
 class _SanProtocol(EquipmentChoice):
-    title = field_label("san")
+    title = msg("SAN protocol")
 
     def read(self, design: Design) -> dict[Slot, Chosen]:
         """Fibre Channel has precedence if the architect chose it, and not if it is only the default."""
@@ -88,7 +86,7 @@ class _SanProtocol(EquipmentChoice):
 
 
 class _NetworkLayout(EquipmentChoice):
-    title = field_label("network_layout")
+    title = msg("Network layout")
 
     def read(self, design: Design) -> dict[Slot, Chosen]:
         layout = design.network_layout
@@ -102,7 +100,7 @@ class _NetworkLayout(EquipmentChoice):
 class _WindowsEdition(EquipmentChoice):
     """Editions are compared within one Windows version. A variant that mixes them is left out."""
 
-    title = field_label("edition")
+    title = msg("Edition")
 
     def read(self, design: Design) -> dict[Slot, Chosen]:
         if len({(node.os, node.edition) for node in design.nodes}) != 1:
