@@ -12,6 +12,7 @@ import subprocess
 import sys
 import tempfile
 from pathlib import Path
+from statistics import median
 
 from tests.performance.earlier import BASELINE, ROOT, unpack
 
@@ -30,13 +31,16 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("words", nargs="*")
     parser.add_argument("--against", metavar="COMMIT", default=BASELINE)
+    parser.add_argument("--rounds", type=int, default=1, help="take the median of this many runs of each, in turn")
     chosen = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         earlier = unpack(chosen.against, Path(folder))
         shutil.copy(ROOT / _BENCHMARK, earlier / _BENCHMARK)
-        before = medians(earlier, chosen.words)
-    for name, today_ms in medians(ROOT, chosen.words).items():
-        print(f"{name:<44}{today_ms / before[name]:5.2f}{today_ms:9.1f} ms")
+        rounds = [(medians(earlier, chosen.words), medians(ROOT, chosen.words)) for _ in range(chosen.rounds)]
+    for name in rounds[0][1]:
+        before_ms = median(before[name] for before, _ in rounds)
+        today_ms = median(today[name] for _, today in rounds)
+        print(f"{name:<44}{today_ms / before_ms:5.2f}{today_ms:9.1f} ms")
 
 
 if __name__ == "__main__":

@@ -188,16 +188,22 @@ def _label(look: NodeLook, front: Rect, lettering: Lettering) -> Pill | None:
     elif look.is_paused:
         text, role, ground = _PAUSED, Role.PENDING, Role.PANEL
     elif (vote := _unusual_vote(look)) and not _is_vote_beside_name(look, lettering):
-        text, role, ground = vote, Role.THIRD, Role.PANEL
+        return _vote_label(vote, front, lettering)
     else:
         return None
     if look.health is Health.DOWN:  # the cross is in the middle
         start, end = front.centre.x + 0.3 * front.height, front.right - 3
-    elif role is Role.THIRD:
-        start, end = front.x + 0.7 * front.height, label_end(front)
     else:
         start, end = front.x + 1.8 * front.height, label_end(front)
-    label = pill(lettering, text, Point(end, front.centre.y), role=role, ground=ground)
+    return _if_it_fits(pill(lettering, text, Point(end, front.centre.y), role=role, ground=ground), front, start)
+
+
+def _vote_label(vote: Message, front: Rect, lettering: Lettering) -> Pill | None:
+    label = pill(lettering, vote, Point(label_end(front), front.centre.y), role=Role.THIRD, ground=Role.PANEL)
+    return _if_it_fits(label, front, front.x + 0.7 * front.height)
+
+
+def _if_it_fits(label: Pill, front: Rect, start: float) -> Pill | None:
     return label if label.rect.x >= start and label.rect.height <= front.height - 4 else None
 
 
@@ -209,11 +215,18 @@ def _unusual_vote(look: NodeLook) -> Message | None:
 
 
 def _is_vote_beside_name(look: NodeLook, lettering: Lettering) -> bool:
-    """Whether an unusual vote has room in the name's line. Otherwise it is a label on the front."""
+    """Whether an unusual vote stands in the name's line. It is a label on the front where it would displace facts."""
     vote = _unusual_vote(look)
     if vote is None or lettering.is_bare or look.is_grouped or look.failed_drives:
         return False
-    return lettering.width(look.name, _card_name_style(lettering)) + _GAP + lettering.width(vote, _VOTE) <= _ROOM
+    name_width = lettering.width(look.name, _card_name_style(lettering))
+    width = name_width + _GAP + lettering.width(vote, _VOTE)
+    if width > _ROOM:
+        return False
+    if _facts(look, lettering, width) == _facts(look, lettering, name_width):
+        return True
+    has_state_label = look.health is not Health.UP or look.is_paused
+    return has_state_label or _vote_label(vote, _front_and_drum(look, _FRONT)[0], lettering) is None
 
 
 def _card_name_style(lettering: Lettering) -> Style:
@@ -222,17 +235,26 @@ def _card_name_style(lettering: Lettering) -> Style:
 
 def _name_and_facts(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:
     """Write the name with an unusual vote, and at the other end of its line the longest facts that fit."""
-    size = lettering.size(_NAME)
-    y = _FRONT.bottom + 5 + 0.8 * size
+    y = _FRONT.bottom + 5 + 0.8 * lettering.size(_NAME)
     texts = [lettering.line(look.name, Point(PADDING, y), _card_name_style(lettering), room=_ROOM)]
     if (vote := _unusual_vote(look)) and _is_vote_beside_name(look, lettering):
         texts.append(lettering.line(vote, Point(PADDING + texts[0].width + _GAP, y), _VOTE))
-    forms, style = (look.facts, *look.brief_facts), _FACTS
+    if facts := _facts(look, lettering, texts[-1].origin.x + texts[-1].width - PADDING):
+        texts.append(lettering.line(facts, Point(PADDING + _ROOM, y), _facts_style(look), anchor="end"))
+    return tuple(texts)
+
+
+def _facts(look: NodeLook, lettering: Lettering, taken: float) -> Message | None:
+    """Return the longest facts that fit the name's line, of which this width is taken."""
+    forms = (look.facts, *look.brief_facts)
     if look.failed_drives:
-        forms, style = (msg_n("{n} drive failed", "{n} drives failed", look.failed_drives),), _FULL
-    room = PADDING + _ROOM - texts[-1].origin.x - texts[-1].width - 0.6 * size
-    facts = lettering.line(lettering.fitting(forms, style, room), Point(PADDING + _ROOM, y), style, anchor="end")
-    return (*texts, facts) if facts.width <= room else tuple(texts)
+        forms = (msg_n("{n} drive failed", "{n} drives failed", look.failed_drives),)
+    room = _ROOM - taken - 0.6 * lettering.size(_NAME)
+    return next((form for form in forms if lettering.width(form, _facts_style(look)) <= room), None)
+
+
+def _facts_style(look: NodeLook) -> Style:
+    return _FULL if look.failed_drives else _FACTS
 
 
 def _memory(look: NodeLook, lettering: Lettering) -> tuple[Mark, ...]:

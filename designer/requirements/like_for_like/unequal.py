@@ -139,7 +139,9 @@ def _unequal_choice(choice: EquipmentChoice, family: Sequence[Design]) -> Unequa
     concerned = [design for design in designs if any(design.id in by_design for by_design in differing.values())]
     design_ids = tuple(design.id for design in concerned)
     text = _choice_text(choice, concerned, differing, is_whole=len(differing) == len(by_slot))
-    return UnequalEquipment(design_ids, (choice.title,), text, msg("Make equal"), MakeEqual(tuple(copies)))
+    source_ids = {copy.source_id for copy in copies}
+    offer = msg("Make equal to {labels}", labels=tuple(design.label for design in designs if design.id in source_ids))
+    return UnequalEquipment(design_ids, (choice.title,), text, offer, MakeEqual(tuple(copies)))
 
 
 def _differs(by_design: _ChosenByDesign) -> bool:

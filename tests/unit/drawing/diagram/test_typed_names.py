@@ -139,3 +139,12 @@ def test_a_small_diagram_keeps_the_distance_and_the_words_of_a_note():
     assert "60 km" in " ".join(words(scene, "link-replication:label"))
     assert note.text not in cut_texts(scene)
     assert " ".join(words(scene, note.id)) == note.text
+
+
+@pytest.mark.parametrize("name", ["P2", "PRG-HV-NODE02"])
+def test_a_missing_vote_costs_a_card_none_of_its_facts(name):
+    def card(votes):
+        nodes = tuple(node.evolve(name=name, votes=votes) if node.id == "p2" else node for node in DESIGN.nodes)
+        return words(at_size(DESIGN.evolve(nodes=nodes), 14), "p2")
+
+    assert sorted(card(0)) == sorted([*card(1), "no vote"])
