@@ -35,7 +35,7 @@ def list_rows(product_list: ProductList, currency: str, typed_per_euro: float | 
             rows.append(ListRow(product))
         else:
             factor = into_project.factor * (1 + product_list.markup_percent / 100)
-            rows.append(ListRow(product, scaled_price(product.price, factor), into_project.is_rough))
+            rows.append(ListRow(product, scaled_price(product.known_price, factor), into_project.is_rough))
     return _with_covered_drives(rows)
 
 

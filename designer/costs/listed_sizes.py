@@ -58,7 +58,6 @@ def _ordered_sizes(_list: ProductList, design: Design, prices: PriceList) -> Lis
     host = _usual_host(design)
     licence_amount = _licence_amount(pricing, host)
 
-    # Several rows may have one size, and the least costly of them counts.
     servers: dict[ListedServer, float] = {}
     drives: dict[int, float] = {}
     arrays: dict[ListedArray, float] = {}
@@ -68,17 +67,16 @@ def _ordered_sizes(_list: ProductList, design: Design, prices: PriceList) -> Lis
         if size.kind is ProductKind.SERVER:
             cpus = {"sockets": size.sockets, "cores_per_socket": size.cores // size.sockets}
             server = ListedServer(**cpus, memory_mib=size.memory_mib)
-            if server not in servers:
-                licence = host_licence(host.evolve(**cpus))
-                servers[server] = pricing.row_amount(row) + (licence.count if licence else 0) * licence_amount
-        elif size.kind is ProductKind.DRIVE and size.capacity_gib not in drives:
+            licence = host_licence(host.evolve(**cpus))
+            servers[server] = pricing.row_amount(row) + (licence.count if licence else 0) * licence_amount
+        elif size.kind is ProductKind.DRIVE:
             drives[size.capacity_gib] = pricing.row_amount(row)
         elif size.kind in {ProductKind.ARRAY, ProductKind.ACTIVE_ACTIVE_ARRAY}:
-            arrays.setdefault(row.product.as_array, pricing.row_amount(row))
+            arrays[row.product.as_array] = pricing.row_amount(row)
         elif size.kind in {ProductKind.SWITCH, ProductKind.FC_SWITCH}:
             is_fibre_channel = size.kind is ProductKind.FC_SWITCH
             switch = ListedSwitch(ports=size.ports, rate_mbit=size.rate_mbit, is_fibre_channel=is_fibre_channel)
-            switches.setdefault(switch, pricing.row_amount(row))
+            switches[switch] = pricing.row_amount(row)
 
     # At equal cost the larger comes first, so the order of the file's rows cannot matter.
     by_cost = sorted(servers, key=lambda server: (servers[server], -server.memory_mib, -server.cores, server.sockets))

@@ -7,16 +7,19 @@ A backup repository is not sized from the list, and hardly ever has the size of 
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
+from functools import cache
 from math import inf
 
 from designer.base.grouping import group_by
+from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.costs.components import Component, components_of, edition_named
 from designer.costs.list_rows import ListRow
 from designer.costs.parts import BomItem
+from designer.model.array import ArrayFamily
 from designer.model.prices import Price, PriceColumn
 from designer.model.product_size import ProductKind, ProductSize, can_stand_for, family_named
 
@@ -113,13 +116,21 @@ NOT_LISTED = PartListing()
 
 
 class ListIndex:
-    """The rows by their size. Of ``preferred_rows``, the least costly over ``years`` come first, the unpriced last."""
+    """The rows by their size. ``amount_of`` gives a row's cost over ``years``, with its empty cell estimated."""
 
-    def __init__(self, rows: Sequence[ListRow], years: int) -> None:
-        self.preferred_rows = sorted(rows, key=lambda row: _amount(row, years))
-        self._by_size = group_by(self.preferred_rows, lambda row: row.product.size.key)
-        self._repositories = [row for row in self.preferred_rows if row.product.size.kind is ProductKind.REPOSITORY]
+    def __init__(self, rows: Sequence[ListRow], years: int, amount_of: Callable[[ListRow], float]) -> None:
+        self._rows = rows
+        self._years = years
+        self._amount_of = cache(amount_of)
+        self._by_size = group_by(rows, lambda row: row.product.size.key)
+        self._repositories = [row for row in rows if row.product.size.kind is ProductKind.REPOSITORY]
         self._chosen_kinds = {row.product.size.kind for row in rows} & _CHOSEN_FROM_LIST
+
+    @cached_property
+    def preferred_rows(self) -> list[ListRow]:
+        """The least costly row of each size, and among arrays that of each product line."""
+        rivals = group_by(self._rows, lambda row: (row.product.size, _family(row)))
+        return [self._least_costly(rows) for rows in rivals.values()]
 
     def listing_of(self, part: BomItem) -> PartListing:
         if not self._by_size or part.owned:
@@ -134,7 +145,17 @@ class ListIndex:
         suitable = [row for row in self._rows_of_size(component.size) if _suits(row, component)]
         picked = [row for row in suitable if preset and row.product.preset_name == preset]
         named = [row for row in suitable if component.model and row.product.name == component.model]
-        return next(iter(picked or named or suitable), None)
+        return self._least_costly(picked or named or suitable) if suitable else None
+
+    def _least_costly(self, rows: Sequence[ListRow]) -> ListRow:
+        """A row without any price is taken only if no other has one."""
+        priced = [row for row in rows if row.price.is_entered]
+        if len(priced) < 2:
+            return (priced or rows)[0]
+        # Estimating is slow in a long list. Of rows that lack the same cell, only the cheapest can win.
+        alike = group_by(priced, lambda row: (row.product.size, row.price.once is None, row.price.yearly is None))
+        finalists = [min(group, key=lambda row: row.price.over(self._years)) for group in alike.values()]
+        return min(finalists, key=self._amount_of)
 
     def _rows_of_size(self, needed: ProductSize) -> Sequence[ListRow]:
         if needed.kind is not ProductKind.REPOSITORY:
@@ -144,11 +165,12 @@ class ListIndex:
         smallest_gib = min((row.product.size.capacity_gib for row in fitting), default=0)
         smallest = [row for row in fitting if row.product.size.capacity_gib == smallest_gib]
         # A model whose price is on request is taken to cost less than any larger one.
-        return smallest if smallest and not smallest[0].price.is_entered else fitting
+        return fitting if any(row.price.is_entered for row in smallest) else smallest
 
 
-def _amount(row: ListRow, years: int) -> float:
-    return row.price.over(years) if row.price.is_entered else inf
+def _family(row: ListRow) -> ArrayFamily | None:
+    is_array = row.product.size.kind in {ProductKind.ARRAY, ProductKind.ACTIVE_ACTIVE_ARRAY}
+    return family_named(row.product.name) if is_array else None
 
 
 def _suits(row: ListRow, component: Component) -> bool:

@@ -19,7 +19,7 @@ from designer.costs.known_prices import KnownPrices, typed_quotations
 from designer.costs.list_rows import ListRow, list_rows
 from designer.costs.listing import NOT_LISTED, ListIndex, PartListing
 from designer.costs.parts import BomItem, PartGroup, box_parts, parts_of
-from designer.costs.rates import exchange_rate, rates_of
+from designer.costs.rates import Rates, exchange_rate, rates_of
 from designer.costs.specifications import product_word
 from designer.model.design import Design
 from designer.model.prices import NO_PRICE, EditedRate, Price, PriceColumn, PriceList, ProductList
@@ -30,6 +30,7 @@ from designer.planning.sizing.distance import known_distance_km
 
 ODD_RATIO = 5
 """A price that is this many times higher or lower than the rates is hardly plausible."""
+_NO_LIST = ListIndex((), 1, lambda _row: 0.0)
 
 
 @record
@@ -100,17 +101,18 @@ class Pricing:
         per_euro = exchange_rate(self.currency, prices)
         self.lacks_exchange_rate = per_euro is None
         self._per_euro = per_euro or 1.0
-        self._distance_km = 0
-        self.price_list = ListIndex((), self.years)
+        distance_km = 0
+        self.price_list = _NO_LIST
         from_list = None
         if prices.product_list is not None:
-            self._distance_km = known_distance_km(design) or 0
+            distance_km = known_distance_km(design) or 0
             terms = _ListTerms(
-                self.currency, self.years, prices.exchange_rate, prices.rates, self._distance_km, node_port_mbit(design)
+                self.currency, self.years, prices.exchange_rate, prices.rates, distance_km, node_port_mbit(design)
             )
             self.price_list, from_list = _read_list(prices.product_list, terms)
         quotations = typed_quotations(() if self.lacks_exchange_rate else prices.items)
         self.known_prices = KnownPrices(quotations.items(), self._rates, self._per_euro, self.years, base=from_list)
+        self._products = _ProductCosts(self.known_prices, self._rates, distance_km, self.years)
 
     def cost_of(self, part: BomItem) -> PartCost:
         listing = self.price_list.listing_of(part)
@@ -133,7 +135,7 @@ class Pricing:
 
     def row_amount(self, row: ListRow) -> float:
         """Return what one product of the list costs over the period, with its empty cells estimated."""
-        return self._product_cells(row.product.size, row).over(self.years)
+        return self._products.row_amount(row)
 
     def estimate(self, part: BomItem, price: Price, listing: PartListing = NOT_LISTED) -> PriceEstimate | None:
         """Estimate the cells that the price leaves empty."""
@@ -194,16 +196,29 @@ class Pricing:
     def _sum_of_products(self, plain: PriceEstimate, listing: PartListing) -> PriceEstimate:
         once = yearly = 0.0
         for listed in listing.components:
-            cells = self._product_cells(listed.component.size, listed.row)
+            cells = self._products.cells(listed.component.size, listed.row)
             once += listed.component.count * cells.once
             yearly += listed.component.count * cells.yearly
         return PriceEstimate(plain.kind, once, yearly)
 
-    def _product_cells(self, size: ProductSize, row: ListRow | None) -> PriceEstimate:
+
+@record
+class _ProductCosts:
+    """The one formula for a row's cost. Choosing uses it with the list's prices alone, and billing with all."""
+
+    known_prices: KnownPrices
+    rates: Rates
+    distance_km: int
+    years: int
+
+    def row_amount(self, row: ListRow) -> float:
+        return self.cells(row.product.size, row).over(self.years)
+
+    def cells(self, size: ProductSize, row: ListRow | None) -> PriceEstimate:
         """Return both cells of one product: those of its row, and estimates for the rest."""
         price = row.price if row else NO_PRICE
-        part_kind = bare_part_kind(size, row.product.name if row else "", self._distance_km)
-        plain = plain_estimate(part_kind, self._rates)
+        part_kind = bare_part_kind(size, row.product.name if row else "", self.distance_km)
+        plain = plain_estimate(part_kind, self.rates)
         assert plain is not None
         if price.once is not None and price.yearly is not None:
             return PriceEstimate(plain.kind, price.once, price.yearly)
@@ -225,22 +240,22 @@ class _ListTerms:
 
 
 @memoize(same=is_)
-def _read_list(product_list: ProductList, terms: _ListTerms) -> tuple[ListIndex, KnownPrices | None]:
+def _read_list(product_list: ProductList, terms: _ListTerms) -> tuple[ListIndex, KnownPrices]:
     """Return the rows, and the known prices that they are. Without an exchange rate, no estimate can follow them."""
     rows = list_rows(product_list, terms.currency, terms.typed_per_euro)
-    index = ListIndex(rows, terms.years)
     rates_only = PriceList(rates=terms.rates, exchange_rate=terms.typed_per_euro)
     per_euro = exchange_rate(terms.currency, rates_only)
-    if per_euro is None:
-        return index, None
     known = []
-    for row in rows:
+    for row in () if per_euro is None else rows:
         size = row.product.size
         # A switch for out-of-band management says nothing about the price of one for the nodes.
         is_too_slow = size.kind is ProductKind.SWITCH and 0 < size.rate_mbit < terms.node_port_mbit
         if row.price.is_entered and not is_too_slow:
             known.append((bare_part_kind(size, row.product.name, terms.distance_km), row.price))
-    return index, KnownPrices(known, rates_of(rates_only), per_euro, terms.years)
+    rates = rates_of(rates_only)
+    known_prices = KnownPrices(known, rates, per_euro or 1.0, terms.years)
+    products = _ProductCosts(known_prices, rates, terms.distance_km, terms.years)
+    return ListIndex(rows, terms.years, products.row_amount), known_prices
 
 
 def part_costs(design: Design, prices: PriceList) -> tuple[PartCost, ...]:

@@ -107,6 +107,14 @@ class ListedProduct(Frozen):
         """A price list marks "on request" with 0 as often as with an empty cell."""
         return bool(self.price.once or self.price.yearly)
 
+    @property
+    def known_price(self) -> Price:
+        """The cells that are known. Hardware is never free, but a circuit or a licence may be only rented."""
+        if not self.is_priced:
+            return NO_PRICE
+        may_be_rented = self.size.kind in {ProductKind.CIRCUIT, ProductKind.LICENCE}
+        return self.price if self.price.once or may_be_rented else self.price.evolve(once=None)
+
 
 class ListExchangeRate(Frozen):
     """What one euro buys of a currency that the price list uses, and the project does not."""

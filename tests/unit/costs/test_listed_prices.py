@@ -266,3 +266,23 @@ def test_a_listed_fibre_channel_switch_gives_the_fabric_its_ports():
     design = project_on().designs[0]
     listed = with_list(Project(designs=(design,)), product(ProductKind.FC_SWITCH, 9000, 0, ports=20)).designs[0]
     assert {switch.ports for switch in fabric_switches(listed)} == {20} != {it.ports for it in fabric_switches(design)}
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize(
+    "rival",
+    [
+        pytest.param(server(32, 512, 20_000, 3000, name="Rival"), id="cheaper to buy, but 35,000 in five years"),
+        pytest.param(server(32, 512, 30_000, name="Rival"), id="without a price for support"),
+        pytest.param(server(32, 2048, 0, 4500, name="Rival"), id="larger, with its purchase on request"),
+    ],
+)
+def test_the_row_that_costs_least_over_the_period_is_billed(rival):
+    cost = cost_of(with_list(project_on(), rival, server(32, 512, 22_000, 2200, name="Model M")))
+
+    assert (cost.listing.name, cost.amount) == ("Model M", 4 * 33_000)
+
+
+def test_a_purchase_of_0_beside_paid_support_is_estimated():
+    """The rates give 6,000 + 32 × 150 + 512 × 20."""
+    assert cells(cost_of(with_list(project_on(), server(32, 512, 0, 4500)))) == (None, 4500, (21_040, 0))
