@@ -2,10 +2,9 @@
 
 import re
 
-_SIGN = r"(?:US|NZ|[ACR])?\$|[€£¥₹₪₩]"
-_USUAL_NAME = r"(?i:k[čc]|czk|euro?|usd|gbp|chf|pln|zł|huf|ft|kr\.?)"
-_CODE = r"(?!VAT|DPH|PER|NET|FEE|MTH|ROK|KUS)[A-Z]{3}"
-_CURRENCY = re.compile(rf"{_SIGN}|(?<![^\W\d])(?:{_USUAL_NAME}|{_CODE})(?![^\W\d])")
+from designer.model.project_data.currency import CURRENCY_PATTERN
+
+_CURRENCY = re.compile(CURRENCY_PATTERN)
 _NO_CENTS = re.compile(r"[.,][-–]")
 """As in the Czech "18 000,-"."""
 _PERIODS = {
@@ -16,7 +15,7 @@ _PERIODS = {
 
 
 def currencies_in(text: str) -> list[str]:
-    """Return the signs and codes as they are written. Three capitals count as a code, unless they are a word."""
+    """Return the signs and codes as they are written."""
     return _CURRENCY.findall(text)
 
 

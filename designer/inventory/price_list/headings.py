@@ -72,6 +72,8 @@ _SPELLINGS = {
 
 _UNIT = re.compile(r"(?<![A-Z])(?i:[mgtp]i?b|[mg](?:bit(?:/s)?|b/s|bps|be))(?![^\W\d_]|/)")
 _FILLER = re.compile(r"\b(?:in|v|net|(?:excl?|excluding|without) vat|bez dph|number of)\b")
+_ABBREVIATION = re.compile(r"\b(?!VAT|DPH|PER|NET|FEE|MTH|ROK|KUS)[A-Z]{3}\b")
+"""Such as the service level in "NBD support per year"."""
 _ABOUT_PRICES = re.compile(r"prices?|cen[ay]|costs?|support|podpora")
 
 
@@ -89,7 +91,7 @@ def recognised_columns(headings: Sequence[str]) -> dict[ListColumn, ListHeading]
     columns: dict[ListColumn, ListHeading] = {}
     for column, patterns in _SPELLINGS.items():
         is_price = column in PRICE_COLUMNS
-        names = [_plain(without_currency(text) if is_price else text) for text in headings]
+        names = [_plain(_ABBREVIATION.sub("", without_currency(text)) if is_price else text) for text in headings]
         for pattern in patterns:
             positions = [position for position, name in enumerate(names) if re.fullmatch(pattern, name)]
             if positions:

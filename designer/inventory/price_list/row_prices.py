@@ -14,7 +14,7 @@ from designer.inventory.price_list.headings import PRICE_COLUMNS, ListColumn
 from designer.inventory.price_list.sheet import PriceSheet, RowUnreadable, SheetRow
 from designer.inventory.price_list.sizes import ambiguous_cell, unreadable_cell
 from designer.model.prices import MOST_CURRENCY_LENGTH, MOST_PRICE, Price
-from designer.model.project_data.currency import USUAL_CURRENCIES, currency_code
+from designer.model.project_data.currency import CURRENCY_PATTERN, USUAL_CURRENCIES, currency_code, is_sign_of
 
 _PAYMENTS_A_YEAR = {ListColumn.PRICE: 0, ListColumn.PER_YEAR: 1, ListColumn.PER_MONTH: 12}
 _NO_PRICE = re.compile(r"|(?:price|cena)?(?:(?:up)?onrequest|nadotaz|navyzadani|dohodou)|poa|por|tb[acd]|na|call")
@@ -23,15 +23,10 @@ _DECIMALS = re.compile(r"\d([.,])\d\d?(?![\d.,])")
 _GROUP_OR_DECIMALS = re.compile(r"[1-9]\d{0,2}([.,])\d{3}")
 _SPACED_DIGITS = re.compile(r"\d (?!\d{3}(?!\d))\d")
 """Two numbers in one cell, such as "900 12", as opposed to the thousands in "18 000"."""
-_TITLE_CURRENCY = re.compile(r"\b(?:in|v) (eur|czk|usd|gbp|chf|pln|huf|kč|€|£)(?!\w)", re.IGNORECASE)
+_TITLE_CURRENCY = re.compile(rf"\b(?i:in|v) ({CURRENCY_PATTERN})(?!\w)")
 _FORMAT_CURRENCY = re.compile(r"\[\$([^\]-]*)[^\]]*\]")
 _FORMAT_CODES = re.compile(r'\[[^\]]*\]|[_*].|[\\"]')
 """Colours, conditions, padding and quoting in a workbook's number format."""
-_SHARED_SIGNS = {
-    "$": {"USD", "CAD", "AUD", "NZD", "SGD", "HKD", "MXN"},
-    "kr": {"SEK", "NOK", "DKK", "ISK"},
-    "¥": {"JPY", "CNY"},
-}
 
 
 class PriceReader:
@@ -74,10 +69,8 @@ class PriceReader:
             around = of_row or row.heading(column).currency or self._sheet_currency
             signs = currencies_in(row.text(column)) or _currencies_in_format(row.number_format(column))
             for sign in signs or [around]:
-                codes_of_sign = _SHARED_SIGNS.get(sign.casefold().removesuffix("."), ())
-                is_sign_of_it = around and currency_code(around) in codes_of_sign
                 if sign:
-                    codes.add(currency_code(around if is_sign_of_it else sign))
+                    codes.add(currency_code(around if is_sign_of(sign, around) else sign))
         if len(codes) > 1:
             listed = tuple(truncated(code, MOST_CURRENCY_LENGTH) for code in sorted(codes))
             raise RowUnreadable(msg("it names several currencies: {currencies}", currencies=listed))
@@ -92,7 +85,7 @@ class PriceReader:
         if isinstance(value, str):
             rest, stated_payments = without_period(row.text(column))
             payments = stated_payments or payments
-            digits = without_currency(rest).strip()
+            digits = without_currency(rest.replace(row.text(ListColumn.CURRENCY), "")).strip()
             unclear = _GROUP_OR_DECIMALS.fullmatch(digits)
             if unclear and unclear[1] in self._decimal_marks:
                 raise ambiguous_cell(row, column, "18000")
@@ -107,7 +100,9 @@ class PriceReader:
 def _currencies_in_title(title: str) -> set[str]:
     """A usual code counts anywhere, as in "Prices (NZD, excl. GST)". A sign or a small-lettered code needs "in"."""
     codes = set(re.findall(r"\b[A-Z]{3}\b", title)) & USUAL_CURRENCIES
-    return codes | {currency_code(currency) for currency in _TITLE_CURRENCY.findall(title)}
+    # "NZD" and "in $" name one currency.
+    signs = [sign for sign in _TITLE_CURRENCY.findall(title) if not any(is_sign_of(sign, code) for code in codes)]
+    return codes | set(map(currency_code, signs))
 
 
 def _amount_in_words(row: SheetRow, column: ListColumn) -> float | None:

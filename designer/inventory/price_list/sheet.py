@@ -167,7 +167,7 @@ def _units_below(lines: Lines, header_index: int, columns: Mapping[ListColumn, L
     if ListColumn.KIND not in columns or header_index + 1 == len(lines.rows):
         return []
     texts = [text_of(cell) for cell in lines.rows[header_index + 1]]
-    # The section title "SSD" would pass for a currency, but stands further left.
+    # The section title "CAD" would pass for a currency, but stands further left.
     is_title = any(texts[: columns[ListColumn.KIND].position + 1])
     return texts if any(texts) and all(map(is_unit, texts)) and not is_title else []
 

@@ -4,6 +4,7 @@ import io
 
 import openpyxl
 import pytest
+from babel.numbers import get_territory_currencies, list_currencies
 from openpyxl.styles import Font
 
 from designer.assets.estimates import shipped_exchange_rates
@@ -11,7 +12,7 @@ from designer.base.errors import DesignerError
 from designer.inventory.price_list.reading import read_price_file
 from designer.model.prices import Price
 from designer.model.product_size import ProductKind
-from designer.model.project_data.currency import USUAL_CURRENCIES
+from designer.model.project_data.currency import ISO_CODES, USUAL_CURRENCIES
 
 GIB = 1024
 
@@ -309,3 +310,19 @@ def test_an_answer_is_known_by_its_keys():
 
 def test_a_title_can_name_every_currency_that_has_an_assumed_exchange_rate():
     assert {"EUR", *shipped_exchange_rates()} == USUAL_CURRENCIES
+
+
+@pytest.mark.parametrize("heading", ["NBD support per year", "SLA per year"])
+def test_an_abbreviation_in_a_heading_is_no_currency(heading):
+    product = only(f"Kind,Cores,CPUs,Memory,Price,{heading}", "server,32,2,512 GB,18000,1800")
+
+    assert (product.currency, product.price) == ("", Price(once=18_000.0, yearly=1800.0))
+
+
+def test_an_unusual_currency_is_read_from_a_heading():
+    assert only("Kind,Capacity,Price (ISK)", "drive,3.84 TB,200000").currency == "ISK"
+
+
+def test_babel_knows_every_currency():
+    assert USUAL_CURRENCIES <= ISO_CODES <= list_currencies()
+    assert set(get_territory_currencies("IS")) | set(get_territory_currencies("TR")) <= ISO_CODES
