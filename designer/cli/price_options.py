@@ -79,7 +79,7 @@ class PriceOptions:
 
     def summary(self, before: Project, after: Project) -> list[Message]:
         if self.price_file.quotation is not None:
-            return loading_summary(self.with_list(before), after, self._file_for(before))
+            return loading_summary(self.with_list(before), after, self._file_for(before), self.markup_percent)
         return loading_summary(before, after, self.price_file) if self.price_file.product_list else []
 
     def loaded_into_new(self, project: Project) -> tuple[Project, list[Message]]:

@@ -21,26 +21,26 @@ from designer.requirements.out_of_date import brought_up_to_date
 from designer.resilience.evaluation.name_lists import abbreviated_list
 from designer.revision.quoted_prices import matched_quotation, project_currency
 
-_CLIENT_SEES_PRICES = msg("The client will see these prices.")
-
 
 def loading_command(project: Project, price_file: PriceFile, markup_percent: float | None = None) -> Command:
-    """A newer list keeps the entered exchange rates, and the mark-up unless one is given.
+    """A newer list keeps the entered exchange rates. It and a quotation keep the list's mark-up, unless one is given.
 
-    A quotation is marked up only by a given percentage, which then becomes part of the typed prices.
+    A quotation's mark-up becomes part of the typed prices.
     """
-    if price_file.quotation is not None:
-        return matched_quotation(project, price_file.quotation, markup_percent or 0.0).command
-    assert price_file.product_list is not None
     earlier = project.prices.product_list or ProductList()
-    markup = earlier.markup_percent if markup_percent is None else markup_percent
+    markup = _markup_percent(project, markup_percent)
+    if price_file.quotation is not None:
+        return matched_quotation(project, price_file.quotation, markup).command
+    assert price_file.product_list is not None
     return SetPriceList(price_file.product_list.evolve(markup_percent=markup, exchange_rates=earlier.exchange_rates))
 
 
-def loading_summary(before: Project, after: Project, price_file: PriceFile) -> list[Message]:
+def loading_summary(
+    before: Project, after: Project, price_file: PriceFile, markup_percent: float | None = None
+) -> list[Message]:
     """Return a few lines. They leave out the file's ``problems``, and the sizes that changed."""
     if price_file.quotation is not None:
-        return list(_quotation_lines(before, after, price_file.quotation))
+        return list(_quotation_lines(before, after, price_file.quotation, _markup_percent(before, markup_percent)))
     product_list = after.prices.product_list
     assert product_list is not None
     lines = [_loaded_text(product_list)]
@@ -49,12 +49,21 @@ def loading_summary(before: Project, after: Project, price_file: PriceFile) -> l
     lines += _total_lines(before, after)
     lines += _unlisted_lines(after)
     lines += _currency_lines(after, product_list)
-    if product_list.markup_percent:
-        percent = Decimal(product_list.markup_percent, 2, keep_zeros=False)
-        lines.append(msg("The client will see these prices with a mark-up of {percent}\u00a0%.", percent=percent))
-    elif any(product.is_priced for product in product_list.products):
-        lines.append(_CLIENT_SEES_PRICES)
+    if product_list.markup_percent or any(product.is_priced for product in product_list.products):
+        lines.append(_client_sees_text(product_list.markup_percent))
     return lines
+
+
+def _markup_percent(project: Project, given: float | None) -> float:
+    earlier = project.prices.product_list or ProductList()
+    return earlier.markup_percent if given is None else given
+
+
+def _client_sees_text(markup_percent: float) -> Message:
+    if not markup_percent:
+        return msg("The client will see these prices.")
+    percent = Decimal(markup_percent, 2, keep_zeros=False)
+    return msg("The client will see these prices with a mark-up of {percent}\u00a0%.", percent=percent)
 
 
 def _loaded_text(product_list: ProductList) -> Message:
@@ -192,7 +201,7 @@ def _unconverted_text(count: int, currency: str, own: str) -> Message:
     )
 
 
-def _quotation_lines(before: Project, after: Project, quotation: Quotation) -> Iterator[Message]:
+def _quotation_lines(before: Project, after: Project, quotation: Quotation, markup_percent: float) -> Iterator[Message]:
     matched = matched_quotation(before, quotation)
     priced_count = len(matched.changes)
     priced = msg_n(
@@ -210,7 +219,7 @@ def _quotation_lines(before: Project, after: Project, quotation: Quotation) -> I
         yield _unconverted_text(count, currency, project_currency(after))
     yield from _total_lines(before, after)
     if priced_count:
-        yield _CLIENT_SEES_PRICES
+        yield _client_sees_text(markup_percent)
 
 
 def _estimated_cell_count(project: Project) -> int:

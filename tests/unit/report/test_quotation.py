@@ -16,7 +16,7 @@ from designer.base.texts import ENGLISH
 from designer.costs.bill import costs
 from designer.costs.price_rows import price_rows
 from designer.inventory.price_list.reading import read_price_file
-from designer.model.prices import NO_PRICES, Price, PriceList
+from designer.model.prices import NO_PRICES, Price, PriceList, ProductList
 from designer.model.project import Project
 from designer.model.switch import NetworkLayout
 from designer.persistence.codec import encode
@@ -58,7 +58,7 @@ def loaded(project, data, markup=None):
     price_file = read_price_file(data, "answer")
     assert price_file.problems == ()
     after = revise(project, loading_command(project, price_file, markup)).project
-    return after, " ".join(map(str, loading_summary(project, after, price_file)))
+    return after, " ".join(map(str, loading_summary(project, after, price_file, markup)))
 
 
 def answer(project, price, yearly, currency):
@@ -175,6 +175,18 @@ def test_no_price_and_no_name_of_the_client_leaves_the_firm():
     after, _ = loaded(project, data)
     assert bill_totals(after) == totals
     assert after.prices.product_list == project.prices.product_list
+
+
+@pytest.mark.every_case
+def test_an_answer_keeps_the_markup_of_the_price_list():
+    project = unpriced()
+    project = project.evolve(prices=project.prices.evolve(product_list=ProductList(markup_percent=25)))
+
+    marked_up, summary = loaded(project, answer(project, "20000", "", "EUR"))
+    plain, _ = loaded(project, answer(project, "20000", "", "EUR"), markup=0)
+
+    assert (price_rows(marked_up)[0].price.once, price_rows(plain)[0].price.once) == (25_000, 20_000)
+    assert "with a mark-up of 25\u00a0%" in summary
 
 
 @pytest.mark.every_case

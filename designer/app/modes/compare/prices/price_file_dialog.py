@@ -74,8 +74,7 @@ class PriceFileDialog(Dialog):
         rates = list(earlier.exchange_rates)
         if project.prices.exchange_rate is not None:
             rates.append(ListExchangeRate(currency=self._currency, per_euro=project.prices.exchange_rate))
-        markup_percent = earlier.markup_percent if self._file.quotation is None else 0.0
-        self.fields.show_terms(markup_percent, [code for code in needed if code != RATES_CURRENCY], rates)
+        self.fields.show_terms(earlier.markup_percent, [code for code in needed if code != RATES_CURRENCY], rates)
         if self._file.quotation is not None:  # it is never converted at an assumed rate
             for field in self.fields.rates.values():
                 field.setPlaceholderText("")
@@ -93,7 +92,7 @@ class PriceFileDialog(Dialog):
             self.resize(self.width(), self.heightForWidth(self.width()))
             return
         after = controller.project
-        summary = sentences(*loading_summary(before, after, price_file))
+        summary = sentences(*loading_summary(before, after, price_file, self.fields.markup_percent()))
         # A standing notice has room of its own, so it does not cover the totals.
         notice = Notice(summary, NoticeSeverity.DONE, stands=True, holds=lambda: controller.project is after)
         controller.confirm_edit(notice)
