@@ -39,6 +39,11 @@ class Waiver(Frozen):
     expires: str = Field(default="", pattern=r"^(\d{4}-\d{2}-\d{2})?$")
 
 
+def remaining_notes(notes: Sequence[Note], present: Container[str]) -> tuple[Note, ...]:
+    """Keep every note. One whose target has gone no longer points at anything."""
+    return tuple(note if note.about in present else note.evolve(about=None) for note in notes)
+
+
 def remaining_waivers(waivers: Sequence[Waiver], present: Container[str]) -> tuple[Waiver, ...]:
     """Narrow the waivers to the subjects that are present; a waiver goes with its last subject."""
     merged: dict[tuple[str, tuple[str, ...]], Waiver] = {}

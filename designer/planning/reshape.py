@@ -16,6 +16,7 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.link import SanLink, WitnessPath
 from designer.model.node import Node
+from designer.model.note import remaining_notes
 from designer.model.products import on_pools, product_named, products_of, without_replication
 from designer.model.set_values import as_automatic, as_set, set_in_all
 from designer.model.site import Site, SiteRole
@@ -214,7 +215,7 @@ def _with_nodes(design: Design, shape: Shape) -> Design:
         waivers=(),
         **witness_parts,
     )
-    notes = tuple(note if note.about in reshaped.by_id else note.evolve(about=None) for note in design.notes)
+    notes = remaining_notes(design.notes, reshaped.by_id)
     reshaped = with_following_network(design, with_fitting_pools(design, reshaped))
     return reshaped.evolve(notes=notes, layout=carried_layout(design, reshaped))
 
@@ -241,7 +242,7 @@ def with_witness_at(design: Design, place: WitnessPlace, words: DefaultNames = E
         return design
     notes = tuple(note.evolve(about=None) for note in design.notes)
     changed = design.evolve(notes=notes, layout=design.layout.evolve(places=(), routes=()), **parts)
-    notes = tuple(note if note.about in changed.by_id else note.evolve(about=None) for note in design.notes)
+    notes = remaining_notes(design.notes, changed.by_id)
     changed = with_following_network(design, changed)
     return changed.evolve(notes=notes, layout=carried_layout(design, changed))
 

@@ -91,7 +91,8 @@ def recognised_columns(headings: Sequence[str]) -> dict[ListColumn, ListHeading]
     columns: dict[ListColumn, ListHeading] = {}
     for column, patterns in _SPELLINGS.items():
         is_price = column in PRICE_COLUMNS
-        names = [_plain(_ABBREVIATION.sub("", without_currency(text)) if is_price else text) for text in headings]
+        plain = _plain_price_heading if is_price else _plain
+        names = [plain(text) for text in headings]
         for pattern in patterns:
             positions = [position for position, name in enumerate(names) if re.fullmatch(pattern, name)]
             if positions:
@@ -113,6 +114,10 @@ def _heading(position: int, text: str, *, is_price: bool) -> ListHeading:
     unit = _UNIT.search(text)
     currencies = currencies_in(text) if is_price else []
     return ListHeading(position, text, unit[0] if unit else "", currencies[0] if currencies else "")
+
+
+def _plain_price_heading(heading: str) -> str:
+    return _plain(_ABBREVIATION.sub("", without_currency(heading)))
 
 
 def _plain(heading: str) -> str:

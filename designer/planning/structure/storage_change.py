@@ -16,7 +16,7 @@ from designer.model.layout import Layout
 from designer.model.link import LinkProtocol, ReplicationLink, SanLink, WitnessPath
 from designer.model.mediator import Mediator
 from designer.model.node import Node
-from designer.model.note import remaining_waivers
+from designer.model.note import remaining_notes, remaining_waivers
 from designer.model.policy import ClusterSettings, EnablerProduct, GenericArrays, QuorumMode
 from designer.model.pool import Copies, StoragePool
 from designer.model.products import products_of
@@ -163,7 +163,7 @@ class _Change:
         }
         present = {element.id for elements in parts.values() for element in elements} - volumes.replaced
         present |= set() if witness is None else {witness.id}
-        parts["notes"] = tuple(note if note.about in present else note.evolve(about=None) for note in design.notes)
+        parts["notes"] = remaining_notes(design.notes, present)
         waivers = remaining_waivers(design.waivers, present)
         changed = design.evolve(
             **parts, witness=witness, cluster=self._cluster(witness), waivers=waivers, layout=Layout()
