@@ -9,6 +9,7 @@ from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
 from designer.base.record import record
 from designer.base.texts import msg
+from designer.model.list_corrections import NO_CORRECTIONS, ListCorrections
 from designer.model.product_size import ListedArray, ProductKind, ProductSize, family_named
 
 MOST_PRICE = 1e12
@@ -116,6 +117,19 @@ class ListedProduct(Frozen):
         return self.price if self.price.once or may_be_rented else self.price.evolve(once=None)
 
 
+class OtherProduct(Frozen):
+    """A row of the firm's price list that sizing has no use for, such as a service. It can become an other cost."""
+
+    name: str = Field(min_length=1, max_length=MOST_PRODUCT_NAME_LENGTH)
+    part_number: str = Field(default="", max_length=MOST_PRODUCT_NAME_LENGTH)
+    price: Price = Price()
+    currency: str = Field(default="", max_length=MOST_CURRENCY_LENGTH)
+
+    @property
+    def is_priced(self) -> bool:
+        return bool(self.price.once or self.price.yearly)
+
+
 class ListExchangeRate(Frozen):
     """What one euro buys of a currency that the price list uses, and the project does not."""
 
@@ -133,6 +147,13 @@ class ProductList(Frozen):
     products: tuple[ListedProduct, ...] = Field(default=(), max_length=MOST_PRODUCTS, fail_fast=True)
     markup_percent: float = Field(default=0.0, ge=0, le=MOST_MARKUP_PERCENT)
     exchange_rates: tuple[ListExchangeRate, ...] = ()
+    other_products: tuple[OtherProduct, ...] = Field(default=(), max_length=MOST_PRODUCTS, fail_fast=True)
+    corrections: ListCorrections = NO_CORRECTIONS
+
+    @property
+    def priced_rows(self) -> list[ListedProduct | OtherProduct]:
+        rows: tuple[ListedProduct | OtherProduct, ...] = (*self.products, *self.other_products)
+        return [row for row in rows if row.is_priced]
 
 
 class NamedCost(Frozen):

@@ -1,0 +1,81 @@
+"""What the architect corrected when a price list was loaded. It is kept to read the list's next edition alike."""
+
+from collections.abc import Iterable
+from enum import StrEnum
+
+from pydantic import Field
+
+from designer.base.frozen import Frozen
+
+MOST_CELL_LENGTH = 500
+
+
+class ListColumn(StrEnum):
+    """What a column of a price list holds. Projects store the values, and ``--price-column`` takes them."""
+
+    NONE = "none"
+    KIND = "kind"
+    NAME = "name"
+    PART_NUMBER = "part number"
+    CPUS = "cpus"
+    CORES = "cores"
+    MEMORY = "memory"
+    CAPACITY = "capacity"
+    PORTS = "ports"
+    SPEED = "speed"
+    PRICE = "price"
+    PER_YEAR = "per year"
+    PER_MONTH = "per month"
+    PERIOD = "period"
+    CURRENCY = "currency"
+    KEY = "quotation key"
+
+
+class CorrectedColumn(Frozen):
+    heading: str = Field(max_length=MOST_CELL_LENGTH)
+    read_as: ListColumn
+
+
+class CorrectedCell(Frozen):
+    """A typed or confirmed ``text``. It holds while the file, or the proposal, still gives what it ``replaces``."""
+
+    read_as: ListColumn
+    text: str = Field(max_length=MOST_CELL_LENGTH)
+    replaces: str = Field(default="", max_length=MOST_CELL_LENGTH)
+
+
+class CorrectedRow(Frozen):
+    """The ``key`` is the row's part number or, if no other row can be told from it by that, its description too."""
+
+    key: str = Field(max_length=MOST_CELL_LENGTH)
+    is_unticked: bool = False
+    cells: tuple[CorrectedCell, ...] = ()
+
+
+class ListCorrections(Frozen):
+    """``headings`` are all those of the corrected list. Without ``sheets``, the first table of prices is read.
+
+    The ``currency`` is the ISO code of the prices whose own row names none.
+    """
+
+    headings: tuple[str, ...] = ()
+    sheets: tuple[str, ...] = ()
+    columns: tuple[CorrectedColumn, ...] = ()
+    rows: tuple[CorrectedRow, ...] = ()
+    currency: str = Field(default="", max_length=3)
+
+    def are_for(self, headings: Iterable[str]) -> bool:
+        """Whether a file is an edition of the corrected list: it has more than two thirds of its headings."""
+        shared = set(self.headings) & set(headings)
+        return 3 * len(shared) > 2 * len(set(self.headings))
+
+    def with_column(self, heading: str, read_as: ListColumn) -> "ListCorrections":
+        others = [column for column in self.columns if column.heading != heading]
+        return self.evolve(columns=(*others, CorrectedColumn(heading=heading, read_as=read_as)))
+
+    def with_rows(self, rows: Iterable[CorrectedRow]) -> "ListCorrections":
+        by_key = {row.key: row for row in (*self.rows, *rows)}
+        return self.evolve(rows=tuple(row for row in by_key.values() if row.is_unticked or row.cells))
+
+
+NO_CORRECTIONS = ListCorrections()
