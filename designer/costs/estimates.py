@@ -65,6 +65,8 @@ class EstimateKind(StrEnum):
     WITNESS_LINKS = "witness-links"
     REPOSITORIES = "repositories"
     BACKUP_LINE = "backup-line"
+    OTHER_COSTS = "other-costs"
+    """These have no rate. Their rows of the price list are estimates while the exchange rate is an assumed one."""
 
 
 KINDS_WITH_SUPPORT = frozenset(
@@ -87,6 +89,7 @@ KIND_NAMES: dict[EstimateKind, Message] = {
     EstimateKind.WITNESS_LINKS: msg_in("quotations for", "links to the witness"),
     EstimateKind.REPOSITORIES: msg_in("quotations for", "backup repositories"),
     EstimateKind.BACKUP_LINE: msg_in("quotations for", "line to the off-site copy"),
+    EstimateKind.OTHER_COSTS: msg_in("quotations for", "other costs"),
 }
 
 

@@ -130,6 +130,12 @@ def unit_name(metric: Metric) -> Message:
     }[metric]
 
 
+def pack_title(product: str, pack_size: int) -> Message:
+    """Name a licence that is sold as this many two-core packs in one."""
+    unit = msg("per {cores}-core pack", cores=pack_size * limits.CORES_PER_PACK.value)
+    return msg("{product}, {unit}", product=product, unit=unit)
+
+
 def recovery_rights_text(design: Design) -> Message | None:
     """Say how the standby site is licensed, and who must confirm it; None without Hyper-V Replica."""
     if design.replica is None:

@@ -4,9 +4,10 @@ from dataclasses import replace
 
 from designer.base.record import record
 from designer.costs.rates import assumed_exchange_rate
-from designer.model.prices import MOST_PRICE, NO_PRICE, ListedProduct, Price, ProductList
+from designer.model.prices import MOST_PRICE, NO_PRICE, ListedProduct, OtherProduct, Price, ProductList
 from designer.model.product_size import ProductKind
 from designer.model.project_data.currency import is_rates_currency, is_same_currency
+from designer.model.reference import limits
 
 
 @record
@@ -19,9 +20,27 @@ class Conversion:
 
 @record
 class ListRow:
-    """``price`` is empty if the row has none, or none that can be converted. One that ``is_rough`` is an estimate."""
+    """``price`` is empty if the row has none, or none that can be converted. One that ``is_rough`` is an estimate.
+
+    The price is that of the unit in which a design counts. For a licence that is two cores, however large its pack.
+    """
 
     product: ListedProduct
+    price: Price = NO_PRICE
+    is_rough: bool = False
+
+    @property
+    def pack_size(self) -> int:
+        """The units that are sold together: 8 for a licence of 16 cores."""
+        size = self.product.size
+        return size.cores // limits.CORES_PER_PACK.value if size.kind is ProductKind.LICENCE else 1
+
+
+@record
+class OtherRow:
+    """A service or another row that sizing has no use for. Its fields are those of a ``ListRow``."""
+
+    product: OtherProduct
     price: Price = NO_PRICE
     is_rough: bool = False
 
@@ -30,13 +49,22 @@ def list_rows(product_list: ProductList, currency: str, typed_per_euro: float | 
     """``typed_per_euro`` is the exchange rate that was entered for the project's ``currency``, if any."""
     rows = []
     for product in product_list.products:
-        into_project = conversion(product.currency or currency, currency, product_list, typed_per_euro)
-        if into_project is None or not product.is_priced:
+        to_client = _to_client_price(product, product_list, currency, typed_per_euro)
+        if to_client is None:
             rows.append(ListRow(product))
         else:
-            factor = into_project.factor * (1 + product_list.markup_percent / 100)
-            rows.append(ListRow(product, scaled_price(product.known_price, factor), into_project.is_rough))
+            row = ListRow(product, scaled_price(product.known_price, to_client.factor), to_client.is_rough)
+            rows.append(_per_unit(row))
     return _with_covered_drives(rows)
+
+
+def other_row(
+    product: OtherProduct, product_list: ProductList, currency: str, typed_per_euro: float | None
+) -> OtherRow:
+    to_client = _to_client_price(product, product_list, currency, typed_per_euro)
+    if to_client is None:
+        return OtherRow(product)
+    return OtherRow(product, scaled_price(product.price, to_client.factor), to_client.is_rough)
 
 
 def conversion(
@@ -62,6 +90,25 @@ def scaled_price(price: Price, factor: float) -> Price:
         return None if amount is None else min(round(amount * factor, 2), MOST_PRICE)
 
     return Price(once=scaled(price.once), yearly=scaled(price.yearly))
+
+
+def _to_client_price(
+    product: ListedProduct | OtherProduct, product_list: ProductList, currency: str, typed_per_euro: float | None
+) -> Conversion | None:
+    """Join the exchange rate and the mark-up; None if the row has no price, or no rate is known."""
+    into_project = conversion(product.currency or currency, currency, product_list, typed_per_euro)
+    if into_project is None or not product.is_priced:
+        return None
+    return replace(into_project, factor=into_project.factor * (1 + product_list.markup_percent / 100))
+
+
+def _per_unit(row: ListRow) -> ListRow:
+    """Divide a pack's price without rounding it, so that whole packs cost what the list says."""
+    if row.pack_size == 1:
+        return row
+    once = row.price.once and row.price.once / row.pack_size
+    yearly = row.price.yearly and row.price.yearly / row.pack_size
+    return replace(row, price=Price(once=once, yearly=yearly))
 
 
 def _from_euro(currency: str, typed_per_euro: float | None) -> Conversion | None:

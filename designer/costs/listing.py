@@ -4,6 +4,7 @@ A row serves a part of exactly its size, whether sizing chose that size or the a
 the one that the design names wins, by a preset or a model, and otherwise the least costly.
 
 A backup repository is not sized from the list, and hardly ever has the size of a row. A larger row serves it too.
+Windows Server licences are counted in two-core packs, and a pack of any size serves them, at its price for two cores.
 """
 
 import re
@@ -17,7 +18,7 @@ from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.costs.components import Component, components_of, edition_named
-from designer.costs.list_rows import ListRow
+from designer.costs.list_rows import ListRow, OtherRow
 from designer.costs.parts import BomItem
 from designer.model.array import ArrayFamily
 from designer.model.prices import Price, PriceColumn
@@ -43,10 +44,14 @@ class ListedComponent:
 
 @record
 class PartListing:
-    """What the list has for one part. It ``lacks_size`` if such products are chosen there, and none is this one."""
+    """What the list has for one part. It ``lacks_size`` if such products are chosen there, and none is this one.
+
+    A named cost has no components, but may have an ``other_row``.
+    """
 
     components: tuple[ListedComponent, ...] = ()
     lacks_size: bool = False
+    other_row: OtherRow | None = None
 
     @property
     def rows(self) -> tuple[ListRow, ...]:
@@ -59,11 +64,20 @@ class PartListing:
 
     @property
     def is_rough(self) -> bool:
+        if self.other_row:
+            return self.other_row.is_rough
         return any(row.is_rough for row in self.rows)
+
+    @property
+    def pack_size(self) -> int:
+        """The units of the part that are sold together."""
+        return max((row.pack_size for row in self.rows), default=1)
 
     @property
     def price(self) -> Price:
         """The sum of the rows. A cell is empty unless every component has it."""
+        if self.other_row:
+            return self.other_row.price
         return Price(once=self._sum(PriceColumn.ONCE), yearly=self._sum(PriceColumn.YEARLY))
 
     @property
@@ -89,6 +103,10 @@ class PartListing:
 
     def named(self, title: Message) -> Message:
         """Put the name and the part number before the part's specification."""
+        if self.other_row and self.name.startswith(str(title)):  # a named cost that was not renamed
+            if self.part_number:
+                return msg("{name} ({number})", name=self.name, number=self.part_number)
+            return msg("{name}", name=self.name)
         if self.name and self.part_number:
             return msg("{name} ({number}): {title}", name=self.name, number=self.part_number, title=title)
         if label := self.name or self.part_number:
@@ -102,9 +120,13 @@ class PartListing:
             if amount is None:
                 return None
             total += listed.component.count * amount
-        return round(total, 2) if self.components else None
+        if not self.components:
+            return None
+        return round(total * self.pack_size, 2) / self.pack_size
 
     def _counted(self, field: str) -> Iterator[str]:
+        if self.other_row:
+            yield getattr(self.other_row.product, field)
         for listed in self.components:
             text = getattr(listed.row.product, field) if listed.row else ""
             count = listed.component.count
@@ -124,6 +146,9 @@ class ListIndex:
         self._amount_of = cache(amount_of)
         self._by_size = group_by(rows, lambda row: row.product.size.key)
         self._repositories = [row for row in rows if row.product.size.kind is ProductKind.REPOSITORY]
+        # At an equal price for each core, the smallest pack wastes least.
+        licences = [row for row in rows if row.product.size.kind is ProductKind.LICENCE]
+        self._licences = sorted(licences, key=lambda row: row.pack_size)
         self._chosen_kinds = {row.product.size.kind for row in rows} & _CHOSEN_FROM_LIST
 
     @cached_property
@@ -132,17 +157,21 @@ class ListIndex:
         rivals = group_by(self._rows, lambda row: (row.product.size, _family(row)))
         return [self._least_costly(rows) for rows in rivals.values()]
 
-    def listing_of(self, part: BomItem) -> PartListing:
+    def listing_of(self, part: BomItem, *, with_packs: bool = True) -> PartListing:
+        """Without packs, only a licence of two cores serves."""
         if not self._by_size or part.owned:
             return NOT_LISTED
         components = tuple(
-            ListedComponent(component, self._row_for(component, part.preset)) for component in components_of(part)
+            ListedComponent(component, self._row_for(component, part.preset, with_packs=with_packs))
+            for component in components_of(part)
         )
         unlisted_kinds = {listed.component.size.kind for listed in components if listed.row is None}
         return PartListing(components, lacks_size=bool(unlisted_kinds & self._chosen_kinds))
 
-    def _row_for(self, component: Component, preset: str) -> ListRow | None:
-        suitable = [row for row in self._rows_of_size(component.size) if _suits(row, component)]
+    def _row_for(self, component: Component, preset: str, *, with_packs: bool) -> ListRow | None:
+        takes_any_pack = with_packs and component.size.kind is ProductKind.LICENCE
+        candidates = self._licences if takes_any_pack else self._rows_of_size(component.size)
+        suitable = [row for row in candidates if _suits(row, component)]
         picked = [row for row in suitable if preset and row.product.preset_name == preset]
         named = [row for row in suitable if component.model and row.product.name == component.model]
         return self._least_costly(picked or named or suitable) if suitable else None

@@ -38,7 +38,7 @@ from designer.model.design import Design
 from designer.model.drives import drives_text
 from designer.model.link import NetworkLink, Rdma, ReplicationLink
 from designer.model.node import Node
-from designer.model.prices import NO_PRICE, Price
+from designer.model.prices import NO_PRICE, Price, RowReference
 from designer.model.products import includes_mirroring
 from designer.model.project_data.part_kinds import (
     MIRRORING,
@@ -106,6 +106,8 @@ class BomItem:
     preset: str = ""
     rate_mbit: int = 0
     drives: EqualUnits | None = None
+    list_row: RowReference | None = None
+    """The row that was chosen for a named cost."""
 
 
 def parts_of(design: Design) -> tuple[BomItem, ...]:

@@ -38,7 +38,11 @@ def _cell_origin(row: PriceRow, column: PriceColumn, prices: PriceList) -> Messa
 
 def _list_origin(row: PriceRow) -> Message:
     number = row.listing.part_number
-    return msg("price list · {number}", number=number) if number else msg("price list")
+    origin = msg("price list · {number}", number=number) if number else msg("price list")
+    if row.listing.pack_size == 1:
+        return origin
+    [licence] = row.listing.rows
+    return with_commas(origin, msg("bought in {cores}-core packs", cores=licence.product.size.cores))
 
 
 def _estimate_origin(row: PriceRow, prices: PriceList) -> Message:

@@ -3,23 +3,24 @@
 from collections.abc import Iterable
 
 from designer.base.record import record
-from designer.base.texts import Message
+from designer.base.texts import Message, msg
 from designer.costs.backup import replaced_text
 from designer.costs.estimates import PriceEstimate, plain_estimate
 from designer.costs.kind_texts import PRODUCT_NAMES, former_text, kind_text
-from designer.costs.list_rows import ListRow
+from designer.costs.list_rows import ListRow, OtherRow, other_row
 from designer.costs.listing import NOT_LISTED, PartListing
 from designer.costs.parts import BomItem, PartGroup, parts_of
 from designer.costs.pricing import (
     PartCost,
     Pricing,
     billed_parts,
+    cost_terms,
     listed_kind,
 )
 from designer.costs.rates import rates_of
 from designer.costs.specifications import product_word
 from designer.model.design import Design
-from designer.model.prices import NO_PRICE, Price, StoredPrice
+from designer.model.prices import NO_PRICE, Price, RowReference, StoredPrice
 from designer.model.project import Project
 
 
@@ -91,6 +92,18 @@ def unused_price_rows(project: Project) -> tuple[PriceRow, ...]:
     return tuple(rows)
 
 
+def offered_rows(project: Project) -> list[OtherRow]:
+    """Return the rows of the price list that can become an other cost. A repeated row is offered once."""
+    prices = project.prices
+    if prices.product_list is None:
+        return []
+    currency, _ = cost_terms(project.designs[0], prices)
+    rows: dict[RowReference, OtherRow] = {}
+    for product in prices.product_list.other_products:
+        rows.setdefault(product.reference, other_row(product, prices.product_list, currency, prices.exchange_rate))
+    return list(rows.values())
+
+
 def fastest(parts: Iterable[BomItem]) -> BomItem:
     """Switches that differ only in speed share a price, so it must be quoted for the fastest of them."""
     return max(parts, key=lambda part: part.rate_mbit)
@@ -104,7 +117,7 @@ def _row(project: Project, priced_uses: list[tuple[Design, PartCost]]) -> PriceR
     pricing = Pricing(first_design, prices)
     has_mark = any(cost.is_to_check for cost in costs)
     former = prices.carried_from(listed_kind(first, prices)) if has_mark else None
-    is_replaced = any(part.is_replaced and part.own_price.is_entered for _, part in uses)
+    is_replaced = any(cost.part.is_replaced and cost.price.is_entered for cost in costs)
     estimate = next((cost.estimate for cost in costs if cost.estimate), None)
     plain = plain_estimate(first.kind, rates_of(prices), first.protected_vms) if estimate else None
     followed_kind = pricing.known_prices.nearest_kind(first.kind, plain) if plain else None
@@ -119,12 +132,28 @@ def _row(project: Project, priced_uses: list[tuple[Design, PartCost]]) -> PriceR
         tuple(StoredPrice(user.id, part.subjects, part.setting) for user, part in uses if part.own_price.is_entered),
         former_text(former, first.kind) if former else None,
         estimate,
-        not_counted=replaced_text(first.title) if is_replaced else None,
+        not_counted=replaced_text(first.title) if is_replaced else _missing_row_text(costs[0]),
         is_odd=any(pricing.is_odd(first.kind, cost.price, cost.part.protected_vms) for cost in costs),
         listed_price=_listed_cells(costs[0]),
         listing=costs[0].listing,
         followed_kind=followed_kind,
     )
+
+
+def _missing_row_text(cost: PartCost) -> Message | None:
+    """Say why the row that was chosen for a named cost gives it no price."""
+    is_wholly_typed = None not in {cost.typed.once, cost.typed.yearly}
+    if cost.part.list_row is None or is_wholly_typed:
+        return None
+    title = cost.part.title
+    row = cost.listing.other_row
+    if row is None:
+        return msg("No longer in the price list: type the price of “{title}”.", title=title)
+    if not cost.lacks_row_price:
+        return None
+    if row.product.is_priced:
+        return msg("No exchange rate is entered, so “{title}” is not counted.", title=title)
+    return msg("No price in the price list: type the price of “{title}”.", title=title)
 
 
 def _listed_cells(cost: PartCost) -> Price:

@@ -3,10 +3,14 @@
 A part has two *cells*, its purchase and its yearly cost. A typed cell counts as typed, and 0 means free. An empty cell
 comes from the firm's price list, if that has the part. Otherwise it is estimated from the rates, converted at the
 project's exchange rate, and follows the known prices.
+
+Licences are counted and priced in two-core packs here. Where the list sells larger packs, their count is rounded up to
+whole ones: 36 become 40 for packs of 16 cores. ``PartCost.as_ordered`` then gives the bill its 5 packs.
 """
 
 from collections.abc import Iterator
 from dataclasses import replace
+from math import ceil
 from operator import is_
 
 from designer.base.memoize import memoize
@@ -16,13 +20,14 @@ from designer.costs.backup import is_replaced_by_repositories
 from designer.costs.components import bare_part_kind
 from designer.costs.estimates import EstimateKind, PriceEstimate, plain_estimate
 from designer.costs.known_prices import KnownPrices, typed_quotations
-from designer.costs.list_rows import ListRow, list_rows
+from designer.costs.licences import pack_title
+from designer.costs.list_rows import ListRow, list_rows, other_row, scaled_price
 from designer.costs.listing import NOT_LISTED, ListIndex, PartListing
 from designer.costs.parts import BomItem, PartGroup, box_parts, parts_of
 from designer.costs.rates import Rates, exchange_rate, rates_of
 from designer.costs.specifications import product_word
 from designer.model.design import Design
-from designer.model.prices import NO_PRICE, EditedRate, Price, PriceColumn, PriceList, ProductList
+from designer.model.prices import NO_PRICE, EditedRate, Price, PriceColumn, PriceList, ProductList, RowReference
 from designer.model.product_size import ProductKind, ProductSize
 from designer.model.project_data.part_kinds import named_cost_kind
 from designer.planning.network.host_ports import node_port_mbit
@@ -58,6 +63,11 @@ class PartCost:
         return None if self.price.is_entered else self.listing.unlisted_text
 
     @property
+    def lacks_row_price(self) -> bool:
+        """Whether it is a named cost that no total counts, because its row is gone or gives no price."""
+        return self.part.list_row is not None and not self.price.is_entered and self.estimate is None
+
+    @property
     def unit_amount(self) -> float:
         return self.cell(PriceColumn.ONCE) + self.cell(PriceColumn.YEARLY) * self.years
 
@@ -87,6 +97,24 @@ class PartCost:
     def is_estimated(self, column: PriceColumn) -> bool:
         return self.estimate is not None and self.estimate.cell(column) > 0
 
+    def as_ordered(self) -> "PartCost":
+        """Count and price it in the packs that the list sells. Its amounts stay the same."""
+        pack_size = self.listing.pack_size
+        if pack_size == 1:
+            return self
+        [licence] = self.listing.components
+        title = pack_title(licence.component.model, pack_size)
+        estimate = self.estimate
+        if estimate is not None:
+            estimate = replace(estimate, once=estimate.once * pack_size, yearly=estimate.yearly * pack_size)
+        return replace(
+            self,
+            part=replace(self.part, title=title, count=self.part.count // pack_size),
+            price=scaled_price(self.price, pack_size),
+            estimate=estimate,
+            typed=scaled_price(self.typed, pack_size),
+        )
+
 
 class Pricing:
     """Prices parts in a design's currency and over its cost period.
@@ -115,7 +143,11 @@ class Pricing:
         self._products = _ProductCosts(self.known_prices, self._rates, distance_km, self.years)
 
     def cost_of(self, part: BomItem) -> PartCost:
-        listing = self.price_list.listing_of(part)
+        if part.list_row is not None:
+            return self._cost_from_row(part, part.list_row)
+        listing = self._listing_of(part)
+        if listing.pack_size > 1:
+            part = replace(part, count=ceil(part.count / listing.pack_size) * listing.pack_size)
         typed = self._typed_price(part, listing)
         price = typed
         # A price that an element stores is its whole price: a node has no place for a yearly one.
@@ -174,6 +206,34 @@ class Pricing:
             if typed and rated and not rated / ODD_RATIO <= typed <= rated * ODD_RATIO:
                 return True
         return False
+
+    def _listing_of(self, part: BomItem) -> PartListing:
+        """A price is typed for two-core packs. Those are bought, unless a larger pack's row fills a cell."""
+        listing = self.price_list.listing_of(part)
+        if listing.pack_size == 1:
+            return listing
+        typed = self._typed_price(part, listing)
+        if typed.is_entered and typed.filled_from(listing.price) == typed:
+            return self.price_list.listing_of(part, with_packs=False)
+        return listing
+
+    def _cost_from_row(self, part: BomItem, reference: RowReference) -> PartCost:
+        """Price a named cost from its row. No rate estimates it, so without the row it has only what is typed."""
+        typed = part.own_price
+        product_list = self._prices.product_list
+        product = product_list.other_product(reference) if product_list else None
+        if product_list is None or product is None:
+            return PartCost(part, self.years, typed, typed=typed)
+        row = other_row(product, product_list, self.currency, self._prices.exchange_rate)
+        cost = PartCost(part, self.years, typed, typed=typed, listing=PartListing(other_row=row))
+        if not row.is_rough:
+            return replace(cost, price=typed.filled_from(row.price))
+        once = row.price.once if typed.once is None else None
+        yearly = row.price.yearly if typed.yearly is None else None
+        if not (once or yearly):
+            return cost
+        estimate = PriceEstimate(EstimateKind.OTHER_COSTS, once or 0.0, yearly or 0.0)
+        return replace(cost, estimate=estimate, kind=estimate.kind)
 
     def _typed_price(self, part: BomItem, listing: PartListing) -> Price:
         """What a template brought was typed for another client, so it fills only the cells that the list leaves."""
@@ -278,7 +338,13 @@ def billed_parts(design: Design, prices: PriceList) -> Iterator[BomItem]:
             title = msg("{name}", name=cost.name)
             is_replaced = is_replaced_by_repositories(design, cost.name)
             yield BomItem(
-                named_cost_kind(owner, at), PartGroup.OTHER, title, 1, (), cost.price, is_replaced=is_replaced
+                named_cost_kind(owner, at),
+                PartGroup.OTHER,
+                title,
+                cost.count,
+                own_price=cost.price,
+                is_replaced=is_replaced,
+                list_row=cost.list_row,
             )
 
 

@@ -253,6 +253,7 @@ _LABELS: dict[str, Message] = {
     "product_list": msg("Price list"),
     "products": msg("Products"),
     "other_products": msg("Services and other rows"),
+    "list_row": msg("Row of the price list"),
     "corrections": msg("Corrections"),
     "headings": msg("Headings"),
     "heading": msg("Heading"),

@@ -18,6 +18,7 @@ MOST_EXCHANGE_RATE = 1e6
 MOST_YEARS = 50
 MOST_CURRENCY_LENGTH = 12
 MOST_COST_NAME_LENGTH = 120
+MOST_COST_COUNT = 100_000
 MOST_PRODUCTS = 5000
 MOST_PRODUCT_NAME_LENGTH = 200
 MOST_MARKUP_PERCENT = 1000
@@ -117,6 +118,13 @@ class ListedProduct(Frozen):
         return self.price if self.price.once or may_be_rented else self.price.evolve(once=None)
 
 
+class RowReference(Frozen):
+    """What a named cost remembers of its row in the price list. The price stays in the list."""
+
+    name: str = Field(min_length=1, max_length=MOST_PRODUCT_NAME_LENGTH)
+    part_number: str = Field(default="", max_length=MOST_PRODUCT_NAME_LENGTH)
+
+
 class OtherProduct(Frozen):
     """A row of the firm's price list that sizing has no use for, such as a service. It can become an other cost."""
 
@@ -128,6 +136,10 @@ class OtherProduct(Frozen):
     @property
     def is_priced(self) -> bool:
         return bool(self.price.once or self.price.yearly)
+
+    @property
+    def reference(self) -> RowReference:
+        return RowReference(name=self.name, part_number=self.part_number)
 
 
 class ListExchangeRate(Frozen):
@@ -151,16 +163,42 @@ class ProductList(Frozen):
     corrections: ListCorrections = NO_CORRECTIONS
 
     @property
+    def all_rows(self) -> tuple[ListedProduct | OtherProduct, ...]:
+        return *self.products, *self.other_products
+
+    @property
     def priced_rows(self) -> list[ListedProduct | OtherProduct]:
-        rows: tuple[ListedProduct | OtherProduct, ...] = (*self.products, *self.other_products)
-        return [row for row in rows if row.is_priced]
+        return [row for row in self.all_rows if row.is_priced]
+
+    def other_product(self, wanted: RowReference) -> OtherProduct | None:
+        """Find a row again, also in a later edition: by its part number, or by its name for want of one.
+
+        Return None if it is gone, or if several rows could be its successor.
+        """
+        by_number = []
+        by_name = []
+        for row in self.other_products:
+            if row.name == wanted.name and row.part_number == wanted.part_number:
+                return row
+            if row.part_number and wanted.part_number:
+                if row.part_number == wanted.part_number:
+                    by_number.append(row)
+            elif row.name == wanted.name:
+                by_name.append(row)
+        successors = by_number or by_name
+        return successors[0] if len(successors) == 1 else None
 
 
 class NamedCost(Frozen):
-    """A cost that belongs to no part, such as the migration."""
+    """A cost that belongs to no part, such as the migration.
+
+    ``price`` is what was typed for one of its ``count`` units. Its ``list_row`` prices the cells that are empty.
+    """
 
     name: str = Field(min_length=1, max_length=MOST_COST_NAME_LENGTH)
     price: Price = Price()
+    count: int = Field(default=1, ge=1, le=MOST_COST_COUNT)
+    list_row: RowReference | None = None
 
 
 class Rate(StrEnum):

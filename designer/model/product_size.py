@@ -74,6 +74,8 @@ class ProductSize(Frozen):
             cores_per_socket, odd_cores = divmod(self.cores, self.sockets)
             has_cpus = self.sockets <= MOST_SOCKETS and cores_per_socket <= MOST_CORES_PER_SOCKET and not odd_cores
             return has_cpus and LEAST_MEMORY_MIB <= self.memory_mib <= MOST_MEMORY_MIB
+        if self.kind is ProductKind.LICENCE:
+            return self.cores % 2 == 0
         most_gib = MOST_DRIVE_GIB if self.kind is ProductKind.DRIVE else MOST_CAPACITY_GIB
         return self.capacity_gib <= most_gib and self.ports <= MOST_PORTS and self.rate_mbit <= MOST_RATE_MBIT
 

@@ -11,6 +11,7 @@ from designer.base.texts import Message, Param, Translator, msg, msg_in, msg_n
 from designer.base.units import gib_text, memory_text, rate_text
 from designer.costs.components import components_of
 from designer.costs.kind_texts import PRODUCT_NAMES
+from designer.costs.listing import NOT_LISTED
 from designer.costs.parts import BomItem, parts_of
 from designer.costs.price_rows import PriceRow, fastest
 from designer.costs.pricing import cost_terms
@@ -74,13 +75,25 @@ def _form(project: Project, translator: Translator) -> FormSheet:
 
     parts_by_kind = multimap((part.kind, part) for design in project.designs for part in parts_of(design))
     rows = []
-    for row in rows_to_quote(project):
+    for priced_row in rows_to_quote(project):
+        row = _without_packs(priced_row, project)
         described = _description(row, fastest(parts_by_kind[row.kind]), names, translator)
         key = anonymous_key(row.kind) if names.found_in(row.kind) else row.kind
         rows.append((*described, *row.counts, "", "", project_currency(project), key))
     totals = _totals(project, len(description), len(rows), translator) if rows else ()
     title = text(msg("Request for quotation"))
     return FormSheet(title, text(_NOTE), (*description, *quantities, *answer), tuple(rows), totals)
+
+
+def _without_packs(row: PriceRow, project: Project) -> PriceRow:
+    """The answer becomes a typed price, which is for two cores. So ask for that unit, whatever packs the list sells."""
+    if row.listing.pack_size == 1:
+        return row
+    counts = []
+    for design in project.designs:
+        licences = [part for part in parts_of(design) if part.kind == row.kind]
+        counts.append(sum(licence.count for licence in licences))
+    return replace(row, counts=tuple(counts), listing=NOT_LISTED)
 
 
 def _description(row: PriceRow, part: BomItem, names: ClientNames, translator: Translator) -> list[str | int]:

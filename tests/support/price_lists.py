@@ -1,7 +1,7 @@
 """Rows of a firm's price list, and projects that have one."""
 
 from designer.editing.commands.prices import SetPriceList
-from designer.model.prices import ListedProduct, Price, ProductList
+from designer.model.prices import ListedProduct, OtherProduct, Price, ProductList
 from designer.model.product_size import ProductKind, ProductSize
 from designer.revision.revise import revise
 
@@ -27,6 +27,11 @@ def drive(capacity_gib, once=None, yearly=None, **texts):
 def array(capacity_gib, once=None, yearly=None, *, kind=ProductKind.ARRAY, **texts):
     texts = {"name": f"Array {capacity_gib}", "number": f"AR-{capacity_gib}"} | texts
     return product(kind, once, yearly, capacity_gib=capacity_gib, **texts)
+
+
+def service(once=None, yearly=None, *, name="Consultant day", number="SVC-DAY", currency=""):
+    price = Price(once=None if once is None else float(once), yearly=None if yearly is None else float(yearly))
+    return OtherProduct(name=name, part_number=number, price=price, currency=currency)
 
 
 def list_of(*products, **fields):

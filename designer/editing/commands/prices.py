@@ -40,7 +40,7 @@ class SetPrices(BaseCommand):
             if named := named_cost_place(change.kind):
                 owner, at = named
                 for cost in named_costs(changed, owner)[at : at + 1]:
-                    changed = SetNamedCost(owner, at, cost.evolve(price=change.price)).apply(changed)
+                    changed = SetNamedCost(owner, at, _with_typed_price(cost, change.price, prices)).apply(changed)
                 prices = prices.evolve(named_costs=changed.prices.named_costs)
                 continue
             if owners := [design for design in changed.designs if change.kind in map(box_kind, design.boxes)]:
@@ -71,8 +71,8 @@ class SetPriceList(BaseCommand):
 
     def apply(self, project: Project) -> Project:
         prices = project.prices.evolve(product_list=self.product_list)
-        products = self.product_list.products if self.product_list else ()
-        currencies = Counter(currency_code(row.currency) for row in products if row.currency and row.is_priced)
+        rows = self.product_list.priced_rows if self.product_list else ()
+        currencies = Counter(currency_code(row.currency) for row in rows if row.currency)
         without_list = project.evolve(prices=project.prices.evolve(product_list=None))
         if currencies and not currencies_in_use(without_list):
             [(currency, _)] = currencies.most_common(1)
@@ -230,6 +230,15 @@ def with_stored_price(design: Design, place: StoredPrice, amount: float | None) 
     )
 
 
+def _with_typed_price(cost: NamedCost, price: Price, prices: PriceList) -> NamedCost:
+    """A typed price settles a cost whose row is gone: it becomes one like any other."""
+    product_list = prices.product_list or ProductList()
+    is_row_gone = cost.list_row is not None and product_list.other_product(cost.list_row) is None
+    if is_row_gone and price.is_entered:
+        return cost.evolve(price=price, list_row=None)
+    return cost.evolve(price=price)
+
+
 def _with_box_price(design: Design, change: PriceChange) -> Design:
     boxes = (box.evolve(price=change.price) if box_kind(box) == change.kind else box for box in design.boxes)
     return design.evolve(boxes=tuple(boxes))
@@ -251,8 +260,8 @@ def _with_shared_terms(prices: PriceList, project: Project) -> PriceList:
 
 
 def _shared_prices(prices: PriceList) -> list[Price]:
-    products = prices.product_list.products if prices.product_list else ()
-    in_own_currency = [row.price for row in products if row.is_priced and not row.currency]
+    rows = prices.product_list.priced_rows if prices.product_list else ()
+    in_own_currency = [row.price for row in rows if not row.currency]
     return [*(item.price for item in prices.items), *(cost.price for cost in prices.named_costs), *in_own_currency]
 
 

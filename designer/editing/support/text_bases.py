@@ -29,7 +29,7 @@ def can_become_outdated(text: str, project: Project) -> bool:
     names = {design.label for design in project.designs} | _STORAGE_NAMES
     names.update(name for design in project.designs for name in typed_product_names(design))
     if project.prices.product_list is not None:
-        names.update(product.name for product in project.prices.product_list.products)
+        names.update(product.name for product in project.prices.product_list.all_rows)
     return any(name and name in text for name in names)
 
 

@@ -177,14 +177,27 @@ def _figure_doubt(text: str) -> Message | None:
 
 
 def _price_list_entry(product_list: ProductList, names: ClientNames) -> TemplateEntry:
-    count = msg_n("{n} product", "{n} products", len(product_list.products))
+    count = msg_n("{n} product", "{n} products", len(product_list.all_rows))
     markup = None
     if product_list.markup_percent:
         markup = msg("mark-up {share}", share=percent_text(product_list.markup_percent, 1))
-    texts = [text for product in product_list.products for text in (product.name, product.part_number)]
-    doubt = names.found_in(product_list.name, *texts)
+    doubt = names.found_in(*_list_texts(product_list))
     content = with_commas(product_list.name or None, count, markup)
     return TemplateEntry(PRICE_LIST_KEY, msg("Price list"), content, doubt)
+
+
+def _list_texts(product_list: ProductList) -> Iterator[str]:
+    """The corrections quote the file too, even the rows that were unticked."""
+    yield product_list.name
+    for product in product_list.all_rows:
+        yield from (product.name, product.part_number)
+    corrections = product_list.corrections
+    yield from (*corrections.headings, *corrections.sheets)
+    yield from (column.heading for column in corrections.columns)
+    for row in corrections.rows:
+        yield row.key
+        for cell in row.cells:
+            yield from (cell.text, cell.replaces)
 
 
 def _carried_list(project: Project) -> ProductList | None:
@@ -194,7 +207,8 @@ def _carried_list(project: Project) -> ProductList | None:
         return None
     currency = _currency(project) or RATES_CURRENCY
     products = tuple(product.evolve(currency=product.currency or currency) for product in product_list.products)
-    return product_list.evolve(products=products)
+    others = tuple(product.evolve(currency=product.currency or currency) for product in product_list.other_products)
+    return product_list.evolve(products=products, other_products=others)
 
 
 def _unit_prices(project: Project) -> dict[str, Price]:

@@ -11,7 +11,13 @@ from designer.costs.price_rows import PriceRow
 from designer.costs.rates import assumed_exchange_rate
 from designer.editing.commands.prices import PriceChange, SetPrices
 from designer.editing.undo.command import refusal
-from designer.model.prices import LEAST_EXCHANGE_RATE, MOST_EXCHANGE_RATE, MOST_MARKUP_PERCENT, PriceColumn
+from designer.model.prices import (
+    LEAST_EXCHANGE_RATE,
+    MOST_COST_COUNT,
+    MOST_EXCHANGE_RATE,
+    MOST_MARKUP_PERCENT,
+    PriceColumn,
+)
 
 FIELDS = tuple(column.value for column in PriceColumn)
 """The fields of a price, in the order of the table's columns."""
@@ -43,6 +49,20 @@ def parse_markup(text: str) -> float:
         )
         raise refusal("price-unreadable", reason)
     return percent
+
+
+def parse_quantity(text: str) -> int:
+    """Raises ``EditRefused``."""
+    try:
+        count = int("".join(text.split()))
+    except ValueError:
+        count = 0
+    if not 1 <= count <= MOST_COST_COUNT:
+        reason = msg(
+            "“{text}” is not a quantity. Enter a whole number from 1 to {most}.", text=text[:40], most=MOST_COST_COUNT
+        )
+        raise refusal("price-unreadable", reason)
+    return count
 
 
 def show_exchange_rate(context: AppContext, field: QLineEdit, currency: str, per_euro: float | None) -> None:

@@ -8,22 +8,23 @@ from PySide6.QtGui import QGuiApplication, QKeyEvent, QKeySequence, QPainter, QR
 from PySide6.QtWidgets import QAbstractItemDelegate, QLineEdit, QStyleOptionViewItem, QTableWidget, QWidget
 
 from designer.app.formatting.typed_price import amount_text, yearly_reading
+from designer.app.modes.compare.prices.cost_name import CostNameField
 from designer.app.modes.compare.prices.price_cells import ROW_HEIGHT, Index, field_rect, paint_cell
 from designer.app.modes.compare.prices.price_columns import FIRST_PRICE, FIRST_VARIANT, NAME, PriceHeader
-from designer.app.modes.compare.prices.price_entry import price_edit
-from designer.app.modes.compare.prices.row_items import name_item, price_item, quantity_item
+from designer.app.modes.compare.prices.price_entry import parse_quantity, price_edit
+from designer.app.modes.compare.prices.row_items import QUANTITY_HINT, name_item, price_item, quantity_item
 from designer.app.services.context import AppContext
 from designer.app.widgets.cell_typing import CommittingDelegate
 from designer.app.widgets.item_views import set_up_for_typing
 from designer.base.errors import EditRefused
 from designer.base.texts import msg
 from designer.costs.parts import OTHER, box_parts
-from designer.costs.price_rows import PriceRow, price_rows, unused_price_rows
+from designer.costs.price_rows import PriceRow, offered_rows, price_rows, unused_price_rows
 from designer.costs.pricing import cost_terms
 from designer.costs.short_names import short_names
 from designer.costs.total import lacks_exchange_rate
 from designer.editing.commands.prices import SetNamedCost, SetPrices, named_costs
-from designer.model.prices import MOST_COST_NAME_LENGTH, NamedCost, PriceColumn
+from designer.model.prices import MOST_COST_NAME_LENGTH, NO_PRICE, NamedCost, PriceColumn, RowReference
 from designer.model.project import Project
 from designer.model.project_data.currency import RATES_CURRENCY
 from designer.model.project_data.part_kinds import named_cost_kind, named_cost_place
@@ -85,7 +86,7 @@ class PriceTable(QTableWidget):
             self.scrollTo(self.currentIndex())
 
     def add_cost(self, owner: str) -> None:
-        """Add a named cost to this variant, or to all, and start editing its name."""
+        """Add a named cost to this variant, or to all, and start editing its name, with the list's rows on offer."""
         self.commit_pending()
         position = len(named_costs(self._project, owner))
         self.edited.emit(SetNamedCost(owner, position, NamedCost(name=self._context.text(msg("Other costs")))))
@@ -94,10 +95,27 @@ class PriceTable(QTableWidget):
             if row.kind == named_cost_kind(owner, position):
                 self.setCurrentCell(at, NAME)
                 self.edit(self.currentIndex())
+        if isinstance(field := self.indexWidget(self.currentIndex()), CostNameField):
+            field.offer_rows()
+
+    def name_field(self, row: int, parent: QWidget) -> CostNameField:
+        field = CostNameField(self._context, offered_rows(self._project), self._currency, parent)
+        field.setText(self._context.text(self.rows[row].title))
+        return field
 
     def rename_cost(self, row: int, text: str) -> None:
-        if (place := named_cost_place(self.rows[row].kind)) and (name := " ".join(text.split())):
-            self.edited.emit(SetNamedCost(*place, NamedCost(name=name, price=self.rows[row].price)))
+        if name := " ".join(text.split()):
+            self._change_cost(row, name=name)
+
+    def tie_cost(self, row: int, list_row: RowReference) -> None:
+        """The row of the price list gives the cost its name and its price."""
+        self._change_cost(row, name=list_row.name[:MOST_COST_NAME_LENGTH], price=NO_PRICE, list_row=list_row)
+
+    def enter_quantity(self, row: int, text: str) -> None:
+        try:
+            self._change_cost(row, count=parse_quantity(text))
+        except EditRefused as refusal:
+            self.refused.emit(refusal.message)
 
     def delete_cost(self) -> None:
         self.setFocus()
@@ -162,12 +180,27 @@ class PriceTable(QTableWidget):
     def _edit(self, row: int, column: int, cells: Sequence[Sequence[str]]) -> SetPrices:
         return price_edit(self.rows[row:], column - FIRST_PRICE, cells, self._currency)
 
+    def _change_cost(self, row: int, **fields: object) -> None:
+        if place := named_cost_place(self.rows[row].kind):
+            owner, position = place
+            for cost in named_costs(self._project, owner)[position : position + 1]:
+                self.edited.emit(SetNamedCost(owner, position, cost.evolve(**fields)))
+
+    def _column_after_name(self) -> int:
+        """A cost that has its price from the list needs only its quantity."""
+        row = self.current_row
+        if row is None or not row.listing.price.is_entered:
+            return FIRST_PRICE
+        return next((FIRST_VARIANT + at for at, count in enumerate(row.counts) if count), FIRST_PRICE)
+
     def _move_on(self, hint: QAbstractItemDelegate.EndEditHint) -> None:
-        """Enter moves down, or from a name to its price. Tab goes through the two price columns."""
+        """Enter moves down, or from a name to its price or quantity. Tab goes through the two price columns."""
         row, column = self.currentRow(), self.currentColumn()
         if column == NAME:
-            column = FIRST_PRICE
-        elif hint is _Hint.SubmitModelCache:
+            column = self._column_after_name()
+            if column >= FIRST_VARIANT:
+                self.understood.emit(self._context.text(QUANTITY_HINT))
+        elif hint is _Hint.SubmitModelCache or column >= FIRST_VARIANT:
             row += 1
         else:
             step = 1 if hint is _Hint.EditNextItem else -1
@@ -190,7 +223,7 @@ class PriceTable(QTableWidget):
         for at, (row, name) in enumerate(zip(self.rows, short_names(self.rows, labels), strict=True)):
             items = [name_item(context, row, name, project.prices)]
             items += [price_item(context, row, column, estimates_currency) for column in PriceColumn]
-            items += [quantity_item(context, count) for count in row.counts]
+            items += [quantity_item(context, row, count) for count in row.counts]
             for column, item in enumerate(items):
                 self.setItem(at, column, item)
         if self.currentRow() < 0:
@@ -219,7 +252,12 @@ class _PriceEditor(CommittingDelegate):
         """A price's editor starts with the typed amount alone, so that one from the list never becomes typed."""
         row = self._table.rows[index.row()]
         if index.column() == NAME:
-            return QLineEdit(self._context.text(row.title), parent, maxLength=MOST_COST_NAME_LENGTH)
+            field = self._table.name_field(index.row(), parent)
+            field.row_clicked.connect(partial(self.take, field, _Hint.SubmitModelCache))
+            return field
+        if index.column() >= FIRST_VARIANT:
+            count = row.counts[index.column() - FIRST_VARIANT]
+            return QLineEdit(str(count), parent, alignment=Qt.AlignmentFlag.AlignRight)
         typed = row.price.cell(tuple(PriceColumn)[index.column() - FIRST_PRICE])
         editor = QLineEdit(amount_text(typed, self._context.translator), parent)
         editor.setPlaceholderText(index.data() if typed is None else "")
@@ -234,7 +272,11 @@ class _PriceEditor(CommittingDelegate):
         """Keep the text with which the editor was created."""
 
     def setModelData(self, editor: QWidget, _model: QAbstractItemModel, index: Index) -> None:
-        if isinstance(editor, QLineEdit) and index.column() == NAME:
+        if isinstance(editor, CostNameField) and editor.chosen is not None:
+            self._table.tie_cost(index.row(), editor.chosen)
+        elif isinstance(editor, CostNameField):
             self._table.rename_cost(index.row(), editor.text())
+        elif isinstance(editor, QLineEdit) and index.column() >= FIRST_VARIANT:
+            self._table.enter_quantity(index.row(), editor.text())
         elif isinstance(editor, QLineEdit) and editor.isModified():
             self._table.enter(index.row(), index.column(), [[editor.text()]])

@@ -14,6 +14,7 @@ from designer.drawing.graphics.ink import Role
 from designer.model.prices import PriceColumn, PriceList
 from designer.model.project_data.part_kinds import named_cost_place
 
+QUANTITY_HINT = msg("Type the quantity, such as the number of days.")
 _ODD_PRICE = msg("Is this price right? It is over five times, or under a fifth of, what the rates give.")
 _UNUSED = msg("No variant has this part now. Its price corrects the estimates until you delete it.")
 
@@ -42,8 +43,13 @@ def price_item(
     return item
 
 
-def quantity_item(context: AppContext, count: int) -> QTableWidgetItem:
-    return cell_item(context, amount_text(count or None, context.translator), Role.TEXT)
+def quantity_item(context: AppContext, row: PriceRow, count: int) -> QTableWidgetItem:
+    """Only a named cost's quantity is typed; the others follow from the design."""
+    item = cell_item(context, amount_text(count or None, context.translator), Role.TEXT)
+    if count and named_cost_place(row.kind):
+        item.setFlags(item.flags() | Qt.ItemFlag.ItemIsEditable)
+        item.setToolTip(context.text(QUANTITY_HINT))
+    return item
 
 
 def _remark(row: PriceRow) -> Message | None:

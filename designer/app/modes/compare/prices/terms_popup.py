@@ -113,12 +113,10 @@ class TermsPopup(QFrame):
         self._show_error("")
 
     def _show_list(self, product_list: ProductList, currency: str) -> None:
-        products = product_list.products
-        name = msg_n(
-            "Price list {name}, {n} product", "Price list {name}, {n} products", len(products), name=product_list.name
-        )
+        count = len(product_list.all_rows)
+        name = msg_n("Price list {name}, {n} product", "Price list {name}, {n} products", count, name=product_list.name)
         self.list_name.setText(self._context.text(name))
-        foreign = foreign_currencies((product.currency for product in products if product.is_priced), currency)
+        foreign = foreign_currencies((product.currency for product in product_list.priced_rows), currency)
         with_rate = [code for code in foreign if code != RATES_CURRENCY]
         self.list_fields.show_terms(product_list.markup_percent, with_rate, product_list.exchange_rates)
 
