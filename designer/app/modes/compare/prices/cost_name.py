@@ -15,6 +15,7 @@ from designer.model.prices import MOST_COST_NAME_LENGTH, RowReference
 _COMMITTING_KEYS = frozenset({Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Tab, Qt.Key.Key_Backtab})
 _POSITION = Qt.ItemDataRole.UserRole
 _VISIBLE_ROWS = 10
+_LEAST_OFFERS_WIDTH = 720
 
 
 class CostNameField(QLineEdit):
@@ -50,7 +51,9 @@ class CostNameField(QLineEdit):
     def offer_rows(self, text: str = "") -> None:
         if self._rows:
             self._completer.setCompletionPrefix(text.strip())
-            self._completer.complete()
+            place = self.rect()
+            place.setWidth(max(place.width(), _LEAST_OFFERS_WIDTH))  # a reseller's descriptions are long
+            self._completer.complete(place)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Enter and Tab commit at once, with the marked row or without. Qt would only close the list."""
