@@ -18,6 +18,7 @@ from designer.base.memoize import memoize
 from designer.base.record import evolve, record
 from designer.base.texts import Message
 from designer.model.design import ANNOTATIONS, COLLECTIONS, Design
+from designer.model.stored_prices import STORED_PRICE_FIELDS
 from designer.replica.clusters import each_cluster
 from designer.resilience.evaluation.summary import Verdict
 from designer.topology.carriers import cable_routes
@@ -26,7 +27,7 @@ _Result = TypeVar("_Result")
 
 HOLDS_NAMES = {"holds": "names"}
 """The metadata of a record's field that holds element names outside a message."""
-_PRICES = frozenset({"cost", "cost_per_year", "costs"})
+_PRICES = STORED_PRICE_FIELDS | {"costs"}
 _RENAMABLE = {"sites", "nodes", "arrays", "pools", "luns", "vms", "groups", "networks", "switches"}
 """The names of links and arbiters are reworded in texts, and decide which of two equal links a text names."""
 _FREE_FIELDS = {

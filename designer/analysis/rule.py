@@ -10,6 +10,7 @@ from designer.base.texts import Message
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.reference.limits import Limit, Standing
+from designer.model.stored_prices import STORED_PRICE_FIELDS
 
 EVERY_ERA = frozenset(Era)
 
@@ -19,7 +20,7 @@ PROCESSORS = frozenset({"sockets", "cores_per_socket", "threads_per_core", "vcpu
 CAPACITY = MEMORY | PROCESSORS
 WRITES = frozenset({"dirty_mib_s", "hot_set_mib"})
 OWNERSHIP = frozenset({"owned"})
-COSTS = frozenset({"cost", "cost_per_year"}) | OWNERSHIP
+COSTS = STORED_PRICE_FIELDS | OWNERSHIP
 FIGURES = VOTES | MEMORY | PROCESSORS | WRITES | COSTS
 """Element fields that are edited often and read by few rules."""
 

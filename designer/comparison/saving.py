@@ -29,6 +29,7 @@ from designer.comparison.ranking.order import (
     standing,
 )
 from designer.comparison.suggestion import Suggestion
+from designer.costs.older_prices.converting import with_kept_quotations
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.editing.support.naming import free_id
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
@@ -40,7 +41,6 @@ from designer.planning.carried_layout import carried_layout
 from designer.planning.kept_values import changed_values
 from designer.planning.labels import label_beside
 from designer.requirements.out_of_date import brought_up_to_date, can_be_sized, out_of_date_designs
-from designer.requirements.quotations import with_kept_quotations
 from designer.requirements.upgrade import upgrade
 
 _Ranked = TypeVar("_Ranked", Ranking, Comparison)

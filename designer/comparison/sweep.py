@@ -14,6 +14,7 @@ from designer.comparison.compare import figures
 from designer.comparison.criteria import ESTIMATED_COST
 from designer.comparison.criterion import Criterion, Value
 from designer.comparison.trade_off import COST, DOWNTIME, PRICE_REASONS, SERVERS
+from designer.costs.older_prices.converting import with_kept_quotations
 from designer.costs.total import candidate_prices
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
@@ -21,7 +22,6 @@ from designer.model.project import Project
 from designer.model.project_data.reliability import TypedReliability
 from designer.planning.reshape import Shape
 from designer.planning.variants import variant_of
-from designer.requirements.quotations import with_kept_quotations
 from designer.requirements.upgrade import upgrade
 
 MEASURES = (

@@ -23,7 +23,7 @@ from designer.costs.parts import FIBRE
 from designer.costs.price_ceilings import PriceCeiling, PriceCeilings
 from designer.costs.rates import Rates
 from designer.costs.specifications import CircuitSpec, product_word, specification_of
-from designer.model.prices import ListedPrice, Price, PriceColumn
+from designer.model.prices import Price, PriceColumn
 from designer.model.project_data.part_kinds import spelled_kind
 from designer.model.requirements import USUAL_DISTANCE_KM
 
@@ -168,18 +168,6 @@ class KnownPrices:
             return plain.yearly * self._per_euro
         running_cost = plain.yearly - support_for(self._rates, plain.once)
         return running_cost * self._per_euro + support_for(self._rates, purchase)
-
-
-def typed_quotations(listed: Sequence[ListedPrice]) -> dict[str, Price]:
-    """Return the prices by part kind.
-
-    A price that an earlier release marked to be checked is a quotation for the part that it came from.
-    """
-    quotations = {item.kind: item.price for item in listed if item.carried_from is None}
-    for item in listed:
-        if item.carried_from is not None:
-            quotations.setdefault(item.carried_from, item.price)
-    return quotations
 
 
 def _estimated(part_kind: str, rated: float, known: Sequence[_KnownPrice]) -> float:

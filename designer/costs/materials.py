@@ -16,6 +16,7 @@ from designer.model.node import Node
 from designer.model.products import includes_mirroring
 from designer.model.project_data.part_kinds import ethernet_rates
 from designer.model.site import Site, SiteRole
+from designer.model.stored_prices import stored_price
 from designer.model.switch import Switch
 from designer.planning.network.cables import BETWEEN_SITES, FIBRE_CHANNEL, PEER_CABLES, Cable, CableUse, cables_of
 from designer.planning.network.fabrics import InterSwitchLink, inter_switch_links
@@ -45,10 +46,8 @@ class Lot(Generic[_Part]):
 
     def amount(self, years: int) -> float | None:
         """Return the total of the prices stored on the parts, with annual costs for ``years``; None without any."""
-        once, yearly = self.example.cost, getattr(self.example, "cost_per_year", None)
-        if once is None and yearly is None:
-            return None
-        return len(self.parts) * ((once or 0.0) + (yearly or 0.0) * years)
+        price = stored_price(self.example)
+        return len(self.parts) * price.over(years) if price.is_entered else None
 
 
 def servers(design: Design) -> tuple[Lot[Node], ...]:
@@ -64,7 +63,7 @@ def servers(design: Design) -> tuple[Lot[Node], ...]:
             node.drives,
             node.drives and node.drive_gib,
             node.preset,
-            node.cost,
+            stored_price(node),
         )
 
     return _lots(design.nodes, made_of)
@@ -72,7 +71,7 @@ def servers(design: Design) -> tuple[Lot[Node], ...]:
 
 def switches(design: Design) -> tuple[Lot[Switch], ...]:
     """Group the switches by port count and priority flow control."""
-    return _lots(design.switches, lambda switch: (switch.model, switch.ports, switch.pfc, switch.cost))
+    return _lots(design.switches, lambda switch: (switch.model, switch.ports, switch.pfc, stored_price(switch)))
 
 
 def assumed_switches(design: Design) -> tuple[Switch, ...]:
@@ -98,7 +97,7 @@ def arrays(design: Design) -> tuple[Lot[Array], ...]:
             ordered_gib(design, array),
             array.storage_processors,
             array.preset,
-            array.cost,
+            stored_price(array),
             holds_only_survivors(design, array),
             includes_mirroring(design, array.id),
         ),
@@ -118,9 +117,7 @@ def holds_only_survivors(design: Design, array: Array) -> bool:
 def lines(design: Design) -> tuple[Lot[ReplicationLink | NetworkLink], ...]:
     """Return one lot per link. A link carried by another is omitted unless it has its own price."""
     links: list[ReplicationLink | NetworkLink] = [
-        link
-        for link in design.replication_links
-        if not carriers_of(design, link) or (link.cost, link.cost_per_year) != (None, None)
+        link for link in design.replication_links if not carriers_of(design, link) or stored_price(link).is_entered
     ]
     links += design.network_links
     return tuple(Lot((link,)) for link in links)

@@ -33,7 +33,6 @@ from designer.costs.materials import (
     switches,
 )
 from designer.costs.specifications import EqualUnits, RepositorySpec
-from designer.model.array import Array, model_name
 from designer.model.design import Design
 from designer.model.drives import drives_text
 from designer.model.link import NetworkLink, Rdma, ReplicationLink
@@ -42,13 +41,15 @@ from designer.model.prices import NO_PRICE, Price, RowReference
 from designer.model.products import includes_mirroring
 from designer.model.project_data.part_kinds import (
     MIRRORING,
-    SURVIVORS,
+    array_kind,
     box_kind,
+    older_array_kind,
     server_kind,
     spelled_kind,
     switch_kind,
 )
 from designer.model.site import SiteRole
+from designer.model.stored_prices import licence_sum, other_costs_sum, stored_price
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import bandwidth_text
@@ -82,9 +83,8 @@ class PartGroup(StrEnum):
 class BomItem:
     """Equal units of one ``kind``. ``subjects`` are the ids of their elements, or the name of a licensed product.
 
-    ``own_price`` is stored in the design, on the elements or in the cost setting named by ``setting``, as files before
-    format 8 have it. It takes precedence over any other price. ``unsized_kind`` is the kind under which files before
-    format 11 list an array whose capacity is automatic. ``protected_vms`` is the size of a replication product.
+    An ``own_price``, such as a box's, is the whole price, and takes precedence over any other. Only ``older_prices``
+    reads the ``older_kind``. ``protected_vms`` is the size of a replication product.
     """
 
     kind: str
@@ -95,7 +95,7 @@ class BomItem:
     own_price: Price = NO_PRICE
     setting: str | None = None
     owned: bool = False
-    unsized_kind: str | None = None
+    older_kind: str | None = None
     protected_vms: int | None = None
     sites: tuple[str, ...] = ()
     """The site of each unit, for equipment that is no element of the design; empty for a unit outside the sites."""
@@ -207,7 +207,7 @@ def server_parts(design: Design) -> Iterator[BomItem]:
         if node.drives and node.id in design.pool_by_node:
             title = with_commas(title, drives_text(node))
         kind = server_kind(design, node)
-        price = Price(once=node.cost)
+        price = stored_price(node)
         yield BomItem(
             kind, PartGroup.SERVERS, title, len(lot.parts), lot.ids, price, owned=node.owned, preset=node.preset
         )
@@ -217,11 +217,10 @@ def array_parts(design: Design) -> Iterator[BomItem]:
     for lot in arrays(design):
         array = lot.example
         title = array_text(design, array)
-        unsized_kind = _array_kind(array, None) if array.usable_gib is None else None
-        if holds_only_survivors(design, array):
+        is_for_survivors = holds_only_survivors(design, array)
+        if is_for_survivors:
             title = with_commas(title, FOR_SURVIVORS)
-            unsized_kind = _array_kind(array, SURVIVORS)
-        kind = _array_kind(array, ordered_gib(design, array))
+        kind = array_kind(array, ordered_gib(design, array))
         if includes_mirroring(design, array.id):
             kind = spelled_kind(kind, MIRRORING)
         yield BomItem(
@@ -230,9 +229,9 @@ def array_parts(design: Design) -> Iterator[BomItem]:
             title,
             len(lot.parts),
             lot.ids,
-            Price(once=array.cost),
+            stored_price(array),
             owned=array.owned,
-            unsized_kind=unsized_kind,
+            older_kind=older_array_kind(array, is_for_survivors=is_for_survivors),
             preset=array.preset,
         )
 
@@ -253,10 +252,6 @@ def own_disk_parts(design: Design) -> Iterator[BomItem]:
         )
 
 
-def _array_kind(array: Array, capacity_gib: int | str | None) -> str:
-    return spelled_kind("array", model_name(array), array.storage_processors, capacity_gib)
-
-
 def own_disks_text(gib: int) -> Message:
     return msg("Local disks of a single host, at least {size} usable", size=memory_text(gib * MIB_PER_GIB))
 
@@ -271,7 +266,7 @@ def switch_parts(design: Design) -> Iterator[BomItem]:
             switch_text(design, lot.parts),
             len(lot.parts),
             lot.ids,
-            Price(once=switch.cost),
+            stored_price(switch),
             owned=switch.owned,
             rate_mbit=node_port_mbit(design),
         )
@@ -316,7 +311,7 @@ def _links(design: Design) -> Iterator[BomItem]:
             with_commas(title, bandwidth_text(design, link), _supply(link.distance_km, is_fibre=is_fibre)),
             1,
             lot.ids,
-            Price(once=link.cost, yearly=link.cost_per_year),
+            stored_price(link),
             owned=link.owned,
         )
     for (rate, km), circuits in host_circuits(design).items():
@@ -349,9 +344,9 @@ def _link_kind(design: Design, link: ReplicationLink | NetworkLink) -> tuple[str
 
 def _licences(design: Design) -> Iterator[BomItem]:
     """Yield each product by the unit that it is sold in, unless the design has one sum for all its licences."""
-    if (lump_sum := design.cluster.costs.licences) is not None:
+    if (lump_sum := licence_sum(design)).is_entered:
         title = msg("All licences of {variant}", variant=design.label)
-        yield BomItem(licence_sum_kind(design), PartGroup.LICENCES, title, 1, (), Price(once=lump_sum), "licences")
+        yield BomItem(licence_sum_kind(design), PartGroup.LICENCES, title, 1, (), lump_sum, "licences")
         return
     for licence in licence_counts(design):
         title = msg("{product}, {unit}", product=licence.product, unit=unit_name(licence.metric))
@@ -409,4 +404,4 @@ def _others(design: Design) -> Iterator[BomItem]:
         yield BomItem(spelled_kind("witness", witness.kind.value), PartGroup.OTHER, title, count, (witness.id,))
     if paths := tuple(path.id for path in used_witness_paths(design)):
         yield BomItem(WITNESS_LINK, PartGroup.OTHER, msg("Link to the witness"), len(paths), paths)
-    yield BomItem(OTHER, PartGroup.OTHER, msg("Other costs"), 1, (), Price(once=design.cluster.costs.other), "other")
+    yield BomItem(OTHER, PartGroup.OTHER, msg("Other costs"), 1, (), other_costs_sum(design), "other")

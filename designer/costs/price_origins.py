@@ -2,7 +2,7 @@
 
 from designer.base.texts import Message, msg, msg_in, with_commas
 from designer.costs.kind_texts import quoted_details
-from designer.costs.known_prices import typed_quotations
+from designer.costs.older_prices.reading import typed_quotations
 from designer.costs.price_rows import PriceRow
 from designer.costs.short_names import capacity_text, server_size_text
 from designer.costs.specifications import ArraySpec, ServerSpec, specification_of
@@ -49,7 +49,7 @@ def _estimate_origin(row: PriceRow, prices: PriceList) -> Message:
     has_known_cell = row.price.is_entered or row.listed_price.is_entered or row.listing.priced_count > 0
     if row.followed_kind is None or has_known_cell:
         return _ESTIMATED
-    if row.followed_kind in typed_quotations(prices.items):
+    if row.followed_kind in typed_quotations(prices):
         return msg("from your price for {details}", details=_followed_details(row.followed_kind, row.kind))
     return _ESTIMATED if row.listing.lacks_size else msg("estimated from the price list")
 

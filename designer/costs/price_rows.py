@@ -6,22 +6,19 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.costs.backup import replaced_text
 from designer.costs.estimates import PriceEstimate, plain_estimate
-from designer.costs.kind_texts import PRODUCT_NAMES, former_text, kind_text
+from designer.costs.kind_texts import PRODUCT_NAMES, kind_text
 from designer.costs.list_rows import ListRow, OtherRow, other_row
 from designer.costs.listing import NOT_LISTED, PartListing
+from designer.costs.older_prices.reading import stored_place, to_check_text, typed_kind
 from designer.costs.parts import BomItem, PartGroup, parts_of
-from designer.costs.pricing import (
-    PartCost,
-    Pricing,
-    billed_parts,
-    cost_terms,
-    listed_kind,
-)
+from designer.costs.pricing import PartCost, Pricing, billed_parts, cost_terms
 from designer.costs.rates import rates_of
 from designer.costs.specifications import product_word
+from designer.editing.commands.prices import PriceChange
 from designer.model.design import Design
-from designer.model.prices import NO_PRICE, Price, RowReference, StoredPrice
+from designer.model.prices import NO_PRICE, Price, RowReference
 from designer.model.project import Project
+from designer.model.stored_prices import StoredPrice
 
 
 @record
@@ -60,7 +57,11 @@ class PriceRow:
     @property
     def is_licence_sum(self) -> bool:
         """Whether this is one design's sum for all its licences."""
-        return any(place.setting == "licences" for place in self.stored)
+        return any(place.is_licence_sum for place in self.stored)
+
+    def change_to(self, price: Price) -> PriceChange:
+        """Return the change that gives all parts of this row the price."""
+        return PriceChange(self.kind, price, self.stored)
 
 
 def price_rows(project: Project) -> tuple[PriceRow, ...]:
@@ -79,7 +80,7 @@ def price_rows(project: Project) -> tuple[PriceRow, ...]:
 
 def unused_price_rows(project: Project) -> tuple[PriceRow, ...]:
     """Return the prices of parts that no variant has now. They still correct the estimates."""
-    used = {listed_kind(part, project.prices) for design in project.designs for part in parts_of(design)}
+    used = {typed_kind(part, project.prices) for design in project.designs for part in parts_of(design)}
     no_counts = (0,) * len(project.designs)
     pricing = Pricing(project.designs[0], project.prices) if project.designs else None
     rows = []
@@ -116,7 +117,6 @@ def _row(project: Project, priced_uses: list[tuple[Design, PartCost]]) -> PriceR
     first_design, first = uses[0]
     pricing = Pricing(first_design, prices)
     has_mark = any(cost.is_to_check for cost in costs)
-    former = prices.carried_from(listed_kind(first, prices)) if has_mark else None
     is_replaced = any(cost.part.is_replaced and cost.price.is_entered for cost in costs)
     estimate = next((cost.estimate for cost in costs if cost.estimate), None)
     plain = plain_estimate(first.kind, rates_of(prices), first.protected_vms) if estimate else None
@@ -129,8 +129,8 @@ def _row(project: Project, priced_uses: list[tuple[Design, PartCost]]) -> PriceR
             for design in project.designs
         ),
         frozenset(cost.typed for cost in costs),
-        tuple(StoredPrice(user.id, part.subjects, part.setting) for user, part in uses if part.own_price.is_entered),
-        former_text(former, first.kind) if former else None,
+        tuple(stored_place(user, part) for user, part in uses if part.own_price.is_entered),
+        to_check_text(first, prices) if has_mark else None,
         estimate,
         not_counted=replaced_text(first.title) if is_replaced else _missing_row_text(costs[0]),
         is_odd=any(pricing.is_odd(first.kind, cost.price, cost.part.protected_vms) for cost in costs),

@@ -19,13 +19,13 @@ from designer.base.texts import Message, msg
 from designer.costs.backup import is_replaced_by_repositories
 from designer.costs.components import bare_part_kind
 from designer.costs.estimates import EstimateKind, PriceEstimate, plain_estimate
-from designer.costs.known_prices import KnownPrices, typed_quotations
+from designer.costs.known_prices import KnownPrices
 from designer.costs.licences import pack_title
 from designer.costs.list_rows import ListRow, list_rows, other_row, scaled_price
 from designer.costs.listing import NOT_LISTED, ListIndex, PartListing
+from designer.costs.older_prices.reading import columns_to_estimate, is_to_check, typed_price, typed_quotations
 from designer.costs.parts import BomItem, PartGroup, box_parts, parts_of
 from designer.costs.rates import Rates, exchange_rate, rates_of
-from designer.costs.specifications import product_word
 from designer.model.design import Design
 from designer.model.prices import NO_PRICE, EditedRate, Price, PriceColumn, PriceList, ProductList, RowReference
 from designer.model.product_size import ProductKind, ProductSize
@@ -138,7 +138,7 @@ class Pricing:
                 self.currency, self.years, prices.exchange_rate, prices.rates, distance_km, node_port_mbit(design)
             )
             self.price_list, from_list = _read_list(prices.product_list, terms)
-        quotations = typed_quotations(() if self.lacks_exchange_rate else prices.items)
+        quotations = {} if self.lacks_exchange_rate else typed_quotations(prices)
         self.known_prices = KnownPrices(quotations.items(), self._rates, self._per_euro, self.years, base=from_list)
         self._products = _ProductCosts(self.known_prices, self._rates, distance_km, self.years)
 
@@ -150,7 +150,6 @@ class Pricing:
             part = replace(part, count=ceil(part.count / listing.pack_size) * listing.pack_size)
         typed = self._typed_price(part, listing)
         price = typed
-        # A price that an element stores is its whole price: a node has no place for a yearly one.
         if listing.rows and not listing.is_rough and not part.own_price.is_entered:
             price = typed.filled_from(listing.price)
         plain = plain_estimate(part.kind, self._rates, part.protected_vms)
@@ -171,29 +170,16 @@ class Pricing:
 
     def estimate(self, part: BomItem, price: Price, listing: PartListing = NOT_LISTED) -> PriceEstimate | None:
         """Estimate the cells that the price leaves empty."""
-        is_outside_bill = product_word(part.kind) in self._prices.outside_bill and not price.is_entered
-        is_complete = part.own_price.is_entered or None not in {price.once, price.yearly}
-        if is_outside_bill or is_complete:
-            return None
+        columns = columns_to_estimate(part, price, self._prices)
         plain = plain_estimate(part.kind, self._rates, part.protected_vms)
-        if plain is None:
+        if columns is None or plain is None:
             return None
-        own_price = NO_PRICE if self.lacks_exchange_rate else price
-        both_cells = self.known_prices.estimate(part.kind, plain, own_price)
-        if self._is_sum_of_products(part, plain, listing):
-            from_products = self._sum_of_products(plain, listing)
-            # Support that the list does not give follows a known purchase, as that of any other part does.
-            follows_purchase = own_price.once is not None and listing.price.yearly is None
-            both_cells = replace(from_products, yearly=both_cells.yearly) if follows_purchase else from_products
 
-        def estimated(column: PriceColumn) -> float:
-            if price.cell(column) is not None or product_column(part, column) in self._prices.outside_bill:
-                return 0.0
-            return both_cells.cell(column)
-
-        estimate = replace(plain, once=estimated(PriceColumn.ONCE), yearly=estimated(PriceColumn.YEARLY))
-        is_fully_known = price.is_entered and not (estimate.once or estimate.yearly)
-        return None if is_fully_known else estimate
+        both_cells = self._both_cells(part, plain, price, listing)
+        once = both_cells.once if PriceColumn.ONCE in columns else 0.0
+        yearly = both_cells.yearly if PriceColumn.YEARLY in columns else 0.0
+        is_fully_known = price.is_entered and not (once or yearly)
+        return None if is_fully_known else replace(plain, once=once, yearly=yearly)
 
     def is_odd(self, part_kind: str, price: Price, protected_vms: int | None = None) -> bool:
         """Whether a typed cell is so far from the rates that it may be a slip."""
@@ -237,13 +223,26 @@ class Pricing:
 
     def _typed_price(self, part: BomItem, listing: PartListing) -> Price:
         """What a template brought was typed for another client, so it fills only the cells that the list leaves."""
-        price = unit_price(part, self._prices)
+        price = typed_price(part, self._prices)
         if part.own_price.is_entered or not listing.rows or not self._prices.is_from_template(part.kind):
             return price
         listed = listing.price
         return Price(
             once=price.once if listed.once is None else None, yearly=price.yearly if listed.yearly is None else None
         )
+
+    def _both_cells(self, part: BomItem, plain: PriceEstimate, price: Price, listing: PartListing) -> PriceEstimate:
+        """Estimate the part from its own rows in the price list, or else from the known prices of similar parts."""
+        known_cells = NO_PRICE if self.lacks_exchange_rate else price
+        from_similar = self.known_prices.estimate(part.kind, plain, known_cells)
+        if not self._is_sum_of_products(part, plain, listing):
+            return from_similar
+
+        from_rows = self._sum_of_products(plain, listing)
+        # Support that the list does not give follows a known purchase, as that of any other part does.
+        if known_cells.once is not None and listing.price.yearly is None:
+            return replace(from_rows, yearly=from_similar.yearly)
+        return from_rows
 
     def _is_sum_of_products(self, part: BomItem, plain: PriceEstimate, listing: PartListing) -> bool:
         """Whether the estimate starts from the part's own rows, as for a listed server with unlisted drives."""
@@ -325,11 +324,6 @@ def part_costs(design: Design, prices: PriceList) -> tuple[PartCost, ...]:
     return tuple(cost for cost in costs if cost.price.is_entered or cost.estimate is not None)
 
 
-def product_column(part: BomItem, column: PriceColumn) -> str:
-    """Spell one column of the part's product as ``PriceList.outside_bill`` does, such as ``server/yearly``."""
-    return f"{product_word(part.kind)}/{column}"
-
-
 def billed_parts(design: Design, prices: PriceList) -> Iterator[BomItem]:
     """Yield everything that can have a price."""
     yield from (*parts_of(design), *box_parts(design))
@@ -354,18 +348,4 @@ def cost_terms(design: Design, prices: PriceList) -> tuple[str, int]:
     return own.currency if prices.currency is None else prices.currency, prices.years or own.years
 
 
-def unit_price(part: BomItem, prices: PriceList) -> Price:
-    """Return the typed price alone. ``Pricing.cost_of`` adds that of the price list."""
-    return part.own_price if part.own_price.is_entered else prices.price_of(listed_kind(part, prices))
-
-
-def listed_kind(part: BomItem, prices: PriceList) -> str:
-    """Return the kind under which the part's price was typed: its own, or that of an earlier release."""
-    if part.unsized_kind is None or any(item.kind == part.kind for item in prices.items):
-        return part.kind
-    return part.unsized_kind
-
-
-def is_to_check(part: BomItem, prices: PriceList) -> bool:
-    """Whether the part's price was entered for another specification, and has not been confirmed since."""
-    return prices.carried_from(listed_kind(part, prices)) is not None and unit_price(part, prices).is_entered
+unit_price = typed_price

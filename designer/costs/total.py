@@ -7,11 +7,11 @@ from dataclasses import replace
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
-from designer.costs.parts import parts_of
+from designer.costs.older_prices.reading import parts_without_stored_prices
 from designer.costs.pricing import PartCost, Pricing, cost_terms, part_costs
 from designer.costs.rates import exchange_rate
 from designer.model.design import Design
-from designer.model.prices import NO_PRICE, NO_PRICES, PriceList
+from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project import Project
 from designer.model.project_data.currency import RATES_CURRENCY
 
@@ -110,8 +110,6 @@ def _unconverted(prices: PriceList) -> PriceList:
 
 def _estimates_alone(design: Design, rates_only: PriceList) -> TotalCost:
     pricing = Pricing(design, rates_only)
-    # An older file's sum for all licences has no estimate, so they are counted by unit.
-    by_unit = design.evolve(cluster=design.cluster.evolve(costs=design.cluster.costs.evolve(licences=None)))
-    costs = [pricing.cost_of(replace(part, own_price=NO_PRICE)) for part in parts_of(by_unit)]
+    costs = [pricing.cost_of(part) for part in parts_without_stored_prices(design)]
     estimated = tuple(cost for cost in costs if cost.estimate is not None)
     return TotalCost(pricing.currency, pricing.years, estimated, lacks_exchange_rate=True)

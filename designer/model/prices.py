@@ -7,7 +7,6 @@ from pydantic import Field, model_validator
 
 from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
-from designer.base.record import record
 from designer.base.texts import msg
 from designer.model.list_corrections import NO_CORRECTIONS, ListCorrections
 from designer.model.product_size import ListedArray, ProductKind, ProductSize, family_named
@@ -55,11 +54,10 @@ class Price(Frozen):
 
 
 class ListedPrice(Frozen):
-    """The price of a kind of part. ``kind`` spells out its specification, such as ``licence/SRDF/S/array``.
+    """The typed price of a kind of part. ``kind`` spells out its specification, such as ``switch/48/``.
 
-    Earlier releases let a part that changed keep its price, marked to be checked: it was entered for the kind
-    ``carried_from``. Such a price is empty where the elements store it. One that ``is_from_template`` was typed for
-    another client, and so gives way to the price list.
+    One that ``is_from_template`` was typed for another client, and so gives way to the price list. Only older projects
+    have ``carried_from``, which ``designer.costs.older_prices`` explains.
     """
 
     kind: str = Field(min_length=1, max_length=2000)
@@ -262,9 +260,8 @@ class PriceList(Frozen):
     ``named_costs`` count in every variant. ``rates`` replace the shipped ones in the estimates.
     They are in euros, and ``exchange_rate`` is how much of another currency one euro buys.
 
-    ``outside_bill`` names products, such as ``switch``, or one of their columns, such as ``server/yearly``, that count
-    only where they have a price, and are not estimated. That keeps complete the bill of an earlier release, which asked
-    for no price for them.
+    ``outside_bill`` names products, such as ``switch``, or their columns, such as ``server/yearly``. Only older
+    projects have it, and ``designer.costs.older_prices`` explains it.
 
     ``items`` are the typed prices. The firm's price list, which prices the other parts, is the ``product_list``.
     """
@@ -301,15 +298,6 @@ class PriceList(Frozen):
         if amount is not None:
             rates.append(EditedRate(rate=rate, amount=amount))
         return self.evolve(rates=tuple(sorted(rates, key=lambda edited: edited.rate)))
-
-
-@record
-class StoredPrice:
-    """Where a design holds a price of its own: on these ``elements``, or in the cost setting of this name."""
-
-    design: str
-    elements: tuple[str, ...] = ()
-    setting: str | None = None
 
 
 NO_PRICE = Price()

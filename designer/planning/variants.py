@@ -8,6 +8,7 @@ from designer.model.products import product_named
 from designer.model.set_values import PLACEMENT, is_fixed, with_automatic, with_set
 from designer.model.storage.catalogue import CHOICES, CLASSIC_ARRAY
 from designer.model.storage.product import StorageProduct
+from designer.model.stored_prices import stored_price
 from designer.model.value_kind import ValueKind
 from designer.planning.blueprint import with_advised_settings
 from designer.planning.carried_layout import carried_layout
@@ -84,7 +85,7 @@ def _with_defaults_of(before: Design, design: Design, product: StorageProduct) -
         if product.array
         and (array.family, array.model) in examples
         and not (array.preset or array.owned)
-        and array.cost is None
+        and not stored_price(array).is_entered
         else array
         for array in design.arrays
     )

@@ -8,8 +8,7 @@ stored with the edit, so the work is done once.
 from operator import is_
 
 from designer.base.memoize import memoize
-from designer.costs.parts import array_parts
-from designer.costs.specifications import is_unsized_array
+from designer.costs.older_prices.converting import with_sized_array_prices
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.project import Project
@@ -27,7 +26,6 @@ from designer.planning.generate import with_generated_values
 from designer.planning.owned_equipment import with_known_equipment
 from designer.planning.sizing.distance import known_distance_km, with_stated_distance
 from designer.planning.sizing.votes import with_kept_votes
-from designer.requirements.quotations import with_listed_prices
 from designer.requirements.stored_texts import sizing_entries
 from designer.requirements.table import GROWTH, VCPU_RATIO
 
@@ -39,7 +37,7 @@ def upgrade(project: Project) -> Project:
     if not all(design.records_set_values for design in project.designs):
         designs = with_known_equipment(project.designs)
         project = project.evolve(designs=tuple(map(_with_known_set_values, designs)))
-    return _with_sized_array_prices(project)
+    return with_sized_array_prices(project)
 
 
 def _with_stated_sizing(project: Project) -> Project:
@@ -69,17 +67,3 @@ def _with_known_set_values(design: Design) -> Design:
         return element
 
     return with_kept_votes(with_each(design, decided)).evolve(records_set_values=True)
-
-
-def _with_sized_array_prices(project: Project) -> Project:
-    """List the price of an array of any capacity under the capacities that it has now."""
-    if not any(is_unsized_array(item.kind) for item in project.prices.items):
-        return project
-    listed = {item.kind: item for item in project.prices.items}
-    replaced = set()
-    for design in project.designs:
-        for part in array_parts(design):
-            if part.unsized_kind in listed:
-                listed.setdefault(part.kind, listed[part.unsized_kind].evolve(kind=part.kind))
-                replaced.add(part.unsized_kind)
-    return with_listed_prices(project, {kind: item for kind, item in listed.items() if kind not in replaced})

@@ -14,12 +14,13 @@ from designer.editing.layout.spacing import kept_apart
 from designer.model.design import ANNOTATIONS, COLLECTIONS, Design
 from designer.model.project import Project
 from designer.model.set_values import SIZES, ValueKey, automatic_values, with_set
+from designer.model.stored_prices import STORED_PRICE_FIELDS
 from designer.model.value_kind import ValueKind
 from designer.planning.kept_values import values_to_keep, with_kept_values
 from designer.planning.sizing.csv_packing import has_generated_name
 from designer.requirements.out_of_date import brought_up_to_date
 
-_UNREAD_FIELDS = frozenset({"name", "sort_name", "cost", "cost_per_year", "costs"})
+_UNREAD_FIELDS = STORED_PRICE_FIELDS | {"name", "sort_name", "costs"}
 _UNREAD_OF_DESIGN = frozenset({"id", "label", "description", "layout", "waivers", "is_proposal", *ANNOTATIONS})
 _READ_COLLECTIONS = tuple(name for name in COLLECTIONS if name not in ANNOTATIONS)
 

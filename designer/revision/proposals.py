@@ -20,6 +20,7 @@ from designer.model.design import Design, Element
 from designer.model.project import Project
 from designer.model.project_data.considered import ConsideredOption
 from designer.model.set_values import automatic_paths
+from designer.model.stored_prices import STORED_PRICE_FIELDS
 from designer.model.surroundings import Arrow, ExternalBox
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.requirements.commands import (
@@ -50,7 +51,7 @@ _OF_FACTS = (
 _OF_TIERS = AssignTier, OrderTiers, RenameTier, SetTier
 _NO_CHOICES = (*_OF_FACTS, *_OF_TIERS, Regenerate, ImportDesign)
 """The commands that make no choice for a variant, however much of it they change."""
-_PRICE_FIELDS = {"cost", "cost_per_year", "costs"}
+_PRICE_FIELDS = {*STORED_PRICE_FIELDS, "costs"}
 _SETTINGS = ("label", "description", "waivers", "platform", "network_layout", "san")
 
 

@@ -66,7 +66,7 @@ def matched_quotation(project: Project, quotation: Quotation, markup_percent: fl
             continue
         row = rows_by_key[part.key.casefold()]
         quoted = scaled_price(part.price, into_project.factor * (1 + markup_percent / 100))
-        changes.append(PriceChange(row.kind, quoted.filled_from(row.price), row.stored))
+        changes.append(row.change_to(quoted.filled_from(row.price)))
     return MatchedQuotation(tuple(changes), adopted_currency, unknown_keys, tuple(unconverted))
 
 

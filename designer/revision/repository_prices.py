@@ -12,9 +12,9 @@ from designer.costs.listing import ListIndex
 from designer.costs.parts import BomItem, backup_parts
 from designer.costs.pricing import Pricing
 from designer.costs.specifications import RepositorySpec, specification_of
+from designer.editing.commands.prices import with_price_items
 from designer.model.design import Design
 from designer.model.project import Project
-from designer.requirements.quotations import with_listed_prices
 
 
 def with_kept_repository_prices(before: Project, after: Project) -> Project:
@@ -42,7 +42,7 @@ def with_kept_repository_prices(before: Project, after: Project) -> Project:
     # A price that the new size has already comes first, unless it has moved on with another repository.
     vacated_kinds -= unchanged_kinds
     staying = {kind: item for kind, item in typed.items() if kind not in vacated_kinds}
-    return with_listed_prices(after, moved | staying)
+    return with_price_items(after, moved | staying)
 
 
 def _with_former_kinds(before: Project, after: Project) -> Iterator[tuple[Design, BomItem, str]]:

@@ -12,6 +12,7 @@ from dataclasses import replace
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.costs.listed_sizes import with_listed_sizes
+from designer.costs.older_prices.converting import with_kept_quotations
 from designer.editing.commands.importing import ImportDesign
 from designer.editing.layout.spacing import kept_apart
 from designer.editing.support.variant_labels import with_distinct_labels
@@ -32,7 +33,6 @@ from designer.requirements.inheritance import (
 )
 from designer.requirements.like_for_like.commands import MakeEqual
 from designer.requirements.out_of_date import brought_up_to_date
-from designer.requirements.quotations import with_kept_quotations
 from designer.requirements.surroundings import without_unseen_surroundings
 from designer.requirements.tiers import with_settled_tiers
 from designer.requirements.update import without_deleted_ids

@@ -108,7 +108,7 @@ from designer.model.layout import Route, Waypoint
 from designer.model.link import SanProtocol
 from designer.model.note import Note, Waiver
 from designer.model.policy import FailoverPolicy, MigrationTransport
-from designer.model.prices import NamedCost, Price, PriceList, Rate, StoredPrice
+from designer.model.prices import NamedCost, Price, PriceList, Rate
 from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText, Outline, OwnPassage, Paper, Template
 from designer.model.project_data.baseline import Baseline
@@ -137,6 +137,7 @@ from designer.model.project_data.text_basis import TextBasis
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario, ScenarioName
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, S2D_CAMPUS, STORAGE_REPLICA
+from designer.model.stored_prices import StoredPrice
 from designer.model.surroundings import BoxIcon
 from designer.model.switch import NetworkLayout
 from designer.model.value_kind import ValueKind

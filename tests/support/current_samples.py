@@ -443,7 +443,7 @@ def _example_prices(project: Project, listed: dict[str, Price] = _PRICES) -> Pri
     prices = PriceList(currency="EUR", years=5, is_example=True, named_costs=(services,))
     for part in (part for design in project.designs for part in parts_of(design) if part.kind != OTHER):
         (price,) = (price for start, price in listed.items() if part.kind.startswith(start))
-        is_smaller_array = (part.unsized_kind or "").endswith(SURVIVORS)
+        is_smaller_array = (part.older_kind or "").endswith(SURVIVORS)
         prices = prices.with_price(part.kind, Price(once=95_000, yearly=9500) if is_smaller_array else price)
     return prices
 

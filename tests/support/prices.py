@@ -2,7 +2,7 @@
 
 from designer.costs.bill import costs
 from designer.costs.price_rows import PriceRow, price_rows
-from designer.editing.commands.prices import PriceChange, SetPrices
+from designer.editing.commands.prices import SetPrices
 from designer.model.prices import Price
 from designer.model.project import Project
 
@@ -13,7 +13,7 @@ def row(project: Project, kind: str) -> PriceRow:
 
 def enter(project: Project, kind: str, once: float | None, yearly: float | None = None) -> Project:
     found = row(project, kind)
-    change = PriceChange(found.kind, Price(once=once, yearly=yearly), found.stored, found.is_licence_sum)
+    change = found.change_to(Price(once=once, yearly=yearly))
     return SetPrices((change,)).apply(project)
 
 

@@ -18,6 +18,7 @@ from designer.base.record import evolve, record
 from designer.base.texts import Message, msg_n
 from designer.model.design import Design
 from designer.model.node import Node
+from designer.model.stored_prices import STORED_PRICE_FIELDS
 from designer.model.tiers import is_from_backup
 from designer.model.workload import VirtualMachine
 from designer.replica.clusters import each_cluster
@@ -137,8 +138,7 @@ PLACEMENT_NEUTRAL_FIELDS = (
     "name",
     "sort_name",
     "place",
-    "cost",
-    "cost_per_year",
+    *sorted(STORED_PRICE_FIELDS),
     "owned",
     "dirty_mib_s",
     "hot_set_mib",

@@ -6,10 +6,11 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.undo.command import BaseCommand, MergeKey
 from designer.model.design import Design
-from designer.model.prices import NamedCost, Price, PriceList, ProductList, Rate, StoredPrice
+from designer.model.prices import ListedPrice, NamedCost, Price, PriceList, ProductList, Rate
 from designer.model.project import Project
 from designer.model.project_data.currency import RATES_CURRENCY, currency_code
 from designer.model.project_data.part_kinds import box_kind, named_cost_place
+from designer.model.stored_prices import StoredPrice, stores_amounts
 
 
 @record
@@ -22,7 +23,6 @@ class PriceChange:
     kind: str
     price: Price
     replaces: tuple[StoredPrice, ...] = ()
-    is_licence_sum: bool = False
 
 
 @record
@@ -47,10 +47,9 @@ class SetPrices(BaseCommand):
                 for design in owners:
                     changed = changed.with_design(_with_box_price(design, change))
                 continue
-            amount = change.price.once if change.is_licence_sum else None
             for place in change.replaces:
-                changed = changed.with_design(with_stored_price(changed.design(place.design), place, amount))
-            if not change.is_licence_sum:
+                changed = changed.with_design(place.replaced_by(change.price, changed.design(place.design)))
+            if not any(place.is_licence_sum for place in change.replaces):
                 prices = prices.with_price(change.kind, change.price)
         if prices != project.prices:
             changed = changed.evolve(prices=_with_shared_terms(prices, project))
@@ -214,20 +213,12 @@ def named_costs(project: Project, owner: str) -> tuple[NamedCost, ...]:
     return project.design(owner).cluster.costs.named_costs if owner else project.prices.named_costs
 
 
-def with_stored_price(design: Design, place: StoredPrice, amount: float | None) -> Design:
-    """Write the amount to a cost setting, or clear the prices of elements."""
-    if place.setting is not None:
-        return design.evolve(
-            cluster=design.cluster.evolve(costs=design.cluster.costs.evolve(**{place.setting: amount}))
-        )
-    once, both = {"cost": None}, {"cost": None, "cost_per_year": None}
-    cleared = {"nodes": once, "arrays": once, "switches": once, "replication_links": both, "network_links": both}
-    return design.evolve(
-        **{
-            name: tuple(part.evolve(**fields) if part.id in place.elements else part for part in getattr(design, name))
-            for name, fields in cleared.items()
-        }
-    )
+def with_price_items(project: Project, typed: dict[str, ListedPrice]) -> Project:
+    """Replace all typed prices by these, which are given by kind. The project stays the very same if none differs."""
+    items = tuple(item for _, item in sorted(typed.items()))
+    if set(items) == set(project.prices.items):
+        return project
+    return project.evolve(prices=project.prices.evolve(items=items))
 
 
 def _with_typed_price(cost: NamedCost, price: Price, prices: PriceList) -> NamedCost:
@@ -268,6 +259,4 @@ def _shared_prices(prices: PriceList) -> list[Price]:
 def _has_own_prices(design: Design) -> bool:
     costs = design.cluster.costs
     prices = [box.price for box in design.boxes] + [cost.price for cost in costs.named_costs]
-    # Files before format 8 store their prices on the elements.
-    amounts = [getattr(element, name, None) for element in design.elements() for name in ("cost", "cost_per_year")]
-    return any(price.is_entered for price in prices) or any((costs.licences, costs.other, *amounts))
+    return any(price.is_entered for price in prices) or stores_amounts(design)

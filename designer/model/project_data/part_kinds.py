@@ -1,5 +1,6 @@
-"""The kinds under which servers and switches are priced. Projects store them, so their form is fixed."""
+"""The kinds under which servers, arrays and switches are priced. Projects store them, so their form is fixed."""
 
+from designer.model.array import Array, model_name
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.surroundings import ExternalBox
@@ -22,6 +23,17 @@ def server_kind(design: Design, node: Node) -> str:
     nics = "+".join(map(str, ethernet_rates(node)))
     drives = f"{node.drives}x{node.drive_gib}" if node.drives and node.id in design.pool_by_node else None
     return spelled_kind("server", *processors, node.memory_mib, hbas, nics, drives)
+
+
+def array_kind(array: Array, capacity_gib: int | str | None) -> str:
+    return spelled_kind("array", model_name(array), array.storage_processors, capacity_gib)
+
+
+def older_array_kind(array: Array, *, is_for_survivors: bool) -> str | None:
+    """Return the kind of an array with an automatic capacity, as files before format 11 spell it."""
+    if array.usable_gib is not None:
+        return None
+    return array_kind(array, SURVIVORS if is_for_survivors else None)
 
 
 def switch_kind(switch: Switch) -> str:

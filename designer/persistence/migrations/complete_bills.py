@@ -10,8 +10,9 @@ Unlike the other migrations, this one works on the project that has been read, s
 
 from designer.costs.bill import costs, unpriced_parts
 from designer.costs.estimates import plain_estimate
+from designer.costs.older_prices.reading import product_column
 from designer.costs.parts import FABRIC, FCIP_GATEWAY, MEDIATOR, OWN_DISKS, WITNESS_LINK
-from designer.costs.pricing import part_costs, product_column
+from designer.costs.pricing import part_costs
 from designer.costs.rates import rates_of
 from designer.costs.specifications import product_word
 from designer.model.design import Design

@@ -7,6 +7,7 @@ from designer.base.texts import Message, msg, msg_in, msg_n, sentences, truncate
 from designer.base.units import percent_text
 from designer.costs.bill import money_text, price_text
 from designer.costs.kind_texts import PRODUCT_NAMES, kind_text
+from designer.costs.older_prices.reading import is_unconfirmed
 from designer.costs.price_rows import price_rows
 from designer.costs.pricing import cost_terms
 from designer.costs.rate_texts import rate_title, rate_unit
@@ -212,7 +213,7 @@ def _carried_list(project: Project) -> ProductList | None:
 
 
 def _unit_prices(project: Project) -> dict[str, Price]:
-    """Files before format 8 store their prices on the elements."""
+    """Return the typed prices of the table's rows, and those of parts that no variant has now."""
     prices = {row.kind: row.price for row in price_rows(project) if row.price.is_entered}
     prices |= {item.kind: item.price for item in project.prices.items if item.kind not in prices}
     return {kind: price for kind, price in prices.items() if _is_for_any_client(kind) and price.is_entered}
@@ -226,7 +227,7 @@ def _is_for_any_client(kind: str) -> bool:
 def _price_doubt(project: Project, kind: str, price: Price) -> Message | None:
     if project.prices.is_example:
         return msg("An example price")
-    if project.prices.carried_from(kind) is not None:
+    if is_unconfirmed(kind, project.prices):
         return msg("Entered for another part, and not confirmed")
     if isinstance(specification_of(kind), ReplicationProductSpec):
         return msg("Priced for this client's VMs")

@@ -7,11 +7,11 @@ import pytest
 from designer.analysis.caveats import caveats
 from designer.assessment.sizing_table import line_sizes
 from designer.costs.bill import costs
+from designer.costs.older_prices.converting import with_kept_quotations
 from designer.costs.parts import product_parts
 from designer.model.prices import ListedPrice, Price, PriceList
 from designer.model.project import Project
 from designer.model.replica import ReplicaProduct
-from designer.requirements.quotations import with_kept_quotations
 from tests.support.designs import changed, with_settings
 from tests.support.findings import found
 from tests.support.replica_findings import REPLICA_CASES, ten_terabytes

@@ -6,6 +6,7 @@ from designer.assessment.assess import assess
 from designer.costs.bill import costs
 from designer.costs.kind_texts import former_text
 from designer.costs.lost_prices import lost_prices, quoted_in_other_size
+from designer.costs.older_prices.converting import with_kept_quotations
 from designer.costs.price_rows import price_rows, unused_price_rows
 from designer.editing.commands.prices import ConfirmPrices
 from designer.editing.commands.properties import SetProperty
@@ -17,7 +18,6 @@ from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.structure.volumes import resized
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.inventory.materials import bill_list
-from designer.requirements.quotations import with_kept_quotations
 from designer.requirements.upgrade import upgrade
 from designer.revision.revise import revise
 from tests.support.designs import changed, changed_all

@@ -5,12 +5,12 @@ from dataclasses import replace
 import pytest
 
 from designer.assessment.downtime import SHIPPED
+from designer.costs.older_prices.converting import with_kept_quotations
 from designer.costs.price_rows import unused_price_rows
 from designer.model.project import Project
 from designer.planning.variants import with_product
 from designer.requirements.changes import hardware_changes, size_changes
 from designer.requirements.fit import FitState, fit_of
-from designer.requirements.quotations import with_kept_quotations
 from designer.requirements.vms import with_vms
 from designer.revision.regenerate import Regenerate
 from tests.support.networked import Form, fresh

@@ -9,7 +9,7 @@ from designer.app.services.context import AppContext
 from designer.base.texts import Translator, msg
 from designer.costs.price_rows import PriceRow
 from designer.costs.rates import assumed_exchange_rate
-from designer.editing.commands.prices import PriceChange, SetPrices
+from designer.editing.commands.prices import SetPrices
 from designer.editing.undo.command import refusal
 from designer.model.prices import (
     LEAST_EXCHANGE_RATE,
@@ -97,5 +97,5 @@ def price_edit(rows: Sequence[PriceRow], field: int, cells: Sequence[Sequence[st
             amounts = {"yearly": amounts["once"]} | ({"once": None} if texts[1:] else {})
         if row.is_licence_sum and amounts.get("yearly") is not None:
             raise refusal("prices-misfit", msg("A sum for all licences has no annual part."))
-        changes.append(PriceChange(row.kind, row.price.evolve(**amounts), row.stored, row.is_licence_sum))
+        changes.append(row.change_to(row.price.evolve(**amounts)))
     return SetPrices(tuple(changes))
