@@ -1,4 +1,4 @@
-"""The options ``--price-list``, ``--markup`` and ``--exchange-rate``, which depend on each other.
+"""The options ``--price-list``, ``--price-column``, ``--markup`` and ``--exchange-rate``, which depend on each other.
 
 The exchange rate is that of the project's currency, and a project without one takes it. In a project that has another
 currency, it may instead be the rate of a currency in the price list or in the answer.
@@ -13,16 +13,17 @@ from designer.base.texts import Message, msg, msg_n
 from designer.cli.console import Console
 from designer.cli.exchange_rate import ExchangeRate, add_exchange_rate_option, with_exchange_rate
 from designer.cli.projects import refuse_onto_input
-from designer.cli.usage import Options, UsageError
+from designer.cli.usage import Options, UsageError, one_of, shortened
 from designer.editing.commands.prices import SetPriceList, currencies_in_use
 from designer.inventory.price_list.price_file import PriceFile, Quotation
 from designer.inventory.price_list.reading import read_price_file
 from designer.inventory.price_list.sheet import MOST_BYTES, too_large
+from designer.model.list_corrections import ListColumn
 from designer.model.prices import MOST_MARKUP_PERCENT, ListExchangeRate, ProductList
 from designer.model.project import Project
 from designer.model.project_data.currency import currency_code, is_same_currency
 from designer.persistence.files import read_bytes, shortened_name
-from designer.revision.price_lists import loading_command, loading_summary
+from designer.revision.price_lists import chosen_lines, loading_command, loading_summary
 from designer.revision.revise import revise
 
 _MOST_PRINTED_PROBLEMS = 20
@@ -31,6 +32,8 @@ _MOST_PRINTED_PROBLEMS = 20
 def add_price_options(options: Options) -> None:
     about = msg("the firm's price list, or the answer to a request for quotation (CSV or Excel)")
     options.option("--price-list", metavar="LIST", about=about)
+    about = msg("what a column of the price list holds, as in “Sell price=Price” or “Cost=none”; repeatable")
+    options.repeatable("--price-column", metavar="HEADING=COLUMN", read=_price_column, about=about)
     options.number("--markup", 0, MOST_MARKUP_PERCENT, metavar="PERCENT", about=msg("mark-up on the price list"))
     add_exchange_rate_option(options)
 
@@ -78,9 +81,13 @@ class PriceOptions:
         return revise(priced, command, follows=False).project
 
     def summary(self, before: Project, after: Project) -> list[Message]:
+        lines = list(self.price_file.columns_read)
         if self.price_file.quotation is not None:
-            return loading_summary(self.with_list(before), after, self._file_for(before), self.markup_percent)
-        return loading_summary(before, after, self.price_file) if self.price_file.product_list else []
+            lines += loading_summary(self.with_list(before), after, self._file_for(before), self.markup_percent)
+        elif self.price_file.product_list is not None:
+            lines += loading_summary(before, after, self.price_file)
+            lines += chosen_lines(after)
+        return lines
 
     def loaded_into_new(self, project: Project) -> tuple[Project, list[Message]]:
         """Also return the summary. Nobody has seen this project without its list, so it has no earlier totals."""
@@ -120,15 +127,22 @@ class PriceOptions:
         return ListExchangeRate(currency=code, per_euro=rate.per_euro)
 
 
-def read_price_options(arguments: Namespace, output: str, console: Console) -> PriceOptions:
-    """Read the file, and name on standard error what it leaves out. Raises ``DesignerError``."""
+def read_price_options(
+    arguments: Namespace, output: str, console: Console, earlier: ProductList | None
+) -> PriceOptions:
+    """Read the file, and name on standard error what it leaves out. Raises ``DesignerError``.
+
+    ``earlier`` is the list of the project or the template, whose corrections hold for its next edition.
+    """
     if arguments.price_list is None:
+        if arguments.price_column:
+            raise UsageError("usage", msg("--price-column needs a price list; load one with --price-list."))
         return PriceOptions(PriceFile(), arguments.markup, arguments.exchange_rate)
     refuse_onto_input(output, arguments.price_list)
     path = Path(arguments.price_list)
     data = read_bytes(path, shortened_name(arguments.price_list), MOST_BYTES, too_large)
     # The project stores the name, so it must not have the architect's folders.
-    price_file = read_price_file(data, path.name)
+    price_file = read_price_file(data, path.name, arguments.price_column, earlier)
     for problem in price_file.problems[:_MOST_PRINTED_PROBLEMS]:
         console.note(problem)
     more = len(price_file.problems) - _MOST_PRINTED_PROBLEMS
@@ -137,8 +151,16 @@ def read_price_options(arguments: Namespace, output: str, console: Console) -> P
     return PriceOptions(price_file, arguments.markup, arguments.exchange_rate)
 
 
+def _price_column(text: str) -> tuple[str, ListColumn]:
+    heading, _, name = text.rpartition("=")
+    if not heading.strip():
+        raise UsageError("usage", msg("--price-column takes HEADING=COLUMN, not “{text}”.", text=shortened(text)))
+    spaced = name.replace("-", " ").replace("_", " ")
+    return heading.strip(), ListColumn(one_of("--price-column COLUMN", *ListColumn)(spaced))
+
+
 def _currencies_of(product_list: ProductList | None) -> set[str]:
-    return {currency_code(row.currency) for row in product_list.products if row.currency} if product_list else set()
+    return {currency_code(row.currency) for row in product_list.priced_rows if row.currency} if product_list else set()
 
 
 def _quoted_currencies(quotation: Quotation | None) -> set[str]:

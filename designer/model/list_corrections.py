@@ -16,6 +16,7 @@ class ListColumn(StrEnum):
     NONE = "none"
     KIND = "kind"
     NAME = "name"
+    DESCRIPTION = "description"
     PART_NUMBER = "part number"
     CPUS = "cpus"
     CORES = "cores"

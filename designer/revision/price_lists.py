@@ -48,10 +48,34 @@ def loading_summary(
         lines.append(_changes_text(before, after))
     lines += _total_lines(before, after)
     lines += _unlisted_lines(after)
+    lines += _unknown_speed_lines(after)
     lines += _currency_lines(after, product_list)
-    if product_list.markup_percent or any(product.is_priced for product in product_list.products):
+    if product_list.markup_percent or product_list.priced_rows:
         lines.append(_client_sees_text(product_list.markup_percent))
     return lines
+
+
+def chosen_lines(project: Project) -> list[Message]:
+    """Name the products that each variant takes from the list. The window shows them in its table."""
+    lines = []
+    for design in project.designs:
+        rows = (row for cost in part_costs(design, project.prices) for row in cost.listing.rows)
+        names = dict.fromkeys(_product_text(row.product) for row in rows)
+        if names:
+            lines.append(msg("{variant} uses: {products}.", variant=design.label, products=with_semicolons(*names)))
+    return lines
+
+
+def _product_text(product: ListedProduct) -> Message | str:
+    if product.name and product.part_number:
+        return f"{product.name} ({product.part_number})"
+    return product.name or product.part_number or _size_text(product.size)
+
+
+def _unknown_speed_lines(project: Project) -> Iterator[Message]:
+    for product in dict.fromkeys(_used_products(project)):
+        if product.size.kind in {ProductKind.SWITCH, ProductKind.FC_SWITCH} and not product.size.rate_mbit:
+            yield msg("Check that {product} is fast enough: its row has no speed.", product=_product_text(product))
 
 
 def _markup_percent(project: Project, given: float | None) -> float:
@@ -75,10 +99,14 @@ def _loaded_text(product_list: ProductList) -> Message:
         name=product_list.name,
     )
     unpriced_count = sum(not product.is_priced for product in products)
-    if not unpriced_count:
-        return loaded
     unpriced = msg_n("{n} has no price, and is estimated.", "{n} have no price, and are estimated.", unpriced_count)
-    return sentences(loaded, unpriced)
+    return sentences(loaded, unpriced if unpriced_count else None, other_rows_text(product_list))
+
+
+def other_rows_text(product_list: ProductList) -> Message | None:
+    count = len(product_list.other_products)
+    offered = msg_n("{n} more row is offered under Other cost.", "{n} more rows are offered under Other cost.", count)
+    return offered if count else None
 
 
 def _changes_text(before: Project, after: Project) -> Message:
@@ -159,14 +187,21 @@ def _unlisted_lines(project: Project) -> Iterator[Message]:
 
 
 def _size_text(size: ProductSize) -> Message:
-    """Describe one of the kinds that are chosen from the list."""
     if size.kind is ProductKind.SERVER:
         cores = f"{size.sockets} × {size.cores // size.sockets}"
         return msg("a server with {cores} cores and {memory}", cores=cores, memory=memory_text(size.memory_mib))
     if size.kind is ProductKind.DRIVE:
         return msg("a drive of {size}", size=drive_size_text(size.capacity_gib))
-    if size.kind in {ProductKind.SWITCH, ProductKind.FC_SWITCH}:
+    if size.ports and size.rate_mbit:
         return msg("a switch with {ports} ports at {rate}", ports=size.ports, rate=rate_text(size.rate_mbit))
+    if size.ports:
+        return msg("a switch with {ports} ports", ports=size.ports)
+    if size.kind is ProductKind.CIRCUIT:
+        return msg("a circuit of {rate}", rate=rate_text(size.rate_mbit))
+    return _store_text(size)
+
+
+def _store_text(size: ProductSize) -> Message:
     capacity = gib_text(size.capacity_gib)
     if size.kind is ProductKind.REPOSITORY:
         return msg("a repository of {size}", size=capacity)
@@ -177,7 +212,7 @@ def _size_text(size: ProductSize) -> Message:
 
 def _currency_lines(project: Project, product_list: ProductList) -> Iterator[Message]:
     own = project_currency(project)
-    counts = Counter(product.currency for product in product_list.products if product.is_priced and product.currency)
+    counts = Counter(product.currency for product in product_list.priced_rows if product.currency)
     for currency, count in counts.items():
         into_project = conversion(currency, own, product_list, project.prices.exchange_rate)
         if into_project is None:

@@ -16,7 +16,8 @@ from designer.persistence.files import read_bytes, why_unwritable, write_atomica
 
 if TYPE_CHECKING:
     from designer.app.runtime.background import JobOutcome
-    from designer.inventory.price_list.price_file import PriceFile
+    from designer.inventory.price_list.list_reading import ListReading
+    from designer.model.prices import ProductList
 
 
 class PriceFileHandlers(WindowPart):
@@ -35,8 +36,8 @@ class PriceFileHandlers(WindowPart):
         ask_open_path(self._window, text(msg("Load price list")), folder, filters, chosen=self.show_file)
 
     def show_file(self, path: str) -> None:
-        """Read the file in the background, and then ask whether to load it."""
-        job = partial(_read_price_file, Path(path))
+        """Read the file in the background, and then show how it was read."""
+        job = partial(_read_price_file, Path(path), self._controller.project.prices.product_list)
         self._context.tasks.submit("price file", job, self._ask_to_load, name=msg("Reading the prices"))
 
     def ask_quotation(self) -> None:
@@ -78,25 +79,25 @@ class PriceFileHandlers(WindowPart):
         )
         self._controller.notify(export_notice(done, (), place))
 
-    def _ask_to_load(self, outcome: "JobOutcome[PriceFile]") -> None:
+    def _ask_to_load(self, outcome: "JobOutcome[ListReading]") -> None:
         from designer.app.modes.compare.prices.price_file_dialog import PriceFileDialog  # noqa: PLC0415 - loads the analysis
 
-        price_file = outcome.value
+        reading = outcome.value
         if outcome.refusal is not None:
             self._controller.notify(notice_of(outcome.refusal))
-        if price_file is None or not self._controller.project.designs:
+        if reading is None or not self._controller.project.designs:
             return
-        if price_file.quotation is not None and not price_file.quotation.parts:
-            reason = msg("{name} is a request for quotation without any price yet.", name=price_file.quotation.name)
+        if reading.is_unanswered:
+            reason = msg("{name} is a request for quotation without any price yet.", name=reading.tables.name)
             self._controller.notify(Notice(reason, NoticeSeverity.WARNING))
             return
-        dialog = PriceFileDialog(self._controller, self._context, price_file, self._window)
+        dialog = PriceFileDialog(self._controller, self._context, reading, self._window)
         dialog.accepted.connect(self.loaded)
         dialog.open_once()
 
 
-def _read_price_file(path: Path) -> "PriceFile":
-    from designer.inventory.price_list.reading import read_price_file  # noqa: PLC0415 - loads the inventory package
-    from designer.inventory.price_list.sheet import MOST_BYTES, too_large  # noqa: PLC0415 - loads the inventory package
+def _read_price_file(path: Path, earlier: "ProductList | None") -> "ListReading":
+    from designer.inventory.price_list import list_reading, sheet  # noqa: PLC0415 - loads the inventory package
 
-    return read_price_file(read_bytes(path, path.name, MOST_BYTES, too_large), path.name)
+    tables = sheet.price_tables(read_bytes(path, path.name, sheet.MOST_BYTES, sheet.too_large), path.name)
+    return list_reading.read_tables(tables, list_reading.earlier_corrections(tables, earlier), takes_proposals=True)

@@ -38,7 +38,7 @@ from designer.inventory.parsing.contents import MOST_BYTES, Contents
 from designer.inventory.parsing.errors import too_large
 from designer.inventory.parsing.text_encoding import is_legacy
 from designer.model.defaults.names import default_names_in
-from designer.model.prices import PriceList
+from designer.model.prices import PriceList, ProductList
 from designer.model.project import Project, new_project
 from designer.model.project_data.register import translations_of
 from designer.persistence.codec import encode
@@ -103,7 +103,7 @@ def run(arguments: Namespace, console: Console) -> int:
         message = msg("--nodes, --cluster and --exclude-vm need a list of VMs; {name} is a drawing.", name=name)
         raise UsageError("usage-sizing", message)
     template = _template_command(arguments)
-    prices = read_price_options(arguments, arguments.output, console)
+    prices = read_price_options(arguments, arguments.output, console, _list_of(template))
     progress = partial(console.progress, msg("{title}:", title=msg("Proposing variants")))
     draft = proposed_draft(reading, options, progress, _starting_prices(template, prices))
     title = file_format.product if arguments.anonymise else Path(arguments.inventory).stem
@@ -145,6 +145,10 @@ def _template_command(arguments: Namespace) -> LoadTemplate | None:
         return None
     refuse_onto_input(arguments.output, arguments.template)
     return LoadTemplate(load_company_template(arguments.template))
+
+
+def _list_of(template: LoadTemplate | None) -> ProductList | None:
+    return template.template.product_list if template else None
 
 
 def _starting_prices(template: LoadTemplate | None, prices: PriceOptions) -> PriceList:

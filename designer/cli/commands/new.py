@@ -137,7 +137,11 @@ def run(arguments: Namespace, console: Console) -> int:
     refuse_existing(arguments.out, force=arguments.force)
     if arguments.site_storage and not any(secondary for _, secondary in arguments.nodes):
         arguments.storage = arguments.storage or (without_replication(None),)
-    prices = read_price_options(arguments, arguments.out, console)
+    template = None
+    if arguments.template is not None:
+        refuse_onto_input(arguments.out, arguments.template)
+        template = load_company_template(arguments.template)
+    prices = read_price_options(arguments, arguments.out, console, template.product_list if template else None)
     words = default_names_in(console.translator)
     wanted = variants_of(arguments.nodes, on_site_storage(_products(arguments), arguments.site_storage))
     refuse_misplaced(arguments, wanted)
@@ -146,9 +150,8 @@ def run(arguments: Namespace, console: Console) -> int:
         designs = tuple(map(unconfigured, designs))
     labels = joined_labels(designs)
     project = new_project(f"Cluster {labels}", words, designs)
-    if arguments.template is not None:
-        refuse_onto_input(arguments.out, arguments.template)
-        project = LoadTemplate(load_company_template(arguments.template)).apply(project)
+    if template is not None:
+        project = LoadTemplate(template).apply(project)
     project, price_lines = prices.loaded_into_new(project)
     note_missing_exchange_rate(project, console)
     console.put_after_answer(PreparedOutput(encode(project), arguments.out, keep_backup=True))

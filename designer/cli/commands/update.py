@@ -134,7 +134,7 @@ def run(arguments: Namespace, console: Console) -> int:
         raise DesignerError("project-empty", msg("The project {name} has no design yet.", name=arguments.file))
     update = _planned(before, arguments)
     stated = {fact.id: value for name, fact in _FACTS.items() if (value := getattr(arguments, name)) is not None}
-    prices = read_price_options(arguments, arguments.output, console)
+    prices = read_price_options(arguments, arguments.output, console, before.prices.product_list)
     # An answer's keys are those of the stored parts, so it is loaded before any other change.
     updated = _edited(prices.loaded_into(before, follows=False), update, stated, arguments, own=own)
     updated, swap_text = _with_swapped_sites(updated) if arguments.swap_sites else (updated, None)

@@ -25,8 +25,12 @@ class Quotation:
 
 @record
 class PriceFile:
-    """Exactly one of ``product_list`` and ``quotation`` is set. ``problems`` say what was left out, and why."""
+    """Exactly one of ``product_list`` and ``quotation`` is set. ``problems`` say what was left out, and why.
+
+    ``columns_read`` has a text for each sheet that was read.
+    """
 
     product_list: ProductList | None = None
     quotation: Quotation | None = None
     problems: tuple[Message, ...] = ()
+    columns_read: tuple[Message, ...] = ()

@@ -1,14 +1,39 @@
 """The English and Czech words for the kinds of product."""
 
 import re
+from enum import StrEnum
+from functools import lru_cache
 
+from designer.base.texts import Message, msg
 from designer.inventory.parsing.table import plain_head
 from designer.model.product_size import ProductKind
+
+
+class OtherKind(StrEnum):
+    """A row that sizing has no use for, such as a service."""
+
+    OTHER = "other"
+
+
+OTHER = OtherKind.OTHER
+RowKind = ProductKind | OtherKind
+KIND_LABELS: dict[RowKind, Message] = {
+    ProductKind.SERVER: msg("Server"),
+    ProductKind.DRIVE: msg("Drive"),
+    ProductKind.ARRAY: msg("Array"),
+    ProductKind.ACTIVE_ACTIVE_ARRAY: msg("Active-active array"),
+    ProductKind.SWITCH: msg("Switch"),
+    ProductKind.FC_SWITCH: msg("FC switch"),
+    ProductKind.CIRCUIT: msg("Circuit"),
+    ProductKind.LICENCE: msg("Windows licence"),
+    ProductKind.REPOSITORY: msg("Backup repository"),
+    OTHER: msg("Other cost"),
+}
 
 _ARRAY = r"(?:(?:storage|disk|san|allflash)?arrays?|(?:diskov[ea])?pole|storage|uloziste)"
 _SWITCH = r"(?:switch(?:es|e)?|prepinace?)"
 _FIBRE_CHANNEL = r"(?:fib(?:re|er)channel|fc|san)"
-_SPELLINGS = {
+_SPELLINGS: dict[RowKind, str] = {
     ProductKind.SERVER: r"(?:rack)?server[sy]?|hosts?|nodes?|uzel|uzly",
     ProductKind.DRIVE: r"(?=.)(?:nvme|sas|sata)?(?:ssds?|hdds?)?(?:drives?|dis[kc][sy]?)?",
     ProductKind.ARRAY: _ARRAY,
@@ -21,11 +46,13 @@ _SPELLINGS = {
         r"(?:backup)?repositor(?:y|ies)|backup(?:server|storage)"
         r"|(?:zalohovaci)?repozitare?|(?:uloziste|repozitar)zaloh"
     ),
+    OTHER: r"others?|services?|ostatni|sluzb[ay]",
 }
 """Patterns for the word without case, accents, spaces and punctuation."""
 
 
-def kind_named(text: str) -> ProductKind | None:
+@lru_cache(256)
+def kind_named(text: str) -> RowKind | None:
     word, _ = plain_head(text)
     for kind, pattern in _SPELLINGS.items():
         if re.fullmatch(pattern, word):

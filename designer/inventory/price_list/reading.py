@@ -1,112 +1,147 @@
-"""Read a file of prices. One with a column of quotation keys is an answer to a request; any other is a price list."""
+"""Turn the reading of a file into prices to load, and into the sentences in which a command tells how it read them.
 
-from collections.abc import Sequence
+A file with a column of quotation keys is an answer to a request; any other is a price list.
+"""
+
+from collections.abc import Iterator, Sequence
 
 from designer.base.errors import DesignerError
-from designer.base.texts import Message, msg, msg_n, sentences, truncated
-from designer.inventory.parsing.contents import Contents
-from designer.inventory.parsing.table import is_blank
-from designer.inventory.price_list.headings import PRICE_COLUMNS, ListColumn, is_about_prices
+from designer.base.texts import Message, msg, msg_n, sentences, truncated, with_commas
+from designer.inventory.price_list.headings import COLUMN_LABELS, PRICE_COLUMNS
+from designer.inventory.price_list.list_reading import ListReading, SheetReading, earlier_corrections, read_tables
 from designer.inventory.price_list.price_file import PriceFile, Quotation, QuotedPart
-from designer.inventory.price_list.product_kinds import kind_named
-from designer.inventory.price_list.row_prices import PriceReader
-from designer.inventory.price_list.sheet import PriceSheet, RowUnreadable, SheetRow, entry_rows, price_sheets
-from designer.inventory.price_list.sizes import size_of, states_cpus
-from designer.model.prices import MOST_PRODUCT_NAME_LENGTH, ListedProduct, ProductList
+from designer.inventory.price_list.price_headings import may_be_price
+from designer.inventory.price_list.row_reading import RowReading
+from designer.inventory.price_list.sheet import not_a_list, price_tables
+from designer.inventory.price_list.sizes import states_cpus
+from designer.model.list_corrections import ListColumn, ListCorrections
+from designer.model.prices import MOST_PRODUCT_NAME_LENGTH, ListedProduct, OtherProduct, ProductList
 from designer.model.product_size import ProductKind
 
 _QUOTED_LENGTH = 60
 
 
-def read_price_file(data: bytes, name: str) -> PriceFile:
-    """Read a CSV or Excel file of this name. Raises ``DesignerError`` if nothing in it can be used."""
-    contents = Contents(name, data)
-    sheet, other_sheets = price_sheets(contents)
-    rows = entry_rows(sheet, contents)
-    prices = PriceReader(sheet, rows)
-    is_answer = ListColumn.KEY in sheet.columns
+def read_price_file(
+    data: bytes, name: str, columns: Sequence[tuple[str, ListColumn]] = (), earlier: ProductList | None = None
+) -> PriceFile:
+    """Read a CSV or Excel file without asking anybody. Raises ``DesignerError`` if it is unclear or of no use.
 
-    products = []
-    quoted: dict[str, QuotedPart] = {}
-    row_problems = []
-    readable_rows = []
-    for row in rows:
-        try:
-            _check_cells(row, is_text=contents.workbook is None)
-            if is_answer:
-                _add_quoted_part(quoted, row, prices)
-            else:
-                products.append(_product(row, prices))
-                readable_rows.append(row)
-        except RowUnreadable as error:
-            row_problems.append(_problem(row, error.message))
+    ``columns`` give headings their meanings. The corrections of the ``earlier`` list hold if this is an edition of it.
+    """
+    tables = price_tables(data, name)
+    reading = read_tables(tables, earlier_corrections(tables, earlier), takes_proposals=False)
+    for heading, read_as in columns:
+        corrections = reading.with_column(_heading_named(reading, heading), read_as)
+        reading = read_tables(tables, corrections, takes_proposals=False)
+    if reading.unclear_headings:
+        example = f'--price-column "{reading.unclear_headings[-1]}=Price"'
+        remedy = msg("Give each its meaning, as in {example}, or “none”.", example=example)
+        raise DesignerError("price-column-unclear", sentences(unclear_text(reading), remedy))
+    has_kinds = any(sheet.columns.keys() & {ListColumn.KIND, ListColumn.KEY} for sheet in reading.read_sheets)
+    if not has_kinds and not any(row.kind in set(ProductKind) for row in reading.rows):
+        raise not_a_list(name)
+    return price_file_of(reading, reading.corrections)
 
-    is_unanswered = is_answer and not row_problems
-    if not (products or quoted or is_unanswered):
+
+def price_file_of(reading: ListReading, corrections: ListCorrections) -> PriceFile:
+    """The list keeps these ``corrections``. Raises ``DesignerError`` if no row can be used."""
+    name = reading.tables.name
+    taken = [row for row in reading.rows if row.is_taken]
+    row_problems = [_problem(row, reading) for row in reading.rows if row.cause and not row.correction.is_unticked]
+    advice = _confirming_advice(reading.rows)
+    if not taken and not reading.is_unanswered:
         message = msg("{name} has no row that can be used.", name=name)
-        raise DesignerError("price-list-empty", sentences(message, *row_problems[:1]))
-    problems = (*_sheet_problems(sheet, other_sheets), *_assumed_cpus(readable_rows), *row_problems)
-    if is_answer:
-        return PriceFile(quotation=Quotation(name, tuple(quoted.values())), problems=problems)
-    product_list = ProductList(name=truncated(name, MOST_PRODUCT_NAME_LENGTH), products=tuple(products))
-    return PriceFile(product_list=product_list, problems=problems)
+        raise DesignerError("price-list-empty", sentences(message, *row_problems[:1], *advice))
+    problems = (*_sheet_problems(reading), *_assumed_cpus(taken), *advice, *row_problems)
+    columns_read = tuple(_columns_text(sheet) for sheet in reading.read_sheets)
+    if reading.is_answer:
+        return PriceFile(quotation=_quotation(name, taken), problems=problems, columns_read=columns_read)
+
+    is_corrected = corrections.evolve(headings=()) != ListCorrections()
+    product_list = ProductList(
+        name=truncated(name, MOST_PRODUCT_NAME_LENGTH),
+        products=tuple(row.product for row in taken if isinstance(row.product, ListedProduct)),
+        other_products=tuple(row.product for row in taken if isinstance(row.product, OtherProduct)),
+        corrections=corrections.evolve(headings=reading.tables.headings if is_corrected else ()),
+    )
+    return PriceFile(product_list=product_list, problems=problems, columns_read=columns_read)
 
 
-def _check_cells(row: SheetRow, *, is_text: bool) -> None:
-    if row.number in row.sheet.lines.struck:
-        raise RowUnreadable(msg("it is struck through"))
-    is_cut_short = len(row.cells) < len(row.sheet.headings)
-    if is_text and is_cut_short and row.has_unsplit_cells:
-        raise RowUnreadable(msg("a stray quotation mark joins its cells, and perhaps the rows below"))
-    # An unquoted 18,000 in a file with commas moves all later cells to the right.
-    if is_text and not all(map(is_blank, row.cells[len(row.sheet.headings) :])):
-        raise RowUnreadable(msg("it has more cells than there are headings"))
-
-
-def _product(row: SheetRow, prices: PriceReader) -> ListedProduct:
-    word = row.text(ListColumn.KIND)
-    if not word:
-        raise RowUnreadable(msg("its kind is missing"))
-    kind = kind_named(word)
-    if kind is None:
-        text = truncated(word, _QUOTED_LENGTH)
-        cause = msg("“{text}” is not a kind such as server, drive, array, switch, repository or circuit", text=text)
-        raise RowUnreadable(cause)
-    return ListedProduct(
-        size=size_of(row, kind),
-        name=truncated(row.text(ListColumn.NAME), MOST_PRODUCT_NAME_LENGTH),
-        part_number=truncated(row.text(ListColumn.PART_NUMBER), MOST_PRODUCT_NAME_LENGTH),
-        price=prices.price(row),
-        currency=prices.currency(row),
+def unclear_text(reading: ListReading) -> Message:
+    return msg(
+        "It is not clear which column of {name} is the client's price: {headings}.",
+        name=reading.tables.name,
+        headings=with_commas(*map(quoted_heading, reading.unclear_headings)),
     )
 
 
-def _add_quoted_part(quoted: dict[str, QuotedPart], row: SheetRow, prices: PriceReader) -> None:
-    """The total rows of our own request have their amounts under the quantities, so they have no price."""
-    price = prices.price(row)
-    if not price.is_entered:
-        return
-    key = row.text(ListColumn.KEY)
-    if not key:
-        raise RowUnreadable(msg("it has no quotation key; enter it under other costs"))
-    part = QuotedPart(key, price, prices.currency(row))
-    if quoted.setdefault(key, part) != part:
-        raise RowUnreadable(msg("an earlier row has another price for the same part"))
+def _heading_named(reading: ListReading, wanted: str) -> str:
+    headings = [heading for sheet in reading.read_sheets for heading in sheet.sheet.headings]
+    for heading in sorted(headings, key=lambda heading: heading != wanted):
+        if heading.casefold() == " ".join(wanted.casefold().split()):
+            return heading
+    message = msg(
+        "{name} has no column “{heading}”. It has {headings}.",
+        name=reading.tables.name,
+        heading=truncated(wanted, _QUOTED_LENGTH),
+        headings=tuple(map(quoted_heading, dict.fromkeys(headings))),
+    )
+    raise DesignerError("price-column-unknown", message)
 
 
-def _problem(row: SheetRow, cause: Message) -> Message:
-    name = row.text(ListColumn.NAME) or row.text(ListColumn.PART_NUMBER) or row.text(ListColumn.KIND)
+def _quotation(name: str, rows: Sequence[RowReading]) -> Quotation:
+    parts = {}
+    for row in rows:
+        assert row.product is not None
+        key = row.row.text(ListColumn.KEY)
+        parts[key] = QuotedPart(key, row.product.price, row.product.currency)
+    return Quotation(name, tuple(parts.values()))
+
+
+def quoted_heading(heading: str) -> Message:
+    return msg("“{text}”", text=truncated(heading, _QUOTED_LENGTH))
+
+
+def _columns_text(sheet: SheetReading) -> Message:
+    """A heading that is the name of its meaning needs no explanation."""
+    read = []
+    unread = []
+    for position, heading in enumerate(sheet.sheet.headings):
+        column = sheet.meaning_at(position)
+        if column is ListColumn.NONE:
+            unread += [quoted_heading(heading)] if sheet.sheet.written_headings[position] else []
+        elif heading.casefold().startswith(column):
+            read.append(quoted_heading(heading))
+        else:
+            read.append(msg("{heading} as {meaning}", heading=quoted_heading(heading), meaning=COLUMN_LABELS[column]))
+    return sentences(
+        msg("Columns read: {columns}.", columns=with_commas(*read)),
+        msg("Not read: {columns}.", columns=with_commas(*unread)) if unread else None,
+    )
+
+
+def _problem(reading: RowReading, whole: ListReading) -> Message:
+    row, cause = reading.row, reading.cause
+    assert cause is not None
     # As a number, the row would get a thousands separator, which a spreadsheet does not show.
-    number = str(row.number)
+    number = str(row.number) if len(whole.read_sheets) == 1 else f"{row.sheet.name}!{row.number}"
+    name = row.text(ListColumn.NAME) or row.text(ListColumn.PART_NUMBER) or row.text(ListColumn.KIND)
     if not name:
         return msg("Row {number} is left out: {cause}.", number=number, cause=cause)
     name = truncated(name, _QUOTED_LENGTH)
+    if reading.product is not None:
+        return msg("Row {number} ({name}) is left out of sizing: {cause}.", number=number, name=name, cause=cause)
     return msg("Row {number} ({name}) is left out: {cause}.", number=number, name=name, cause=cause)
 
 
-def _assumed_cpus(rows: Sequence[SheetRow]) -> list[Message]:
-    servers = [row for row in rows if kind_named(row.text(ListColumn.KIND)) is ProductKind.SERVER]
-    count = sum(not states_cpus(row) for row in servers)
+def _confirming_advice(rows: Sequence[RowReading]) -> list[Message]:
+    if not any(row.product is None and row.proposed_columns for row in rows):
+        return []
+    return [msg("To use what a description suggests, load the list in the window once, and confirm it there.")]
+
+
+def _assumed_cpus(rows: Sequence[RowReading]) -> list[Message]:
+    count = sum(row.kind is ProductKind.SERVER and not states_cpus(row.row) for row in rows)
     if not count:
         return []
     notice = msg_n(
@@ -117,19 +152,15 @@ def _assumed_cpus(rows: Sequence[SheetRow]) -> list[Message]:
     return [notice]
 
 
-def _sheet_problems(sheet: PriceSheet, other_sheets: Sequence[str]) -> list[Message]:
+def _sheet_problems(reading: ListReading) -> Iterator[Message]:
     """Name what may hold prices, and was not read."""
-    problems = [msg("The sheet “{sheet}” is left out: only one sheet is read.", sheet=name) for name in other_sheets]
-    read = {heading.position for heading in sheet.columns.values()}
-    read_headings = {sheet.columns[column].text for column in PRICE_COLUMNS if column in sheet.columns}
-    has_yearly = ListColumn.PER_YEAR in sheet.columns or ListColumn.PER_MONTH in sheet.columns
-    lacks_prices = ListColumn.PRICE not in sheet.columns or not has_yearly
-    for position, heading in enumerate(sheet.headings):
-        may_be_meant = heading in read_headings or (lacks_prices and is_about_prices(heading))
-        if position not in read and may_be_meant:
-            problem = msg(
-                "The column “{column}” is left out: prices are read from one column “Price” and one “Per year”.",
-                column=truncated(heading, _QUOTED_LENGTH),
-            )
-            problems.append(problem)
-    return problems
+    for sheet in reading.sheets:
+        has_prices = any(column in sheet.columns for column in PRICE_COLUMNS)
+        if sheet.is_read and not has_prices:
+            for heading in filter(may_be_price, sheet.sheet.headings):
+                yield msg(
+                    "The column “{column}” is left out. If it is the price, say so with --price-column.",
+                    column=truncated(heading, _QUOTED_LENGTH),
+                )
+        elif not sheet.is_read and (has_prices or sheet.rivals or ListColumn.KIND in sheet.columns):
+            yield msg("The sheet “{sheet}” is left out. The window can load several.", sheet=sheet.sheet.name)

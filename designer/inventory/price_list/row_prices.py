@@ -5,14 +5,15 @@ file use that mark for decimals, the cell is ambiguous.
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 
 from designer.base.texts import msg, truncated
 from designer.inventory.parsing.amounts import currencies_in, without_currency, without_period
 from designer.inventory.parsing.table import number, plain_head
-from designer.inventory.price_list.headings import PRICE_COLUMNS, ListColumn
+from designer.inventory.price_list.headings import PRICE_COLUMNS, ListHeading
 from designer.inventory.price_list.sheet import PriceSheet, RowUnreadable, SheetRow
 from designer.inventory.price_list.sizes import ambiguous_cell, unreadable_cell
+from designer.model.list_corrections import ListColumn
 from designer.model.prices import MOST_CURRENCY_LENGTH, MOST_PRICE, Price
 from designer.model.project_data.currency import CURRENCY_PATTERN, USUAL_CURRENCIES, currency_code, is_sign_of
 
@@ -30,11 +31,22 @@ _FORMAT_CODES = re.compile(r'\[[^\]]*\]|[_*].|[\\"]')
 
 
 class PriceReader:
-    """Reads the rows of one sheet. Its methods raise ``RowUnreadable``."""
+    """Reads the rows of one sheet. Its methods raise ``RowUnreadable``.
 
-    def __init__(self, sheet: PriceSheet, rows: Sequence[SheetRow]) -> None:
+    A ``chosen_currency`` replaces those of the headings and the title.
+    """
+
+    def __init__(
+        self,
+        sheet: PriceSheet,
+        columns: Mapping[ListColumn, ListHeading],
+        rows: Sequence[SheetRow],
+        chosen_currency: str,
+    ) -> None:
+        self._chosen_currency = chosen_currency
+        self._heading_currencies = {column: columns[column].currency for column in PRICE_COLUMNS if column in columns}
         in_title = _currencies_in_title(sheet.title)
-        in_headings = {currency_code(heading.currency) for heading in sheet.columns.values() if heading.currency}
+        in_headings = {currency_code(sign) for sign in self._heading_currencies.values() if sign}
         stated = in_headings or in_title
         self._sheet_currency = stated.pop() if len(stated) == 1 else ""
         self._decimal_marks: set[str] = set()
@@ -66,7 +78,7 @@ class PriceReader:
         for column in PRICE_COLUMNS:
             if not _has_amount(row, column):
                 continue
-            around = of_row or row.heading(column).currency or self._sheet_currency
+            around = of_row or self._chosen_currency or self._heading_currencies[column] or self._sheet_currency
             signs = currencies_in(row.text(column)) or _currencies_in_format(row.number_format(column))
             for sign in signs or [around]:
                 if sign:
@@ -80,6 +92,8 @@ class PriceReader:
         """Also return the payments in a year, which are 0 for a purchase."""
         value = row.value(column)
         payments = _PAYMENTS_A_YEAR[column]
+        if column is ListColumn.PRICE and has_one_time_price_only(row):
+            payments = payments_a_year(row.text(ListColumn.PERIOD))
         if not any(map(str.isdigit, row.text(column))):
             return _amount_in_words(row, column), payments
         if isinstance(value, str):
@@ -95,6 +109,19 @@ class PriceReader:
         if amount is None or not 0 <= amount * max(payments, 1) <= MOST_PRICE:
             raise unreadable_cell(row, column, "18000")
         return amount, payments
+
+
+def payments_a_year(period: str) -> int:
+    """Return 12 for "per month". A price for "3 years" is paid once, like one for "each", which gives 0."""
+    rest, payments = without_period(period)
+    return 0 if re.search(r"[2-9]|\d\d", rest) else payments
+
+
+def has_one_time_price_only(row: SheetRow) -> bool:
+    """Whether only the row's period can make its price a recurring one. Beside such a one, it is a set-up fee."""
+    recurring = (_has_amount(row, column) for column in (ListColumn.PER_YEAR, ListColumn.PER_MONTH))
+    is_recurring = any(recurring) or without_period(row.text(ListColumn.PRICE))[1] > 0
+    return _has_amount(row, ListColumn.PRICE) and not is_recurring
 
 
 def _currencies_in_title(title: str) -> set[str]:

@@ -6,15 +6,23 @@ a drive of "7,680 TB" has 7.68 TB, and one of "960" has 960 GB. With two plausib
 
 import re
 from collections.abc import Mapping
+from dataclasses import replace
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, truncated
 from designer.inventory.parsing.table import number
-from designer.inventory.price_list.headings import ListColumn
 from designer.inventory.price_list.sheet import RowUnreadable, SheetRow
+from designer.model.list_corrections import ListColumn
 from designer.model.product_size import ProductKind, ProductSize
 from designer.model.reference import limits
 
+NEEDED_COLUMNS: dict[ProductKind, tuple[ListColumn, ...]] = dict.fromkeys(ProductKind, (ListColumn.CAPACITY,)) | {
+    ProductKind.SERVER: (ListColumn.CORES, ListColumn.MEMORY),
+    ProductKind.SWITCH: (ListColumn.PORTS,),
+    ProductKind.FC_SWITCH: (ListColumn.PORTS,),
+    ProductKind.CIRCUIT: (ListColumn.SPEED,),
+    ProductKind.LICENCE: (),
+}
 _GIB_PER_GB = 10**9 / 2**30
 _MIB_BY_UNIT = {"m": 1, "mi": 1, "g": 2**10, "gi": 2**10, "t": 2**20, "ti": 2**20}
 """Memory is sold in binary units, however they are written."""
@@ -40,15 +48,8 @@ _SPEED = re.compile(rf"(?:\d+/)*{_FIGURE}(?:(?P<unit>[mg])(?:b|be|bps|bit|bit/s|
 _COUNT = re.compile(r"(\d{1,5})(?:[.,]0{1,2})?(?: ?[x×](?: ?\D.*)?|[ -]?[^\W\d]+)?", re.IGNORECASE)
 """Matches "2", "32 cores", "16C" and "2 × Xeon 6526Y"."""
 _CPUS_AND_CORES = re.compile(r"(\d{1,2}) ?[x×*] ?(\d{1,3})[ -]?[^\W\d]*", re.IGNORECASE)
-_CPUS_IN_NAME = re.compile(
-    r"(?<![\w.,])([1248])"
-    r"(?: ?[x×] ?(?:\d{1,3}[ -]?(?:cores?|c\b|j[aá]d)|intel|amd|xeon|epyc|cpu)|[ -]?(?:sockets?|cpus?)\b)",
-    re.IGNORECASE,
-)
-"""Matches "1x16 cores", "2 × Xeon" and "1-socket", but not "8 x 32 GB"."""
-_CORES_IN_NAME = re.compile(r"(?<!\d)(\d{1,3})[ -]?(?:cores?|c\b|j[aá]d)", re.IGNORECASE)
-_EDITION = re.compile(r"datacenter|standard", re.IGNORECASE)
-_OTHER_SOFTWARE = re.compile(r"sql|system cent|exchange|sharepoint|veeam|vmware|vsphere|\bcals?\b", re.IGNORECASE)
+_PORTS_AND_SPEED = re.compile(r"(\d{1,4}) ?(?:[x×]|ports?\b,?) ?((?:\d+/)*[\d.]+ ?G)[\w/]*(?:[ ,+].*)?", re.IGNORECASE)
+"""Matches "24x 25GbE", also before the uplinks."""
 _QUOTED_LENGTH = 40
 
 
@@ -83,8 +84,8 @@ def size_of(row: SheetRow, kind: ProductKind) -> ProductSize:
             memory_mib = _needed(_measured(row, _SERVER_MEMORY), msg("its memory is missing"))
             size = ProductSize(kind=kind, sockets=sockets, cores=cores, memory_mib=memory_mib)
         case ProductKind.SWITCH | ProductKind.FC_SWITCH:
-            ports = _needed(_count(row, ListColumn.PORTS), msg("its number of ports is missing"))
-            size = ProductSize(kind=kind, ports=ports, rate_mbit=_measured(row, _PORT_SPEED))
+            ports, rate_mbit = _ports_and_speed(row)
+            size = ProductSize(kind=kind, ports=ports, rate_mbit=rate_mbit)
         case ProductKind.CIRCUIT:
             rate_mbit = _needed(_measured(row, _CIRCUIT_SPEED), msg("its speed is missing"))
             size = ProductSize(kind=kind, rate_mbit=rate_mbit)
@@ -101,15 +102,29 @@ def size_of(row: SheetRow, kind: ProductKind) -> ProductSize:
 
 def states_cpus(row: SheetRow) -> bool:
     """Whether a server's row says how many CPUs it has. Otherwise their number is assumed."""
-    has_own_cell = row.text(ListColumn.CPUS) or _CPUS_AND_CORES.fullmatch(row.text(ListColumn.CORES))
-    return bool(has_own_cell or _cpus_in_name(row))
+    return bool(row.text(ListColumn.CPUS)) or ListColumn.CPUS in sizes_in_other_cells(row)
+
+
+def sizes_in_other_cells(row: SheetRow) -> set[ListColumn]:
+    """Return the sizes that another's cell gives too, as the cores "2x16" give the CPUs."""
+    columns = set()
+    if _CPUS_AND_CORES.fullmatch(row.text(ListColumn.CORES)):
+        columns.add(ListColumn.CPUS)
+    if _PORTS_AND_SPEED.fullmatch(row.text(ListColumn.PORTS)):
+        columns.add(ListColumn.SPEED)
+    return columns
+
+
+def count_in(text: str) -> int | None:
+    count = _COUNT.fullmatch(text)
+    return int(count[1]) if count else None
 
 
 def unreadable_cell(row: SheetRow, column: ListColumn, example: str) -> RowUnreadable:
     cause = msg(
         "“{text}” under “{column}” is not a value such as {example}",
         text=truncated(row.text(column), _QUOTED_LENGTH),
-        column=row.heading(column).text,
+        column=row.heading_text(column),
         example=example,
     )
     return RowUnreadable(cause)
@@ -119,7 +134,7 @@ def ambiguous_cell(row: SheetRow, column: ListColumn, example: str) -> RowUnread
     cause = msg(
         "“{text}” under “{column}” can be read in two ways; write it like {example}",
         text=truncated(row.text(column), _QUOTED_LENGTH),
-        column=row.heading(column).text,
+        column=row.heading_text(column),
         example=example,
     )
     return RowUnreadable(cause)
@@ -131,11 +146,6 @@ def _needed(size: int, cause: Message) -> int:
     return size
 
 
-def _cpus_in_name(row: SheetRow) -> int:
-    found = _CPUS_IN_NAME.search(row.text(ListColumn.NAME))
-    return int(found[1]) if found else 0
-
-
 def _cpus_and_cores(row: SheetRow) -> tuple[int, int]:
     sockets = _count(row, ListColumn.CPUS)
     if both := _CPUS_AND_CORES.fullmatch(row.text(ListColumn.CORES)):
@@ -144,21 +154,28 @@ def _cpus_and_cores(row: SheetRow) -> tuple[int, int]:
         return int(both[1]), int(both[1]) * int(both[2])
     cores = _needed(_count(row, ListColumn.CORES), msg("its number of cores is missing"))
     if not sockets:
-        sockets = _cpus_in_name(row) or (1 if cores % 2 else 2)
+        sockets = 1 if cores % 2 else 2
     if cores % sockets:
         raise RowUnreadable(msg("its cores cannot be divided equally among its CPUs"))
     return sockets, cores
 
 
+def _ports_and_speed(row: SheetRow) -> tuple[int, int]:
+    rate_mbit = _measured(row, _PORT_SPEED)
+    both = _PORTS_AND_SPEED.fullmatch(row.text(ListColumn.PORTS))
+    if both is None:
+        return _needed(_count(row, ListColumn.PORTS), msg("its number of ports is missing")), rate_mbit
+    beside_ports = _measured(replace(row, replaced={ListColumn.SPEED: both[2]}), _PORT_SPEED)
+    if rate_mbit not in {0, beside_ports}:
+        raise RowUnreadable(msg("its ports and its speed give different speeds"))
+    return int(both[1]), beside_ports
+
+
 def _licensed_cores(row: SheetRow) -> int:
-    name = row.text(ListColumn.NAME)
-    if not _EDITION.search(name) or _OTHER_SOFTWARE.search(name):
-        raise RowUnreadable(msg("only licences named Windows Server Datacenter or Standard can be used"))
     pack_cores = limits.CORES_PER_PACK.value
-    named = _CORES_IN_NAME.search(name)
-    cores = _count(row, ListColumn.CORES) or (int(named[1]) if named else pack_cores)
-    if cores != pack_cores:
-        raise RowUnreadable(msg("only a licence for two cores can be used"))
+    cores = _count(row, ListColumn.CORES) or pack_cores
+    if cores % pack_cores:
+        raise RowUnreadable(msg("a licence covers an even number of cores"))
     return cores
 
 
@@ -166,10 +183,10 @@ def _count(row: SheetRow, column: ListColumn) -> int:
     """Return 0 for an empty cell."""
     if not row.text(column):
         return 0
-    count = _COUNT.fullmatch(row.text(column))
+    count = count_in(row.text(column))
     if count is None:
         raise unreadable_cell(row, column, "2" if column is ListColumn.CPUS else "32")
-    return int(count[1])
+    return count
 
 
 def _measured(row: SheetRow, measure: _Measure) -> int:
@@ -193,7 +210,7 @@ def _measured(row: SheetRow, measure: _Measure) -> int:
 
 def _readings(row: SheetRow, measure: _Measure, cell: re.Match[str]) -> set[int]:
     """Return every size that the cell can mean."""
-    unit = cell["unit"] or re.split("[bB]", row.heading(measure.column).unit)[0]
+    unit = cell["unit"] or re.split("[bB]", row.unit(measure.column))[0]
     units = (unit.casefold(),) if unit else measure.usual_units
     value = row.value(measure.column)
     if not isinstance(value, str):

@@ -200,8 +200,9 @@ def test_the_currency_may_stand_above_the_prices(lines):
 @pytest.mark.parametrize(
     ("row", "expected"),
     [
-        ("cable;X;;;;;;1", "“cable” is not a kind"),
-        (";X;;32;768;;;1", "its kind is missing"),
+        ("cable;X;;;;2;;1", "“cable” is not a kind"),
+        (";X;;32;;;;1", "its kind is missing"),
+        (";X;;32;768;;;1", "only its description suggests Kind: server"),
         ("server;X;;32;;;;1", "its memory is missing"),
         ("server;X;4;30;768;;;1", "cannot be divided equally"),
         ("server;X;1;2x16;768;;;1", "different numbers of CPUs"),
@@ -216,13 +217,16 @@ def test_the_currency_may_stand_above_the_prices(lines):
         ("drive;X;;;;1.92;;#REF!", "“#REF!” under “Price”"),
         ("drive;X;;;;1.92;;€5 USD", "several currencies: EUR and USD"),
         ("drive;X;;;;1.92;;18;000", "more cells than there are headings"),
-        ("licence;SQL Server Standard;;2;;;;1", "only licences named Windows Server"),
-        ("licence;Windows Server Datacenter 16-core;;;;;;1", "only a licence for two cores"),
+        ("licence;Windows Server Datacenter 3-core;;;;;;1", "an even number of cores"),
+        ("server;R660 2x16 cores;2;16;768;;;1", "“16” under “Cores” contradicts its description, which gives 32"),
+        ("server;R660, 512 GB RAM;2;32;768;;;1", "contradicts its description, which gives 512 GB"),
+        ("drive;NVMe 3.84 TB;;;;7.68;;1", "contradicts its description"),
+        ("circuit;Wave, per month;;;;;10 Gbit/s;900", "only its description suggests Period: per month"),
     ],
 )
 def test_an_unreadable_row_is_named_and_the_rest_loads(row, expected):
     price_file = read("Title", "Kind;Name;CPUs;Cores;Memory;Capacity;Speed;Price", "", row, "licence;WS Standard")
-    [problem] = price_file.problems
+    problem = price_file.problems[-1]
     assert str(problem).startswith(f"Row 4 ({row.split(';')[1]}) is left out: ")
     assert expected in str(problem)
     assert [product.size.key for product in price_file.product_list.products] == [("licence", 2)]
@@ -257,7 +261,7 @@ def test_a_workbooks_numbers_formats_and_sheets():
     facts = [(row.part_number, row.price.once, row.currency) for row in price_file.product_list.products]
     assert facts == [("12345", 112.125, ""), ("00123", 9000, "CZK")]
     assert list(map(str, price_file.problems)) == [
-        "The sheet “Arrays” is left out: only one sheet is read.",
+        "The sheet “Arrays” is left out. The window can load several.",
         "Row 4 (old) is left out: it is struck through.",
     ]
 

@@ -2,14 +2,12 @@
 
 from collections.abc import Iterable
 from dataclasses import replace
-from functools import partial
 from itertools import product, starmap
 
-from PySide6.QtCore import Qt, Signal
-from PySide6.QtWidgets import QComboBox, QHeaderView, QTableWidget, QTableWidgetItem, QWidget
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QTableWidgetItem, QWidget
 
 from designer.app import layouts
-from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.dialogs.import_wizard.jobs import ImportSource
 from designer.app.dialogs.import_wizard.question_list import QuestionList
 from designer.app.dialogs.import_wizard.scope_tree import ScopeTree
@@ -19,6 +17,7 @@ from designer.app.layouts import grows
 from designer.app.services.context import AppContext
 from designer.app.widgets.check_list import CheckList
 from designer.app.widgets.choice_box import ChoiceBox, set_choices
+from designer.app.widgets.column_grid import ColumnGrid, GridColumn
 from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
 from designer.app.widgets.parts import PADDING, plain_label, section_head
 from designer.base.texts import Message, msg, msg_in
@@ -41,7 +40,6 @@ from designer.model.requirements import MOST_TIERS
 
 _FIELD, _UNIT, _PREVIEW = 0, 1, 2
 """The rows of the grid: two of choices, then the values."""
-_COLUMN_WIDTH, _CHOICE_HEIGHT, _ROW_HEIGHT = 150, 32, 24
 
 
 class ColumnsPage(QWidget):
@@ -62,21 +60,8 @@ class ColumnsPage(QWidget):
         self.sheets = CheckList(context, msg("Sheets"), ((msg("Sheet"), 0), (msg("Rows"), 70)), {1})
         self.sheets.ticked.connect(self._choose_sheet)
         self.sheets.currentItemChanged.connect(self._show_sheet)
-        self.grid = QTableWidget()
-        self.grid.setAccessibleName(context.text(msg("Columns and their first values")))
-        self.grid.setFont(interface_font(9.5))
-        self.grid.setEditTriggers(QTableWidget.EditTrigger.NoEditTriggers)
-        self.grid.setSelectionMode(QTableWidget.SelectionMode.NoSelection)
-        self.grid.setHorizontalScrollMode(QTableWidget.ScrollMode.ScrollPerPixel)
-        self.grid.setTabKeyNavigation(False)
-        self.grid.setWordWrap(False)
-        self.grid.verticalHeader().setDefaultSectionSize(_ROW_HEIGHT)
-        self.grid.verticalHeader().setSectionResizeMode(QHeaderView.ResizeMode.Fixed)
-        head = self.grid.horizontalHeader()
-        head.setFont(interface_font(9.0, Face.SEMIBOLD))
-        head.setDefaultSectionSize(_COLUMN_WIDTH)
-        head.setDefaultAlignment(Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter)
-        head.setTextElideMode(Qt.TextElideMode.ElideRight)
+        self.grid = ColumnGrid(context)
+        self.grid.chosen.connect(self._choose)
         self.unused = FactTable(context, "unusedParts", msg("Not used"))
         self.encoding = ChoiceBox()
         self.encoding.setAccessibleName(context.text(msg("Encoding")))
@@ -222,38 +207,32 @@ class ColumnsPage(QWidget):
         columns = list(enumerate(sheet.columns))
         if not self._mapping.is_adjustable:
             columns.sort(key=lambda entry: not entry[1].is_used)
-        grid.setColumnCount(len(columns))
-        grid.setRowCount(_PREVIEW + len(sheet.preview))
-        for at, (_, column) in enumerate(columns):
-            grid.setHorizontalHeaderItem(at, QTableWidgetItem(column.heading))
+        shown = []
+        for place, column in columns:
+            values = [cells[place] if place < len(cells) else "" for cells in sheet.preview]
+            shown.append(GridColumn(column.heading, values, column.is_used))
         use = msg("Read as") if self._mapping.is_adjustable else msg_in("a column", "Imported")
-        for row, label in enumerate((text(use), text(msg("Unit")), *map(str, sheet.numbers))):
-            grid.setVerticalHeaderItem(row, QTableWidgetItem(label))
-        for row in (_FIELD, _UNIT):
-            grid.setRowHeight(row, _CHOICE_HEIGHT)
+        grid.show_columns(shown, (use, msg("Unit")), sheet.numbers)
         grid.setRowHidden(_UNIT, not any(column.field is not None and column.field.is_size for _, column in columns))
-        for at, (place, column) in enumerate(columns):
+        for at, (_, column) in enumerate(columns):
             if self._mapping.is_adjustable:
                 self._offer_choices(at, column)
             else:
                 grid.setItem(_FIELD, at, QTableWidgetItem(text(msg("yes") if column.is_used else msg("no"))))
                 grid.setItem(_UNIT, at, QTableWidgetItem(column.unit))
-            for row, values in enumerate(sheet.preview, _PREVIEW):
-                item = QTableWidgetItem(values[place] if place < len(values) else "")
-                item.setForeground(self._context.colour(Role.TEXT if column.is_used else Role.FAINT))
-                grid.setItem(row, at, item)
         self._mark_questions(sheet)
 
     def _offer_choices(self, at: int, column: MappedColumn) -> None:
         text = self._context.text
-        field = self._box(_FIELD, at)
+        field = self.grid.box_at(_FIELD, at)
         field.setAccessibleName(text(msg("Meaning of the column {heading}", heading=column.heading)))
         meanings = {"": msg("not used")} | {known.value: known.label for known in Field}
         set_choices(field, self._context, meanings, "" if column.field is None else column.field.value)
         if column.field is None or not column.field.is_size:
             self.grid.removeCellWidget(_UNIT, at)
             return
-        unit = self._box(_UNIT, at)
+        unit = self.grid.box_at(_UNIT, at)
+        unit.clear()
         unit.setAccessibleName(text(msg("Unit of the column {heading}", heading=column.heading)))
         unit.setPlaceholderText(text(msg("choose…")))
         for name in UNITS:
@@ -261,21 +240,9 @@ class ColumnsPage(QWidget):
             unit.addItem(text(msg("{unit} (assumed)", unit=name)) if is_guess else name, name)
         unit.setCurrentIndex(unit.findData(column.unit))
 
-    def _box(self, row: int, at: int) -> QComboBox:
-        """Return the cell's combo box, emptied. It is reused to keep the focus when the file is read again."""
-        box = self.grid.cellWidget(row, at)
-        if not isinstance(box, QComboBox):
-            box = ChoiceBox()
-            box.setMaxVisibleItems(16)
-            box.activated.connect(partial(self._choose, row, at))
-            self.grid.setCellWidget(row, at, box)
-        box.clear()
-        return box
-
-    def _choose(self, row: int, at: int, index: int) -> None:
-        sheet, box = self._mapping.sheets[max(0, self.sheets.currentIndex().row())], self.grid.cellWidget(row, at)
-        assert isinstance(box, QComboBox)
-        column, key = sheet.columns[at], box.itemData(index)
+    def _choose(self, row: int, at: int, key: str) -> None:
+        sheet = self._mapping.sheets[max(0, self.sheets.currentIndex().row())]
+        column = sheet.columns[at]
         if row == _FIELD:
             field = Field(key) if key else None
             rivals = (other.heading for other in sheet.columns if field is not None and other.field is field)

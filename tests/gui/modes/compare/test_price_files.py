@@ -4,12 +4,14 @@ import csv
 
 import pytest
 from PySide6.QtCore import Qt
-from PySide6.QtWidgets import QFileDialog
+from PySide6.QtWidgets import QFileDialog, QLineEdit
 
+from designer.app.modes.compare.prices.list_row_model import FIELDS, RowField
 from designer.app.modes.compare.prices.price_file_dialog import PriceFileDialog
 from designer.app.services.notices import NoticeSeverity
 from designer.costs.price_rows import price_rows
-from designer.model.prices import ListExchangeRate, PriceList
+from designer.model.list_corrections import ListColumn
+from designer.model.prices import ListExchangeRate, PriceColumn, PriceList
 from designer.model.project import Project
 from tests.support.shipped import sample_project
 
@@ -39,6 +41,16 @@ def ask(window, tmp_path):
     return asked
 
 
+def cell(dialog, row, field):
+    return dialog.table.rows.index(row, FIELDS.index(field))
+
+
+def read_as(dialog, position, meaning):
+    box = dialog.columns.grid.cellWidget(0, position)
+    box.setCurrentIndex(box.findData(meaning))
+    box.activated.emit(box.currentIndex())
+
+
 def server_row(workspace):
     return price_rows(workspace.controller.project)[0]
 
@@ -47,11 +59,11 @@ def server_row(workspace):
 def test_a_list_is_loaded_with_a_markup_as_one_edit(window, ask, workspace):
     before = workspace.controller.project
     dialog = ask(LIST.format(currency="CZK"))
-    assert "price list with 1 product" in dialog.contents.text()
-    assert "Row 3 (Crumb) is left out" in dialog.problems.toPlainText()
+    assert "from 1 product. 1 more row is offered under Other cost." in dialog.contents.text()
     assert (dialog.fields.rates, workspace.controller.project) == ({}, before)
 
     dialog.fields.markup.setText("12,5 %")
+    assert cell(dialog, 0, PriceColumn.ONCE).data() == "11,250 CZK"
     dialog.buttons.main.click()
 
     assert server_row(workspace).listed_price.once == 11_250
@@ -60,6 +72,54 @@ def test_a_list_is_loaded_with_a_markup_as_one_edit(window, ask, workspace):
     assert str(window.strip.notice.action_text) == "Keep the sizes"
     workspace.controller.undo()
     assert workspace.controller.project == before
+
+
+RESELLER = """Group,SKU,Description,Cost,Net price,List price
+Compute,S-1,"R660, 2x Xeon 6526Y 16C, 512GB RAM",13600,{price},21000
+Compute,S-2,R760 with plenty of everything,20000,25000,30000
+Lines,L-1,10 Gbit/s wavelength,960,1200,1500
+"""
+
+
+@pytest.mark.slow
+def test_nothing_loads_until_the_price_is_chosen(ask, workspace):
+    dialog = ask(RESELLER.format(price=17000))
+    assert "which column of prices.csv is the client's price: “Net price”, “List price”" in dialog.advice.text()
+    assert not dialog.buttons.main.isEnabled()
+
+    read_as(dialog, 4, "price")
+    assert "under “Net price”" in dialog.advice.text()
+    dialog.buttons.main.click()
+
+    assert workspace.controller.project.prices.product_list.products[0].price.once == 17_000
+
+
+@pytest.mark.slow
+def test_corrections_by_keyboard_hold_for_the_next_edition(qtbot, window, ask, workspace):
+    dialog = ask(RESELLER.format(price=17000))
+    read_as(dialog, 4, "price")
+    table = dialog.table
+    assert cell(dialog, 0, ListColumn.CORES).data(Qt.ItemDataRole.FontRole) is not None  # marked as proposed
+    table.setCurrentIndex(cell(dialog, 0, ListColumn.MEMORY))
+    qtbot.keyClick(table, Qt.Key.Key_F2)
+    editor = table.findChild(QLineEdit)
+    editor.setText("768 GB")
+    table.commitData(editor)
+    table.setCurrentIndex(cell(dialog, 1, RowField.PRODUCT))
+    qtbot.keyClick(table, Qt.Key.Key_Space)
+    table.rows.setData(cell(dialog, 2, ListColumn.PERIOD), "per month")
+    dialog.currency.setCurrentIndex(dialog.currency.findData("CZK"))
+    dialog.currency.activated.emit(dialog.currency.currentIndex())
+    assert cell(dialog, 0, ListColumn.MEMORY).data(Qt.ItemDataRole.FontRole) is None
+    dialog.buttons.main.click()
+    qtbot.waitUntil(lambda: window.findChild(PriceFileDialog) is None)
+
+    ask(RESELLER.format(price=18000)).buttons.main.click()
+
+    product_list = workspace.controller.project.prices.product_list
+    server, line = product_list.products
+    assert (server.size.key, server.price.once, server.currency) == (("server", 2, 32, 768 * 1024), 18_000, "CZK")
+    assert (line.price.once, line.price.yearly, product_list.other_products) == (None, 14_400, ())
 
 
 @pytest.mark.slow
@@ -100,7 +160,7 @@ def test_the_popup_changes_the_terms_of_the_list_and_removes_it(qtbot, window, a
     panel = window.pages.compare.cost
     panel.terms_button.click()
     fields = panel.terms.list_fields
-    assert panel.terms.list_name.text() == "Price list prices.csv, 1 product"
+    assert panel.terms.list_name.text() == "Price list prices.csv, 2 products"
 
     qtbot.keyClicks(fields.markup, "10")
     qtbot.keyClick(fields.markup, Qt.Key.Key_Return)

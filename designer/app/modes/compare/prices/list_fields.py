@@ -49,8 +49,11 @@ class ListFields(QWidget):
         self.setLayout(self._form)
 
     def show_terms(self, markup_percent: float, currencies: Sequence[str], rates: Iterable[ListExchangeRate]) -> None:
-        """Offer an exchange rate for each of these currency codes."""
         self.markup.setText(plain_number_text(markup_percent or None, self._context.translator))
+        self.show_rates(currencies, rates)
+
+    def show_rates(self, currencies: Sequence[str], rates: Iterable[ListExchangeRate]) -> None:
+        """Offer an exchange rate for each of these currency codes."""
         if list(self.rates) != list(currencies):
             self._replace_rate_fields(currencies)
         per_euro = {currency_code(rate.currency): rate.per_euro for rate in rates}

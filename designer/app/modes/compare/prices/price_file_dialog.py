@@ -1,81 +1,162 @@
-"""Says what was read from a price list or a quotation, and loads it with a mark-up and exchange rates."""
+"""Shows how a price list or a quotation was read, takes corrections, and loads it with a mark-up and exchange rates."""
 
 from dataclasses import replace
 
-from PySide6.QtWidgets import QPlainTextEdit, QWidget
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QShowEvent
+from PySide6.QtWidgets import QWidget
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.layouts import column, grows
-from designer.app.modes.compare.prices.list_fields import ListFields, foreign_currencies
+from designer.app.layouts import STRETCH, aligned, column, form, grows, row
+from designer.app.modes.compare.prices.list_columns import ListColumns
+from designer.app.modes.compare.prices.list_fields import ListFields, align_fields, foreign_currencies
+from designer.app.modes.compare.prices.list_row_model import product_text
+from designer.app.modes.compare.prices.list_row_table import ListRowTable
+from designer.app.modes.compare.prices.reading_texts import contents_text, price_advice
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
+from designer.app.widgets.choice_box import ChoiceBox, set_choices
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import PADDING, compact_label, show_or_hide
 from designer.base.errors import DesignerError
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, sentences, truncated
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.prices import SetCurrency, SetExchangeRate, SetPriceList
 from designer.editing.undo.command import Command, refusal
 from designer.editing.undo.macro import MacroCommand
+from designer.inventory.price_list.list_reading import ListReading, read_tables
 from designer.inventory.price_list.price_file import PriceFile
+from designer.inventory.price_list.reading import price_file_of
+from designer.model.list_corrections import ListCorrections
 from designer.model.prices import ListExchangeRate, ProductList
 from designer.model.project import Project
-from designer.model.project_data.currency import RATES_CURRENCY, currency_code
+from designer.model.project_data.currency import ISO_CODES, RATES_CURRENCY, USUAL_CURRENCIES, currency_code
 from designer.revision.price_lists import loading_command, loading_summary
-from designer.revision.quoted_prices import matched_quotation, project_currency
+from designer.revision.quoted_prices import project_currency
 
-_WIDTH = 540
-_PROBLEMS_HEIGHT = 130
-_CLIENT_SEES = msg("The client will see these prices. If they are what you pay, add a mark-up.")
+_SIZE = (1320, 720)
+_FIELDS_WIDTH = 300
+_MOST_SHOWN = 300
 
 
 class PriceFileDialog(Dialog):
     """Changes nothing until it is accepted, and then makes one undo step."""
 
     def __init__(
-        self, controller: DocumentController, context: AppContext, price_file: PriceFile, parent: QWidget
+        self, controller: DocumentController, context: AppContext, reading: ListReading, parent: QWidget
     ) -> None:
-        self._title = msg("Load price list") if price_file.quotation is None else msg("Load quotation")
-        super().__init__(parent, "priceFile", context.text(self._title))
+        self._title = msg("Load quotation") if reading.is_answer else msg("Load price list")
+        super().__init__(parent, "priceFile", context.text(self._title), _SIZE)
         self._controller = controller
         self._context = context
-        self._file = price_file
-        project = controller.project
-        # A project without prices takes the file's currency.
-        self._currency = currency_code(project_currency(loading_command(project, price_file).apply(project)))
+        self._reading = reading
+        self._file: PriceFile | None = None
+        """None while the reading has nothing that can be loaded."""
+        self._currency = RATES_CURRENCY
+        """The project's, once it has the file."""
 
+        self.advice = compact_label(context)
+        self.columns = ListColumns(context, reading)
         self.contents = compact_label(context)
-        self.contents.setText(context.text(_contents_text(project, price_file)))
-        self.problems = QPlainTextEdit("\n".join(map(context.text, price_file.problems)), readOnly=True)
-        self.problems.setAccessibleName(context.text(msg("What could not be read")))
-        self.problems.setTabChangesFocus(True)
-        self.problems.setFixedHeight(_PROBLEMS_HEIGHT)
-        self.problems_title = compact_label(context, Role.PENDING)
-        self.problems_title.setText(context.text(msg("This could not be read. The rest can be loaded.")))
-        warning = compact_label(context)
-        warning.setText(context.text(_CLIENT_SEES))
+        self.table = ListRowTable(context, reading)
+        self.current_row = compact_label(context, Role.DIM)
+        self.currency = self._currency_box()
         self.fields = ListFields(context)
         self.error_label = compact_label(context, Role.FAILED)
         self.buttons = ButtonBox(self, context, msg("Load"), self._load)
-        parts = (self.contents, self.problems_title, grows(self.problems), warning, self.fields, self.error_label)
-        self.setLayout(column(*parts, self.buttons, margins=16, spacing=PADDING))
-        for widget in (self.problems_title, self.problems):
-            widget.setVisible(bool(price_file.problems))
-        self.error_label.hide()
-        self._show_terms(project)
-        self.resize(_WIDTH, self.heightForWidth(_WIDTH))
+        self._lay_out()
+
+        self.columns.corrected.connect(self._correct)
+        self.table.rows.corrected.connect(self._correct)
+        self.table.selectionModel().currentChanged.connect(self._show_current_row)
+        self.currency.activated.connect(self._choose_currency)
+        earlier = controller.project.prices.product_list or ProductList()
+        self.fields.show_terms(earlier.markup_percent, (), ())
+        self.fields.markup.textChanged.connect(self._show_rows)
+        self._show_reading()
         self.fields.markup.setFocus()
 
-    def _show_terms(self, project: Project) -> None:
+    def showEvent(self, event: QShowEvent) -> None:
+        super().showEvent(event)
+        self.columns.reveal_price()
+
+    def _currency_box(self) -> ChoiceBox:
+        box = ChoiceBox()
+        codes = (*sorted(USUAL_CURRENCIES), *sorted(ISO_CODES - USUAL_CURRENCIES))
+        choices: dict[str, Message | str] = {"": msg("as in the file"), **{code: code for code in codes}}
+        set_choices(box, self._context, choices, self._reading.corrections.currency)
+        return box
+
+    def _lay_out(self) -> None:
+        currency = form((self._context.text(msg("Currency")), self.currency))
+        align_fields(currency)
+        self.fields.setFixedWidth(_FIELDS_WIDTH)
+        terms = column(currency, self.fields, STRETCH, spacing=6)
+        buttons = aligned(self.buttons, Qt.AlignmentFlag.AlignRight)
+        ending = column(self.current_row, STRETCH, self.error_label, buttons, spacing=6)
+        foot = row(terms, grows(ending), spacing=2 * PADDING)
+        self.setLayout(column(self.advice, self.columns, self.contents, grows(self.table), foot, margins=16, spacing=8))
+
+    def _choose_currency(self) -> None:
+        self._correct(self._reading.corrections.evolve(currency=self.currency.currentData()))
+
+    def _correct(self, corrections: ListCorrections) -> None:
+        try:
+            self._reading = read_tables(self._reading.tables, corrections, takes_proposals=True)
+        except DesignerError as refused:
+            self.columns.show_reading(self._reading)
+            show_or_hide(self.error_label, self._context.text(refused.message))
+            return
+        self._show_reading()
+
+    def _show_reading(self) -> None:
+        reading, project, text = self._reading, self._controller.project, self._context.text
+        is_loadable = not reading.unclear_headings and any(row.is_taken for row in reading.rows)
+        self._file = price_file_of(reading, reading.confirmed()) if is_loadable else None
+        self.advice.setText(text(price_advice(reading)))
+        self.advice.setStyleSheet(f"color: #{self._context.ink[Role.TEXT if reading.has_price else Role.PENDING]};")
+        self.columns.show_reading(reading)
+        self.contents.setText(text(contents_text(project, reading, self._file)))
+        self._show_rows()
+        self._show_rates(project)
+        self.error_label.hide()
+        self.buttons.main.setEnabled(is_loadable)
+
+    def _show_rows(self) -> None:
+        try:
+            markup_percent = self.fields.markup_percent()
+        except DesignerError:  # Load says why
+            markup_percent = 0.0
+        self.table.show_reading(self._reading, markup_percent)
+        self._show_current_row()
+
+    def _show_current_row(self) -> None:
+        """The table has no room for a long description or cause."""
+        current = self.table.currentIndex()
+        if current.isValid():
+            reading = self.table.rows.row_at(current.row())
+            self.current_row.setText(
+                f"{truncated(product_text(reading), _MOST_SHOWN)}\n{self.table.rows.note(reading)}"
+            )
+        else:
+            self.current_row.clear()
+
+    def _show_rates(self, project: Project) -> None:
         """A foreign price is converted by way of the euro, which needs the rate of the project's currency too."""
-        foreign = foreign_currencies(_currencies_of(self._file), self._currency)
-        needed = [*foreign, self._currency] if foreign else []
-        earlier = project.prices.product_list or ProductList()
-        rates = list(earlier.exchange_rates)
+        if self._file is None:
+            return
+        # A project without prices takes the file's currency.
+        self._currency = currency_code(project_currency(loading_command(project, self._file).apply(project)))
+        priced = [row.product for row in self._reading.rows if row.product and row.is_taken]
+        foreign = foreign_currencies((product.currency for product in priced if product.is_priced), self._currency)
+        needed = [code for code in (*foreign, self._currency) if foreign and code != RATES_CURRENCY]
+        if needed == list(self.fields.rates):
+            return
+        rates = list((project.prices.product_list or ProductList()).exchange_rates)
         if project.prices.exchange_rate is not None:
             rates.append(ListExchangeRate(currency=self._currency, per_euro=project.prices.exchange_rate))
-        self.fields.show_terms(earlier.markup_percent, [code for code in needed if code != RATES_CURRENCY], rates)
-        if self._file.quotation is not None:  # it is never converted at an assumed rate
+        self.fields.show_rates(needed, rates)
+        if self._reading.is_answer:  # it is never converted at an assumed rate
             for field in self.fields.rates.values():
                 field.setPlaceholderText("")
 
@@ -89,7 +170,6 @@ class PriceFileDialog(Dialog):
             controller.attempt(MacroCommand((*currency_edits, loading), self._title))
         except DesignerError as refused:
             show_or_hide(self.error_label, self._context.text(refused.message))
-            self.resize(self.width(), self.heightForWidth(self.width()))
             return
         after = controller.project
         summary = sentences(*loading_summary(before, after, price_file, self.fields.markup_percent()))
@@ -109,6 +189,7 @@ class PriceFileDialog(Dialog):
 
     def _loading(self, project: Project, rates: tuple[ListExchangeRate, ...]) -> tuple[PriceFile, Command]:
         """Return the file with the entered terms, and the command that loads it."""
+        assert self._file is not None
         markup_percent = self.fields.markup_percent()
         foreign_rates = tuple(rate for rate in rates if rate.currency != self._currency)
         if self._file.quotation is None:
@@ -120,35 +201,3 @@ class PriceFileDialog(Dialog):
             raise refusal("exchange-rate-missing", reason)
         price_file = replace(self._file, quotation=replace(self._file.quotation, exchange_rates=foreign_rates))
         return price_file, loading_command(project, price_file, markup_percent)
-
-
-def _currencies_of(price_file: PriceFile) -> list[str]:
-    if price_file.quotation is not None:
-        return [part.currency for part in price_file.quotation.parts]
-    assert price_file.product_list is not None
-    return [product.currency for product in price_file.product_list.products if product.is_priced]
-
-
-def _contents_text(project: Project, price_file: PriceFile) -> Message:
-    if (quotation := price_file.quotation) is not None:
-        unknown_count = len(matched_quotation(project, quotation).unknown_keys)
-        found = msg_n(
-            "{name} is a quotation with prices for {n} part of this project.",
-            "{name} is a quotation with prices for {n} parts of this project.",
-            len(quotation.parts) - unknown_count,
-            name=quotation.name,
-        )
-        unknown = msg_n(
-            "{n} more is for a part that no variant has.", "{n} more are for parts that no variant has.", unknown_count
-        )
-        return sentences(found, unknown if unknown_count else None, msg("They replace the typed prices."))
-    assert price_file.product_list is not None
-    found = msg_n(
-        "{name} is a price list with {n} product.",
-        "{name} is a price list with {n} products.",
-        len(price_file.product_list.products),
-        name=price_file.product_list.name,
-    )
-    earlier = project.prices.product_list
-    replacing = msg("It replaces {name}.", name=earlier.name) if earlier else None
-    return sentences(found, replacing, msg("Automatic sizes will be chosen from it. Typed prices stay."))

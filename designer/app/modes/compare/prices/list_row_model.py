@@ -1,0 +1,240 @@
+"""What each row of a file of prices became, as a table in which its kind, sizes and period can be corrected."""
+
+from collections.abc import Iterable
+from enum import Enum, auto
+from typing import Any
+
+from PySide6.QtCore import QAbstractTableModel, QModelIndex, Qt, Signal
+
+from designer.app.canvas.rendering.fonts import interface_font
+from designer.app.services.context import AppContext
+from designer.app.widgets.fact_table import Index
+from designer.base.texts import Decimal, Message, msg, sentence_of
+from designer.base.units import gib_text, memory_text, rate_text
+from designer.costs.list_rows import scaled_price
+from designer.drawing.graphics.ink import Face, Role
+from designer.inventory.price_list.headings import COLUMN_LABELS, SIZE_COLUMNS
+from designer.inventory.price_list.list_reading import ListReading
+from designer.inventory.price_list.product_kinds import KIND_LABELS
+from designer.inventory.price_list.row_prices import payments_a_year
+from designer.inventory.price_list.row_reading import RowReading
+from designer.inventory.price_list.sizes import NEEDED_COLUMNS, states_cpus
+from designer.model.drives import drive_size_text
+from designer.model.list_corrections import CorrectedRow, ListColumn
+from designer.model.prices import ListedProduct, PriceColumn
+from designer.model.product_size import ProductKind
+
+_Role = Qt.ItemDataRole
+_PERIODS = {0: "once", 12: "per month", 4: "per quarter", 1: "per year"}
+CHOICES: dict[ListColumn, dict[str, Message]] = {
+    ListColumn.KIND: {kind.value: label for kind, label in KIND_LABELS.items()},
+    ListColumn.PERIOD: {
+        "once": msg("once"),
+        "per month": msg("per month"),
+        "per quarter": msg("per quarter"),
+        "per year": msg("per year"),
+    },
+}
+"""For the cells that are chosen from a list: the text that is stored, and its label."""
+
+
+class RowField(Enum):
+    PRODUCT = auto()
+    NOTE = auto()
+
+
+Field = RowField | ListColumn | PriceColumn
+FIELDS: tuple[Field, ...] = (
+    RowField.PRODUCT,
+    ListColumn.KIND,
+    *SIZE_COLUMNS,
+    ListColumn.PERIOD,
+    *PriceColumn,
+    RowField.NOTE,
+)
+_HEADINGS: dict[Field, Message] = {
+    **COLUMN_LABELS,
+    RowField.PRODUCT: msg("Product"),
+    PriceColumn.ONCE: msg("Client's price"),
+    PriceColumn.YEARLY: msg("Per year"),
+    RowField.NOTE: msg("Note"),
+}
+
+
+class ListRowModel(QAbstractTableModel):
+    """Holds no state of its own: an edit is reported, and comes back with the next reading."""
+
+    corrected = Signal(object)
+    """Carries the ``ListCorrections`` with one more."""
+
+    def __init__(self, context: AppContext, reading: ListReading) -> None:
+        super().__init__()
+        self._context = context
+        self._reading = reading
+        self._markup_percent = 0.0
+        self._proposed_font = interface_font(9.5, Face.ITALIC)
+        self._warning = context.icon("alert-triangle", Role.PENDING)
+
+    def show_reading(self, reading: ListReading, markup_percent: float) -> None:
+        """Keep the current cell and the scroll position if the number of rows stays."""
+        self._markup_percent = markup_percent
+        if len(reading.rows) != len(self._reading.rows):
+            self.beginResetModel()
+            self._reading = reading
+            self.endResetModel()
+        elif reading.rows:
+            self._reading = reading
+            self.dataChanged.emit(self.index(0, 0), self.index(len(reading.rows) - 1, len(FIELDS) - 1))
+            self.headerDataChanged.emit(Qt.Orientation.Vertical, 0, len(reading.rows) - 1)
+
+    def row_at(self, position: int) -> RowReading:
+        return self._reading.rows[position]
+
+    def set_ticks(self, positions: Iterable[int], *, is_ticked: bool) -> None:
+        self._report(self.row_at(position).correction.evolve(is_unticked=not is_ticked) for position in positions)
+
+    def note(self, row: RowReading) -> str:
+        if row.cause is None or row.correction.is_unticked:
+            return ""
+        return self._context.text(sentence_of(row.cause))
+
+    def rowCount(self, parent: Index = QModelIndex()) -> int:  # noqa: B008 - Qt's own default
+        return 0 if parent.isValid() else len(self._reading.rows)
+
+    def columnCount(self, parent: Index = QModelIndex()) -> int:  # noqa: B008 - Qt's own default
+        return 0 if parent.isValid() else len(FIELDS)
+
+    def flags(self, index: Index) -> Qt.ItemFlag:
+        flags = super().flags(index)
+        if not index.isValid():
+            return flags
+        field = FIELDS[index.column()]
+        if field is RowField.PRODUCT:
+            return flags | Qt.ItemFlag.ItemIsUserCheckable
+        is_correctable = isinstance(field, ListColumn) and field in self.row_at(index.row()).cells
+        return flags | Qt.ItemFlag.ItemIsEditable if is_correctable else flags
+
+    def headerData(self, section: int, orientation: Qt.Orientation, role: int = _Role.DisplayRole) -> Any:  # noqa: ANN401 - Qt's variant
+        if orientation is Qt.Orientation.Vertical:
+            return str(self.row_at(section).row.number) if role == _Role.DisplayRole else None
+        if role == _Role.TextAlignmentRole:
+            return _alignment(FIELDS[section])
+        return self._context.text(_HEADINGS[FIELDS[section]]) if role == _Role.DisplayRole else None
+
+    def data(self, index: Index, role: int = _Role.DisplayRole) -> Any:  # noqa: ANN401 - Qt's variant
+        row, field = self.row_at(index.row()), FIELDS[index.column()]
+        if role == _Role.DisplayRole:
+            return self._text(row, field)
+        if role == _Role.EditRole and isinstance(field, ListColumn):
+            return _stored_text(row, field)
+        if role == _Role.CheckStateRole and field is RowField.PRODUCT:
+            return Qt.CheckState.Unchecked if row.correction.is_unticked else Qt.CheckState.Checked
+        if role in {_Role.ToolTipRole, _Role.AccessibleDescriptionRole} and _is_proposed(row, field):
+            return self._context.text(msg("Proposed; click to correct it"))
+        return self._look(row, field, role)
+
+    def setData(self, index: Index, value: object, role: int = _Role.EditRole) -> bool:
+        row, field = self.row_at(index.row()), FIELDS[index.column()]
+        if role == _Role.CheckStateRole:
+            self.set_ticks([index.row()], is_ticked=Qt.CheckState(value) is Qt.CheckState.Checked)
+        elif isinstance(field, ListColumn) and value != _stored_text(row, field):
+            self._report([row.corrected({field: str(value).strip()})])
+        return True
+
+    def _report(self, rows: Iterable[CorrectedRow]) -> None:
+        self.corrected.emit(self._reading.corrections.with_rows(rows))
+
+    def _look(self, row: RowReading, field: Field, role: int) -> object:
+        if role == _Role.ForegroundRole:
+            return self._context.colour(_text_role(row, field))
+        if role == _Role.TextAlignmentRole:
+            return _alignment(field)
+        if role == _Role.DecorationRole and field is RowField.NOTE and _is_left_out(row):
+            return self._warning
+        if role == _Role.FontRole and _is_proposed(row, field):
+            return self._proposed_font
+        return None
+
+    def _text(self, row: RowReading, field: Field) -> str:
+        if field is RowField.PRODUCT:
+            return product_text(row)
+        if field is RowField.NOTE:
+            return self.note(row)
+        if isinstance(field, PriceColumn):
+            return self._price_text(row, field)
+        if field not in row.cells:
+            return ""
+        if field in CHOICES:
+            return self._context.text(CHOICES[field].get(_stored_text(row, field), row.cells[field].text or "?"))
+        return self._context.text(_size_text(row, field))
+
+    def _price_text(self, row: RowReading, column: PriceColumn) -> str:
+        if row.product is None:
+            return ""
+        amount = scaled_price(row.product.price, 1 + self._markup_percent / 100).cell(column)
+        if amount is None:
+            return ""
+        figure = Decimal(amount, 0 if amount == round(amount) else 2)
+        return f"{self._context.text(msg('{value}', value=figure))} {row.product.currency}".strip()
+
+
+def product_text(row: RowReading) -> str:
+    cells = row.row
+    return cells.description or cells.text(ListColumn.PART_NUMBER) or cells.text(ListColumn.KEY)
+
+
+def _stored_text(row: RowReading, column: ListColumn) -> str:
+    if column not in row.cells:
+        return ""
+    if column is ListColumn.KIND:
+        return str(row.kind or "")
+    text = row.cells[column].text
+    return _PERIODS[payments_a_year(text)] if column is ListColumn.PERIOD else text
+
+
+def _size_text(row: RowReading, column: ListColumn) -> Message | str:
+    """Show what was understood, which may differ from what was meant. Without that, show the cell."""
+    if not isinstance(row.product, ListedProduct):
+        return "?" if _is_missing(row, column) else row.cells[column].text
+    size = row.product.size
+    if column is ListColumn.MEMORY:
+        return memory_text(size.memory_mib)
+    if column is ListColumn.CAPACITY:
+        return drive_size_text(size.capacity_gib) if size.kind is ProductKind.DRIVE else gib_text(size.capacity_gib)
+    if column is ListColumn.SPEED:
+        return rate_text(size.rate_mbit) if size.rate_mbit else msg("any")
+    counts = {ListColumn.CPUS: size.sockets, ListColumn.CORES: size.cores, ListColumn.PORTS: size.ports}
+    return str(counts[column])
+
+
+def _is_missing(row: RowReading, field: Field) -> bool:
+    needed = NEEDED_COLUMNS[row.kind] if isinstance(row.kind, ProductKind) else ()
+    return row.product is None and any(field is column and not row.cells[column].text for column in needed)
+
+
+def _is_proposed(row: RowReading, field: Field) -> bool:
+    """Two CPUs, and a licence for two cores, are assumed where nothing says otherwise."""
+    if field is ListColumn.CPUS and row.kind is ProductKind.SERVER and not states_cpus(row.row):
+        return True
+    if field is ListColumn.CORES and row.kind is ProductKind.LICENCE and not row.cells[field].text:
+        return True
+    return field in row.proposed_columns
+
+
+def _is_left_out(row: RowReading) -> bool:
+    return row.product is None and row.cause is not None and not row.correction.is_unticked
+
+
+def _text_role(row: RowReading, field: Field) -> Role:
+    if row.correction.is_unticked:
+        return Role.FAINT
+    if _is_missing(row, field) or (field is RowField.NOTE and _is_left_out(row)):
+        return Role.PENDING
+    if _is_proposed(row, field):
+        return Role.PRIMARY
+    return Role.DIM if field is RowField.NOTE else Role.TEXT
+
+
+def _alignment(field: Field) -> Qt.AlignmentFlag:
+    is_number = isinstance(field, PriceColumn) or field in SIZE_COLUMNS
+    return (Qt.AlignmentFlag.AlignRight if is_number else Qt.AlignmentFlag.AlignLeft) | Qt.AlignmentFlag.AlignVCenter

@@ -1,0 +1,67 @@
+"""The sentences on the page for loading prices: which column is the price, and what will be loaded."""
+
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.inventory.price_list.list_reading import ListReading
+from designer.inventory.price_list.price_file import PriceFile, Quotation
+from designer.inventory.price_list.reading import quoted_heading, unclear_text
+from designer.model.prices import ProductList
+from designer.model.project import Project
+from designer.revision.price_lists import other_rows_text
+from designer.revision.quoted_prices import matched_quotation
+
+
+def price_advice(reading: ListReading) -> Message:
+    if reading.unclear_headings:
+        return sentences(unclear_text(reading), msg("Choose it under its heading."))
+    if not reading.price_headings:
+        return msg("No column is read as a price. Choose one under its heading, or all products will be estimated.")
+    return msg(
+        "The client will see the prices under {headings}. If they are what you pay, add a mark-up.",
+        headings=tuple(map(quoted_heading, reading.price_headings)),
+    )
+
+
+def contents_text(project: Project, reading: ListReading, price_file: PriceFile | None) -> Message:
+    """Without a ``price_file``, nothing can be loaded yet."""
+    parts = []
+    if price_file is not None and price_file.quotation is not None:
+        parts.append(_quotation_text(project, price_file.quotation))
+    elif price_file is not None and price_file.product_list is not None:
+        parts.append(_list_text(project, price_file.product_list))
+    ticked = [row for row in reading.rows if not row.correction.is_unticked]
+    if left_out_count := sum(row.product is None and row.cause is not None for row in ticked):
+        parts.append(
+            msg_n(
+                "{n} row is left out unless you correct it.",
+                "{n} rows are left out unless you correct them.",
+                left_out_count,
+            )
+        )
+    if unread_count := len(reading.sheets) - len(reading.read_sheets):
+        parts.append(msg_n("{n} sheet is not ticked.", "{n} sheets are not ticked.", unread_count))
+    if any(row.proposed_columns for row in ticked):
+        parts.append(msg("Values in italics are proposed from the description: click one to correct it."))
+    return sentences(*parts)
+
+
+def _quotation_text(project: Project, quotation: Quotation) -> Message:
+    unknown_count = len(matched_quotation(project, quotation).unknown_keys)
+    found = msg_n(
+        "{name} is a quotation with prices for {n} part of this project.",
+        "{name} is a quotation with prices for {n} parts of this project.",
+        len(quotation.parts) - unknown_count,
+        name=quotation.name,
+    )
+    unknown = msg_n(
+        "{n} more is for a part that no variant has.", "{n} more are for parts that no variant has.", unknown_count
+    )
+    return sentences(found, unknown if unknown_count else None, msg("They replace the typed prices."))
+
+
+def _list_text(project: Project, product_list: ProductList) -> Message:
+    found = msg_n(
+        "Sizing will choose from {n} product.", "Sizing will choose from {n} products.", len(product_list.products)
+    )
+    earlier = project.prices.product_list
+    replacing = msg("The list replaces {name}; typed prices stay.", name=earlier.name) if earlier else None
+    return sentences(found, other_rows_text(product_list), replacing)

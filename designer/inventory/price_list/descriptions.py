@@ -1,0 +1,220 @@
+"""Propose a row's kind and sizes from its description, such as "R660, 2x Xeon 6526Y 16C, 512GB RAM".
+
+These are guesses. The window marks them for the architect to confirm or correct, so they need not be complete. Each is
+a text as it would stand in the missing cell, and is then read like one.
+"""
+
+import re
+
+from designer.inventory.price_list.product_kinds import OTHER, RowKind, kind_named
+from designer.model.array import ArrayFamily
+from designer.model.list_corrections import ListColumn
+from designer.model.product_size import ProductKind, family_named
+
+_MOST_LENGTH = 400
+_ALONE = r"(?<![\w.,])"
+_FIGURE = r"\d+(?:[.,]\d+)?"
+_TIMES = r" ?[x×] ?"
+
+
+def _words(pattern: str) -> re.Pattern[str]:
+    return re.compile(rf"\b(?:{pattern})", re.IGNORECASE)
+
+
+_HEAD_END = re.compile(r"[;(+|]|, | [-–] | (?:with|incl|w/|s|vč)\b", re.IGNORECASE)
+"""What a row is stands before the first of these, and what comes with it after."""
+_ACCESSORY = _words(
+    r"\w*support|warranty|care\b|install|migra|services\b|cable|dac\b|transceiver|optics?\b|rails?\b|kit\b|adapt[eé]r"
+    r"|hba\b|nic\b|card\b|modul|upgrade|shelf|enclosure|expansion|tape|podpora|záruk|instal|kabel|karta|rozšíř|police"
+)
+_WINDOWS = _words(r"win(?:dows)? ?(?:server|svr|srv)\b")
+_BACKUP = _words(r"backup|repositor|z[aá]loh")
+_SOFTWARE = _words(r"licen[cs]|subscription|předplatné")
+_SWITCH = _words(r"switch|přepínač")
+_FIBRE_CHANNEL = _words(r"fc\b|\d+ ?g(?:b|bit)? ?fc\b|fib(?:re|er) channel|san\b")
+_ARRAY = _words(r"array|usable|pole\b|využiteln|užitn")
+_MIRRORED = _words(r"active[-/ ]?active(?! (?:controller|řadič))|activecluster|\w*metro|peer persistence|hyperswap")
+_DRIVE = _words(r"nvme|ssd|hdd|drive|disk|(?:nl-)?sas\b|sata")
+_HARD_DISK = _words(r"hdds?\b|hard (?:disk|drive)|nl-?sas|rpm\b|(?:5[.,]4|7[.,]2|10|15) ?k\b(?! ?iops)|7200\b|rotační")
+_FLASH = _words(r"ssd|nvme|flash")
+_CIRCUIT = _words(r"circuit|line\b|link|wave|lambda|dwdm|mpls|okruh|connectivity|konektivita|wan\b")
+_INTERNET = _words("internet")
+
+_CPU = "intel|amd|xeon|epyc|cpu|gold|silver|platinum"
+_CPUS = re.compile(
+    rf"{_ALONE}([1248])"
+    rf"(?:{_TIMES}(?:\d{{1,3}}[ -]?(?:cores?|c\b|j[aá]d)|{_CPU})"
+    r"|[ -]?(?:sockets?|cpus?)\b)",
+    re.IGNORECASE,
+)
+"""Matches "1x16 cores", "2 × Xeon" and "1-socket", but not "8 x 32 GB"."""
+_CPU_COUNT_WORD = _words(rf"(single|dual|quad)[ -](?:socket|{_CPU})")
+_CPU_COUNTS = {"single": "1", "dual": "2", "quad": "4"}
+_CORES = re.compile(r"(?:(?<![\w.])|(?<=\dx))(\d{1,3})[ -]?(?:cores?|c|j[aá]d\w*)(?![a-z])", re.IGNORECASE)
+_TOTAL_CORES = re.compile(
+    r"(?:total|celkem):? (\d+) ?(?:cores|c\b|jad)|(\d+) ?(?:cores|c|jader) (?:in )?(?:total|celkem)"
+    r"|[,;] (\d+) (?:cores|jader)(?! ?(?:each|per|na\b|/))",
+    re.IGNORECASE,
+)
+_CPUS_TIMES_CORES = re.compile(rf"{_ALONE}([1248]){_TIMES}(\d{{1,3}})[ -]?(?:cores?|c\b|j[aá]d)", re.IGNORECASE)
+_SIZE = re.compile(rf"{_ALONE}(?:(?P<times>\d+){_TIMES})?(?P<size>{_FIGURE} ?[GTP]i?B)(?![A-Za-z]|/s)")
+_IS_MEMORY = re.compile(r" ?(?:\([^)]*\) )?(?:ram|ddr|l?rdimm|ecc|memory|pamě[tť])", re.IGNORECASE)
+_MEMORY_FOLLOWS = re.compile(r"(?:ram|memory|paměť):? $", re.IGNORECASE)
+_MODULE = re.compile(r"(?:8|16|32|48|64|96|128) ?GB")
+_IS_DISK = re.compile(r" ?(?:ssd|nvme|hdd|sas|sata|m\.2|boot|boss|raid|cache)", re.IGNORECASE)
+_USABLE = _words(r"usable|net\b|využiteln|užitn|čist")
+_NOT_USABLE = _words(r"raw|effective|hrub|efektivn")
+_UPPER_LIMIT = re.compile(r"(?:up to|max\.?|až) $", re.IGNORECASE)
+_SPEED = re.compile(
+    rf"(?:{_ALONE}|(?<=\dx))(?:\d+/)*({_FIGURE}) ?([GM])(?:(?i:be|bit(?:/s)?|bps|fc|base-?t)|b(?:/s)?|E)?(?![A-Za-z])"
+)
+_PORTS = re.compile(
+    rf"{_ALONE}(\d{{1,3}})(?:{_TIMES}(?=[\d/]+ ?G|Q?SFP|RJ)|[ -]?(?:ports?|port[ůy]|p)\b)", re.IGNORECASE
+)
+_FEWEST_SWITCH_PORTS = 8
+_PERIODS = {
+    "per month": _words(r"per month|monthly|měsíčn[ěí]|za měsíc|pcm\b|(?<=/)(?:month|mo\b|měs)"),
+    "per year": _words(r"per (?:year|annum)|annual|yearly|ročn[ěí]|za rok|(?<=/)(?:year|yr\b|rok)"),
+}
+
+
+def described_kind(description: str, category: str, *, has_memory: bool) -> RowKind | None:
+    """``category`` is the row's own, or the title above it. It ``has_memory`` if a cell gives that.
+
+    Return None if the description gives no sign.
+    """
+    text = description[:_MOST_LENGTH]
+    if _ACCESSORY.search(_HEAD_END.split(text)[0]):
+        return OTHER
+    sizes = list(_SIZE.finditer(text))
+    if _WINDOWS.search(text) and not sizes:
+        return ProductKind.LICENCE
+    if _BACKUP.search(f"{category} {text}") and not _SOFTWARE.search(text) and _capacity(text):
+        return ProductKind.REPOSITORY
+    if (_CORES.search(text) or described_cpus(text)) and (has_memory or _memory(text)):
+        return ProductKind.SERVER
+    if sizes:
+        return _kind_of_storage(text, category)
+    return _kind_of_network(text, category)
+
+
+def described_cpus(description: str) -> str:
+    if found := _CPUS.search(description[:_MOST_LENGTH]):
+        return found[1]
+    word = _CPU_COUNT_WORD.search(description[:_MOST_LENGTH])
+    return _CPU_COUNTS[word[1].casefold()] if word else ""
+
+
+def described_sizes(description: str, kind: ProductKind, cpus: int) -> dict[ListColumn, str]:
+    """Return the other sizes of a product with so many ``cpus``; an empty text where the description lacks one."""
+    text = description[:_MOST_LENGTH]
+    match kind:
+        case ProductKind.SERVER:
+            return {ListColumn.CORES: _cores(text, cpus), ListColumn.MEMORY: _memory(text)}
+        case ProductKind.SWITCH | ProductKind.FC_SWITCH:
+            ports = _PORTS.search(text)
+            speed = _speed(text[ports.start() :]) if ports else ""
+            return {ListColumn.PORTS: ports[1] if ports else "", ListColumn.SPEED: speed or _speed(text)}
+        case ProductKind.CIRCUIT:
+            return {ListColumn.SPEED: _speed(text)}
+        case ProductKind.LICENCE:
+            return {ListColumn.CORES: _cores(text, 1)}
+        case _:
+            return {ListColumn.CAPACITY: _capacity(text)}
+
+
+def certain_sizes(description: str, kind: ProductKind) -> dict[ListColumn, str]:
+    """Return only what cannot be meant otherwise, so that a cell that differs contradicts it."""
+    text = description[:_MOST_LENGTH]
+    if kind is ProductKind.DRIVE:
+        sizes = list(_SIZE.finditer(text))
+        return {ListColumn.CAPACITY: _capacity(text)} if len(sizes) == 1 else {}
+    if kind is not ProductKind.SERVER:
+        return {}
+    both = _CPUS_TIMES_CORES.search(text)
+    cores = str(int(both[1]) * int(both[2])) if both else ""
+    return {ListColumn.CORES: cores, ListColumn.MEMORY: _named_memory(text)}
+
+
+def described_period(description: str) -> str:
+    return next((period for period, words in _PERIODS.items() if words.search(description[:_MOST_LENGTH])), "")
+
+
+def is_hard_disk(text: str) -> bool:
+    return _HARD_DISK.search(text) is not None and not _FLASH.search(text)
+
+
+def _kind_of_storage(text: str, category: str) -> RowKind | None:
+    names_maker = family_named(text) is not ArrayFamily.OTHER
+    has_several_drives = any(size["times"] for size in _SIZE.finditer(text))
+    is_drive = _DRIVE.search(text) or is_hard_disk(text)
+    if is_drive and not _ARRAY.search(text) and not has_several_drives:
+        return ProductKind.DRIVE
+    if _named_memory(text) and not _capacity(text):
+        return OTHER
+    if _ARRAY.search(text) or names_maker or kind_named(category) is ProductKind.ARRAY:
+        return ProductKind.ACTIVE_ACTIVE_ARRAY if _MIRRORED.search(text) else ProductKind.ARRAY
+    return None
+
+
+def _kind_of_network(text: str, category: str) -> RowKind | None:
+    if _SOFTWARE.search(_HEAD_END.split(text)[0]) or _INTERNET.search(text):
+        return OTHER
+    ports = _PORTS.search(text)
+    has_many_ports = ports is not None and int(ports[1]) >= _FEWEST_SWITCH_PORTS and bool(_speed(text))
+    if _SWITCH.search(text) or has_many_ports:
+        return ProductKind.FC_SWITCH if _FIBRE_CHANNEL.search(text) else ProductKind.SWITCH
+    if _speed(text) and _CIRCUIT.search(f"{category} {text}"):
+        # The design's Fibre Channel circuits would otherwise price its Ethernet routes, and the other way round.
+        return OTHER if _FIBRE_CHANNEL.search(text) else ProductKind.CIRCUIT
+    return None
+
+
+def _cores(text: str, cpus: int) -> str:
+    """The cores beside a CPU's model are those of one CPU."""
+    if total := _TOTAL_CORES.search(text):
+        return next(filter(None, total.groups()))
+    found = _CORES.search(text)
+    return str(int(found[1]) * max(cpus, 1)) if found else ""
+
+
+def _named_memory(text: str) -> str:
+    for size in _SIZE.finditer(text):
+        if _is_memory(size) and not _UPPER_LIMIT.search(text[: size.start()]):
+            return size[0]
+    return ""
+
+
+def _is_memory(size: re.Match[str]) -> bool:
+    return bool(_IS_MEMORY.match(size.string, size.end()) or _MEMORY_FOLLOWS.search(size.string[: size.start()]))
+
+
+def _memory(text: str) -> str:
+    """Without the word RAM, it is the first size that is not a disk's."""
+    for size in _SIZE.finditer(text):
+        may_be_memory = not size["times"] or _MODULE.fullmatch(size["size"])
+        if may_be_memory and not _IS_DISK.match(text, size.end()):
+            return _named_memory(text) or size[0]
+    return _named_memory(text)
+
+
+def _capacity(text: str) -> str:
+    """A raw or an effective capacity, or a number of drives, does not say what is usable."""
+    plain = []
+    for size in _SIZE.finditer(text):
+        if size["times"] or _is_memory(size):
+            continue
+        clause_before = re.split(r"[;(/|]|, |B ", text[: size.start()])[-1]
+        words_after = " ".join(re.split(r"[;/|\d]|, ", text[size.end() :])[0].split()[:3])
+        nearby = words_after if _USABLE.search(words_after) or _NOT_USABLE.search(words_after) else clause_before
+        if _USABLE.search(nearby):
+            return size["size"]
+        if not _NOT_USABLE.search(nearby):
+            plain.append(size["size"])
+    in_terabytes = [size for size in plain if "G" not in size]
+    return next(iter(in_terabytes or plain), "")
+
+
+def _speed(text: str) -> str:
+    found = _SPEED.search(text)
+    return f"{found[1]} {found[2]}bit/s" if found else ""
