@@ -293,7 +293,8 @@ def cost(design: Design, prices: PriceList = NO_PRICES, sum_name: str = "total")
     if figure is None:
         return CriterionValue(None, reason)
     amount = getattr(figure, sum_name)
-    return CriterionValue(amount, reason, told=figure.marked(amount), is_partial=not figure.is_complete)
+    told = figure.text if sum_name == "total" else figure.marked(amount)
+    return CriterionValue(amount, reason, told=told, is_partial=not figure.is_complete)
 
 
 def estimated_cost(variant: Assessment) -> CriterionValue:

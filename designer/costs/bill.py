@@ -1,14 +1,16 @@
 """The bill of a design, as the client sees it: the typed and listed cells of its parts, without any estimate.
 
 A bill is complete when nothing needs an estimate, and its sum is then the total. Otherwise it names what it leaves out.
+Where nine tenths of the amount are priced, it also says about how much the rest is.
 """
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from math import floor, log10
 
 from designer.base.grouping import group_by
 from designer.base.record import record
-from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
+from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences, with_commas
 from designer.costs.parts import (
     BACKUP_LINE,
     FABRIC,
@@ -23,6 +25,7 @@ from designer.costs.parts import (
 )
 from designer.costs.pricing import PartCost, Pricing, cost_terms, part_costs
 from designer.costs.specifications import product_word
+from designer.costs.total import lacks_exchange_rate
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, Price, PriceColumn, PriceList
 from designer.model.project_data.baseline import PrintedBudget, PrintedCost
@@ -31,6 +34,8 @@ from designer.model.project_data.part_kinds import named_cost_place
 from designer.resilience.evaluation.name_lists import abbreviated_list
 
 PURCHASE, EACH_YEAR = msg("Purchase"), msg("Each year")
+_LEAST_QUOTED_SHARE = 0.9
+"""A smaller priced part would be taken for the whole cost."""
 GROUP_NAMES = {
     PartGroup.SERVERS: msg("servers"),
     PartGroup.ARRAYS: msg("arrays"),
@@ -67,6 +72,7 @@ class CostFigure:
 
     ``unpriced`` lists the elements and licensed products that lack a price, and the kinds of other such parts.
     ``omitted`` names them briefly, for a reader. ``excluded`` likewise names the parts that are outside the bill.
+    ``estimated`` is the estimate for all that lacks a price; None if it cannot be converted to the currency.
     """
 
     currency: str
@@ -77,6 +83,7 @@ class CostFigure:
     is_example: bool = False
     omitted: tuple[Message | str, ...] = ()
     excluded: tuple[Message | str, ...] = ()
+    estimated: float | None = None
 
     @property
     def total(self) -> float:
@@ -108,15 +115,36 @@ class CostFigure:
         return len(self.parts) > len(self.boxes) + len(self.named)
 
     @property
+    def estimated_rest(self) -> float | None:
+        """The estimate for what lacks a price, to two digits, if that is at most a tenth of the whole."""
+        if not self.estimated or not self.is_of_cluster:
+            return None
+        if self.total < _LEAST_QUOTED_SHARE * (self.total + self.estimated):
+            return None
+        return round(self.estimated, 1 - floor(log10(max(self.estimated, 10)))) or 1
+
+    @property
     def text(self) -> Message:
-        """The total with its currency, marked if prices are missing or are examples."""
-        return self.marked(self.total)
+        """The total with its currency and any small rest, marked if more prices are missing or they are examples."""
+        if self.estimated_rest is None:
+            return self.marked(self.total)
+        quoted = quoted_text(self.total, self.estimated_rest, self.currency)
+        return marked_as_example(quoted) if self.is_example else quoted
 
     def marked(self, amount: float) -> Message:
         total = money_text(amount, self.currency)
         if self.is_example:
             total = marked_as_example(total)
         return total if self.is_complete else msg("{total} (prices missing)", total=total)
+
+
+def quoted_text(quoted: float, estimated_rest: float, currency: str) -> Message:
+    """``398,964 EUR quoted, about 13,000 EUR estimated``."""
+    return msg(
+        "{quoted} quoted, about {rest} estimated",
+        quoted=money_text(quoted, currency),
+        rest=money_text(estimated_rest, currency),
+    )
 
 
 def marked_as_example(total: Message) -> Message:
@@ -150,6 +178,7 @@ def billed_costs(design: Design, prices: PriceList) -> CostFigure | None:
         is_example=prices.is_example,
         omitted=(*_omitted(design, missing, priced_groups), *_empty_cells(half_priced)),
         excluded=tuple(_omitted(design, excluded, priced_groups)),
+        estimated=None if lacks_exchange_rate(design, prices) else sum(cost.estimated_amount for cost in estimated),
     )
 
 
@@ -188,14 +217,17 @@ def money_range_text(low: float, high: float, currency: str | None) -> Message:
 
 
 def issued_cost_text(cost: PrintedCost | None, budget: PrintedBudget | None) -> Message | None:
-    """Quote a version's budget or total. The sum of an incomplete bill is neither."""
+    """Quote a version's budget or total. The sum of an incomplete bill is given only with its estimated rest."""
     if budget is not None:
         period = msg_n("over {n} year", "over {n} years", budget.years)
         amount = sentences(money_range_text(budget.low, budget.high, budget.currency), period)
         return msg("{value} ({origin})", value=amount, origin=msg("indicative"))
-    if cost is not None and cost.is_complete:
-        return sentences(money_text(cost.total, cost.currency), msg_n("over {n} year", "over {n} years", cost.years))
-    return None
+    if cost is None:
+        return None
+    period = msg_n("over {n} year", "over {n} years", cost.years)
+    if cost.estimated_rest is not None:
+        return with_commas(quoted_text(cost.total, cost.estimated_rest, cost.currency), period)
+    return sentences(money_text(cost.total, cost.currency), period) if cost.is_complete else None
 
 
 def price_text(price: Price, currency: str) -> Message:

@@ -54,7 +54,7 @@ from designer.report.sections.quorum import quorum_section
 from designer.report.sections.registers import registers_section
 from designer.report.sections.runbook import runbook_section
 from designer.report.sections.storage_details import storage_chapter
-from designer.report.sections.story.price import indicative_budget
+from designer.report.sections.story.price import chosen_cost
 from designer.report.sections.summary import summary_blocks
 from designer.report.sections.variants import target_section
 from designer.report.sections.views import view_figures
@@ -333,7 +333,7 @@ _WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
         evidence.chosen, Lettering(evidence.ruler, evidence.translator)
     ),
     Chapter.MATERIALS: lambda evidence: materials_section(
-        evidence.chosen, evidence.project.prices, indicative_budget(evidence)
+        evidence.chosen, evidence.project.prices, chosen_cost(evidence)
     ),
     Chapter.SINGLE_POINTS: single_points_section,
     Chapter.ASSUMPTIONS: lambda evidence: assumptions_section(evidence.chosen),

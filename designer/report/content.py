@@ -160,9 +160,10 @@ class Cell:
 
 @record
 class GroupRow:
-    """A full-width subheading for the rows below it."""
+    """A full-width subheading for the rows below it; one that ``is_total`` closes the table with a sum instead."""
 
     text: Text
+    is_total: bool = False
 
 
 Row = tuple[Cell | Text, ...] | GroupRow

@@ -1,17 +1,17 @@
 """What a client will also have to pay for, although the bill does not list it.
 
-The architect can price any of it as a box or as a further cost. Such a *named item* has only the name that was typed,
-and a name does not tell what a price covers: "Backup power" is no backup. So an entry leaves the list only for an
-item of exactly its name, such as "Installation services", or for a box with the backup icon. If the bill has any other
-named item, the sentences about the list make an exception for it.
+The architect can price any of it as a box or as a further cost. Such an *own item* has only the name that was typed,
+and a name does not tell what a price covers: "Backup power" is no backup. So a bill with own items does not claim to
+leave anything out. It says what the project needs, whoever supplies it.
 """
 
 from designer.assessment.assess import Assessment
 from designer.backup.plan import backup_plan
-from designer.base.texts import Message, msg_in
+from designer.base.texts import Message, msg, msg_in
 from designer.costs.backup import BACKUP, BACKUP_SOFTWARE, typed_names_of
 from designer.costs.bill import CostFigure, billed_costs
 from designer.costs.materials import assumed_switches
+from designer.costs.parts import OTHER
 from designer.costs.pricing import PartCost
 from designer.model.design import Design
 from designer.model.node import Edition
@@ -31,57 +31,19 @@ _RACKS = msg_in("left out of the bill", "server cabinets")
 _CALS = msg_in("left out of the bill", "CALs")
 
 
-def left_out_of_bill(assessment: Assessment) -> tuple[Message, ...]:
+def left_out_text(design: Design, cost: CostFigure | None) -> Message:
+    """Say what the client needs besides the cluster's parts."""
+    needs = further_needs(design)
+    if has_own_items(cost):
+        return msg(
+            "The price covers only the items of the bill. Whoever supplies them, the project needs {items}.",
+            items=needs,
+        )
+    return msg("The bill leaves out {items}.", items=needs)
+
+
+def further_needs(design: Design) -> tuple[Message, ...]:
     """Return short lower-case nouns, the most important first."""
-    return left_out_of(assessment.design, billed_costs(assessment.design, assessment.prices))
-
-
-def left_out_of(design: Design, cost: CostFigure | None) -> tuple[Message, ...]:
-    """The same for a bill with these costs. It is never empty, because the sentences need an entry."""
-    return _unlisted_needs(design, cost) or tuple(_further_needs(design))
-
-
-def may_list_more(design: Design, cost: CostFigure | None) -> bool:
-    """Whether the bill may have an item for something that :func:`left_out_of` names."""
-    if cost is None:
-        return False
-    known_names = set().union(*map(typed_names_of, _further_needs(design)))
-    backup_box_ids = {box.id for box in _backup_boxes(design)}
-    for item in (*cost.boxes, *cost.named):
-        if _typed_name(item) not in known_names and backup_box_ids.isdisjoint(item.part.subjects):
-            return True
-    return not _unlisted_needs(design, cost)
-
-
-def bill_may_list_more(assessment: Assessment) -> bool:
-    return may_list_more(assessment.design, billed_costs(assessment.design, assessment.prices))
-
-
-def priced_as(need: Message, design: Design, cost: CostFigure | None) -> tuple[str, ...]:
-    """Return the names of the bill's boxes and further costs that are known to be for this need."""
-    names = [box.name for box in _backup_boxes(design)] if need == BACKUP else []
-    if cost is not None:
-        names += [
-            str(item.part.title) for item in (*cost.boxes, *cost.named) if _typed_name(item) in typed_names_of(need)
-        ]
-    return tuple(dict.fromkeys(names))
-
-
-def _unlisted_needs(design: Design, cost: CostFigure | None) -> tuple[Message, ...]:
-    return tuple(need for need in _further_needs(design) if not priced_as(need, design, cost))
-
-
-def _backup_boxes(design: Design) -> list[ExternalBox]:
-    if backup_plan(design):
-        return []
-    return [box for box in design.shown_boxes if box.icon is BoxIcon.BACKUP and box.price.is_entered]
-
-
-def _typed_name(item: PartCost) -> str:
-    return str(item.part.title).strip().casefold()
-
-
-def _further_needs(design: Design) -> list[Message]:
     plan = backup_plan(design)
     needs = []
     if plan is None:
@@ -100,4 +62,34 @@ def _further_needs(design: Design) -> list[Message]:
     network = [_CORE_SWITCHES if design.switches or assumed_switches(design) else _SWITCHES]
     if not design.switches:
         network.append(_CABLING)
-    return [*needs, _MONITORING, *network, _RACKS, _CALS]
+    return *needs, _MONITORING, *network, _RACKS, _CALS
+
+
+def has_own_items(cost: CostFigure | None) -> bool:
+    """Whether the bill has a box, a further cost or a lump sum, any of which may be for one of the further needs."""
+    if cost is None:
+        return False
+    has_lump_sum = any(item.part.kind == OTHER and item.amount for item in cost.parts)
+    return has_lump_sum or bool(cost.boxes or cost.named)
+
+
+def bill_has_own_items(assessment: Assessment) -> bool:
+    return has_own_items(billed_costs(assessment.design, assessment.prices))
+
+
+def backup_item_names(design: Design, cost: CostFigure | None) -> tuple[str, ...]:
+    """Return the bill's boxes with the backup icon, and its own items that are named just "Backup"."""
+    names = [box.name for box in _backup_boxes(design)]
+    own_items = (*cost.boxes, *cost.named) if cost else ()
+    names += [str(item.part.title) for item in own_items if _typed_name(item) in typed_names_of(BACKUP)]
+    return tuple(dict.fromkeys(names))
+
+
+def _backup_boxes(design: Design) -> list[ExternalBox]:
+    if backup_plan(design):
+        return []
+    return [box for box in design.shown_boxes if box.icon is BoxIcon.BACKUP and box.price.is_entered]
+
+
+def _typed_name(item: PartCost) -> str:
+    return str(item.part.title).strip().casefold()

@@ -1,19 +1,27 @@
 """The one cost that a document gives for a variant.
 
 It is the total if every part has a price. Otherwise it is the indicative budget, if the architect asks for that.
+Otherwise, where nine tenths of the amount are priced, it is that part and the estimated rest.
 Otherwise the document names no amount and compares in per cent, since the priced part would be taken for the whole.
 
 The budget is a range: typed prices count as they are, and estimates a third lower and higher. 100,000 typed and 310,000
 estimated give 300,000 to 520,000.
 """
 
+from enum import Enum, auto
 from math import ceil, floor, log10
 
 from designer.assessment.assess import Assessment
 from designer.base.record import record
 from designer.base.texts import Message
-from designer.costs.bill import money_range_text
+from designer.costs.bill import money_range_text, quoted_text
 from designer.costs.difference import ESTIMATE_ERROR
+
+
+class CostForm(Enum):
+    TOTAL = auto()
+    BUDGET = auto()
+    QUOTED = auto()  # the priced part, with the estimated rest
 
 
 @record
@@ -36,7 +44,7 @@ class CostSum:
 
 @record
 class StatedCost:
-    """A total or an indicative budget. ``omits_bill`` is set if the bill's prices could not be converted for it."""
+    """``omits_bill`` is set if the bill's prices could not be converted for a budget."""
 
     currency: str
     years: int
@@ -45,42 +53,35 @@ class StatedCost:
     total: CostSum
     is_example: bool
     omits_bill: bool = False
+    form: CostForm = CostForm.TOTAL
 
     @property
     def is_budget(self) -> bool:
-        return self.total.estimated > 0
+        return self.form is CostForm.BUDGET
 
     @property
     def text(self) -> Message:
+        if self.form is CostForm.QUOTED:
+            return quoted_text(self.total.priced, self.total.estimated, self.currency)
         return self.total.text(self.currency)
 
 
 def stated_cost(variant: Assessment, *, with_budget: bool) -> StatedCost | None:
-    """Return the variant's total or budget; None if the document gives only percentages."""
+    """Return None if the document gives only percentages."""
     bill = variant.cost
-    if bill is not None and bill.is_complete:
-        return StatedCost(
-            bill.currency,
-            bill.years,
-            purchase=CostSum(bill.purchase),
-            yearly=CostSum(bill.yearly),
-            total=CostSum(bill.total),
-            is_example=bill.is_example,
-        )
-    if not with_budget or not variant.total.estimated_amount:
+    is_complete = bill is not None and bill.is_complete
+    if with_budget and not is_complete and variant.total.estimated_amount:
+        return _budget(variant)
+    if bill is None or not (bill.is_complete or bill.estimated_rest):
         return None
-
-    total = variant.total
-    priced_purchase = sum(cost.part.count * (cost.price.once or 0) for cost in total.parts)
-    priced_yearly = sum(cost.part.count * (cost.price.yearly or 0) for cost in total.parts)
     return StatedCost(
-        total.currency,
-        total.years,
-        purchase=CostSum(priced_purchase, round(total.purchase - priced_purchase, 2)),
-        yearly=CostSum(priced_yearly, round(total.yearly - priced_yearly, 2)),
-        total=CostSum(total.typed_amount, total.estimated_amount),
-        is_example=total.is_example and total.typed_amount > 0,
-        omits_bill=total.lacks_exchange_rate and bill is not None,
+        bill.currency,
+        bill.years,
+        purchase=CostSum(bill.purchase),
+        yearly=CostSum(bill.yearly),
+        total=CostSum(bill.total, bill.estimated_rest or 0.0),
+        is_example=bill.is_example,
+        form=CostForm.TOTAL if bill.is_complete else CostForm.QUOTED,
     )
 
 
@@ -96,6 +97,22 @@ def budget_range(amount: float, estimated_amount: float) -> tuple[int, int]:
     low = round(amount - error)
     high = round(amount + error)
     return floor(low / _step(low)) * _step(low), ceil(high / _step(high)) * _step(high)
+
+
+def _budget(variant: Assessment) -> StatedCost:
+    total = variant.total
+    priced_purchase = sum(cost.part.count * (cost.price.once or 0) for cost in total.parts)
+    priced_yearly = sum(cost.part.count * (cost.price.yearly or 0) for cost in total.parts)
+    return StatedCost(
+        total.currency,
+        total.years,
+        purchase=CostSum(priced_purchase, round(total.purchase - priced_purchase, 2)),
+        yearly=CostSum(priced_yearly, round(total.yearly - priced_yearly, 2)),
+        total=CostSum(total.typed_amount, total.estimated_amount),
+        is_example=total.is_example and total.typed_amount > 0,
+        omits_bill=total.lacks_exchange_rate and variant.cost is not None,
+        form=CostForm.BUDGET,
+    )
 
 
 def _step(amount: int) -> int:

@@ -76,8 +76,8 @@ def hardware(variant: Assessment, variants: Sequence[Assessment]) -> OverviewAns
 def cost(variant: Assessment, reference: Assessment | None, variants: Sequence[Assessment]) -> OverviewAnswer:
     """Give amounts if no variant has an estimate; otherwise shares, so that the cells of a row compare.
 
-    A reference without estimates keeps its amount, to which the shares then apply. The typed part of a total is never
-    given, because a reader would take it for the cost.
+    A reference without estimates keeps its amount, to which the shares then apply. The typed part of a total is
+    given only where it is nearly all, and with the rest, because a reader would take it for the cost.
     """
     total = variant.total
     reason = cost_reason(variant.design, variant.cost)
@@ -99,6 +99,8 @@ def cost(variant: Assessment, reference: Assessment | None, variants: Sequence[A
         "Parts without a price are estimated, and the variants are compared over {n} years.",
         total.years,
     )
+    if variant.cost is not None and variant.cost.estimated_rest:
+        return OverviewAnswer(text, method, variant.cost.text)
     note = msg("partly estimated") if total.typed_amount else msg("estimated")
     return OverviewAnswer(text, method, joined(note, example))
 

@@ -43,7 +43,10 @@ class ResultValues(Frozen):
 
 
 class PrintedCost(Frozen):
-    """A variant's cost as it was printed: ``once`` at purchase, ``yearly``, and the ``total`` over ``years``."""
+    """A variant's cost as it was printed: ``once`` at purchase, ``yearly``, and the ``total`` over ``years``.
+
+    ``estimated_rest`` was printed beside the total of a bill that was nearly complete; before format 14, none was.
+    """
 
     currency: str
     years: int
@@ -51,6 +54,7 @@ class PrintedCost(Frozen):
     yearly: float
     total: float
     is_complete: bool = True
+    estimated_rest: float | None = None
 
 
 class PrintedBudget(Frozen):

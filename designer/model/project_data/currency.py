@@ -66,6 +66,11 @@ def currency_code(currency: str) -> str:
     return _CODES_BY_SIGN.get(spelling, spelling)
 
 
+def is_currency_sign(text: str) -> bool:
+    """Whether the text is a sign such as "€" or "US$"."""
+    return _spelling(text) in _SIGNS
+
+
 def is_sign_of(sign: str, currency: str) -> bool:
     """Whether a sign that several currencies share, such as "$", can stand for this one."""
     return currency_code(currency) in _CODES_BY_SHARED_SIGN.get(_spelling(sign), ())

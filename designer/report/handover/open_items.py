@@ -14,7 +14,7 @@ from designer.model.project_data.register import DocumentDetails
 from designer.report.handover.concealments import concealments
 from designer.report.open_points import open_errors, placeholders_in, placeholders_of
 from designer.report.profile import Profile
-from designer.report.stated_cost import stated_budget
+from designer.report.stated_cost import stated_budget, stated_cost
 from designer.report.stated_facts import left_out_warnings
 from designer.report.subject import DocumentSubject
 from designer.report.versions.history import current_version, history, printed_details
@@ -132,6 +132,8 @@ def _price_items(subject: DocumentSubject) -> Iterator[OpenItem]:
     has_prices = bool(project.prices.items) or subject.assessment.cost is not None
     if has_prices and not project.document.indicative_budget and stated_budget(subject.assessment, with_budget=True):
         text = msg("Some prices are missing, so the documents give no amount for the whole design.")
+        if quoted := stated_cost(subject.assessment, with_budget=False):
+            text = msg("Some prices are missing, so the documents say: {amount}.", amount=quoted.text)
         yield OpenItem(text, CheckPlace.PRICES, offers_budget=True)
     if warning := exchange_rate_warning(project):
         yield OpenItem(warning, CheckPlace.PRICES)

@@ -6,10 +6,11 @@ from dataclasses import replace
 
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, Param, Translator
+from designer.model.project_data.currency import CURRENCY_PATTERN
 
 _SLOT = "\ue000"
 _UNIT = re.compile(r"[^\d\"\\,;:()]{0,16}")
-_SIGN = re.compile(r"[+−×≈~<>≤≥$€£]?\s?|[A-Z]{3}\s")
+_SIGN = re.compile(rf"[+−×≈~<>≤≥]?\s?|(?:{CURRENCY_PATTERN})\s?")
 _WHOLE_NUMBER = re.compile(r"0|[1-9][0-9]{0,14}")
 _SCALES: tuple[dict[str, int], ...] = (
     {"µs": 1, "ms": 10**3, "s": 10**6, "min": 60 * 10**6, "h": 3600 * 10**6, "d": 86_400 * 10**6},

@@ -24,7 +24,7 @@ from designer.report.sections.inventory.storage import lun_map, store_heading
 from designer.report.sections.lld.cabling import cable_list
 from designer.report.sections.lld.volumes import volume_layout
 from designer.report.sections.planned_tests import plan_table
-from designer.report.stated_cost import stated_budget
+from designer.report.stated_cost import stated_cost
 from designer.report.stated_facts import printed_entries, stated_facts
 from designer.report.terms import PRIORITY
 from designer.storage.capacity.usage import volume_usage
@@ -45,13 +45,13 @@ _FIELDS = {
 def worksheets(project: Project, variant: AnalysedDesign, without: Collection[Chapter] = ()) -> tuple[Table, ...]:
     """Return the tables that have rows, each with its sheet's name as the caption."""
     design = variant.design
-    budget = stated_budget(variant.assessment, with_budget=project.document.indicative_budget)
+    cost = stated_cost(variant.assessment, with_budget=project.document.indicative_budget)
     sheets: tuple[tuple[Chapter, Message, Callable[[], Table]], ...] = (
         (Chapter.SITES, msg("VMs"), lambda: _with_tiers(design, _vms(design))),
         (Chapter.STORAGE, msg("Volumes"), lambda: _volumes(design)),
         (Chapter.ADDRESSES, msg("Addresses"), lambda: address_list(design)),
         (Chapter.CABLING, msg("Cables"), lambda: cable_list(design)),
-        (Chapter.MATERIALS, msg("Bill"), lambda: bill_list(design, project.prices, budget)),
+        (Chapter.MATERIALS, msg("Bill"), lambda: bill_list(design, project.prices, cost)),
         (Chapter.TESTS, msg("Tests"), lambda: plan_table(variant)),
         (Chapter.FAILURES, msg("Failures"), lambda: failure_list(variant)),
         (Chapter.REGISTERS, msg("Registers"), lambda: _registers(project, design)),

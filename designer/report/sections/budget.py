@@ -1,9 +1,17 @@
-"""The indicative budget as a sentence, and as the table that follows the bill."""
+"""The stated cost as a sentence, and the indicative budget as the table that follows the bill."""
 
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.costs.bill import EACH_YEAR, PURCHASE, marked_as_example
 from designer.report.content import Align, Cell, Column, Row, Table, highlighted
-from designer.report.stated_cost import CostSum, StatedCost
+from designer.report.stated_cost import CostForm, CostSum, StatedCost
+
+
+def cost_sentence(cost: StatedCost) -> Message:
+    if cost.is_budget:
+        return budget_sentence(cost)
+    if cost.form is CostForm.QUOTED:
+        return msg("The cost {period}: {amount}.", period=period_text(cost), amount=cost.text)
+    return msg("The design costs {amount} {period}.", amount=cost.text, period=period_text(cost))
 
 
 def budget_sentence(budget: StatedCost) -> Message:

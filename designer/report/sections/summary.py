@@ -117,8 +117,8 @@ def _costs(advice: ClientAdvice, *, names_errors: bool) -> Iterator[Block]:
         yield Paragraph(note, Look.NOTE, name="terms")
         return
     costs = [cost for cost in map(figures.costs.stated, variants) if cost]
-    # Three ranges would not fit a row; the bill divides the budget.
-    has_yearly_costs = any(cost.yearly.priced for cost in costs) and not any(cost.is_budget for cost in costs)
+    # Three ranges would not fit a row; the bill divides the budget, and a quoted part.
+    has_yearly_costs = any(cost.yearly.priced for cost in costs) and not any(cost.total.estimated for cost in costs)
     titles = (
         *((PURCHASE, EACH_YEAR) if has_yearly_costs else ()),
         figures.cost_title,

@@ -15,7 +15,7 @@ from designer.comparison.proposal.start import product_of
 from designer.costs.bill import excluded_text
 from designer.costs.parts import listed_parts
 from designer.planning.sizing.distance import is_own_fibre
-from designer.report.left_out import bill_may_list_more, left_out_of_bill
+from designer.report.left_out import bill_has_own_items, further_needs
 from designer.report.sections.hld.circuits import backup_line_text, circuit_orders, circuits_text
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.storage_reason import storage_sentence
@@ -52,10 +52,10 @@ def equipment_texts(chosen: Assessment) -> Iterator[Message]:
 
 
 def left_out_texts(chosen: Assessment) -> tuple[Message, ...]:
-    items = left_out_of_bill(chosen)[:_MOST_LEFT_OUT]
-    if bill_may_list_more(chosen):
-        left_out = msg("Unless the bill lists them, the price leaves out {items}, among other things.", items=items)
+    if bill_has_own_items(chosen):
+        left_out = msg("Items outside the bill are extra.")
     else:
+        items = further_needs(chosen.design)[:_MOST_LEFT_OUT]
         left_out = msg("The price leaves out {items}, among other things.", items=items)
     excluded = excluded_text(chosen.cost)
     return (excluded, left_out) if excluded else (left_out,)

@@ -202,7 +202,10 @@ def _table(table: Table, setter: Typesetter, width: float) -> Grid:
     )
     rows = []
     for number, row in enumerate(table.rows, start=1):
-        if isinstance(row, GroupRow):
+        if isinstance(row, GroupRow) and row.is_total:
+            total = setter.paragraph(row.text, _style_of(Cell(row.text, strong=True), Align.RIGHT))
+            rows.append(GridRow([GridCell(total, width, SIDES, Role.PRIMARY_TINT)], stays_with_next=bool(table.note)))
+        elif isinstance(row, GroupRow):
             cells = [GridCell(setter.paragraph(row.text, GROUP_ROW), width)]
             rows.append(GridRow(cells, HAIRLINE, (_ABOVE_GROUP, ROW_PADDING[1]), stays_with_next=True))
         else:

@@ -17,6 +17,7 @@ from designer.model.project_data.currency import RATES_CURRENCY
 from designer.report.subject import DocumentSubject
 from designer.report.versions.change_rows import change_row
 from designer.report.versions.history import (
+    has_printed_rest,
     has_same_estimates,
     is_as_issued,
     printed_budget,
@@ -88,7 +89,8 @@ def _issued_value(issued: IssuedDocument, key: str) -> KeptWording | str:
 
 def _corrected_cost(issued: IssuedDocument, reassessed: Assessment) -> Iterator[Message]:
     printed = issued_cost_text(issued.cost, issued.budget)
-    recounted = _cost_text(reassessed, with_budget=issued.budget is not None)
+    budget = printed_budget(reassessed, with_budget=issued.budget is not None)
+    recounted = issued_cost_text(printed_cost(reassessed, with_rest=has_printed_rest(issued)), budget)
     if printed != recounted:
         title = _recalculated(msg("Cost of the previous design"))
         yield change_row(title, _issued_cost(issued), recounted or _NO_AMOUNT)
@@ -108,7 +110,7 @@ def _edited_cost(issued: IssuedDocument, reassessed: Assessment, subject: Docume
 
     # An equal total may be divided differently between the purchase and the years.
     old = issued.cost
-    new = printed_cost(present)
+    new = printed_cost(present, with_rest=False)
     if old and new and old.is_complete and old.total == new.total and round(old.once) != round(new.once):
         yield change_row(msg("Purchase"), money_text(old.once, old.currency), money_text(new.once, new.currency))
 
@@ -121,7 +123,8 @@ def _issued_cost(issued: IssuedDocument) -> Message:
 
 def _cost_text(variant: Assessment, *, with_budget: bool) -> Message | None:
     """Word the variant's cost as a version that was issued now would keep it."""
-    return issued_cost_text(printed_cost(variant), printed_budget(variant, with_budget=with_budget))
+    cost = printed_cost(variant, with_rest=not with_budget)
+    return issued_cost_text(cost, printed_budget(variant, with_budget=with_budget))
 
 
 def _estimated_change(earlier: Assessment, present: Assessment) -> Message | None:

@@ -115,11 +115,16 @@ def current_version(subject: DocumentSubject) -> Baseline | None:
     latest = unedited_version(subject.project)
     if latest is None or latest.issued is None or latest.issued.design != subject.design.id:
         return None
-    is_same = printed_cost(subject.assessment) == latest.issued.cost
+    is_same = printed_cost(subject.assessment, with_rest=has_printed_rest(latest.issued)) == latest.issued.cost
     is_same = is_same and not differing_results(latest.issued, subject.assessment)
     budget = printed_budget(subject.assessment, with_budget=latest.issued.budget is not None)
     is_same = is_same and budget == latest.issued.budget
     return latest if is_same and has_same_estimates(subject.project, latest.issued) else None
+
+
+def has_printed_rest(issued: IssuedDocument) -> bool:
+    """Whether the version gave an estimated rest beside its priced part. An earlier release never did."""
+    return issued.cost is not None and issued.cost.estimated_rest is not None
 
 
 def has_same_estimates(project: Project, issued: IssuedDocument) -> bool:
@@ -199,10 +204,17 @@ def printed_estimates(project: Project) -> tuple[int, ...]:
     return tuple(round(total.amount) for total in totals) if any(total.is_estimated for total in totals) else ()
 
 
-def printed_cost(assessment: Assessment) -> PrintedCost | None:
+def printed_cost(assessment: Assessment, *, with_rest: bool) -> PrintedCost | None:
+    """``with_rest`` keeps the estimated rest of a nearly complete bill, in whose place a budget may be printed."""
     if (cost := assessment.cost) is None:
         return None
     once, yearly, total = (round(amount, 2) for amount in (cost.purchase, cost.yearly, cost.total))
     return PrintedCost(
-        currency=cost.currency, years=cost.years, once=once, yearly=yearly, total=total, is_complete=cost.is_complete
+        currency=cost.currency,
+        years=cost.years,
+        once=once,
+        yearly=yearly,
+        total=total,
+        is_complete=cost.is_complete,
+        estimated_rest=cost.estimated_rest if with_rest else None,
     )

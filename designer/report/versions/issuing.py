@@ -45,7 +45,7 @@ def issue_command(subject: DocumentSubject, version: str, date: str, changes: Se
         fingerprint=content_fingerprint(project),
         prices=project.prices,
         reliability=project.reliability,
-        cost=printed_cost(subject.assessment),
+        cost=printed_cost(subject.assessment, with_rest=not project.document.indicative_budget),
         budget=printed_budget(subject.assessment, with_budget=project.document.indicative_budget),
         estimates=printed_estimates(project),
         results=_rendered(plain, printed_results(subject.assessment).items()),

@@ -153,12 +153,18 @@ def _head_and_rows(flow: BodyWriter, table: Table) -> tuple[Row, list[Row]]:
     looks = _looks(table.columns)
     head = [[_line(flow, column.title, f"Table Head{look}")] for column, look in zip(table.columns, looks, strict=True)]
     rows: list[Row] = [
-        [[_line(flow, row.text, "Table Group")]]
+        [[_spanning_line(flow, row)]]
         if isinstance(row, GroupRow)
         else [[_line(flow, cell, f"Table Text{look}")] for cell, look in zip(row, looks, strict=True)]
         for row in table.rows
     ]
     return head, rows
+
+
+def _spanning_line(flow: BodyWriter, row: GroupRow) -> CellLine:
+    if row.is_total:
+        return _line(flow, Cell(row.text, strong=True, highlighted=True), "Table Text Right")
+    return _line(flow, row.text, "Table Group")
 
 
 def _looks(columns: Sequence[Column]) -> list[str]:

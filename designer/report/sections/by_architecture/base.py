@@ -19,7 +19,7 @@ from designer.report.citations import citations
 from designer.report.clusters import real_clusters
 from designer.report.content import Block, Paragraph, Text
 from designer.report.evidence import AnalysedDesign
-from designer.report.sections.by_architecture.cluster_texts import controller_sentences, domain_sentences
+from designer.report.sections.by_architecture.cluster_texts import controller_sentences, domain_sentences, witness_needs
 from designer.report.sections.inventory.products import explained_products, local_volumes_note, product_names
 from designer.report.sections.inventory.storage import storage_intro, storage_section
 from designer.report.sections.lld.volumes import volume_layout
@@ -146,7 +146,11 @@ class ArchitectureWriter(ABC):
 
     @abstractmethod
     def services(self, design: Design) -> Iterable[tuple[Text, Message]]:
-        """Return the name services, witnesses and the like that the client provides."""
+        """Return the name services and the like that the client provides."""
+
+    def witnesses(self, design: Design) -> Iterable[tuple[Text, Message]]:
+        """Say what each witness in the bill must be."""
+        return witness_needs(design, msg("Witness"))
 
     def directory(self, design: Design) -> Iterable[Message | None]:
         accounts = msg("The nodes and the cluster account {name} belong to one domain.", name=design.cluster.name)

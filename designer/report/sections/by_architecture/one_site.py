@@ -19,7 +19,6 @@ from designer.report.sections.by_architecture.cluster_texts import (
     name_services_need,
     quorum_text,
     servers_scope,
-    witness_needs,
 )
 from designer.report.sections.topics import Topic
 from designer.runbook.steps import is_plain_host
@@ -55,7 +54,6 @@ class OneSiteWriter(ArchitectureWriter):
     def services(self, design: Design) -> Iterator[tuple[Text, Message]]:
         need = msg("A domain controller and a DNS server that do not depend on these servers.")
         yield name_services_need(design, need)
-        yield from witness_needs(design, msg("Witness"))
         if backup_plan(design) is None:
             yield msg("Backup"), msg("A copy kept at another location, and a tested way to restore it.")
         if replacement := _replacement_need(design):

@@ -27,7 +27,6 @@ from designer.report.sections.by_architecture.cluster_texts import (
     link_rates,
     name_services_need,
     quorum_text,
-    witness_needs,
     witness_phrase,
 )
 from designer.report.sections.by_architecture.stretched_failback import stretched_failback
@@ -111,7 +110,7 @@ class StretchedWriter(ArchitectureWriter):
             msg("A domain controller and a DNS server that each rack reaches when the other is lost."),
         )
         text = sentences(need.in_document(design), OUTSIDE_THE_CLUSTER)
-        return name_services_need(design, text), *witness_needs(design, msg("Witness"))
+        return (name_services_need(design, text),)
 
     def directory(self, design: Design) -> Iterable[Message | None]:
         return *super().directory(design), _records(design)

@@ -122,6 +122,8 @@ class TwoClustersWriter(ArchitectureWriter):
         if real_clusters(design):
             need = sentences(need, OUTSIDE_THE_CLUSTER)
         yield name_services_need(design, need)
+
+    def witnesses(self, design: Design) -> Iterator[tuple[Text, Message]]:
         for cluster in each_cluster(design):
             yield from witness_needs(cluster, msg("Witness of {name}", name=cluster.cluster.name))
 

@@ -15,7 +15,7 @@ from designer.report.sections.hld.options import options_chapter
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.hld.servers import servers_section
 from designer.report.sections.hld.storage import storage_section
-from designer.report.sections.story.price import indicative_budget
+from designer.report.sections.story.price import chosen_cost
 from designer.report.sections.views import view_figures
 
 
@@ -32,7 +32,7 @@ def storage_chapter(evidence: Evidence) -> Block | None:
 
 def purchase_chapter(evidence: Evidence) -> Block | None:
     chart = () if evidence.is_comparison else cost_chart(evidence)
-    return purchase_section(evidence.chosen.assessment, chart, indicative_budget(evidence))
+    return purchase_section(evidence.chosen.assessment, chart, chosen_cost(evidence))
 
 
 def networks_chapter(evidence: Evidence) -> Block | None:

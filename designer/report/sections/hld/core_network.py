@@ -1,7 +1,11 @@
-"""Where a design with switches meets the client's network: gateways, loop prevention, and what the client provides."""
+"""Where a design with switches meets the client's network: gateways, loop prevention, and the prerequisites.
+
+A prerequisite is either what an item of the bill must meet, such as a circuit's latency, or something that the client
+provides. The table keeps these apart, so that nothing seems to be both bought and provided.
+"""
 
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 
 from designer.analysis.figures.replication_link import (
     estimated_rate_text,
@@ -10,11 +14,13 @@ from designer.analysis.figures.replication_link import (
     rack_loads,
 )
 from designer.backup.connection import connection_text
-from designer.backup.plan import backup_need_text
+from designer.backup.plan import backup_need_text, backup_plan
 from designer.base.grouping import group_by
+from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import rate_text
-from designer.costs.materials import mediator_host
+from designer.costs.backup import LINE_TITLE
+from designer.costs.materials import assumed_switches, mediator_host
 from designer.help.network_names import networks_text
 from designer.model.design import Design
 from designer.model.link import Network
@@ -22,7 +28,7 @@ from designer.planning.network.cables import Cable, CableUse, cables_of
 from designer.planning.network.routing import Router, has_ring, planned_networks, routed_by
 from designer.planning.sizing.distance import is_own_fibre
 from designer.replica.clusters import clusters_of, used_witness_paths
-from designer.report.content import Block, Cell, Column, Facts, Table, Text
+from designer.report.content import Block, Column, Facts, GroupRow, Row, Table, Text
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.circuits import backup_line_text, circuit_orders, diversity_text, order_sentences
 from designer.storage.racks import SiteText
@@ -30,23 +36,36 @@ from designer.storage.racks import SiteText
 _Row = tuple[Text, Message]
 
 
+@record
+class Prerequisites:
+    """What the bill's items must meet, and what the client provides."""
+
+    billed: tuple[_Row, ...]
+    provided: tuple[_Row, ...]
+
+    def __iter__(self) -> Iterator[_Row]:
+        return iter((*self.billed, *self.provided))
+
+
+def prerequisites_table(needs: Prerequisites, *, may_be_billed: bool) -> Table:
+    """Set ``may_be_billed`` unless the bill is known to have none of the architect's own items."""
+    provided_title = msg("You provide what the bill does not list") if may_be_billed else msg("You provide")
+    rows: list[Row] = []
+    for title, topics in ((msg("For the items of the bill"), needs.billed), (provided_title, needs.provided)):
+        if topics:
+            rows.append(GroupRow(title))
+            rows += topics
+    columns = (Column(msg("Item"), least=105), Column(msg("Requirement"), share=6))
+    return Table(msg("Prerequisites"), columns, tuple(rows), name="client-provides")
+
+
 def core_network_blocks(design: Design) -> tuple[Block, ...]:
     """Return the decisions and the table of the client's part; nothing without switches."""
     if not design.switches:
         return ()
-    needs = (*_uplinks(design), *_routing(design), *_circuits(design), *_backup(design), *_services(design))
-    columns = (Column(msg("Item"), least=105), Column(msg("Requirement"), share=3))
-    return (
-        Facts(
-            (*_gateways(design), (msg("Loop prevention"), sentences(*_loop_prevention(design)))), name="core-network"
-        ),
-        Table(
-            msg("What the client provides"),
-            columns,
-            tuple((Cell(item, strong=True), text) for item, text in needs),
-            name="client-provides",
-        ),
-    )
+    needs = _prerequisites(design, _circuits(design), (*_uplinks(design), *_routing(design)))
+    decisions = (*_gateways(design), (msg("Loop prevention"), sentences(*_loop_prevention(design))))
+    return Facts(decisions, name="core-network"), prerequisites_table(needs, may_be_billed=True)
 
 
 def core_network_topics(design: Design) -> Iterator[_Row]:
@@ -62,8 +81,34 @@ def core_network_topics(design: Design) -> Iterator[_Row]:
     )
 
 
-def client_topics(design: Design) -> Iterator[_Row]:
-    """Yield what the client provides, with one row for each party or place."""
+def client_topics(design: Design) -> Prerequisites:
+    """Return the prerequisites in short, with one row for each party or place."""
+    return _prerequisites(design, _circuits_in_short(design), (_network_in_short(design),))
+
+
+def _prerequisites(design: Design, circuits: Iterable[_Row], network: Iterable[_Row]) -> Prerequisites:
+    """Circuits and a backup line are in the bill, unless the client has them already."""
+    billed: list[_Row] = []
+    provided: list[_Row] = []
+    if all(order.owned for order in circuit_orders(design)):
+        provided += circuits
+    else:
+        billed += circuits
+    provided += network
+
+    plan = backup_plan(design)
+    if ports := connection_text(design):
+        provided.append((msg("Network for the backup"), ports))
+    if plan and (line := backup_line_text(design)):
+        supplier = provided if plan.policy.owned else billed
+        supplier.append((LINE_TITLE, line))
+
+    billed += _witness_and_mediator(design)
+    provided += writer_of(design).services(design)
+    return Prerequisites(tuple(billed), tuple(provided))
+
+
+def _circuits_in_short(design: Design) -> Iterator[_Row]:
     if orders := circuit_orders(design):
         text = sentences(
             *order_sentences(design, orders),
@@ -75,18 +120,18 @@ def client_topics(design: Design) -> Iterator[_Row]:
         source = msg("Between the sites") if is_own_fibre(design) else msg("From the carrier")
         yield SiteText(source, msg("Between the racks")).in_document(design), text
     yield from _latency(design)
-    yield from _backup(design)
+
+
+def _network_in_short(design: Design) -> _Row:
     if design.switches:
         uplinks = Counter(cable.rate_mbit for cable in cables_of(design) if cable.use is CableUse.UPLINK)
         ports = tuple(msg("{n} × {rate}", n=count, rate=rate_text(rate)) for rate, count in uplinks.items())
         routing = (text for _, text in _routing(design))
-        yield (
-            msg("Core network"),
-            sentences(msg("Ports for the uplinks: {ports}.", ports=ports), *routing, _no_bridging(design)),
-        )
-    else:
-        yield msg("Network"), msg("Redundant switches and cabling for the nodes.")
-    yield from _services(design)
+        text = sentences(msg("Ports for the uplinks: {ports}.", ports=ports), *routing, _no_bridging(design))
+        return msg("Core network"), text
+    if assumed_switches(design):
+        return msg("Core network"), msg("Ports for the uplinks, and cabling for the nodes.")
+    return msg("Network"), msg("Redundant switches and cabling for the nodes.")
 
 
 def _needs(design: Design, rounded: Callable[[float], Message]) -> Iterator[Message]:
@@ -99,11 +144,6 @@ def _needs(design: Design, rounded: Callable[[float], Message]) -> Iterator[Mess
             )
         elif load.total_mbit:
             yield msg("Storage traffic needs {rate}.", rate=rounded(load.total_mbit))
-
-
-def _backup(design: Design) -> Iterator[_Row]:
-    if text := connection_text(design):
-        yield msg("Backup"), sentences(text, backup_line_text(design))
 
 
 def _latency(design: Design) -> Iterator[_Row]:
@@ -212,8 +252,8 @@ def _circuits(design: Design) -> Iterator[_Row]:
         )
 
 
-def _services(design: Design) -> Iterator[_Row]:
-    yield from writer_of(design).services(design)
+def _witness_and_mediator(design: Design) -> Iterator[_Row]:
+    yield from writer_of(design).witnesses(design)
     if (mediator := mediator_host(design)) is not None:
         yield msg("Mediator"), msg("A host that both arrays' management ports reach: {host}.", host=mediator)
     if sites := tuple(dict.fromkeys(design.name_of(path.site) for path in used_witness_paths(design))):

@@ -8,7 +8,6 @@ from collections.abc import Iterator
 from designer.backup.plan import backup_plan
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import MIB_PER_GIB, memory_text
-from designer.costs.backup import BACKUP
 from designer.costs.bill import billed_costs
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
@@ -23,7 +22,7 @@ from designer.replica.sizing import replicated_vms
 from designer.report.by_kind import POOL_ALERT, texts_for
 from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Bullets, Paragraph, Section
-from designer.report.left_out import may_list_more, priced_as
+from designer.report.left_out import backup_item_names, has_own_items
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.runbook.provisioning.encryption import encrypts_migrations
 from designer.storage.capacity.logs import log_volumes
@@ -105,14 +104,10 @@ def _need_for_backup(design: Design) -> tuple[Message, ...]:
 
 def _backup_in_bill(design: Design, prices: PriceList) -> Message:
     cost = billed_costs(design, prices)
-    items = tuple(msg("“{title}”", title=name) for name in priced_as(BACKUP, design, cost))
-    has_other_named_items = may_list_more(design, cost)
-    if items and has_other_named_items:
+    if items := tuple(msg("“{title}”", title=name) for name in backup_item_names(design, cost)):
         return msg("For backup, the bill has {items}.", items=items)
-    if items:
-        return msg("For backup, the bill has only {items}.", items=items)
-    if has_other_named_items:
-        return msg("Backup software, storage and any off-site or immutable copy are extra, unless the bill lists them.")
+    if has_own_items(cost):
+        return msg("Whoever supplies them, backup needs software, storage, and an off-site or immutable copy.")
     return msg("Backup software and storage, including any off-site or immutable copy, are not in the bill.")
 
 

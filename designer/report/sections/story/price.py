@@ -12,8 +12,8 @@ from designer.comparison.summary import answers
 from designer.comparison.summary.key_rows import cost_reference
 from designer.costs.difference import cost_difference
 from designer.report.evidence import Evidence
-from designer.report.sections.budget import budget_sentence, period_text
-from designer.report.stated_cost import CostSum, StatedCost, stated_budget, stated_cost
+from designer.report.sections.budget import cost_sentence
+from designer.report.stated_cost import CostForm, CostSum, StatedCost, stated_cost
 
 
 class ComparedCosts:
@@ -27,6 +27,11 @@ class ComparedCosts:
 
     def stated(self, variant: Assessment) -> StatedCost | None:
         return stated_cost(variant, with_budget=self._with_budget)
+
+    def is_quoted(self, variant: Assessment) -> bool:
+        """Whether the cost itself says which part of it is estimated."""
+        cost = self.stated(variant)
+        return cost is not None and cost.form is CostForm.QUOTED
 
     def text(self, variant: Assessment) -> Message:
         """Give the cost alone. Beside a reference of "100 %", an amount needs its percentage to be comparable."""
@@ -58,22 +63,22 @@ class ComparedCosts:
 
 
 def price_sentence(evidence: Evidence) -> Message:
-    cost = stated_cost(evidence.chosen.assessment, with_budget=evidence.project.document.indicative_budget)
+    cost = chosen_cost(evidence)
     if cost is None and evidence.chosen.assessment.total.typed_amount:
         return msg("Some parts are priced; the total awaits the remaining quotations.")
     if cost is None or cost.total == CostSum(0):
         return msg("The price awaits the suppliers' quotations.")
-    if cost.is_budget:
-        return budget_sentence(cost)
-    total = msg("The design costs {amount} {period}.", amount=cost.text, period=period_text(cost))
-    parts = msg(
-        "That is {purchase} to buy, and {yearly} a year.",
-        purchase=cost.purchase.text(cost.currency),
-        yearly=cost.yearly.text(cost.currency),
-    )
-    return sentences(total, parts if cost.yearly.priced else None)
+    if cost.is_budget or not cost.yearly.priced:
+        return cost_sentence(cost)
+    purchase = cost.purchase.text(cost.currency)
+    yearly = cost.yearly.text(cost.currency)
+    if cost.form is CostForm.QUOTED:
+        parts = msg("The quoted part is {purchase} to buy, and {yearly} a year.", purchase=purchase, yearly=yearly)
+    else:
+        parts = msg("That is {purchase} to buy, and {yearly} a year.", purchase=purchase, yearly=yearly)
+    return sentences(cost_sentence(cost), parts)
 
 
-def indicative_budget(evidence: Evidence) -> StatedCost | None:
-    """Return the budget of the variant that the document describes, if that is its stated cost."""
-    return stated_budget(evidence.chosen.assessment, with_budget=evidence.project.document.indicative_budget)
+def chosen_cost(evidence: Evidence) -> StatedCost | None:
+    """Return the stated cost of the variant that the document describes."""
+    return stated_cost(evidence.chosen.assessment, with_budget=evidence.project.document.indicative_budget)

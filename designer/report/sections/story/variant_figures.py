@@ -13,7 +13,7 @@ from designer.base.texts import Message, msg, msg_n
 from designer.comparison.ranking.order import can_be_ranked, ranked
 from designer.costs.bill import excluded_text
 from designer.report.content import Cell, Tone
-from designer.report.left_out import bill_may_list_more, left_out_of_bill
+from designer.report.left_out import bill_has_own_items, further_needs
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.price import ComparedCosts
@@ -51,7 +51,7 @@ class VariantFigures:
     @property
     def cost_title(self) -> Message:
         title = msg_n("Cost, {n} year", "Cost, {n} years", self._chosen.total.years)
-        if any(variant.total.is_estimated for variant in self.variants):
+        if any(variant.total.is_estimated and not self.costs.is_quoted(variant) for variant in self.variants):
             return msg("{value} ({origin})", value=title, origin=msg("estimated"))
         return title
 
@@ -100,9 +100,9 @@ class VariantFigures:
 
 
 def _extras_note(chosen: Assessment) -> Message:
-    if bill_may_list_more(chosen):
+    if bill_has_own_items(chosen):
         return msg("Items outside the bill are extra.")
-    return msg("Items such as {item} are extra.", item=left_out_of_bill(chosen)[:_MOST_EXTRAS])
+    return msg("Items such as {item} are extra.", item=further_needs(chosen.design)[:_MOST_EXTRAS])
 
 
 def targets_cell(variant: Assessment) -> Cell:

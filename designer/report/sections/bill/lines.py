@@ -1,0 +1,251 @@
+"""The lines of a bill, as they are ordered. Both design documents and the workbook print these.
+
+A part has one price, but may be ordered as several products. A pool's server becomes two lines, the server and its
+drives. Each has the price of its row in the price list; a price that was typed is that of the whole part, and so stands
+in the server's line. Either way the lines add up to the part's cost.
+"""
+
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from designer.base.record import record
+from designer.base.texts import Message, msg, with_commas
+from designer.costs.bill import marked_to_check
+from designer.costs.circuits import circuit_lots
+from designer.costs.licences import licence_counts, unit_name
+from designer.costs.listing import ListedComponent
+from designer.costs.materials import circuits_of, local_cables, local_storage
+from designer.costs.parts import (
+    FABRIC,
+    MEDIATOR,
+    OTHER,
+    OWN_DISKS,
+    WITNESS_LINK,
+    BomItem,
+    PartGroup,
+    listed_parts,
+    marked_existing,
+    own_disks_text,
+    server_with_rdma_text,
+)
+from designer.costs.pricing import PartCost, Pricing, billed_parts
+from designer.costs.specifications import product_word
+from designer.model.design import Design
+from designer.model.drives import drive_text
+from designer.model.link import NetworkLink, ReplicationLink
+from designer.model.node import Node
+from designer.model.prices import NO_PRICE, Price, PriceColumn, PriceList
+from designer.planning.extent import inter_site_links
+from designer.planning.sizing.distance import is_own_fibre
+from designer.report.content import Text
+from designer.report.sections.bill.locations import counted_places, location_of
+from designer.report.terms import medium_text
+from designer.topology.carriers import is_on_routes
+
+_SERVERS = msg("Servers")
+_STORAGE = msg("Storage")
+_SWITCHES = msg("Switches")
+_LINKS = msg("Links")
+_CABLES = msg("Cables")
+_LICENCES = msg("Licences")
+_BACKUP = msg("Backup")
+_BOXES = msg("Other equipment")
+_OTHER = msg("Other costs")
+_HEADINGS = (_SERVERS, _STORAGE, _SWITCHES, _LINKS, _CABLES, _LICENCES, _BACKUP, _BOXES, _OTHER)
+_HEADING_BY_GROUP = {
+    PartGroup.SERVERS: _SERVERS,
+    PartGroup.ARRAYS: _STORAGE,
+    PartGroup.SWITCHES: _SWITCHES,
+    PartGroup.LINKS: _LINKS,
+    PartGroup.LICENCES: _LICENCES,
+    PartGroup.BACKUP: _BACKUP,
+    PartGroup.BOXES: _BOXES,
+    PartGroup.OTHER: _OTHER,
+}
+_HEADING_BY_PRODUCT = {FABRIC: _SWITCHES, MEDIATOR: _STORAGE, "witness": _SERVERS, WITNESS_LINK: _LINKS}
+"""These count as other costs, but a reader looks for them beside their like."""
+
+
+@record
+class BillLine:
+    """Equal units with the ``price`` of one. ``title`` specifies them; ``name`` and ``part_number`` are the list's."""
+
+    title: Message
+    count: int
+    price: Price = NO_PRICE
+    where: Text = ""
+    name: str = ""
+    part_number: str = ""
+    remark: Message | None = None
+    """What the units are for, or why there are so many."""
+    unlisted_text: Message | None = None
+    is_told_by_name: bool = False
+    """Whether the title adds nothing to a name, as for a drive or a licence."""
+    is_included: bool = False
+    """Whether the price of another line covers it."""
+    is_owned: bool = False
+
+    @property
+    def purchase(self) -> float:
+        return self.count * (self.price.once or 0)
+
+    @property
+    def yearly(self) -> float:
+        return self.count * (self.price.yearly or 0)
+
+
+def bill_lines(design: Design, prices: PriceList, *, in_detail: bool) -> dict[Message, list[BillLine]]:
+    """Return the lines under their headings. ``in_detail`` names each link, and says how the licences are counted."""
+    pricing = Pricing(design, prices)
+    groups: dict[Message, list[BillLine]] = {heading: [] for heading in _HEADINGS}
+    for part in _parts(design, prices):
+        cost = PartCost(part, pricing.years) if part.owned else pricing.cost_of(part)
+        heading = _HEADING_BY_PRODUCT.get(product_word(part.kind), _HEADING_BY_GROUP[part.group])
+        is_optional = heading in {_BOXES, _OTHER}
+        if cost.price.is_entered or not is_optional:
+            groups[heading] += [_marked(line, cost) for line in _lines_of(design, cost, in_detail=in_detail)]
+    groups[_CABLES] += _cable_lines(design)
+    return {heading: lines for heading, lines in groups.items() if lines}
+
+
+def _parts(design: Design, prices: PriceList) -> list[BomItem]:
+    """Return the cluster's parts, owned or not, and then the architect's own items."""
+    of_cluster = listed_parts(design)
+    own_items = [part for part in billed_parts(design, prices) if part not in of_cluster and not part.is_replaced]
+    return [*of_cluster, *own_items]
+
+
+def _marked(line: BillLine, cost: PartCost) -> BillLine:
+    if cost.part.owned:
+        return replace(line, title=marked_existing(line.title), is_owned=True)
+    if cost.is_to_check and line.price.is_entered:
+        return replace(line, title=marked_to_check(line.title), is_told_by_name=False)
+    return line
+
+
+def _lines_of(design: Design, cost: PartCost, *, in_detail: bool) -> Iterable[BillLine]:
+    part = cost.part
+    whole = _whole_part(design, cost)
+    element = design.by_id.get(part.subjects[0]) if part.subjects else None
+    if part.group is PartGroup.LICENCES:
+        return _licence_lines(design, cost, whole, in_detail=in_detail)
+    if isinstance(element, Node) and product_word(part.kind) == OWN_DISKS:
+        return (_local_disks_line(design, element, cost, whole),)
+    if isinstance(element, Node) and element.drives and element.id in design.pool_by_node:
+        return _pool_server_lines(design, element, cost, whole)
+    if isinstance(element, NetworkLink | ReplicationLink):
+        line = _named_link_line(design, element, cost, whole) if in_detail else _link_line(design, element, cost, whole)
+        return (line,)
+    if part.kind == OTHER:
+        return (replace(whole, title=msg("Lump sum")),)
+    return (whole,)
+
+
+def _whole_part(design: Design, cost: PartCost) -> BillLine:
+    return BillLine(
+        cost.part.title,
+        cost.part.count,
+        cost.price,
+        where=location_of(design, cost.part),
+        name=cost.listing.name,
+        part_number=cost.listing.part_number,
+        unlisted_text=cost.unlisted_text,
+    )
+
+
+def _as_product(line: BillLine, cost: PartCost, listed: ListedComponent) -> BillLine:
+    """Give the line the count and the name of one of the part's products, and the price that the list gave it."""
+    line = replace(line, count=cost.part.count * listed.component.count, name="", part_number="", unlisted_text=None)
+    if listed.row is None:
+        return replace(line, unlisted_text=msg("not in the price list") if cost.unlisted_text else None)
+    once = listed.row.price.once if _is_from_list(cost, PriceColumn.ONCE) else line.price.once
+    yearly = listed.row.price.yearly if _is_from_list(cost, PriceColumn.YEARLY) else line.price.yearly
+    product = listed.row.product
+    return replace(line, name=product.name, part_number=product.part_number, price=Price(once=once, yearly=yearly))
+
+
+def _is_from_list(cost: PartCost, column: PriceColumn) -> bool:
+    return cost.typed.cell(column) is None and cost.price.cell(column) is not None
+
+
+def _sole_product(cost: PartCost) -> ListedComponent | None:
+    """Return the listed product of which the part has several, unless a typed price is for them all."""
+    if not cost.listing.rows or cost.typed.is_entered:
+        return None
+    listed = cost.listing.components[0]
+    return listed if listed.component.count > 1 else None
+
+
+def _pool_server_lines(design: Design, node: Node, cost: PartCost, whole: BillLine) -> tuple[BillLine, BillLine]:
+    server = replace(whole, title=server_with_rdma_text(design, node))
+    drives = BillLine(
+        drive_text(node),
+        whole.count * node.drives,
+        where=location_of(design, cost.part, each=node.drives),
+        remark=msg("{n} in each server", n=node.drives),
+        is_told_by_name=True,
+        is_included=cost.typed.once is not None,
+    )
+    if not cost.listing.components:
+        return server, drives
+    listed_server, listed_drives = cost.listing.components
+    return _as_product(server, cost, listed_server), _as_product(drives, cost, listed_drives)
+
+
+def _local_disks_line(design: Design, host: Node, cost: PartCost, whole: BillLine) -> BillLine:
+    purpose = own_disks_text(local_storage(design)[host.id])
+    if listed := _sole_product(cost):
+        return _as_product(replace(whole, title=drive_text(host), remark=purpose, is_told_by_name=True), cost, listed)
+    return replace(whole, title=purpose) if whole.name else whole
+
+
+def _link_line(design: Design, link: NetworkLink | ReplicationLink, cost: PartCost, whole: BillLine) -> BillLine:
+    line = replace(whole, title=with_commas(whole.title, "Fibre Channel" if _is_fibre_channel(design, link) else None))
+    if listed := _sole_product(cost):
+        return _as_product(replace(line, title=msg("Circuit of: {link}", link=line.title)), cost, listed)
+    return line
+
+
+def _named_link_line(design: Design, link: NetworkLink | ReplicationLink, cost: PartCost, whole: BillLine) -> BillLine:
+    """A link with cables is ordered circuit by circuit, each at its share of the link's price."""
+    circuits = circuits_of(design, link)
+    if not circuits and isinstance(link, ReplicationLink) and is_on_routes(design, link):
+        return replace(whole, title=msg("Price entered for “{name}”, which has no circuit", name=link.name))
+    if not circuits:
+        return replace(_link_line(design, link, cost, whole), remark=msg("“{title}”", title=link.name))
+
+    medium = medium_text(circuits[0].rate_mbit, is_fibre_channel=_is_fibre_channel(design, link))
+    if is_own_fibre(design) and link in inter_site_links(design):
+        medium = with_commas(medium, msg("own fibre with optics"))
+    title = msg("Circuit of the link “{name}”: {medium}", name=link.name, medium=medium)
+    line = _as_product(whole, cost, cost.listing.components[0]) if cost.listing.rows else whole
+    return replace(line, title=title, count=len(circuits), price=_share_of(cost.price, len(circuits)))
+
+
+def _share_of(price: Price, count: int) -> Price:
+    once = None if price.once is None else price.once / count
+    yearly = None if price.yearly is None else price.yearly / count
+    return Price(once=once, yearly=yearly)
+
+
+def _is_fibre_channel(design: Design, link: NetworkLink | ReplicationLink) -> bool:
+    return any(lot.link == link and lot.is_fibre_channel and not lot.for_hosts for lot in circuit_lots(design))
+
+
+def _licence_lines(design: Design, cost: PartCost, whole: BillLine, *, in_detail: bool) -> Iterator[BillLine]:
+    """An older design may have one sum for all its licences, which are then counted below it."""
+    licences = licence_counts(design)
+    if cost.part.setting == "licences":
+        yield replace(whole, title=msg("All licences"))
+        for licence in licences:
+            title = msg("{product}, {unit}", product=licence.product, unit=unit_name(licence.metric))
+            yield BillLine(title, licence.count, remark=licence.reason if in_detail else None, is_included=True)
+        return
+    reason = next((licence.reason for licence in licences if licence.product in cost.part.subjects), None)
+    yield replace(whole, remark=reason if in_detail else None, is_told_by_name=True)
+
+
+def _cable_lines(design: Design) -> Iterator[BillLine]:
+    for lot in local_cables(design):
+        title = msg("Cable: {medium}", medium=medium_text(lot.rate_mbit, is_fibre_channel=lot.is_fibre_channel))
+        yield BillLine(title, lot.by_site.total(), where=counted_places(design, lot.by_site))

@@ -1,0 +1,172 @@
+"""The bill as a table that reads like a quotation.
+
+Each line has its purchase and its cost for one year, and each of these columns has its sum. The total over the cost
+period belongs to neither, so it stands below them in a row of its own.
+"""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from designer.base.grouping import group_by
+from designer.base.texts import Message, msg, msg_n, one_per_line, sentences, with_commas
+from designer.costs.bill import (
+    EACH_YEAR,
+    PURCHASE,
+    CostFigure,
+    billed_costs,
+    marked_as_example,
+    missing_prices,
+    money_text,
+    unchecked_prices,
+)
+from designer.costs.licences import recovery_rights_text
+from designer.model.design import Design
+from designer.model.prices import PriceList
+from designer.planning.sizing.distance import is_own_fibre
+from designer.report.content import Align, Cell, Column, GroupRow, Row, Table, Text
+from designer.report.sections.bill.lines import BillLine, bill_lines
+from designer.report.stated_cost import CostForm, StatedCost
+from designer.storage.pool_texts import pool_hardware_text
+
+_NO_AMOUNT = "–"
+
+
+def bill_table(
+    design: Design, prices: PriceList, stated: StatedCost | None, first_note: Message, *, in_detail: bool
+) -> Table:
+    """``in_detail`` gives each line's location, for which the unit price makes room."""
+    cost = billed_costs(design, prices)
+    groups = bill_lines(design, prices, in_detail=in_detail)
+    has_part_numbers = any(line.part_number for lines in groups.values() for line in lines)
+    layout = _Layout(cost, has_part_numbers=has_part_numbers, in_detail=in_detail)
+    rows: list[Row] = []
+    for heading, lines in groups.items():
+        rows.append(GroupRow(heading))
+        rows += map(layout.row, lines if in_detail else _each_product_once(lines))
+    if cost is not None:
+        rows.append(layout.sums(cost))
+        if closing := _closing_text(cost, stated):
+            rows.append(GroupRow(closing, is_total=True))
+    note = sentences(first_note, bill_note(design, cost))
+    return Table(msg("Equipment, links and licences"), layout.columns(), tuple(rows), note, name="bill")
+
+
+def total_title(cost: CostFigure | None) -> Message:
+    title = msg("Total") if cost is None or cost.is_complete else msg("Total of the priced items")
+    return marked_as_example(title) if cost is not None and cost.is_example else title
+
+
+def bill_note(design: Design, cost: CostFigure | None) -> Message | None:
+    has_carrier = any(link.switches for link in design.network_links) and not is_own_fibre(design)
+    accessories = msg(
+        "The prices of servers and switches do not cover transceivers, patch panels, boot drives or out-of-band "
+        "management."
+    )
+    remarks = (
+        recovery_rights_text(design),
+        pool_hardware_text(design),
+        accessories if design.switches else None,
+        msg("Nor do they cover the leads from the switches to the carrier's equipment.") if has_carrier else None,
+        None if cost is None else missing_prices(design, cost),
+        unchecked_prices(cost),
+    )
+    return sentences(*remarks) if any(remarks) else None
+
+
+class _Layout:
+    """The columns that this bill needs, and a line's cells in them."""
+
+    def __init__(self, cost: CostFigure | None, *, has_part_numbers: bool, in_detail: bool) -> None:
+        self._has_part_numbers = has_part_numbers
+        self._has_locations = in_detail
+        self._has_purchase = cost is not None
+        self._has_unit_prices = cost is not None and not in_detail
+        self._has_yearly = cost is not None and cost.yearly > 0
+
+    def columns(self) -> tuple[Column, ...]:
+        columns = [Column(msg("Item"), share=6)]
+        if self._has_part_numbers:
+            columns.append(Column(msg("Part number")))
+        if self._has_locations:
+            columns.append(Column(msg("Location"), share=2))
+        columns.append(Column(msg("Quantity"), Align.RIGHT))
+        if self._has_unit_prices:
+            columns.append(Column(msg("Unit price"), Align.RIGHT))
+        if self._has_purchase:
+            columns.append(Column(PURCHASE, Align.RIGHT))
+        if self._has_yearly:
+            columns.append(Column(EACH_YEAR, Align.RIGHT))
+        return tuple(columns)
+
+    def row(self, line: BillLine) -> Row:
+        cells: list[Text] = [_description(line)]
+        if self._has_part_numbers:
+            cells.append(line.part_number)
+        if self._has_locations:
+            cells.append(line.where)
+        cells.append(str(line.count))
+        if self._has_unit_prices:
+            cells.append(_NO_AMOUNT if line.price.once is None else money_text(line.price.once, None))
+        if self._has_purchase:
+            cells.append(_purchase_text(line))
+        if self._has_yearly:
+            cells.append(money_text(line.yearly, None) if line.yearly else _NO_AMOUNT)
+        return tuple(cells)
+
+    def sums(self, cost: CostFigure) -> Row:
+        is_purchase_known = cost.is_complete or cost.purchase > 0
+        amounts: list[Text] = [money_text(cost.purchase, cost.currency) if is_purchase_known else _NO_AMOUNT]
+        if self._has_yearly:
+            amounts.append(money_text(cost.yearly, cost.currency))
+        blanks = [""] * (len(self.columns()) - len(amounts) - 1)
+        return tuple(Cell(text, strong=True) for text in (total_title(cost), *blanks, *amounts))
+
+
+def _closing_text(cost: CostFigure, stated: StatedCost | None) -> Message | None:
+    """Give the cost over the period, unless the sum of the purchases is all that there is to say."""
+    if stated is not None and stated.form is CostForm.QUOTED:
+        title = marked_as_example(msg("Total")) if cost.is_example else msg("Total")
+        amount = stated.text
+    elif cost.yearly:
+        title = total_title(cost)
+        amount = money_text(cost.total, cost.currency)
+    else:
+        return None
+    return msg_n(
+        "{total} over {n} year: {amount}", "{total} over {n} years: {amount}", cost.years, total=title, amount=amount
+    )
+
+
+def _purchase_text(line: BillLine) -> Text:
+    if line.is_included:
+        return msg("included")
+    return _NO_AMOUNT if line.price.once is None else money_text(line.purchase, None)
+
+
+def _description(line: BillLine) -> Message:
+    """Put the name from the price list above what the design asks of the product."""
+    if line.name and line.is_told_by_name:
+        return with_commas(line.name, line.remark)
+    specification = with_commas(line.title, line.remark, line.unlisted_text)
+    return one_per_line(line.name or None, specification)
+
+
+def _each_product_once(lines: Sequence[BillLine]) -> list[BillLine]:
+    """Join the lines that order the same product at the same price, such as two routes or two repositories."""
+
+    def product(line: BillLine) -> object:
+        title = None if line.name or line.part_number else line.title
+        return replace(line, title=msg("{value}", value=title or ""), count=0, where="")
+
+    joined = []
+    for alike in group_by(lines, product).values():
+        by_title = group_by(alike, lambda line: line.title)
+        titles = list(by_title)
+        if len(titles) > 1:
+            titles = [msg("{n} × {facts}", n=_count(same), facts=title) for title, same in by_title.items()]
+        joined.append(replace(alike[0], title=one_per_line(*titles), count=_count(alike)))
+    return joined
+
+
+def _count(lines: Sequence[BillLine]) -> int:
+    return sum(line.count for line in lines)
