@@ -9,7 +9,6 @@ Windows Server licences are counted in two-core packs, and a pack of any size se
 
 import re
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
 from functools import cache
 from math import inf
 
@@ -95,11 +94,6 @@ class PartListing:
         if not self.lacks_size:
             return None
         return msg("drives not in the price list") if self.components[0].row else msg("not in the price list")
-
-    def of_one_product(self) -> "PartListing":
-        """Return the listing for a row of a bill that counts a link's circuits one by one."""
-        singles = (replace(listed, component=replace(listed.component, count=1)) for listed in self.components)
-        return replace(self, components=tuple(singles))
 
     def named(self, title: Message) -> Message:
         """Put the name and the part number before the part's specification."""

@@ -99,7 +99,7 @@ def bill_lines(design: Design, prices: PriceList, *, in_detail: bool) -> dict[Me
     pricing = Pricing(design, prices)
     groups: dict[Message, list[BillLine]] = {heading: [] for heading in _HEADINGS}
     for part in _parts(design, prices):
-        cost = PartCost(part, pricing.years) if part.owned else pricing.cost_of(part)
+        cost = PartCost(part, pricing.years) if part.owned else pricing.cost_of(part).as_ordered()
         heading = _HEADING_BY_PRODUCT.get(product_word(part.kind), _HEADING_BY_GROUP[part.group])
         is_optional = heading in {_BOXES, _OTHER}
         if cost.price.is_entered or not is_optional:
@@ -138,7 +138,8 @@ def _lines_of(design: Design, cost: PartCost, *, in_detail: bool) -> Iterable[Bi
         return (line,)
     if part.kind == OTHER:
         return (replace(whole, title=msg("Lump sum")),)
-    return (whole,)
+    keeps_listed_name = cost.listing.other_row is not None and whole.name.startswith(str(part.title))
+    return (replace(whole, is_told_by_name=keeps_listed_name),)
 
 
 def _whole_part(design: Design, cost: PartCost) -> BillLine:
@@ -212,7 +213,8 @@ def _named_link_line(design: Design, link: NetworkLink | ReplicationLink, cost: 
     if not circuits and isinstance(link, ReplicationLink) and is_on_routes(design, link):
         return replace(whole, title=msg("Price entered for “{name}”, which has no circuit", name=link.name))
     if not circuits:
-        return replace(_link_line(design, link, cost, whole), remark=msg("“{title}”", title=link.name))
+        line = _link_line(design, link, cost, whole)
+        return replace(line, title=msg("{name}: {value}", name=link.name, value=line.title))
 
     medium = medium_text(circuits[0].rate_mbit, is_fibre_channel=_is_fibre_channel(design, link))
     if is_own_fibre(design) and link in inter_site_links(design):

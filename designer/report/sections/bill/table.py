@@ -146,9 +146,8 @@ def _purchase_text(line: BillLine) -> Text:
 def _description(line: BillLine) -> Message:
     """Put the name from the price list above what the design asks of the product."""
     if line.name and line.is_told_by_name:
-        return with_commas(line.name, line.remark)
-    specification = with_commas(line.title, line.remark, line.unlisted_text)
-    return one_per_line(line.name or None, specification)
+        return one_per_line(line.name, line.remark)
+    return one_per_line(line.name or None, with_commas(line.title, line.unlisted_text), line.remark)
 
 
 def _each_product_once(lines: Sequence[BillLine]) -> list[BillLine]:

@@ -46,7 +46,7 @@ def bill_list(design: Design, prices: PriceList, stated: StatedCost | None = Non
     rows: list[Row] = []
     for heading, lines in groups.items():
         for line in lines:
-            item = with_commas(line.title, line.remark) if line.remark else line.title
+            item = msg("{product}. {why}", product=line.title, why=line.remark) if line.remark else line.title
             product = _product_cells(line) if is_listed else ()
             rows.append((heading, item, line.where, *_figures(line, currency, years), *product))
     if rows:
