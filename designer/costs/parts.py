@@ -52,7 +52,7 @@ from designer.model.site import SiteRole
 from designer.model.stored_prices import licence_sum, other_costs_sum, stored_price
 from designer.model.witness import Witness, WitnessKind
 from designer.planning.extent import inter_site_links
-from designer.planning.network.circuit_speeds import bandwidth_text
+from designer.planning.network.circuit_speeds import bandwidth_text, ordered_circuit_mbit
 from designer.planning.network.fabrics import FabricSwitch, fabric_switches
 from designer.planning.network.gateways import fcip_gateways
 from designer.planning.network.host_ports import node_port_mbit, sold_nic_mbit
@@ -308,7 +308,7 @@ def _links(design: Design) -> Iterator[BomItem]:
         yield BomItem(
             spelled_kind(FIBRE, kind) if is_fibre else kind,
             PartGroup.LINKS,
-            with_commas(title, bandwidth_text(design, link), _supply(link.distance_km, is_fibre=is_fibre)),
+            with_commas(title, _ordered_bandwidth(design, link), _supply(link.distance_km, is_fibre=is_fibre)),
             1,
             lot.ids,
             stored_price(link),
@@ -327,6 +327,14 @@ def _gateways(design: Design) -> Iterator[BomItem]:
         yield BomItem(FCIP_GATEWAY, PartGroup.SWITCHES, msg("FCIP gateway"), count, owned=owned)
 
 
+def _ordered_bandwidth(design: Design, link: ReplicationLink | NetworkLink) -> Message:
+    """A replication link is ordered as one circuit for each path: "2 × 8 Gbit/s"."""
+    if isinstance(link, NetworkLink):
+        return bandwidth_text(design, link)
+    rate = rate_text(ordered_circuit_mbit(design, link))
+    return msg("{n} × {rate}", n=link.paths, rate=rate) if link.paths > 1 else rate
+
+
 def _supply(km: int, *, is_fibre: bool) -> Message | None:
     if is_fibre:
         return msg("own fibre with optics")
@@ -335,8 +343,7 @@ def _supply(km: int, *, is_fibre: bool) -> Message | None:
 
 def _link_kind(design: Design, link: ReplicationLink | NetworkLink) -> tuple[str, Message]:
     if isinstance(link, ReplicationLink):
-        title = msg_n("Replication link with {n} path", "Replication link with {n} paths", link.paths)
-        return spelled_kind("replication-link", link.paths), title
+        return spelled_kind("replication-link", link.paths), msg("Replication link")
     if any(design.site(end).role is SiteRole.THIRD for end in (link.a, link.b)):
         return "third-site-link", msg("Network link to the third site")
     return "network-link", msg("Inter-site network link")

@@ -24,6 +24,7 @@ from designer.costs.specifications import (
     specification_of,
 )
 from designer.model.drives import drive_size_text
+from designer.planning.network.circuit_speeds import bundled_circuits
 
 _GIB_PER_TIB = 1024
 _Details = Sequence[Message | str]
@@ -61,7 +62,8 @@ def short_name(kind: str, title: Message, listing: PartListing) -> Message:
         case RepositorySpec(usable_tib=usable_tib):
             noun = msg("Backup repository")
             size = capacity_text(usable_tib * _GIB_PER_TIB)
-        case CircuitSpec(rate_mbit=rate_mbit):
+        # The title of a link of several circuits counts them, as they are ordered.
+        case CircuitSpec(rate_mbit=rate_mbit, paths=None | 1) if bundled_circuits(rate_mbit) == 1:
             product = product_word(kind)
             noun = msg("Circuit") if product == "network-link" else PRODUCT_NAMES[product]
             return with_commas(noun, rate_text(rate_mbit))

@@ -103,7 +103,7 @@ def test_the_bill_and_the_cable_schedule_have_the_same_links_cables_and_switches
     bill = bill_of(studied := analysed(case))
     between, local = split_at_the_sites(studied.design)
     circuits, witness_paths = [], 0
-    for count, item, where in bill["Links"]:
+    for item, where, count in bill["Links"]:
         if "witness" in item:
             witness_paths += int(count)
         else:
@@ -112,17 +112,17 @@ def test_the_bill_and_the_cable_schedule_have_the_same_links_cables_and_switches
             rate = item.removesuffix(", own fibre with optics").rpartition(", ")[2]
             circuits += [(end, rate) for end in ends]
     cables = Counter()
-    for count, item, _ in bill["Cables"]:
+    for item, _, count in bill["Cables"]:
         cables["Fibre Channel" in item, item.rpartition(", ")[2]] += int(count)
 
     assert sorted(circuits) == sorted((f"{row[1]} – {row[3]}", row[5]) for row in between) != []
     assert witness_paths == len({row[3] for row in local if "witness" in row[6]})
     assert cables == Counter((row[3].startswith("FC "), row[5]) for row in local)
-    assert sum(int(row[0]) for row in bill["Switches"]) == len(rows(studied.design, "Switches"))
-    ethernet = [row[1] for row in bill["Switches"] if row[1].startswith("Ethernet")]
+    assert sum(int(row[2]) for row in bill["Switches"]) == len(rows(studied.design, "Switches"))
+    ethernet = [row[0] for row in bill["Switches"] if row[0].startswith("Ethernet")]
     assert all(any(row[5] in item for item in ethernet) for row in local if row[3].startswith("Switch "))
     if studied.design.uses_iscsi:
-        assert not any("HBA" in row[1] for row in bill["Servers"])
+        assert not any("HBA" in row[0] for row in bill["Servers"])
         assert not any(row[0].startswith("FC ") for row in rows(studied.design, "Switches"))
 
 

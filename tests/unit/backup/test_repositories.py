@@ -29,7 +29,7 @@ from designer.model.surroundings import BoxIcon, ExternalBox
 from designer.persistence.codec import decode, encode
 from designer.planning.generate import generate
 from designer.planning.sizing.route_need import route_needs
-from designer.report.left_out import left_out_of
+from designer.report.left_out import further_needs
 from designer.report.sections.hld.core_network import client_topics
 from designer.report.versions.changed_design import design_changes
 from designer.requirements.commands import SwapSites
@@ -120,8 +120,8 @@ def test_a_single_site_buys_two_repositories_and_a_line():
     ]
     assert amounts[CostCategory.BACKUP].amount == pytest.approx(2 * (9500 + 5 * 950))
     assert amounts[CostCategory.CIRCUITS].amount == pytest.approx(5 * 3120)
-    assert any("100\u00a0Mbit/s from the carrier" in str(text) for _, text in client_topics(design))
-    assert [str(item) for item in left_out_of(design, None) if "backup" in str(item)] == ["backup software"]
+    assert any("100\u00a0Mbit/s from the carrier" in str(text) for _, text in client_topics(design).billed)
+    assert [str(item) for item in further_needs(design) if "backup" in str(item)] == ["backup software"]
 
 
 def test_a_campus_cluster_sends_its_copy_outside():

@@ -62,8 +62,7 @@ def test_a_kept_suggestion_follows_the_boxes():
 def test_the_document_shows_every_box_and_buys_those_with_a_price():
     bill = purchase_section(Assessment(WITH)).blocks[1]
 
-    assert [str(cells[-1]) for cells in bill.rows if str(cells[0]).startswith(("Backup", "Users"))] == [
-        "9,000\u00a0EUR"
-    ]
+    lines = [row for row in bill.rows if isinstance(row, tuple)]
+    assert [str(cells[3]) for cells in lines if str(cells[0]).startswith(("Backup", "Users"))] == ["9,000"]
     assert "not assessed: Users (12 branches)" in str(caption_of(WITH))
     assert "not assessed" not in str(caption_of(WITHOUT))

@@ -49,7 +49,7 @@ def test_criteria_and_bills_give_the_same_sums():
 
     for bill in (purchase_section(variant), bill_list(variant.design, variant.prices)):
         texts = set(map(str, texts_in((bill,))))
-        assert "7,000\u00a0EUR" in texts
+        assert any(text.endswith("7,000\u00a0EUR") for text in texts)
         assert {"Migration", "Rack", "1,000", "4,700", "460"} <= {text.removesuffix("\u00a0EUR") for text in texts}
 
 

@@ -138,7 +138,7 @@ def test_both_bills_print_a_stored_mark():
     (design,) = project.designs
 
     assert "price to be checked" in str(bill_list(design, project.prices).rows[0][1])
-    assert "price to be checked" in str(purchase_section(assess(design, project)).blocks[1].rows[0][0])
+    assert "price to be checked" in str(purchase_section(assess(design, project)).blocks[1].rows[1][0])
 
 
 @pytest.mark.parametrize("kind", ["x", "server/a/b/c/d/e/f", "licence/x/y", "network-link//"])

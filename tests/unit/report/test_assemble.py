@@ -419,11 +419,10 @@ def test_low_level_design_lists_what_has_to_be_bought_and_where_it_goes(evidence
     found = tables(assemble(evidence, Profile.LLD, ""))["Equipment, links and licences"]
     listed = rows(found)
 
-    assert listed[0][0] == "2"
-    assert "96\u00a0GiB" in listed[0][1]
-    assert listed[0][2:] == ["2\u00a0×\u00a0Praha"]
-    assert listed[1][0] == "1"
-    assert "64\u00a0GiB" in listed[1][1]
+    assert "96\u00a0GiB" in listed[0][0]
+    assert listed[0][1:] == ["2\u00a0×\u00a0Praha", "2"]
+    assert "64\u00a0GiB" in listed[1][0]
+    assert listed[1][2] == "1"
     assert [len(column) for column in listed] == [3] * len(listed)
 
 
@@ -437,8 +436,8 @@ def test_bill_of_materials_has_prices_where_somebody_entered_them():
 
     listed = rows(tables(assemble(evidence, Profile.LLD, ""))["Equipment, links and licences"])
 
-    assert listed[0][-1] == "30,000\u00a0EUR"
-    assert listed[-1] == ["", "Total of the priced items", "", "30,500\u00a0EUR"]
+    assert listed[0][-1] == "30,000"
+    assert listed[-1] == ["Total of the priced items", "", "", "30,500\u00a0EUR"]
 
 
 @pytest.mark.slow

@@ -127,23 +127,23 @@ def test_the_total_follows_from_counts_unit_prices_and_years():
     design = changed_all(build(Blueprint(2, 2)), "nodes", cost=10_000)
     design = changed_all(design, "replication_links", cost=500, cost_per_year=1000)
     design = design.evolve(cluster=design.cluster.evolve(costs=Costs(currency="EUR", years=3)))
-    bill = rows(purchase_section(Assessment(design)), "Item")
+    section = purchase_section(Assessment(design))
+    bill = rows(section, "Item")
 
-    assert [cells for cells in bill.values() if cells[-1] != "–"] == [
-        ["4", "10,000", "–", "40,000 EUR"],
-        ["1", "500", "1,000", "3,500 EUR"],
-        ["", "", "", "40,500 EUR"],
-        ["", "", "1,000", "3,000 EUR"],
-        ["", "", "", "43,500 EUR"],
+    assert [cells for cells in bill.values() if cells[-2] != "–"] == [
+        ["4", "10,000", "40,000", "–"],
+        ["1", "500", "500", "1,000"],
+        ["", "", "40,500 EUR", "1,000 EUR"],
     ]
     assert "Total of the priced items" in bill
+    assert shown(section.blocks[1].rows[-1].text) == "Total of the priced items over 3 years: 43,500 EUR"
 
 
-def test_without_prices_the_bill_has_only_counts_and_the_client_provides_the_witness():
+def test_without_prices_the_bill_has_only_counts_and_the_witness_has_its_requirement():
     section = purchase_section(Assessment(on("activecluster")))
 
     assert all(len(cells) == 1 for cells in rows(section, "Item").values())
-    assert "TCP 443" in rows(section, "You provide")["Witness"][0]
+    assert "TCP 443" in rows(section, "Topic")["Witness"][0]
 
 
 def test_the_assumptions_are_the_design_s_own_and_only_those_of_its_storage():

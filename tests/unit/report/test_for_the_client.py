@@ -15,7 +15,7 @@ from designer.planning.sizing.distance import with_site_distance
 from designer.report.assemble import assemble
 from designer.report.content import Paragraph, texts_in, texts_of
 from designer.report.languages import document_translators
-from designer.report.left_out import left_out_of_bill
+from designer.report.left_out import further_needs
 from designer.report.profile import Profile
 from designer.report.sections.hld.core_network import client_topics
 from designer.report.sections.hld.operations import (
@@ -42,20 +42,20 @@ def provided(design) -> dict[str, str]:
     return {plain(topic): plain(text) for topic, text in client_topics(design)}
 
 
-def left_out(design, *costs: NamedCost) -> list[str]:
-    return [plain(item) for item in left_out_of_bill(Assessment(design, prices=PriceList(named_costs=costs)))]
+def left_out(design) -> list[str]:
+    return [plain(item) for item in further_needs(design)]
 
 
 def test_the_carrier_gets_the_circuits_that_the_bill_has():
     order = provided(MIRRORED)["From the carrier"]
     bill = purchase_section(Assessment(MIRRORED)).blocks[1]
-    counts = {plain(title): count for title, count in bill.rows}
+    counts = {plain(title): count for title, count in (row for row in bill.rows if isinstance(row, tuple))}
 
     assert "2 × Ethernet layer 2 at 5 Gbit/s for the LAN. 2 × Fibre Channel at 8 Gbit/s for replication." in order
     assert "share no duct" in order
     assert counts["Inter-site network link, 5 Gbit/s, 30 km"] == "2"
-    assert counts["Replication link with 2 paths, 16 Gbit/s, 30 km, as 2 × Fibre Channel at 8 Gbit/s"] == "1"
-    assert [title[:8] for title in counts][2:4] == ["Ethernet", "Fibre Ch"]
+    assert counts["Replication link, 2 × 8 Gbit/s, 30 km, Fibre Channel"] == "1"
+    assert [title[:8] for title in counts][4:6] == ["Ethernet", "Fibre Ch"]
 
 
 def test_the_limit_of_latency_is_the_strictest_and_the_distance_gives_what_to_expect():
@@ -83,29 +83,34 @@ def test_the_bill_leaves_out_what_has_no_price():
     box = ExternalBox(id="box", name="Veeam", icon=BoxIcon.BACKUP, price=Price(once=9000))
 
     assert left_out(SMALL)[:3] == ["backup", "the migration of the VMs", "installation services"]
-    assert left_out(SMALL.evolve(boxes=(box,)))[0] == "the migration of the VMs"
     assert "FCIP gateways" not in left_out(changed_all(SMALL, "replication_links", protocol=LinkProtocol.FCIP))
     assert "immutable copy, are not in the bill" in plain(backup_section(SMALL).blocks[0].text)
-    assert "the bill has only “Veeam”" in plain(backup_section(SMALL.evolve(boxes=(box,))).blocks[0].text)
+    assert "the bill has “Veeam”" in plain(backup_section(SMALL.evolve(boxes=(box,))).blocks[0].text)
 
 
-@pytest.mark.parametrize(
-    "name", ["Backup power (UPS)", "Backup internet line", "Remote Desktop Services licences", "KVM switch"]
-)
-def test_a_typed_name_takes_nothing_off_the_exclusions(name):
-    box = ExternalBox(id="box", name=name, price=Price(once=900))
+@pytest.mark.parametrize("name", ["Installation and migration", "Veeam", "Backup power (UPS)"])
+def test_a_bill_with_own_items_says_what_is_needed_and_not_that_it_is_left_out(name):
+    prices = PriceList(named_costs=(NamedCost(name=name, price=Price(once=900)),))
 
-    assert left_out(SMALL, NamedCost(name=name, price=Price(once=900))) == left_out(SMALL)
-    assert left_out(SMALL.evolve(boxes=(box,))) == left_out(SMALL)
+    chapters = (purchase_section(Assessment(SMALL, prices=prices)), backup_section(SMALL, prices))
+    text = " | ".join(map(plain, texts_in(chapters)))
+
+    assert "Whoever supplies them, the project needs backup, the migration of the VMs" in text
+    assert not re.search(r"leaves out|[Nn]ot included, |not in the bill|are extra|You provide \|", text)
 
 
-def test_the_exclusions_make_an_exception_for_items_that_the_architect_named():
-    prices = PriceList(named_costs=(NamedCost(name="Backup and migration", price=Price(once=900)),))
+def test_the_client_provides_no_circuit_witness_or_switch_that_the_bill_has():
+    needs = client_topics(MIRRORED)
 
-    opener = purchase_section(Assessment(SMALL, prices=prices)).blocks[0].text
+    assert {"From the carrier", "Latency (RTT)", "Witness"} <= {plain(topic) for topic, _ in needs.billed}
+    assert [plain(topic) for topic, _ in needs.provided] == ["Core network", "Active Directory and DNS"]
+    assert not any("switches" in plain(text) for _, text in needs.provided)
 
-    assert "Not included, unless the bill has an item for them: backup, the migration" in plain(opener)
-    assert "are extra, unless the bill lists them" in plain(backup_section(SMALL, prices).blocks[0].text)
+
+def test_the_client_provides_the_circuits_that_it_owns():
+    owned = changed_all(changed_all(MIRRORED, "network_links", owned=True), "replication_links", owned=True)
+
+    assert "From the carrier" in {plain(topic) for topic, _ in client_topics(owned).provided}
 
 
 def test_the_closing_chapters_open_with_a_sentence_and_give_the_architect_no_orders():
@@ -127,13 +132,3 @@ def test_no_default_site_name_is_capitalised_inside_a_sentence(sample):
 
     for translator in document_translators(evidence.project.document, ENGLISH):
         assert [text for text in map(translator.render, texts) if inside.search(text)] == []
-
-
-@pytest.mark.parametrize("name", ["Installation services", "instalační služby"])
-def test_a_cost_of_exactly_that_name_takes_an_entry_off_what_the_bill_leaves_out(name):
-    prices = PriceList(named_costs=(NamedCost(name=name, price=Price(once=9000)),))
-
-    entries = left_out(SMALL, *prices.named_costs)
-
-    assert set(left_out(SMALL)) - set(entries) == {"installation services"}
-    assert "unless" not in plain(purchase_section(Assessment(SMALL, prices=prices)).blocks[0].text)

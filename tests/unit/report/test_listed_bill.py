@@ -44,7 +44,8 @@ def test_a_bill_has_name_and_part_number_and_no_assumed_cpu(tmp_path, name, prof
 
     text = text_of(written(tmp_path, project, name, "--profile", profile))
 
-    assert "Model {24} + 4 × SSD (SRV-24 + 4 × NV-7153): Server" in text
+    assert "Model {24}" in text
+    assert (text.count("SRV-24"), text.count("NV-7153")) == (1, 1)
     assert "Xeon" not in text
     assert "Secret" not in text
 

@@ -38,7 +38,8 @@ def cluster(product: str, nodes: int = 2, layout: NetworkLayout = NetworkLayout.
 
 def rows(caption: str, *blocks: Section | Table) -> list[list[str]]:
     table = next(block for block in walk(blocks) if isinstance(block, Table) and str(block.caption) == caption)
-    return [[said(cell.text if isinstance(cell, Cell) else cell) for cell in row] for row in table.rows]
+    lines = [row for row in table.rows if isinstance(row, tuple)]
+    return [[said(cell.text if isinstance(cell, Cell) else cell) for cell in row] for row in lines]
 
 
 def said(text) -> str:
@@ -204,22 +205,22 @@ def test_every_gateway_has_a_holder_and_every_device_an_address():
     assert len({row[-1] for row in devices}) == len(devices)
 
 
-def test_one_table_says_what_the_client_provides():
-    needs = dict(rows("What the client provides", networks_section(switched())))
+def test_one_table_has_the_prerequisites_of_the_bill_and_then_what_the_client_provides():
+    needs = dict(rows("Prerequisites", networks_section(switched())))
 
     assert list(needs) == [
-        "Uplinks",
-        "Gateways",
         "Bandwidth",
         "Circuits of “LAN A”",
         "Circuits of “LAN B”",
         "Circuits of “Replication”",
         "Latency (RTT)",
         "Cable routes",
-        "Active Directory and DNS",
         "Witness",
         "Mediator",
         "Paths to witness and mediator",
+        "Uplinks",
+        "Gateways",
+        "Active Directory and DNS",
     ]
     assert "Management (VLAN 10) and VMs (VLAN 100)" in needs["Uplinks"]
     assert "9000 bytes" in needs["Circuits of “LAN A”"]
@@ -238,7 +239,7 @@ def test_the_bill_names_what_can_be_ordered():
     assert "2 × NIC 25 Gbit/s with 4 ports" in bill  # for six ports in use
     assert "Ethernet switch with 24 ports, 25 Gbit/s, 1 Gbit/s, MLAG" in bill
     assert "MLAG, VRRP" in prose(materials_section(SimpleNamespace(design=switched("s2d-stretch"))))
-    assert "Datacenter, per two-core pack." in bill
+    assert "Datacenter, per two-core pack" in bill
 
 
 @pytest.mark.slow

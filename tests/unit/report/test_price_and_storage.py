@@ -19,7 +19,7 @@ from designer.report.sections.hld.chapters import storage_chapter
 from designer.report.sections.hld.cost_chart import cost_chart
 from designer.report.sections.hld.options import options_chapter
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.sections.story.price import indicative_budget
+from designer.report.sections.story.price import chosen_cost
 from designer.report.sections.story.storage_reason import storage_reason
 from designer.report.sections.summary import summary_section
 from designer.report.slides.decision import decision_slide
@@ -84,7 +84,7 @@ def test_summary_and_slide_give_the_same_range_and_only_on_request(single):
 
 @pytest.mark.slow
 def test_a_complete_bill_needs_no_range():
-    assert indicative_budget(with_details(gathered("active-active"), indicative_budget=True)) is None
+    assert not chosen_cost(with_details(gathered("active-active"), indicative_budget=True)).is_budget
 
 
 @pytest.mark.every_case

@@ -55,7 +55,7 @@ def prerequisites_table(needs: Prerequisites, *, may_be_billed: bool) -> Table:
         if topics:
             rows.append(GroupRow(title))
             rows += topics
-    columns = (Column(msg("Item"), least=105), Column(msg("Requirement"), share=6))
+    columns = (Column(msg("Topic"), least=105), Column(msg("Requirement"), share=6))
     return Table(msg("Prerequisites"), columns, tuple(rows), name="client-provides")
 
 

@@ -1,23 +1,31 @@
 """A variant has one cost in every part of a document, and from one version to the next."""
 
+import re
+from dataclasses import replace
 from functools import cache
 
 import pytest
 
 from designer.base.texts import ENGLISH
+from designer.costs.bill import costs
 from designer.costs.price_rows import price_rows
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.prices import Price, PriceList
 from designer.model.project import Project
 from designer.persistence.codec import decode, encode
 from designer.planning.blueprint import Blueprint, build
+from designer.report.chapter import Chapter
 from designer.report.content import texts_in
 from designer.report.evidence import gather
+from designer.report.handover.open_items import open_items
+from designer.report.office.worksheets import worksheets
 from designer.report.sections.budget import budget_table
 from designer.report.sections.comparison import criteria_section
 from designer.report.sections.hld.chapters import purchase_chapter
 from designer.report.sections.hld.options import options_chapter
+from designer.report.sections.inventory.materials import materials_section
 from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.price import chosen_cost
 from designer.report.sections.summary import summary_section
 from designer.report.slides.options import options_slide
 from designer.report.slides.typesetter import SlideTypesetter
@@ -30,6 +38,7 @@ from designer.report.versions.issuing import issue_command
 
 BUDGET = "20,000,000 to 21,000,000 EUR"
 """Two servers of 10,000,000, and an estimate for the arrays that disappears in the rounding."""
+QUOTED = r"20,000,000 EUR quoted, about \d\d,000 EUR estimated"
 NEXT_BUDGET = "30,000,000 to 31,000,000 EUR over 5 years (indicative)"
 
 
@@ -47,8 +56,8 @@ def subject(project):
 
 
 @cache
-def issued(*, with_budget=True):
-    project = priced(Project(designs=(build(Blueprint(1, 1, vms=2)),)), with_budget=with_budget)
+def issued(server=10_000_000, *, with_budget=True):
+    project = priced(Project(designs=(build(Blueprint(1, 1, vms=2)),)), server, with_budget=with_budget)
     return decode(encode(issue_command(subject(project), "1.0", "2026-01-31", ()).apply(project)), "saved")
 
 
@@ -97,10 +106,59 @@ def test_changes_give_both_budgets_and_the_change():
     )
 
 
-def test_without_the_budget_changes_give_no_amount():
+def test_without_the_budget_changes_give_no_amount_while_much_is_estimated():
+    project = priced(issued(server=100_000, with_budget=False), 150_000, with_budget=False)
+
+    assert re.fullmatch(r"Cost: not fully priced → about \d+ % more by our estimate.", changes(project))
+
+
+def with_rest(server, rest):
+    """The bill of two servers at this price, whose other parts are estimated at ``rest``."""
+    project = priced(Project(designs=(build(Blueprint(1, 1, vms=2)),)), server, with_budget=False)
+    cost = costs(project.designs[0], project.prices)
+    return replace(cost, estimated=rest)
+
+
+def test_the_rest_is_given_to_two_digits_where_nine_tenths_are_priced():
+    assert plain([with_rest(199_482, 12_650.5).text]) == "398,964 EUR quoted, about 13,000 EUR estimated"
+    assert plain([with_rest(45_000, 10_000).text]) == "90,000 EUR quoted, about 10,000 EUR estimated"
+    assert plain([with_rest(45_000, 10_001).text]) == "90,000 EUR (prices missing)"
+
+
+@pytest.mark.slow
+def test_every_output_gives_the_quoted_part_and_the_same_rest():
+    designs = (build(Blueprint(1, 1, vms=2)), build(Blueprint(2, 2, vms=2)))
+    project = priced(Project(designs=designs, recommended=designs[0].id), with_budget=False)
+    evidence = gather(project, ENGLISH, BundledRuler())
+    advice = ClientAdvice(evidence)
+    slide = options_slide(advice, SlideWording(advice), SlideTypesetter(ENGLISH, BundledRuler()))
+    chapters = [chapter(evidence) for chapter in (summary_section, options_chapter, criteria_section, purchase_chapter)]
+    chapters.append(materials_section(evidence.chosen, project.prices, chosen_cost(evidence)))
+    chapters += worksheets(project, evidence.chosen, set(Chapter) - {Chapter.MATERIALS})
+    outputs = [plain(texts_in((chapter,))) for chapter in chapters]
+    outputs.append(plain(cell.text for cell in slide.parts[0].rows[2]))
+    outputs.append(plain(item.text for item in open_items(subject(project))))
+
+    rests = [set(re.findall(QUOTED, text)) for text in outputs]
+
+    assert len(rests[0]) == 1
+    assert rests == [rests[0]] * len(outputs)
+
+
+def test_changes_give_both_quoted_parts():
     project = priced(issued(with_budget=False), 11_000_000, with_budget=False)
 
-    assert changes(project) == "Cost: not fully priced → about 10 % more by our estimate."
+    assert current_version(subject(issued(with_budget=False)))
+    assert re.match(f"Cost: {QUOTED}, over 5 years → 22,000,000 EUR quoted", changes(project))
+
+
+def test_a_version_that_printed_no_rest_stays_issued():
+    (version,) = issued(with_budget=False).kept_baselines
+    as_kept_before = version.issued.evolve(cost=version.issued.cost.evolve(estimated_rest=None))
+    project = issued(with_budget=False).evolve(kept_baselines=(version.evolve(issued=as_kept_before),))
+
+    assert current_version(subject(project))
+    assert not changes(project)
 
 
 def test_a_version_that_did_not_keep_its_budget_stays_issued_and_is_quoted_without_one():

@@ -1,0 +1,90 @@
+"""The bill reads like a quotation: lines that can be ordered, and figures that add up as they are printed."""
+
+import pytest
+
+from designer.base.texts import ENGLISH
+from designer.costs.circuits import short_circuit_texts
+from designer.costs.price_rows import price_rows
+from designer.costs.short_names import short_names
+from designer.model.product_size import ProductKind
+from designer.model.project import Project
+from designer.report.content import Cell, GroupRow
+from designer.report.sections.bill.table import bill_table
+from tests.support.estates import estate
+from tests.support.price_lists import drive, product, server, with_list
+from tests.support.prices import enter
+
+pytestmark = pytest.mark.every_case
+
+
+def plain(text):
+    return ENGLISH.render(text.text if isinstance(text, Cell | GroupRow) else text).replace("\u00a0", " ")
+
+
+def printed(project, *, in_detail=False):
+    """The headings of the columns, and then the rows."""
+    table = bill_table(project.designs[0], project.prices, None, "", in_detail=in_detail)
+    rows = [[plain(row)] if isinstance(row, GroupRow) else list(map(plain, row)) for row in table.rows]
+    return [[plain(column.title) for column in table.columns], *rows]
+
+
+def pool(*rows):
+    """Four servers with four drives each."""
+    listed = server(24, 384, 18_000, 1500, name="Model", number="SRV"), drive(7153, 2000.5, name="SSD")
+    return with_list(Project(designs=(estate("s2d-stretch", (2, 2), 8),)), *listed, *rows)
+
+
+def test_a_server_and_its_drives_are_lines_of_their_own_and_the_sums_keep_the_year_apart():
+    head, heading, servers, drives, *_, sums, total = printed(pool())
+
+    assert head == ["Item", "Part number", "Quantity", "Unit price", "Purchase", "Each year"]
+    assert heading == ["Servers"]
+    assert servers[0].startswith("Model\nServer with")
+    assert "SSD" not in servers[0]
+    assert servers[1:] == ["SRV", "4", "18,000", "72,000", "6,000"]
+    assert drives == ["SSD\n4 in each server", "NV-7153", "16", "2,000.50", "32,008", "–"]
+    assert sums == ["Total of the priced items", "", "", "", "104,008 EUR", "6,000 EUR"]
+    assert total == ["Total of the priced items over 5 years: 134,008 EUR"]
+
+
+def test_a_typed_price_of_the_server_includes_its_drives():
+    _, _, servers, drives, *_, sums, _ = printed(enter(pool(), "server", 25_000))
+
+    assert servers[-2:] == ["100,000", "6,000"]
+    assert drives[-4:] == ["16", "–", "included", "–"]
+    assert sums[-2:] == ["100,000 EUR", "6,000 EUR"]
+
+
+def test_without_a_list_or_prices_the_bill_has_only_quantities():
+    assert printed(Project(designs=(estate("s2d-stretch", (2, 2), 8),)))[0] == ["Item", "Quantity"]
+
+
+def test_licences_are_counted_in_the_packs_of_the_list():
+    pack = product(ProductKind.LICENCE, 5000, name="Windows Server Datacenter 16-core", number="DC16", cores=16)
+
+    # 4 × 24 cores are 6 packs.
+    assert ["Windows Server Datacenter 16-core", "DC16", "6", "5,000", "30,000", "–"] in printed(pool(pack))
+
+
+@pytest.mark.parametrize("in_detail", [False, True])
+@pytest.mark.parametrize("storage", ["active-active", "hyper-v-replica"])
+def test_the_printed_columns_add_up(storage, in_detail):
+    project = Project(designs=(estate(storage, (2, 1), 8),))
+    for number, row in enumerate(price_rows(project), start=1):
+        project = enter(project, row.kind, 1000 * number + 0.25, 10 * number)
+
+    *lines, sums = [row for row in printed(project, in_detail=in_detail)[1:] if len(row) > 1]
+
+    for column in (-2, -1):
+        amounts = [float(line[column].replace(",", "")) for line in lines if line[column] not in {"–", "included"}]
+        assert sum(amounts) == float(sums[column].removesuffix(" EUR").replace(",", ""))
+
+
+def test_the_table_of_prices_counts_the_circuits_as_the_overview_does():
+    project = Project(designs=(estate("active-active", (2, 2), 8),))
+    [ordered] = [text for text in map(plain, short_circuit_texts(project.designs[0])) if text.endswith(" FC")]
+
+    names = map(plain, short_names(price_rows(project), ["2+2"]))
+
+    assert ordered.startswith("2 × ")
+    assert any(name.startswith(f"Replication link, {ordered.removesuffix(' FC')}") for name in names)
