@@ -23,7 +23,7 @@ from designer.costs.parts import (
     PartGroup,
     parts_of,
 )
-from designer.costs.pricing import PartCost, Pricing, cost_terms, part_costs
+from designer.costs.pricing import PartCost, Pricing, billed_parts, cost_terms, part_costs
 from designer.costs.specifications import product_word
 from designer.costs.total import lacks_exchange_rate
 from designer.model.design import Design
@@ -167,7 +167,7 @@ def billed_costs(design: Design, prices: PriceList) -> CostFigure | None:
     estimated = [cost for cost in listed if cost.estimate is not None]
     missing = [cost.part for cost in estimated if not cost.price.is_entered]
     half_priced = [cost for cost in estimated if cost.price.is_entered]
-    excluded = _parts_outside_bill(design, prices)
+    excluded = [*_parts_outside_bill(design, prices), *_costs_without_row_price(design, prices)]
     priced_groups = {part_name(item.part) for item in priced}
     return CostFigure(
         currency,
@@ -283,13 +283,24 @@ def _parts_outside_bill(design: Design, prices: PriceList) -> list[BomItem]:
     return [part for part in unpriced_parts(design, prices) if product_word(part.kind) in prices.outside_bill]
 
 
+def _costs_without_row_price(design: Design, prices: PriceList) -> list[BomItem]:
+    if not prices.named_costs and not design.cluster.costs.named_costs:
+        return []
+    pricing = Pricing(design, prices)
+    from_list = [part for part in billed_parts(design, prices) if part.list_row and not part.is_replaced]
+    return [part for part in from_list if pricing.cost_of(part).lacks_row_price]
+
+
 def _omitted(design: Design, unpriced: Sequence[BomItem], priced_groups: set[Message]) -> Iterator[Message | str]:
     """Name a whole group if nothing in it has a price, and otherwise its first few parts without one."""
-    for name, parts in group_by(unpriced, part_name).items():
+    named_costs = [part for part in unpriced if named_cost_place(part.kind)]
+    of_cluster = [part for part in unpriced if part not in named_costs]
+    for name, parts in group_by(of_cluster, part_name).items():
         if name in priced_groups and name not in _OTHER_NAMES.values():
             yield from abbreviated_list(_names(design, [subject for part in parts for subject in part.subjects]))
         else:
             yield name
+    yield from (part.title for part in named_costs)
 
 
 def _empty_cells(half_priced: Sequence[PartCost]) -> list[Message]:

@@ -20,7 +20,7 @@ from designer.costs.components import Component, components_of, edition_named
 from designer.costs.list_rows import ListRow, OtherRow
 from designer.costs.parts import BomItem
 from designer.model.array import ArrayFamily
-from designer.model.prices import Price, PriceColumn
+from designer.model.prices import ListedProduct, OtherProduct, Price, PriceColumn
 from designer.model.product_size import ProductKind, ProductSize, can_stand_for, family_named
 
 _CHOSEN_FROM_LIST = frozenset(ProductKind) - {ProductKind.CIRCUIT, ProductKind.LICENCE}
@@ -55,6 +55,12 @@ class PartListing:
     @property
     def rows(self) -> tuple[ListRow, ...]:
         return tuple(listed.row for listed in self.components if listed.row)
+
+    @property
+    def products(self) -> tuple[ListedProduct | OtherProduct, ...]:
+        if self.other_row:
+            return (self.other_row.product,)
+        return tuple(row.product for row in self.rows)
 
     @property
     def priced_count(self) -> int:
@@ -95,9 +101,13 @@ class PartListing:
             return None
         return msg("drives not in the price list") if self.components[0].row else msg("not in the price list")
 
+    def is_name_of(self, title: Message) -> bool:
+        """Whether the title is that of a named cost which still has its row's name, or the start of a long one."""
+        return self.other_row is not None and self.name.startswith(str(title))
+
     def named(self, title: Message) -> Message:
         """Put the name and the part number before the part's specification."""
-        if self.other_row and self.name.startswith(str(title)):  # a named cost that was not renamed
+        if self.is_name_of(title):
             if self.part_number:
                 return msg("{name} ({number})", name=self.name, number=self.part_number)
             return msg("{name}", name=self.name)

@@ -14,12 +14,14 @@ from designer.editing.commands.prices import SetPriceList
 from designer.editing.undo.command import Command
 from designer.inventory.price_list.price_file import PriceFile, Quotation
 from designer.model.drives import drive_size_text
-from designer.model.prices import ListedProduct, PriceColumn, ProductList
+from designer.model.prices import ListedProduct, OtherProduct, PriceColumn, ProductList
 from designer.model.product_size import ProductKind, ProductSize
 from designer.model.project import Project
 from designer.requirements.out_of_date import brought_up_to_date
 from designer.resilience.evaluation.name_lists import abbreviated_list
 from designer.revision.quoted_prices import matched_quotation, project_currency
+
+_Product = ListedProduct | OtherProduct
 
 
 def loading_command(project: Project, price_file: PriceFile, markup_percent: float | None = None) -> Command:
@@ -48,6 +50,7 @@ def loading_summary(
         lines.append(_changes_text(before, after))
     lines += _total_lines(before, after)
     lines += _unlisted_lines(after)
+    lines += (row.not_counted for row in price_rows(after) if row.not_counted)
     lines += _unknown_speed_lines(after)
     lines += _currency_lines(after, product_list)
     if product_list.markup_percent or product_list.priced_rows:
@@ -59,21 +62,25 @@ def chosen_lines(project: Project) -> list[Message]:
     """Name the products that each variant takes from the list. The window shows them in its table."""
     lines = []
     for design in project.designs:
-        rows = (row for cost in part_costs(design, project.prices) for row in cost.listing.rows)
-        names = dict.fromkeys(_product_text(row.product) for row in rows)
+        products = (product for cost in part_costs(design, project.prices) for product in cost.listing.products)
+        names = dict.fromkeys(_product_text(product) for product in products)
         if names:
             lines.append(msg("{variant} uses: {products}.", variant=design.label, products=with_semicolons(*names)))
     return lines
 
 
-def _product_text(product: ListedProduct) -> Message | str:
+def _product_text(product: _Product) -> Message | str:
     if product.name and product.part_number:
         return f"{product.name} ({product.part_number})"
+    if isinstance(product, OtherProduct):
+        return product.name
     return product.name or product.part_number or _size_text(product.size)
 
 
 def _unknown_speed_lines(project: Project) -> Iterator[Message]:
     for product in dict.fromkeys(_used_products(project)):
+        if isinstance(product, OtherProduct):
+            continue
         if product.size.kind in {ProductKind.SWITCH, ProductKind.FC_SWITCH} and not product.size.rate_mbit:
             yield msg("Check that {product} is fast enough: its row has no speed.", product=_product_text(product))
 
@@ -124,7 +131,7 @@ def _changes_text(before: Project, after: Project) -> Message:
 
     used = {_identity(product) for project in (before, after) for product in _used_products(project)}
 
-    def counted(products: list[ListedProduct]) -> Message:
+    def counted(products: list[_Product]) -> Message:
         labels = (product.name or product.part_number for product in products if _identity(product) in used)
         names = [label for label in labels if label]
         if not names:
@@ -139,19 +146,19 @@ def _changes_text(before: Project, after: Project) -> Message:
     )
 
 
-def _identity(product: ListedProduct) -> tuple[object, ...]:
-    return product.part_number or product.name, product.size
+def _identity(product: _Product) -> tuple[object, ...]:
+    size = product.size if isinstance(product, ListedProduct) else None
+    return product.part_number or product.name, size
 
 
-def _by_identity(project: Project) -> dict[tuple[object, ...], ListedProduct]:
+def _by_identity(project: Project) -> dict[tuple[object, ...], _Product]:
     product_list = project.prices.product_list or ProductList()
-    return {_identity(product): product for product in product_list.products}
+    return {_identity(product): product for product in product_list.all_rows}
 
 
-def _used_products(project: Project) -> Iterator[ListedProduct]:
+def _used_products(project: Project) -> Iterator[_Product]:
     for price_row in price_rows(project):
-        for row in price_row.listing.rows:
-            yield row.product
+        yield from price_row.listing.products
 
 
 def _total_lines(before: Project, after: Project) -> Iterator[Message]:

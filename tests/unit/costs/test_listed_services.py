@@ -2,16 +2,20 @@
 
 import pytest
 
+from designer.costs.bill import billed_costs, missing_prices
 from designer.costs.price_origins import origin_text
 from designer.costs.price_rows import offered_rows
 from designer.costs.pricing import part_costs
 from designer.editing.commands.prices import SetNamedCost, SetPriceList
+from designer.inventory.price_list.price_file import PriceFile
 from designer.model.list_corrections import CorrectedCell, CorrectedRow, ListColumn, ListCorrections
 from designer.model.prices import ListExchangeRate, NamedCost, Price, PriceList
 from designer.model.project import Project
 from designer.model.project_data.company_template import PRICE_LIST_KEY
 from designer.planning.blueprint import Blueprint
+from designer.report.sections.bill.lines import bill_lines
 from designer.report.templates.contents import template_entries, template_of
+from designer.revision.price_lists import loading_summary
 from tests.support.blueprints import built
 from tests.support.price_lists import list_of, service
 from tests.support.prices import enter, row
@@ -89,6 +93,41 @@ def test_without_a_price_it_says_why_until_one_is_typed_or_listed(cause):
     for settled in (enter(project, "named-cost", 900), with_services(project, service(900))):
         assert row(settled, "named-cost").not_counted is None
         assert part_costs(settled.designs[0], settled.prices)[-1].amount == 9000
+
+
+def other_lines(project):
+    groups = bill_lines(project.designs[0], project.prices, in_detail=False)
+    return [line for heading, lines in groups.items() if str(heading) == "Other costs" for line in lines]
+
+
+def test_the_bill_has_only_the_chosen_row_with_its_number():
+    [line] = other_lines(with_services(CHOSEN, service(5, name="Unused", number="U"), service(800), markup_percent=25))
+
+    assert (line.count, line.name, line.part_number, line.price.once) == (10, "Consultant day", "SVC-DAY", 1000)
+
+
+@pytest.mark.parametrize("unpriced", [*WITHOUT_PRICE.values(), with_services(CHOSEN, service(800, currency="USD"))])
+def test_the_bill_lists_and_names_a_cost_without_an_exact_price(unpriced):
+    project = enter(unpriced, "server", 1000, 0)
+    design = project.designs[0]
+
+    assert [(line.count, line.price.is_entered) for line in other_lines(project)] == [(10, False)]
+    assert str(missing_prices(design, billed_costs(design, project.prices))).endswith("Consultant day.")
+
+
+@pytest.mark.parametrize(
+    ("edition", "remark"),
+    [
+        (service(900), "With another price: 1 (in the variants: Consultant day)."),
+        (service(900, number="SVC-NEW"), "No longer in the price list: type the price of “Consultant day”."),
+    ],
+)
+def test_loading_says_what_became_of_the_row(edition, remark):
+    after = with_services(CHOSEN, edition)
+
+    summary = loading_summary(CHOSEN, after, PriceFile(product_list=after.prices.product_list))
+
+    assert remark in " ".join(map(str, summary))
 
 
 def test_a_repeated_row_is_offered_once_at_the_price_that_it_gets():

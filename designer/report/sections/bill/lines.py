@@ -101,7 +101,7 @@ def bill_lines(design: Design, prices: PriceList, *, in_detail: bool) -> dict[Me
     for part in _parts(design, prices):
         cost = PartCost(part, pricing.years) if part.owned else pricing.cost_of(part).as_ordered()
         heading = _HEADING_BY_PRODUCT.get(product_word(part.kind), _HEADING_BY_GROUP[part.group])
-        is_optional = heading in {_BOXES, _OTHER}
+        is_optional = heading in {_BOXES, _OTHER} and part.list_row is None
         if cost.price.is_entered or not is_optional:
             groups[heading] += [_marked(line, cost) for line in _lines_of(design, cost, in_detail=in_detail)]
     groups[_CABLES] += _cable_lines(design)
@@ -138,8 +138,7 @@ def _lines_of(design: Design, cost: PartCost, *, in_detail: bool) -> Iterable[Bi
         return (line,)
     if part.kind == OTHER:
         return (replace(whole, title=msg("Lump sum")),)
-    keeps_listed_name = cost.listing.other_row is not None and whole.name.startswith(str(part.title))
-    return (replace(whole, is_told_by_name=keeps_listed_name),)
+    return (replace(whole, is_told_by_name=cost.listing.is_name_of(part.title)),)
 
 
 def _whole_part(design: Design, cost: PartCost) -> BillLine:
