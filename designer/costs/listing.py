@@ -102,8 +102,8 @@ class PartListing:
         return msg("drives not in the price list") if self.components[0].row else msg("not in the price list")
 
     def is_name_of(self, title: Message) -> bool:
-        """Whether the title is that of a named cost which still has its row's name, or the start of a long one."""
-        return self.other_row is not None and self.name.startswith(str(title))
+        """Whether the title is that of a named cost which was not renamed."""
+        return self.other_row is not None and self.name == str(title)
 
     def named(self, title: Message) -> Message:
         """Put the name and the part number before the part's specification."""

@@ -210,6 +210,8 @@ class Pricing:
         product = product_list.other_product(reference) if product_list else None
         if product_list is None or product is None:
             return PartCost(part, self.years, typed, typed=typed)
+        if str(part.title) == reference.cost_name:  # a later edition may have renamed the row
+            part = replace(part, title=msg("{name}", name=product.name))
         row = other_row(product, product_list, self.currency, self._prices.exchange_rate)
         cost = PartCost(part, self.years, typed, typed=typed, listing=PartListing(other_row=row))
         if not row.is_rough:

@@ -122,6 +122,11 @@ class RowReference(Frozen):
     name: str = Field(min_length=1, max_length=MOST_PRODUCT_NAME_LENGTH)
     part_number: str = Field(default="", max_length=MOST_PRODUCT_NAME_LENGTH)
 
+    @property
+    def cost_name(self) -> str:
+        """The name that the cost has until the architect types another."""
+        return self.name[:MOST_COST_NAME_LENGTH]
+
 
 class OtherProduct(Frozen):
     """A row of the firm's price list that sizing has no use for, such as a service. It can become an other cost."""

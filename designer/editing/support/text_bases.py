@@ -29,7 +29,10 @@ def can_become_outdated(text: str, project: Project) -> bool:
     names = {design.label for design in project.designs} | _STORAGE_NAMES
     names.update(name for design in project.designs for name in typed_product_names(design))
     if project.prices.product_list is not None:
-        names.update(product.name for product in project.prices.product_list.all_rows)
+        names.update(product.name for product in project.prices.product_list.products)
+    # Services have ordinary names, such as "Training", so only the chosen ones count.
+    own_costs = (cost for design in project.designs for cost in design.cluster.costs.named_costs)
+    names.update(cost.list_row.name for cost in (*project.prices.named_costs, *own_costs) if cost.list_row)
     return any(name and name in text for name in names)
 
 

@@ -155,7 +155,9 @@ def _scenario_texts(project: Project) -> Iterator[TypedText]:
 
 def _cost_names(costs: tuple[NamedCost, ...], path: FieldPath) -> Iterator[TypedText]:
     for index, cost in enumerate(costs):
-        yield from _Place("costs", field_label("named_costs")).texts(cost, (*path, "named_costs", index), "name")
+        is_from_list = cost.list_row is not None and cost.name == cost.list_row.cost_name
+        if not is_from_list:
+            yield from _Place("costs", field_label("named_costs")).texts(cost, (*path, "named_costs", index), "name")
 
 
 def _description(design: Design, path: FieldPath) -> Iterator[TypedText]:

@@ -15,6 +15,7 @@ from designer.model.project_data.company_template import PRICE_LIST_KEY
 from designer.planning.blueprint import Blueprint
 from designer.report.sections.bill.lines import bill_lines
 from designer.report.templates.contents import template_entries, template_of
+from designer.report.wording.typed_texts import typed_texts
 from designer.revision.price_lists import loading_summary
 from tests.support.blueprints import built
 from tests.support.price_lists import list_of, service
@@ -69,6 +70,17 @@ def test_a_newer_edition_has_its_row_by_part_number_or_else_by_name(edition, amo
     cost = days(with_services(CHOSEN, *edition))
 
     assert (cost and cost.amount) == amount
+
+
+@pytest.mark.parametrize(
+    ("name", "shown", "is_own_text"),
+    [("Consultant day", "Senior consultant", False), ("Consultant", "Consultant", True)],
+)
+def test_the_name_is_the_list_s_until_the_architect_types_one(name, shown, is_own_text):
+    project = SetNamedCost("", 0, TEN_DAYS.evolve(name=name)).apply(CHOSEN)
+
+    assert str(days(with_services(project, service(900, name="Senior consultant"))).part.title) == shown
+    assert any(typed.text == name for typed in typed_texts(project)) == is_own_text
 
 
 def test_a_typed_cell_comes_first_and_the_other_stays_listed():

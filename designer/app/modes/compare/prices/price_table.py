@@ -24,7 +24,7 @@ from designer.costs.pricing import cost_terms
 from designer.costs.short_names import short_names
 from designer.costs.total import lacks_exchange_rate
 from designer.editing.commands.prices import SetNamedCost, SetPrices, named_costs
-from designer.model.prices import MOST_COST_NAME_LENGTH, NO_PRICE, NamedCost, PriceColumn, RowReference
+from designer.model.prices import NO_PRICE, NamedCost, PriceColumn, RowReference
 from designer.model.project import Project
 from designer.model.project_data.currency import RATES_CURRENCY
 from designer.model.project_data.part_kinds import named_cost_kind, named_cost_place
@@ -109,7 +109,7 @@ class PriceTable(QTableWidget):
 
     def tie_cost(self, row: int, list_row: RowReference) -> None:
         """The row of the price list gives the cost its name and its price."""
-        self._change_cost(row, name=list_row.name[:MOST_COST_NAME_LENGTH], price=NO_PRICE, list_row=list_row)
+        self._change_cost(row, name=list_row.cost_name, price=NO_PRICE, list_row=list_row)
 
     def enter_quantity(self, row: int, text: str) -> None:
         try:
