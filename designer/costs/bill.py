@@ -11,6 +11,7 @@ from math import floor, log10
 from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences, with_commas
+from designer.costs.older_prices.reading import optional_parts
 from designer.costs.parts import (
     BACKUP_LINE,
     FABRIC,
@@ -158,7 +159,7 @@ def costs(design: Design, prices: PriceList = NO_PRICES) -> CostFigure | None:
 
 
 def billed_costs(design: Design, prices: PriceList) -> CostFigure | None:
-    """Return the design's costs, or None if no price is entered. A price stored in the design overrides others."""
+    """Return the design's costs, or None if no price is entered."""
     currency, years = cost_terms(design, prices)
     listed = part_costs(design, prices)
     priced = [replace(cost, estimate=None) for cost in listed if cost.price.is_entered]
@@ -278,9 +279,10 @@ def part_name(part: BomItem) -> Message:
 
 def _parts_outside_bill(design: Design, prices: PriceList) -> list[BomItem]:
     """Return the parts that have no price and need none, so that no total counts them."""
-    if not prices.outside_bill:
+    optional = optional_parts(design, prices)
+    if not optional:
         return []
-    return [part for part in unpriced_parts(design, prices) if product_word(part.kind) in prices.outside_bill]
+    return [part for part in unpriced_parts(design, prices) if part in optional]
 
 
 def _costs_without_row_price(design: Design, prices: PriceList) -> list[BomItem]:

@@ -93,7 +93,6 @@ class BomItem:
     count: int
     subjects: tuple[str, ...] = ()
     own_price: Price = NO_PRICE
-    setting: str | None = None
     owned: bool = False
     older_kind: str | None = None
     protected_vms: int | None = None
@@ -353,7 +352,7 @@ def _licences(design: Design) -> Iterator[BomItem]:
     """Yield each product by the unit that it is sold in, unless the design has one sum for all its licences."""
     if (lump_sum := licence_sum(design)).is_entered:
         title = msg("All licences of {variant}", variant=design.label)
-        yield BomItem(licence_sum_kind(design), PartGroup.LICENCES, title, 1, (), lump_sum, "licences")
+        yield BomItem(licence_sum_kind(design), PartGroup.LICENCES, title, 1, (), lump_sum)
         return
     for licence in licence_counts(design):
         title = msg("{product}, {unit}", product=licence.product, unit=unit_name(licence.metric))
@@ -411,4 +410,4 @@ def _others(design: Design) -> Iterator[BomItem]:
         yield BomItem(spelled_kind("witness", witness.kind.value), PartGroup.OTHER, title, count, (witness.id,))
     if paths := tuple(path.id for path in used_witness_paths(design)):
         yield BomItem(WITNESS_LINK, PartGroup.OTHER, msg("Link to the witness"), len(paths), paths)
-    yield BomItem(OTHER, PartGroup.OTHER, msg("Other costs"), 1, (), other_costs_sum(design), "other")
+    yield BomItem(OTHER, PartGroup.OTHER, msg("Other costs"), 1, (), other_costs_sum(design))

@@ -348,6 +348,3 @@ def cost_terms(design: Design, prices: PriceList) -> tuple[str, int]:
     """Return the currency, and the years for which annual costs are counted."""
     own = design.cluster.costs
     return own.currency if prices.currency is None else prices.currency, prices.years or own.years
-
-
-unit_price = typed_price

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg
+from designer.costs.older_prices.reading import without_optional_parts
 from designer.costs.total import comparable_prices, total_of
 from designer.model.design import Design
 from designer.model.prices import ListedPrice, PriceList
@@ -69,7 +70,7 @@ def content_fingerprint(project: Project) -> str:
     details = project.document.evolve(
         version="", status=DocumentStatus.DRAFT, date="", template=template, text_bases=()
     )
-    printed = project.evolve(document=details, kept_baselines=(), prices=project.prices.evolve(outside_bill=()))
+    printed = project.evolve(document=details, kept_baselines=(), prices=without_optional_parts(project.prices))
     content = printed.model_dump_json(exclude_defaults=True, exclude={"designs": {"__all__": _NOT_PRINTED}})
     return hashlib.sha256(content.encode()).hexdigest()
 

@@ -23,6 +23,7 @@ from designer.costs.parts import (
     WITNESS_LINK,
     BomItem,
     PartGroup,
+    licence_sum_kind,
     listed_parts,
     marked_existing,
     own_disks_text,
@@ -236,7 +237,7 @@ def _is_fibre_channel(design: Design, link: NetworkLink | ReplicationLink) -> bo
 def _licence_lines(design: Design, cost: PartCost, whole: BillLine, *, in_detail: bool) -> Iterator[BillLine]:
     """An older design may have one sum for all its licences, which are then counted below it."""
     licences = licence_counts(design)
-    if cost.part.setting == "licences":
+    if cost.part.kind == licence_sum_kind(design):
         yield replace(whole, title=msg("All licences"))
         for licence in licences:
             title = msg("{product}, {unit}", product=licence.product, unit=unit_name(licence.metric))
