@@ -33,7 +33,8 @@ class CostNameField(QLineEdit):
             item.setData(position, _POSITION)
             offers.appendRow(item)
 
-        self.offers = QListView(uniformItemSizes=True, textElideMode=Qt.TextElideMode.ElideMiddle)
+        self.offers = QListView(uniformItemSizes=True)
+        self.offers.setTextElideMode(Qt.TextElideMode.ElideMiddle)
         self.offers.setObjectName("completions")
         self.offers.setAccessibleName(context.text(msg("Services and other rows")))
         self.offers.setEditTriggers(QListView.EditTrigger.NoEditTriggers)
