@@ -53,7 +53,7 @@ class Price(Frozen):
         return (self.once or 0.0) + (self.yearly or 0.0) * years
 
 
-class ListedPrice(Frozen):
+class TypedPrice(Frozen):
     """The typed price of a kind of part. ``kind`` spells out its specification, such as ``switch/48/``.
 
     One that ``is_from_template`` was typed for another client, and so gives way to the price list. Only older projects
@@ -273,7 +273,7 @@ class PriceList(Frozen):
 
     currency: str | None = Field(default=None, max_length=MOST_CURRENCY_LENGTH)
     years: int | None = Field(default=None, ge=1, le=MOST_YEARS)
-    items: tuple[ListedPrice, ...] = ()
+    items: tuple[TypedPrice, ...] = ()
     is_example: bool = False
     named_costs: tuple[NamedCost, ...] = ()
     rates: tuple[EditedRate, ...] = ()
@@ -294,7 +294,7 @@ class PriceList(Frozen):
         """Return a copy with this price, confirmed; an empty price is not stored."""
         items = [item for item in self.items if item.kind != kind]
         if price.is_entered:
-            items.append(ListedPrice(kind=kind, price=price))
+            items.append(TypedPrice(kind=kind, price=price))
         return self.evolve(items=tuple(sorted(items, key=lambda item: item.kind)))
 
     def with_rate(self, rate: Rate, amount: float | None) -> "PriceList":

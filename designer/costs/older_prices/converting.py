@@ -9,7 +9,7 @@ from designer.costs.parts import BomItem, array_parts, parts_of
 from designer.costs.specifications import is_unsized_array
 from designer.editing.commands.prices import with_price_items
 from designer.model.design import Design
-from designer.model.prices import ListedPrice
+from designer.model.prices import TypedPrice
 from designer.model.project import Project
 from designer.model.stored_prices import stores_element_prices
 
@@ -49,7 +49,7 @@ def with_kept_quotations(before: Project, after: Project) -> Project:
             quoted_kind = _kind_quoted_for(part, former_parts)
             if quoted_kind == part.kind:
                 continue
-            typed.setdefault(quoted_kind, ListedPrice(kind=quoted_kind, price=part.own_price))
+            typed.setdefault(quoted_kind, TypedPrice(kind=quoted_kind, price=part.own_price))
             place = stored_place(design, part)
             project = project.with_design(place.cleared(project.design(design.id)))
     return with_price_items(project, typed)

@@ -6,7 +6,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.undo.command import BaseCommand, MergeKey
 from designer.model.design import Design
-from designer.model.prices import ListedPrice, NamedCost, Price, PriceList, ProductList, Rate
+from designer.model.prices import NamedCost, Price, PriceList, ProductList, Rate, TypedPrice
 from designer.model.project import Project
 from designer.model.project_data.currency import RATES_CURRENCY, currency_code
 from designer.model.project_data.part_kinds import box_kind, named_cost_place
@@ -213,7 +213,7 @@ def named_costs(project: Project, owner: str) -> tuple[NamedCost, ...]:
     return project.design(owner).cluster.costs.named_costs if owner else project.prices.named_costs
 
 
-def with_price_items(project: Project, typed: dict[str, ListedPrice]) -> Project:
+def with_price_items(project: Project, typed: dict[str, TypedPrice]) -> Project:
     """Replace all typed prices by these, which are given by kind. The project stays the very same if none differs."""
     items = tuple(item for _, item in sorted(typed.items()))
     if set(items) == set(project.prices.items):

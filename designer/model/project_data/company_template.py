@@ -5,7 +5,7 @@ from typing import Self
 
 from pydantic import model_validator
 
-from designer.model.prices import EditedRate, ListedPrice, PriceList, ProductList
+from designer.model.prices import EditedRate, PriceList, ProductList, TypedPrice
 from designer.model.project_data.authoring import ChapterText, Outline, OwnPassage, StoredImage, Template
 from designer.model.project_data.register import DocumentDetails, Translation
 
@@ -30,7 +30,7 @@ class CompanyTemplate(Template):
     images: tuple[StoredImage, ...] = ()
     passages: tuple[OwnPassage, ...] = ()
     translations: tuple[Translation, ...] = ()
-    prices: tuple[ListedPrice, ...] = ()
+    prices: tuple[TypedPrice, ...] = ()
     currency: str = ""
     exchange_rate: float | None = None
     has_example_prices: bool = False

@@ -25,7 +25,7 @@ from designer.costs.specifications import (
 from designer.editing.commands.templates import LoadTemplate
 from designer.editing.support.text_bases import has_digit
 from designer.help.field_labels import field_label
-from designer.model.prices import ListedPrice, Price, ProductList
+from designer.model.prices import Price, ProductList, TypedPrice
 from designer.model.project import Project
 from designer.model.project_data.authoring import OWN_PREFIX, OwnPassage, Template
 from designer.model.project_data.company_template import IMAGE_NAME, PRICE_LIST_KEY, CompanyTemplate, passage_key
@@ -113,7 +113,7 @@ def template_of(project: Project, ticked: Collection[str]) -> CompanyTemplate:
         outlines=tuple(old.evolve(order=held(old.order), omitted=held(old.omitted)) for old in details.outlines),
         images=tuple(image for image in details.images if image.name in words),
         translations=tuple(known for known in details.translations if known.text in texts),
-        prices=tuple(ListedPrice(kind=kind, price=price) for kind, price in prices.items()),
+        prices=tuple(TypedPrice(kind=kind, price=price) for kind, price in prices.items()),
         rates=tuple(edited for edited in project.prices.rates if f"rate:{edited.rate}" in ticked),
         currency=_currency(project),
         exchange_rate=project.prices.exchange_rate if prices or product_list else None,

@@ -9,7 +9,7 @@ from designer.base.texts import Message, msg
 from designer.costs.older_prices.reading import without_optional_parts
 from designer.costs.total import comparable_prices, total_of
 from designer.model.design import Design
-from designer.model.prices import ListedPrice, PriceList
+from designer.model.prices import PriceList, TypedPrice
 from designer.model.products import products_of
 from designer.model.project import Project
 from designer.model.project_data.authoring import Paper
@@ -93,7 +93,7 @@ def is_as_issued(project: Project, issued: IssuedDocument) -> bool:
 
 def _with_shared_array_prices(prices: PriceList) -> PriceList:
     """List the prices as format 11 did, with one for an array with and without replication, unless those differ."""
-    items: dict[str, ListedPrice] = {}
+    items: dict[str, TypedPrice] = {}
     for item in prices.items:
         shared = item.evolve(kind=item.kind.removesuffix(f"/{MIRRORING}"))
         if shared.kind in items and items[shared.kind] != shared:

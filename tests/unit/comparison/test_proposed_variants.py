@@ -13,7 +13,7 @@ from designer.comparison.proposal.propose import ProposalScope, proposal_command
 from designer.costs.parts import PartGroup, parts_of
 from designer.inventory.target import variants
 from designer.model.equipment import Equipment, EquipmentKind
-from designer.model.prices import ListedPrice, Price, PriceList
+from designer.model.prices import Price, PriceList, TypedPrice
 from designer.model.project import Project
 from designer.model.requirements import Requirements, Tier, TierTargets
 from designer.model.site import SiteRole
@@ -99,7 +99,7 @@ def test_prices_choose_between_fewer_licences_and_fewer_servers(dear, nodes):
     design = design_on(NO_REPLICATION, vms=12)
     design = design.evolve(vms=tuple(vm.evolve(vcpus=16) for vm in design.vms))
     prices = {part.kind: Price(once=10_000 if part.group is dear else 1) for part in parts_of(design) if dear}
-    listed = PriceList(items=tuple(ListedPrice(kind=kind, price=price) for kind, price in prices.items()))
+    listed = PriceList(items=tuple(TypedPrice(kind=kind, price=price) for kind, price in prices.items()))
 
     assert len(proposed(design, NO_REPLICATION, prices=listed).design.nodes) == nodes
 

@@ -12,7 +12,7 @@ from designer.editing.commands.prices import PriceChange, SetCurrency, SetExchan
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.templates import LoadTemplate
 from designer.editing.undo.macro import MacroCommand
-from designer.model.prices import ListedPrice, ListExchangeRate, Price
+from designer.model.prices import ListExchangeRate, Price, TypedPrice
 from designer.model.product_size import ProductKind
 from designer.model.project import Project
 from designer.model.project_data.company_template import PRICE_LIST_KEY, CompanyTemplate
@@ -198,7 +198,7 @@ class TestCurrency:
 class TestTemplate:
     def test_its_typed_prices_give_way_to_the_list_until_they_are_typed_here(self):
         project = with_list(project_on(), server(32, 512, 18_000))
-        price = ListedPrice(kind=cost_of(project).part.kind, price=Price(once=9000.0, yearly=500.0))
+        price = TypedPrice(kind=cost_of(project).part.kind, price=Price(once=9000.0, yearly=500.0))
 
         loaded = edited(project, LoadTemplate(CompanyTemplate(prices=(price,))))
 

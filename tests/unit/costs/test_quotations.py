@@ -12,7 +12,7 @@ from designer.editing.commands.prices import ConfirmPrices
 from designer.editing.commands.properties import SetProperty
 from designer.model.era import Era
 from designer.model.node import Edition
-from designer.model.prices import ListedPrice, Price, PriceList
+from designer.model.prices import Price, PriceList, TypedPrice
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.structure.volumes import resized
@@ -120,7 +120,7 @@ def with_marked_servers():
     """As older files have it: the servers had one CPU when their price was typed."""
     project = four_servers()
     kind = row(project, "server").kind
-    marked = ListedPrice(kind=kind, price=Price(once=100.0), carried_from=kind.replace("2x12", "1x12"))
+    marked = TypedPrice(kind=kind, price=Price(once=100.0), carried_from=kind.replace("2x12", "1x12"))
     return project.evolve(prices=PriceList(items=(marked,)))
 
 

@@ -5,7 +5,7 @@ import pytest
 from designer.costs.price_origins import origin_text
 from designer.costs.price_rows import price_rows
 from designer.costs.short_names import short_names
-from designer.model.prices import ListedPrice, NamedCost, Price, PriceList
+from designer.model.prices import NamedCost, Price, PriceList, TypedPrice
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
@@ -65,6 +65,6 @@ def test_the_origin_says_what_the_list_gives(product, origin):
 @pytest.mark.parametrize(("is_from_template", "origin"), [(False, "typed"), (True, "from a template")])
 def test_a_template_price_is_told_from_a_typed_one(is_from_template, origin):
     kind = price_rows(project_of())[0].kind
-    item = ListedPrice(kind=kind, price=Price(once=18_000, yearly=0), is_from_template=is_from_template)
+    item = TypedPrice(kind=kind, price=Price(once=18_000, yearly=0), is_from_template=is_from_template)
 
     assert server_origin(project_of(items=(item,))) == origin

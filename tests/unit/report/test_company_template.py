@@ -20,7 +20,7 @@ from designer.base.frozen import Frozen
 from designer.base.ids import IdText
 from designer.editing.commands.templates import LoadTemplate
 from designer.model.design import Design
-from designer.model.prices import ListedPrice, Price, PriceList, Rate
+from designer.model.prices import Price, PriceList, Rate, TypedPrice
 from designer.model.project import Project
 from designer.model.project_data.authoring import ChapterText, Outline, StoredImage, Template
 from designer.model.project_data.company_template import CompanyTemplate
@@ -139,8 +139,8 @@ def saved(tmp_path_factory):
     kinds = ("mediator", "other", f"switch/48//{names[0]}", f"box/b/{_word()}", f"all-licences/{_word()}")
     items = (
         *project.prices.items,
-        *(ListedPrice(kind=kind, price=_PRICE) for kind in kinds),
-        ListedPrice(kind="fabric", price=_PRICE, carried_from=_word()),
+        *(TypedPrice(kind=kind, price=_PRICE) for kind in kinds),
+        TypedPrice(kind="fabric", price=_PRICE, carried_from=_word()),
     )
     product_list = list_of(server(32, 512, 9000, name=f"{_word()} for {names[0]}"))
     prices = project.prices.model_copy(update={"items": items, "currency": "EUR", "product_list": product_list})
@@ -158,7 +158,7 @@ def test_a_template_holds_the_companys_material_and_no_word_of_the_client(saved)
     assert [image.name for image in template.images] == ["our-desk.png"]
     assert [entry.said for entry in template.translations] == ["Podpora"]
     assert template.outlines[0].order == ("own-9", "summary")
-    assert template.prices == (ListedPrice(kind="mediator", price=_PRICE),)
+    assert template.prices == (TypedPrice(kind="mediator", price=_PRICE),)
 
 
 @pytest.mark.slow
@@ -265,7 +265,7 @@ def test_example_prices_are_left_out_or_stay_examples():
 def test_the_price_of_an_array_goes_into_a_template_only_with_its_capacity(kind, is_offered):
     template = _offered(Project(prices=PriceList().with_price(kind, _PRICE)))
 
-    assert template.prices == ((ListedPrice(kind=kind, price=_PRICE),) if is_offered else ())
+    assert template.prices == ((TypedPrice(kind=kind, price=_PRICE),) if is_offered else ())
 
 
 def test_rates_go_into_a_template_and_replace_the_projects_own_only_if_ticked(tmp_path):
@@ -300,7 +300,7 @@ _HOUSE = CompanyTemplate(
     ),
     outlines=(Outline(profile="lld", omitted=("own-1",)),),
     images=(_image("a.png"),),
-    prices=(ListedPrice(kind="fabric", price=_PRICE), ListedPrice(kind="mediator", price=_PRICE)),
+    prices=(TypedPrice(kind="fabric", price=_PRICE), TypedPrice(kind="mediator", price=_PRICE)),
     currency="EUR",
 )
 _WRITTEN = Project(

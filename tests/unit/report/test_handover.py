@@ -15,7 +15,7 @@ from designer.base.errors import DesignerError
 from designer.costs.parts import parts_of
 from designer.costs.price_rows import price_rows
 from designer.model.design import Design
-from designer.model.prices import ListedPrice, Price, PriceList
+from designer.model.prices import Price, PriceList, TypedPrice
 from designer.model.project import Project
 from designer.model.switch import NetworkLayout
 from designer.persistence.files import load, save
@@ -181,7 +181,7 @@ def test_a_difference_is_open_only_where_both_variants_are_printed():
 
 
 def test_a_price_for_another_part_is_open():
-    price = ListedPrice(kind=price_rows(project_of(sound()))[0].kind, price=Price(once=9000.0), carried_from="other")
+    price = TypedPrice(kind=price_rows(project_of(sound()))[0].kind, price=Price(once=9000.0), carried_from="other")
     assert places(project_of(sound()).evolve(prices=PriceList(items=(price,)))) == {CheckPlace.PRICES}
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from designer.editing.commands.templates import LoadTemplate
 from designer.model.policy import Costs
-from designer.model.prices import EditedRate, ListedPrice, NamedCost, Price, PriceList, Rate
+from designer.model.prices import EditedRate, NamedCost, Price, PriceList, Rate, TypedPrice
 from designer.model.project import Project
 from designer.model.project_data.company_template import CompanyTemplate
 from designer.model.surroundings import ExternalBox
@@ -20,7 +20,7 @@ NAMED = (NamedCost(name="Migration", price=PRICE),)
 
 
 def template(currency: str, **fields: object) -> LoadTemplate:
-    prices = (ListedPrice(kind="mediator", price=PRICE),)
+    prices = (TypedPrice(kind="mediator", price=PRICE),)
     return LoadTemplate(CompanyTemplate(prices=prices, currency=currency, **fields))
 
 

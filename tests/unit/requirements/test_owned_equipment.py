@@ -6,7 +6,7 @@ from designer.costs.bill import billed_costs
 from designer.costs.parts import FABRIC, PartGroup, parts_of
 from designer.model.design import Design
 from designer.model.ownership import owned_ids
-from designer.model.prices import ListedPrice, Price, PriceList
+from designer.model.prices import Price, PriceList, TypedPrice
 from designer.model.project_data.reliability import TypedReliability
 from designer.model.set_values import with_automatic
 from designer.model.workload import VmMemory
@@ -40,7 +40,7 @@ def test_only_the_rest_is_priced() -> None:
     amounts = {PartGroup.SERVERS: 100, PartGroup.ARRAYS: 1000}
     kinds = {it.kind: 10 if it.kind.startswith(FABRIC) else amounts.get(it.group, 0) for it in parts_of(design)}
     prices = PriceList(
-        items=tuple(ListedPrice(kind=kind, price=Price(once=n, yearly=0)) for kind, n in sorted(kinds.items()))
+        items=tuple(TypedPrice(kind=kind, price=Price(once=n, yearly=0)) for kind, n in sorted(kinds.items()))
     )
     cost = billed_costs(design, prices)
     assert cost is not None

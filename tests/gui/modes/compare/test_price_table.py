@@ -13,7 +13,7 @@ from designer.base.errors import EditRefused
 from designer.costs.price_rows import price_rows
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.variants import AddEmptyDesign
-from designer.model.prices import EditedRate, ListedPrice, Price, PriceList, Rate
+from designer.model.prices import EditedRate, Price, PriceList, Rate, TypedPrice
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
@@ -223,7 +223,7 @@ def two_servers(**terms: object) -> Project:
 def test_the_marks_of_an_older_file_are_confirmed_one_or_all(panel, controller):
     assert not panel.confirm_all.isVisible()
     rows = price_rows(controller.project)[:2]
-    marked = tuple(ListedPrice(kind=row.kind, price=Price(once=100), carried_from="other") for row in rows)
+    marked = tuple(TypedPrice(kind=row.kind, price=Price(once=100), carried_from="other") for row in rows)
     controller.adopt(controller.project.evolve(prices=controller.project.prices.evolve(items=marked)), None)
 
     assert "To be checked" in second_line(panel)

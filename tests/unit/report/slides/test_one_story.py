@@ -14,7 +14,7 @@ from designer.comparison.summary.key_rows import OverviewTopic, key_rows
 from designer.costs.parts import parts_of
 from designer.costs.price_rows import price_rows
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.model.prices import ListedPrice, Price, PriceList
+from designer.model.prices import Price, PriceList, TypedPrice
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.assemble import assemble
@@ -238,7 +238,7 @@ def test_bill_compare_and_slides_give_one_sum(data):
     for row in price_rows(project):
         price = Price(once=data.draw(st.integers(1, 90_000)), yearly=data.draw(st.integers(0, 9000)))
         former_kind = data.draw(st.sampled_from(["switch/8/", None]))
-        items[row.kind] = ListedPrice(kind=row.kind, price=price, carried_from=former_kind)
+        items[row.kind] = TypedPrice(kind=row.kind, price=price, carried_from=former_kind)
     project = project.evolve(prices=PriceList(currency="EUR", years=3, items=tuple(items.values())))
 
     evidence = gather(project, ENGLISH, BundledRuler())
