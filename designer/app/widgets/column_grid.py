@@ -59,7 +59,9 @@ class ColumnGrid(QTableWidget):
         for row in range(len(choices)):
             self.setRowHeight(row, CHOICE_HEIGHT)
         for at, column in enumerate(columns):
-            self.setHorizontalHeaderItem(at, QTableWidgetItem(column.heading))
+            head = QTableWidgetItem(column.heading)
+            head.setToolTip(column.heading)
+            self.setHorizontalHeaderItem(at, head)
             for row, value in enumerate(column.values, len(choices)):
                 item = QTableWidgetItem(value)
                 item.setForeground(self._context.colour(Role.TEXT if column.is_used else Role.FAINT))

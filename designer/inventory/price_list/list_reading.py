@@ -77,6 +77,11 @@ class ListReading:
                 corrections = corrections.with_column(sheet.columns[read_as].text, ListColumn.NONE)
         return corrections.with_column(heading, read_as)
 
+    def corrected(self, corrections: ListCorrections) -> "ListReading":
+        """Read the file again, with proposals. Raises ``DesignerError`` for too many rows."""
+        only_rows_differ = corrections.evolve(rows=()) == self.corrections.evolve(rows=())
+        return read_tables(self.tables, corrections, takes_proposals=True, known=self.rows if only_rows_differ else ())
+
     def confirmed(self) -> ListCorrections:
         """Return what to keep for the next edition: with all proposals, and without rows that the file has lost."""
         rows = {row.correction.key: row.confirmed() if row.is_taken else row.correction for row in self.rows}
@@ -91,28 +96,35 @@ def earlier_corrections(tables: PriceTables, earlier: ProductList | None) -> Lis
     return earlier.corrections
 
 
-def read_tables(tables: PriceTables, corrections: ListCorrections, *, takes_proposals: bool) -> ListReading:
-    """Raises ``DesignerError`` for too many rows."""
+def read_tables(
+    tables: PriceTables, corrections: ListCorrections, *, takes_proposals: bool, known: Sequence[RowReading] = ()
+) -> ListReading:
+    """Raises ``DesignerError`` for too many rows. The ``known`` rows are read again only if their correction is new."""
     chosen = {sheet.name for sheet in tables.sheets} & set(corrections.sheets) or {tables.sheets[0].name}
     sheets = tuple(_sheet_reading(sheet, corrections, is_read=sheet.name in chosen) for sheet in tables.sheets)
     reading = ListReading(tables, corrections, sheets, ())
     if sum(len(sheet.sheet.filled_rows) for sheet in reading.read_sheets) > MOST_PRODUCTS:
         raise too_large(tables.name)
 
+    is_answer = reading.is_answer
     entries = [list(entry_rows(sheet.sheet, sheet.columns)) for sheet in reading.read_sheets]
     part_numbers = Counter(row.text(ListColumn.PART_NUMBER) for rows in entries for row in rows)
     corrected_rows = {row.key: row for row in corrections.rows}
+    known_rows = {(row.row.sheet.name, row.row.number): row for row in known}
     readings: list[RowReading] = []
     for sheet, rows in zip(reading.read_sheets, entries, strict=True):
         prices = PriceReader(sheet.sheet, sheet.columns, rows, corrections.currency)
         for row in rows:
             key = _key(row, part_numbers)
             correction = corrected_rows.get(key) or CorrectedRow(key=key)
-            if reading.is_answer:
+            known_row = known_rows.get((sheet.sheet.name, row.number))
+            if is_answer:
                 readings.append(_quoted_row(row, correction, prices))
+            elif known_row is not None and known_row.correction == correction:
+                readings.append(known_row)
             else:
                 readings.append(read_row(row, correction, prices, takes_proposals=takes_proposals))
-    return replace(reading, rows=tuple(_without_second_prices(readings) if reading.is_answer else readings))
+    return replace(reading, rows=tuple(_without_second_prices(readings) if is_answer else readings))
 
 
 def _sheet_reading(sheet: PriceSheet, corrections: ListCorrections, *, is_read: bool) -> SheetReading:

@@ -10,7 +10,7 @@ from dataclasses import replace
 from enum import Enum, auto
 
 from designer.base.record import record
-from designer.base.texts import Message, msg, truncated
+from designer.base.texts import Message, msg, truncated, with_commas
 from designer.inventory.parsing.table import is_blank
 from designer.inventory.price_list.descriptions import (
     certain_sizes,
@@ -187,7 +187,7 @@ def _without_proposals(row: SheetRow, reading: RowReading) -> RowReading:
         elif column is not count_in_name and not _is_of_no_use(reading):
             needed.append(msg("{name}: {value}", name=COLUMN_LABELS[column], value=cells[column].text))
     if needed:
-        raise RowUnreadable(msg("only its description suggests {cells}", cells=tuple(needed)))
+        raise RowUnreadable(msg("only its description suggests “{cells}”", cells=with_commas(*needed)))
     return replace(reading, row=_with_cells(row, cells), cells=cells)
 
 

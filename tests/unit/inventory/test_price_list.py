@@ -202,7 +202,7 @@ def test_the_currency_may_stand_above_the_prices(lines):
     [
         ("cable;X;;;;2;;1", "“cable” is not a kind"),
         (";X;;32;;;;1", "its kind is missing"),
-        (";X;;32;768;;;1", "only its description suggests Kind: server"),
+        (";X;;32;768;;;1", "only its description suggests “Kind: server"),
         ("server;X;;32;;;;1", "its memory is missing"),
         ("server;X;4;30;768;;;1", "cannot be divided equally"),
         ("server;X;1;2x16;768;;;1", "different numbers of CPUs"),
@@ -221,7 +221,7 @@ def test_the_currency_may_stand_above_the_prices(lines):
         ("server;R660 2x16 cores;2;16;768;;;1", "“16” under “Cores” contradicts its description, which gives 32"),
         ("server;R660, 512 GB RAM;2;32;768;;;1", "contradicts its description, which gives 512 GB"),
         ("drive;NVMe 3.84 TB;;;;7.68;;1", "contradicts its description"),
-        ("circuit;Wave, per month;;;;;10 Gbit/s;900", "only its description suggests Period: per month"),
+        ("circuit;Wave, per month;;;;;10 Gbit/s;900", "only its description suggests “Period: per month"),
     ],
 )
 def test_an_unreadable_row_is_named_and_the_rest_loads(row, expected):

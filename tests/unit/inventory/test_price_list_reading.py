@@ -179,7 +179,7 @@ def test_a_switch_keeps_the_speed_of_its_ports():
 
     speeds = {product.name: product.size.rate_mbit for product in price_file.product_list.products}
     assert speeds == {"A": 1000, "B": 25_000, "C, 25GbE": 0}
-    assert "suggests Speed: 1 Gbit/s" in str(price_file.problems[-2])
+    assert "suggests “Speed: 1 Gbit/s" in str(price_file.problems[-2])
     assert "different speeds" in str(price_file.problems[-1])
 
 
@@ -193,7 +193,7 @@ def corrected_list():
     reading = in_window(*lines, corrections=in_window(*lines).with_column("VK", ListColumn.PRICE))
     server, service = reading.rows
     rows = server.corrected({ListColumn.CORES: "48"}), service.correction.evolve(is_unticked=True)
-    return loaded(in_window(*lines, corrections=reading.corrections.with_rows(rows)))
+    return loaded(reading.corrected(reading.corrections.with_rows(rows)))
 
 
 def test_a_command_uses_a_proposal_only_once_it_is_confirmed():
@@ -203,7 +203,7 @@ def test_a_command_uses_a_proposal_only_once_it_is_confirmed():
     confirmed = by_command(*lines, earlier=corrected_list())
 
     assert unconfirmed.product_list.products == ()
-    assert "suggests Cores: 32 and Memory: 512GB" in str(unconfirmed.problems[-1])
+    assert "suggests “Cores: 32, Memory: 512GB" in str(unconfirmed.problems[-1])
     [server] = confirmed.product_list.products
     assert (server.size.key, server.price.once) == (("server", 2, 48, 512 * GIB), 170)
     assert (confirmed.problems, confirmed.product_list.other_products) == ((), ())
@@ -214,7 +214,7 @@ def test_a_confirmed_size_ends_when_the_description_changes():
         HEADINGS, SERVER.format(memory="768GB", price=170), "Services;I-2;Training;1;2", earlier=corrected_list()
     )
 
-    assert "suggests Memory: 768GB" in str(price_file.problems[-1])
+    assert "suggests “Memory: 768GB" in str(price_file.problems[-1])
 
 
 def test_the_cost_stays_unread_when_the_chosen_column_is_renamed():

@@ -1,8 +1,11 @@
 """``--price-list``, ``--markup`` and ``--exchange-rate`` on the commands that write a project."""
 
 import json
+import re
+import zipfile
 
 import pytest
+from pypdf import PdfReader
 
 from designer.assets.samples import INVENTORY, PRICE_LIST
 from designer.costs.price_rows import price_rows
@@ -164,3 +167,44 @@ def test_the_example_list_has_what_the_example_inventory_needs(run, tmp_path):
     assert not errors
     assert "Not in the list" not in output
     assert all(row.name.startswith("Example ") for row in project(tmp_path).prices.product_list.products)
+
+
+TWO_PRICES = """Kind,Name,Cores,Memory,Supplier,Cost,Net price,List price
+server,Big,40,896,Backroom Ltd,13579,17000,24680
+"""
+
+
+@pytest.mark.slow
+def test_an_unclear_price_is_refused_until_its_column_is_named(run, tmp_path):
+    (tmp_path / "list.csv").write_text(TWO_PRICES, encoding="utf-8")
+
+    _, refusal = run(*NEW, "--price-list", "list.csv", code=2)
+    output, _ = run(*NEW, "--price-list", "list.csv", "--price-column", "net price=Price")
+    update(run, "--price-list", "list.csv")
+
+    assert "“Net price”, “List price”" in refusal
+    assert "“Net price” as Price. Not read: “Supplier”, “Cost”, “List price”." in output
+    assert "2+2 uses: Big." in output
+    assert server_price(tmp_path) == 17_000
+
+
+@pytest.mark.slow
+def test_no_other_column_reaches_an_export(run, tmp_path):
+    (tmp_path / "list.csv").write_text(TWO_PRICES, encoding="utf-8")
+    run(*NEW, "--price-list", "list.csv", "--price-column", "Net price=Price")
+
+    run("export", "p.geocluster", "-o", "out", "--slides")
+    run("prices", "p.geocluster", "-o", "out/request.csv")
+
+    texts = {path.name: all_text(path) for path in (*(tmp_path / "out").rglob("*.*"), tmp_path / "p.geocluster")}
+    assert any(re.search(r"\b17,000\b", text) for text in texts.values())
+    assert [name for name, text in texts.items() if re.search(r"Backroom|\b13,?579\b|\b24,?680\b", text)] == []
+
+
+def all_text(path):
+    if path.suffix == ".pdf":
+        return " ".join(page.extract_text() for page in PdfReader(path).pages)
+    if not zipfile.is_zipfile(path):
+        return path.read_text(encoding="utf-8", errors="ignore")
+    with zipfile.ZipFile(path) as archive:
+        return " ".join(archive.read(name).decode(errors="ignore") for name in archive.namelist())

@@ -9,8 +9,8 @@ from PySide6.QtCore import QAbstractTableModel, QModelIndex, Qt, Signal
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Index
-from designer.base.texts import Decimal, Message, msg, sentence_of
-from designer.base.units import gib_text, memory_text, rate_text
+from designer.base.texts import Decimal, Message, msg, truncated
+from designer.base.units import memory_text, rate_text
 from designer.costs.list_rows import scaled_price
 from designer.drawing.graphics.ink import Face, Role
 from designer.inventory.price_list.headings import COLUMN_LABELS, SIZE_COLUMNS
@@ -19,12 +19,13 @@ from designer.inventory.price_list.product_kinds import KIND_LABELS
 from designer.inventory.price_list.row_prices import payments_a_year
 from designer.inventory.price_list.row_reading import RowReading
 from designer.inventory.price_list.sizes import NEEDED_COLUMNS, states_cpus
-from designer.model.drives import drive_size_text
 from designer.model.list_corrections import CorrectedRow, ListColumn
 from designer.model.prices import ListedProduct, PriceColumn
 from designer.model.product_size import ProductKind
 
 _Role = Qt.ItemDataRole
+_MOST_SHOWN = 300
+_TB_PER_GIB = 2**30 / 10**12
 _PERIODS = {0: "once", 12: "per month", 4: "per quarter", 1: "per year"}
 CHOICES: dict[ListColumn, dict[str, Message]] = {
     ListColumn.KIND: {kind.value: label for kind, label in KIND_LABELS.items()},
@@ -46,18 +47,18 @@ class RowField(Enum):
 Field = RowField | ListColumn | PriceColumn
 FIELDS: tuple[Field, ...] = (
     RowField.PRODUCT,
+    RowField.NOTE,
     ListColumn.KIND,
     *SIZE_COLUMNS,
     ListColumn.PERIOD,
     *PriceColumn,
-    RowField.NOTE,
 )
-_HEADINGS: dict[Field, Message] = {
+_HEADINGS: dict[Field, Message | str] = {
     **COLUMN_LABELS,
     RowField.PRODUCT: msg("Product"),
     PriceColumn.ONCE: msg("Client's price"),
     PriceColumn.YEARLY: msg("Per year"),
-    RowField.NOTE: msg("Note"),
+    RowField.NOTE: "",
 }
 
 
@@ -74,6 +75,7 @@ class ListRowModel(QAbstractTableModel):
         self._markup_percent = 0.0
         self._proposed_font = interface_font(9.5, Face.ITALIC)
         self._warning = context.icon("alert-triangle", Role.PENDING)
+        self._remark = context.icon("info-circle", Role.DIM)
 
     def show_reading(self, reading: ListReading, markup_percent: float) -> None:
         """Keep the current cell and the scroll position if the number of rows stays."""
@@ -93,10 +95,14 @@ class ListRowModel(QAbstractTableModel):
     def set_ticks(self, positions: Iterable[int], *, is_ticked: bool) -> None:
         self._report(self.row_at(position).correction.evolve(is_unticked=not is_ticked) for position in positions)
 
-    def note(self, row: RowReading) -> str:
-        if row.cause is None or row.correction.is_unticked:
-            return ""
-        return self._context.text(sentence_of(row.cause))
+    def details(self, row: RowReading) -> str:
+        """Return the whole description and the cause, for which the table has no room."""
+        lines = [truncated(_product_text(row), _MOST_SHOWN)]
+        if row.cause is not None and row.product is None:
+            lines.append(self._context.text(msg("Left out: {cause}.", cause=row.cause)))
+        elif row.cause is not None:
+            lines.append(self._context.text(msg("Offered only under Other cost: {cause}.", cause=row.cause)))
+        return "\n".join(lines)
 
     def rowCount(self, parent: Index = QModelIndex()) -> int:  # noqa: B008 - Qt's own default
         return 0 if parent.isValid() else len(self._reading.rows)
@@ -129,8 +135,8 @@ class ListRowModel(QAbstractTableModel):
             return _stored_text(row, field)
         if role == _Role.CheckStateRole and field is RowField.PRODUCT:
             return Qt.CheckState.Unchecked if row.correction.is_unticked else Qt.CheckState.Checked
-        if role in {_Role.ToolTipRole, _Role.AccessibleDescriptionRole} and _is_proposed(row, field):
-            return self._context.text(msg("Proposed; click to correct it"))
+        if role in {_Role.ToolTipRole, _Role.AccessibleDescriptionRole}:
+            return self._hint(row, field)
         return self._look(row, field, role)
 
     def setData(self, index: Index, value: object, role: int = _Role.EditRole) -> bool:
@@ -144,25 +150,28 @@ class ListRowModel(QAbstractTableModel):
     def _report(self, rows: Iterable[CorrectedRow]) -> None:
         self.corrected.emit(self._reading.corrections.with_rows(rows))
 
+    def _hint(self, row: RowReading, field: Field) -> str | None:
+        if isinstance(field, RowField):
+            return self.details(row)
+        return self._context.text(msg("Proposed; click to correct it")) if _is_proposed(row, field) else None
+
     def _look(self, row: RowReading, field: Field, role: int) -> object:
         if role == _Role.ForegroundRole:
             return self._context.colour(_text_role(row, field))
         if role == _Role.TextAlignmentRole:
             return _alignment(field)
-        if role == _Role.DecorationRole and field is RowField.NOTE and _is_left_out(row):
-            return self._warning
+        if role == _Role.DecorationRole and field is RowField.NOTE and row.cause and not row.correction.is_unticked:
+            return self._warning if row.product is None else self._remark
         if role == _Role.FontRole and _is_proposed(row, field):
             return self._proposed_font
         return None
 
     def _text(self, row: RowReading, field: Field) -> str:
         if field is RowField.PRODUCT:
-            return product_text(row)
-        if field is RowField.NOTE:
-            return self.note(row)
+            return _product_text(row)
         if isinstance(field, PriceColumn):
             return self._price_text(row, field)
-        if field not in row.cells:
+        if field is RowField.NOTE or field not in row.cells:
             return ""
         if field in CHOICES:
             return self._context.text(CHOICES[field].get(_stored_text(row, field), row.cells[field].text or "?"))
@@ -178,7 +187,7 @@ class ListRowModel(QAbstractTableModel):
         return f"{self._context.text(msg('{value}', value=figure))} {row.product.currency}".strip()
 
 
-def product_text(row: RowReading) -> str:
+def _product_text(row: RowReading) -> str:
     cells = row.row
     return cells.description or cells.text(ListColumn.PART_NUMBER) or cells.text(ListColumn.KEY)
 
@@ -200,11 +209,18 @@ def _size_text(row: RowReading, column: ListColumn) -> Message | str:
     if column is ListColumn.MEMORY:
         return memory_text(size.memory_mib)
     if column is ListColumn.CAPACITY:
-        return drive_size_text(size.capacity_gib) if size.kind is ProductKind.DRIVE else gib_text(size.capacity_gib)
+        return _capacity_text(row, size.capacity_gib)
     if column is ListColumn.SPEED:
         return rate_text(size.rate_mbit) if size.rate_mbit else msg("any")
     counts = {ListColumn.CPUS: size.sockets, ListColumn.CORES: size.cores, ListColumn.PORTS: size.ports}
     return str(counts[column])
+
+
+def _capacity_text(row: RowReading, gib: int) -> Message:
+    """Keep the file's decimal or binary unit, so that the figure can be compared with the description."""
+    if "ib" in f"{row.cells[ListColumn.CAPACITY].text} {row.row.unit(ListColumn.CAPACITY)}".casefold():
+        return msg("{size} TiB", size=Decimal(gib / 1024, 2, keep_zeros=False))
+    return msg("{size} TB", size=Decimal(gib * _TB_PER_GIB, 2, keep_zeros=False))
 
 
 def _is_missing(row: RowReading, field: Field) -> bool:
@@ -221,18 +237,12 @@ def _is_proposed(row: RowReading, field: Field) -> bool:
     return field in row.proposed_columns
 
 
-def _is_left_out(row: RowReading) -> bool:
-    return row.product is None and row.cause is not None and not row.correction.is_unticked
-
-
 def _text_role(row: RowReading, field: Field) -> Role:
     if row.correction.is_unticked:
         return Role.FAINT
-    if _is_missing(row, field) or (field is RowField.NOTE and _is_left_out(row)):
+    if _is_missing(row, field):
         return Role.PENDING
-    if _is_proposed(row, field):
-        return Role.PRIMARY
-    return Role.DIM if field is RowField.NOTE else Role.TEXT
+    return Role.PRIMARY if _is_proposed(row, field) else Role.TEXT
 
 
 def _alignment(field: Field) -> Qt.AlignmentFlag:

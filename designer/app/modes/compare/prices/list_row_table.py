@@ -23,7 +23,7 @@ from designer.drawing.graphics.ink import Face
 from designer.inventory.price_list.list_reading import ListReading
 from designer.model.list_corrections import MOST_CELL_LENGTH, ListColumn
 
-_NOTE_WIDTH = 170
+_NOTE_WIDTH = 28
 _MEASURED_ROWS = 200
 _Trigger = QTableView.EditTrigger
 

@@ -10,7 +10,6 @@ from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, aligned, column, form, grows, row
 from designer.app.modes.compare.prices.list_columns import ListColumns
 from designer.app.modes.compare.prices.list_fields import ListFields, align_fields, foreign_currencies
-from designer.app.modes.compare.prices.list_row_model import product_text
 from designer.app.modes.compare.prices.list_row_table import ListRowTable
 from designer.app.modes.compare.prices.reading_texts import contents_text, price_advice
 from designer.app.services.context import AppContext
@@ -19,12 +18,12 @@ from designer.app.widgets.choice_box import ChoiceBox, set_choices
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import PADDING, compact_label, show_or_hide
 from designer.base.errors import DesignerError
-from designer.base.texts import Message, msg, sentences, truncated
+from designer.base.texts import Message, msg, sentences
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.prices import SetCurrency, SetExchangeRate, SetPriceList
 from designer.editing.undo.command import Command, refusal
 from designer.editing.undo.macro import MacroCommand
-from designer.inventory.price_list.list_reading import ListReading, read_tables
+from designer.inventory.price_list.list_reading import ListReading
 from designer.inventory.price_list.price_file import PriceFile
 from designer.inventory.price_list.reading import price_file_of
 from designer.model.list_corrections import ListCorrections
@@ -36,7 +35,6 @@ from designer.revision.quoted_prices import project_currency
 
 _SIZE = (1320, 720)
 _FIELDS_WIDTH = 300
-_MOST_SHOWN = 300
 
 
 class PriceFileDialog(Dialog):
@@ -102,7 +100,7 @@ class PriceFileDialog(Dialog):
 
     def _correct(self, corrections: ListCorrections) -> None:
         try:
-            self._reading = read_tables(self._reading.tables, corrections, takes_proposals=True)
+            self._reading = self._reading.corrected(corrections)
         except DesignerError as refused:
             self.columns.show_reading(self._reading)
             show_or_hide(self.error_label, self._context.text(refused.message))
@@ -131,15 +129,8 @@ class PriceFileDialog(Dialog):
         self._show_current_row()
 
     def _show_current_row(self) -> None:
-        """The table has no room for a long description or cause."""
-        current = self.table.currentIndex()
-        if current.isValid():
-            reading = self.table.rows.row_at(current.row())
-            self.current_row.setText(
-                f"{truncated(product_text(reading), _MOST_SHOWN)}\n{self.table.rows.note(reading)}"
-            )
-        else:
-            self.current_row.clear()
+        current, rows = self.table.currentIndex(), self.table.rows
+        self.current_row.setText(rows.details(rows.row_at(current.row())) if current.isValid() else "")
 
     def _show_rates(self, project: Project) -> None:
         """A foreign price is converted by way of the euro, which needs the rate of the project's currency too."""

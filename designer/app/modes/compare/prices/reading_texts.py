@@ -30,13 +30,9 @@ def contents_text(project: Project, reading: ListReading, price_file: PriceFile 
         parts.append(_list_text(project, price_file.product_list))
     ticked = [row for row in reading.rows if not row.correction.is_unticked]
     if left_out_count := sum(row.product is None and row.cause is not None for row in ticked):
-        parts.append(
-            msg_n(
-                "{n} row is left out unless you correct it.",
-                "{n} rows are left out unless you correct them.",
-                left_out_count,
-            )
-        )
+        parts.append(msg_n("{n} marked row is left out.", "{n} marked rows are left out.", left_out_count))
+    if ticked and not any(row.row.description for row in ticked) and not reading.is_answer:
+        parts.append(msg("No column is read as the name or the description."))
     if unread_count := len(reading.sheets) - len(reading.read_sheets):
         parts.append(msg_n("{n} sheet is not ticked.", "{n} sheets are not ticked.", unread_count))
     if any(row.proposed_columns for row in ticked):
