@@ -173,7 +173,7 @@ def _kind_of_network(text: str, category: str) -> RowKind | None:
 def _cores(text: str, cpus: int) -> str:
     """The cores beside a CPU's model are those of one CPU."""
     if total := _TOTAL_CORES.search(text):
-        return next(filter(None, total.groups()))
+        return "".join(total.groups(""))
     found = _CORES.search(text)
     return str(int(found[1]) * max(cpus, 1)) if found else ""
 

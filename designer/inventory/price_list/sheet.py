@@ -229,9 +229,7 @@ def _likeness(headings: Sequence[str]) -> int:
 
 
 def _with_header(name: str, lines: Lines, workbook: Workbook | None) -> PriceSheet | None:
-    first_rows = {}
-    for index, cells in islice(_filled_rows(lines), HEADER_SEARCH_ROWS):
-        first_rows[index] = tuple(map(text_of, cells))
+    first_rows = {at: tuple(map(text_of, cells)) for at, cells in islice(_filled_rows(lines), HEADER_SEARCH_ROWS)}
     index = _header_index(first_rows)
     if index is None:
         return None

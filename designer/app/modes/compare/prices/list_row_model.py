@@ -54,7 +54,6 @@ FIELDS: tuple[Field, ...] = (
     *PriceColumn,
 )
 _HEADINGS: dict[Field, Message | str] = {
-    **COLUMN_LABELS,
     RowField.PRODUCT: msg("Product"),
     PriceColumn.ONCE: msg("Client's price"),
     PriceColumn.YEARLY: msg("Per year"),
@@ -125,7 +124,9 @@ class ListRowModel(QAbstractTableModel):
             return str(self.row_at(section).row.number) if role == _Role.DisplayRole else None
         if role == _Role.TextAlignmentRole:
             return _alignment(FIELDS[section])
-        return self._context.text(_HEADINGS[FIELDS[section]]) if role == _Role.DisplayRole else None
+        field = FIELDS[section]
+        heading = COLUMN_LABELS[field] if isinstance(field, ListColumn) else _HEADINGS[field]
+        return self._context.text(heading) if role == _Role.DisplayRole else None
 
     def data(self, index: Index, role: int = _Role.DisplayRole) -> Any:  # noqa: ANN401 - Qt's variant
         row, field = self.row_at(index.row()), FIELDS[index.column()]

@@ -79,7 +79,9 @@ class _CellEditors(QStyledItemDelegate):
     def createEditor(self, parent: QWidget, _option: QStyleOptionViewItem, index: Index) -> QWidget:
         field = FIELDS[index.column()]
         if not isinstance(field, ListColumn) or field not in CHOICES:
-            return QLineEdit(parent, maxLength=MOST_CELL_LENGTH, styleSheet="padding: 0; min-height: 0;")
+            editor = QLineEdit(parent, maxLength=MOST_CELL_LENGTH)
+            editor.setStyleSheet("padding: 0; min-height: 0;")
+            return editor
         box = QComboBox(parent)
         box.setMaxVisibleItems(len(CHOICES[field]))
         box.setPlaceholderText("?")
