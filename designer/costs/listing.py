@@ -26,6 +26,7 @@ from designer.model.product_size import ProductKind, ProductSize, can_stand_for,
 _CHOSEN_FROM_LIST = frozenset(ProductKind) - {ProductKind.CIRCUIT, ProductKind.LICENCE}
 _MOST_OVERSIZE = 4
 """A repository of more than this many times the need is another class of product."""
+_LEAST_PACK_SAVING = 0.1
 _WINDOWS_YEAR = re.compile(r"\b20\d\d\b")
 
 
@@ -150,7 +151,6 @@ class ListIndex:
         self._amount_of = cache(amount_of)
         self._by_size = group_by(rows, lambda row: row.product.size.key)
         self._repositories = [row for row in rows if row.product.size.kind is ProductKind.REPOSITORY]
-        # At an equal price for each core, the smallest pack wastes least.
         licences = [row for row in rows if row.product.size.kind is ProductKind.LICENCE]
         self._licences = sorted(licences, key=lambda row: row.pack_size)
         self._chosen_kinds = {row.product.size.kind for row in rows} & _CHOSEN_FROM_LIST
@@ -176,9 +176,20 @@ class ListIndex:
         takes_any_pack = with_packs and component.size.kind is ProductKind.LICENCE
         candidates = self._licences if takes_any_pack else self._rows_of_size(component.size)
         suitable = [row for row in candidates if _suits(row, component)]
+        if takes_any_pack:
+            suitable = self._packs_worth_buying(suitable)
         picked = [row for row in suitable if preset and row.product.preset_name == preset]
         named = [row for row in suitable if component.model and row.product.name == component.model]
         return self._least_costly(picked or named or suitable) if suitable else None
+
+    def _packs_worth_buying(self, licences: list[ListRow]) -> list[ListRow]:
+        """A larger pack leaves cores unused, so it must be clearly cheaper for each than the smallest with a price."""
+        priced = [row for row in licences if row.price.is_entered]
+        if not priced:
+            return licences
+        smallest = self._least_costly([row for row in priced if row.pack_size == priced[0].pack_size])
+        most_amount = (1 - _LEAST_PACK_SAVING) * self._amount_of(smallest)
+        return [row for row in priced if row.pack_size == smallest.pack_size or self._amount_of(row) <= most_amount]
 
     def _least_costly(self, rows: Sequence[ListRow]) -> ListRow:
         """A row without any price is taken only if no other has one."""

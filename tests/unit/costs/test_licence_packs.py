@@ -49,13 +49,14 @@ def order_line(project):
         (32, [pack(16, 6200)], (8, "WS-16", 6200)),
         (18, [pack(16, 6199.99)], (5, "WS-16", 6199.99)),
         (18, [pack(24, 9001)], (3, "WS-24", 9001)),
-        (32, [pack(2, 800), pack(16, 6200)], (8, "WS-16", 6200)),
+        (32, [pack(2, 900), pack(16, 6200)], (8, "WS-16", 6200)),
+        (18, [pack(2, 780), pack(16, 6200)], (36, "WS-2", 780)),
         (32, [pack(16, 6200), pack(2, 770)], (64, "WS-2", 770)),
         (18, [pack(16, 6200), pack(2, 775)], (36, "WS-2", 775)),
         (32, [pack(16, 10, year=2022), pack(16), pack(2, 800)], (64, "WS-2", 800)),
     ],
 )
-def test_whole_packs_of_the_row_that_is_cheapest_for_a_core_are_ordered(cores, rows, line):
+def test_whole_packs_are_ordered_and_a_larger_one_only_if_it_is_clearly_cheaper(cores, rows, line):
     assert order_line(four_hosts(cores, *rows)) == line
 
 

@@ -143,7 +143,7 @@ def test_the_rate_of_a_lists_currency_stays_for_a_newer_list(run, tmp_path):
 
 
 def test_unreadable_rows_go_to_standard_error_up_to_a_limit(run, tmp_path):
-    write(tmp_path, "server,Big 2-socket,B-1,40,896,20000,1000,EUR", *["cable,C,C-1,,,5,,EUR"] * 25)
+    write(tmp_path, "server,Big 2-socket,B-1,40,896,20000,1000,EUR", *["server,C,C-1,,,5,,EUR"] * 25)
     output, errors = run(*NEW, "--price-list", "list.csv", "--json")
     assert errors.splitlines()[0].startswith("Row 3 (C) is left out")
     assert errors.splitlines()[20:] == ["5 more rows are left out."]

@@ -220,8 +220,8 @@ def _size_text(row: RowReading, column: ListColumn) -> Message | str:
 def _capacity_text(row: RowReading, gib: int) -> Message:
     """Keep the file's decimal or binary unit, so that the figure can be compared with the description."""
     if "ib" in f"{row.cells[ListColumn.CAPACITY].text} {row.row.unit(ListColumn.CAPACITY)}".casefold():
-        return msg("{size} TiB", size=Decimal(gib / 1024, 2, keep_zeros=False))
-    return msg("{size} TB", size=Decimal(gib * _TB_PER_GIB, 2, keep_zeros=False))
+        return msg("{value}\u00a0TiB", value=Decimal(gib / 1024, 2, keep_zeros=False))
+    return msg("{value}\u00a0TB", value=Decimal(gib * _TB_PER_GIB, 2, keep_zeros=False))
 
 
 def _is_missing(row: RowReading, field: Field) -> bool:
