@@ -165,6 +165,7 @@ _LABELS: dict[str, Message] = {
     "is_repository": msg("Backup repository"),
     "is_closed": msg("Of an earlier design"),
     "budget": msg("Indicative budget"),
+    "estimated_rest": msg("Estimate for the rest"),
     "estimates": msg("Estimated cost"),
     "low": msg("Lower limit"),
     "high": msg("Upper limit"),

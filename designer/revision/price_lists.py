@@ -5,6 +5,7 @@ from collections.abc import Iterator
 
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences, with_semicolons
 from designer.base.units import gib_text, memory_text, rate_text
+from designer.costs.bill import costs
 from designer.costs.categories import amount_text
 from designer.costs.list_rows import conversion
 from designer.costs.price_rows import price_rows
@@ -177,7 +178,11 @@ def _total_texts(project: Project) -> dict[str, Message]:
     texts = {}
     for design in project.designs:
         total = total_of(design, prices)
-        texts[design.id] = amount_text(total.amount, total, is_estimated=total.is_estimated)
+        bill = costs(design, prices)
+        if bill is not None and bill.estimated_rest:
+            texts[design.id] = bill.text
+        else:
+            texts[design.id] = amount_text(total.amount, total, is_estimated=total.is_estimated)
     return texts
 
 

@@ -15,8 +15,12 @@ from designer.costs.parts import (
     host_circuit_kind,
 )
 from designer.costs.specifications import product_word
+from designer.model.array import Array
 from designer.model.design import Design
+from designer.model.node import Node
 from designer.model.site import Site
+from designer.model.surroundings import ExternalBox
+from designer.model.switch import Switch
 from designer.planning.network.cables import device_names
 from designer.planning.network.fabrics import switch_id
 from designer.planning.network.gateways import fcip_gateways
@@ -54,7 +58,12 @@ def _site_ids(design: Design, part: BomItem) -> list[str]:
     if product_word(part.kind) == "witness":
         witnesses = [cluster.witness for cluster in each_cluster(design)]
         return [witness.site for witness in witnesses if witness and witness.site]
-    devices = (*design.nodes, *design.arrays, *design.switches, *design.client_boxes)
+    devices: tuple[Node | Array | Switch | ExternalBox, ...] = (
+        *design.nodes,
+        *design.arrays,
+        *design.switches,
+        *design.client_boxes,
+    )
     return [device.site for device in devices if device.id in part.subjects and device.site]
 
 
@@ -62,7 +71,7 @@ def _link_ends(design: Design, part: BomItem) -> Message:
     """Name the switches at the ends of the circuits, or else the sites."""
     names = device_names(design)
     ends: list[Iterable[Text]] = []
-    for link in (*design.replication_links, *design.network_links):
+    for link in design.replication_links + design.network_links:
         if link.id in part.subjects:
             cabled = [(names[cable.a.element], names[cable.b.element]) for cable in circuits_of(design, link)]
             ends += cabled or [(_place_of(design, link.a), _place_of(design, link.b))]
