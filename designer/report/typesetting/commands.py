@@ -12,7 +12,7 @@ from designer.report.typesetting.text import Typesetter
 from designer.report.typesetting.typography import without_missing
 from designer.runbook.writers.line_breaks import wrap_command
 
-_SIZE, _LEADING, _SIDE, _PADDING = 7.6, 9.8, 8.0, 3.0
+_SIZE, _LEADING, _SIDE, _PADDING = 8.0, 10.2, 8.0, 3.0
 _BACKGROUND = Color(*(1 - (1 - part) * 0.45 for part in PRINT.rgb(Role.GRID)))
 _BOX, _BOX_ROOM = 7.5, 15.0
 

@@ -18,11 +18,10 @@ from designer.report.paper import Sheet
 from designer.report.typesetting.brand import Brand
 from designer.report.typesetting.flowables import Places
 from designer.report.typesetting.marks import draw_marks
-from designer.report.typesetting.styles import COVER_CUSTOMER, FIGURE_CAPTION, colour
+from designer.report.typesetting.styles import COVER_CUSTOMER, FIGURE_CAPTION, NOTE_SIZE, colour
 from designer.report.typesetting.tables import facts_flowable
 from designer.report.typesetting.text import Typesetter
 
-_SMALL, _FOOTNOTE = 7.5, 7.0
 _FOOT = 34.0
 _HEAD = 40.0
 _MARGIN_TEXT_HEIGHT, _LEAST_TITLE_ROOM = 20.0, 60.0
@@ -79,7 +78,7 @@ class PageDecor:
         """Explain the mark of assumed figures, just above the footer."""
         canvas.saveState()
         canvas.setFillColor(colour(Role.DIM))
-        canvas.setFont(Face.REGULAR.value, _FOOTNOTE)
+        canvas.setFont(Face.REGULAR.value, NOTE_SIZE)
         canvas.drawString(sheet.side, _FOOT + 12.5, self.setter.plain(assumed_note()))
         canvas.restoreState()
 
@@ -102,24 +101,24 @@ class PageDecor:
         self._right_text(canvas, (sheet.width - sheet.side, y), page, Face.REGULAR)
         identity = [part for part in (self.marks.document_id, self.marks.version) if self.setter.plain(part)]
         left = " · ".join(self.setter.plain(part) for part in identity)
-        canvas.setFont(Face.REGULAR.value, _SMALL)
+        canvas.setFont(Face.REGULAR.value, NOTE_SIZE)
         canvas.drawString(sheet.side, y, left)
         own = (self.brand.template.company, self.brand.template.footer)
         if line := " · ".join(self.setter.translator.render(part) for part in own if part):
             self._left_text(canvas, (sheet.side, y - 11), line, sheet.room_width, grows_up=False)
-        canvas.setFont(Face.MONO.value, _SMALL - 0.9)
-        canvas.drawCentredString(sheet.width / 2, y, self.setter.plain(self.marks.origin, Face.MONO))
+        canvas.setFont(Face.REGULAR.value, NOTE_SIZE)
+        canvas.drawCentredString(sheet.width / 2, y, self.setter.plain(self.marks.origin))
 
     def _right_text(self, canvas: Canvas, at: tuple[float, float], text: Text, face: Face) -> float:
         shown = self.setter.plain(text, face)
-        canvas.setFont(face.value, _SMALL)
+        canvas.setFont(face.value, NOTE_SIZE)
         canvas.drawRightString(*at, shown)
-        return self.setter.width(shown, _SMALL, face)
+        return self.setter.width(shown, NOTE_SIZE, face)
 
     def _left_text(self, canvas: Canvas, at: tuple[float, float], text: Text, room: float, *, grows_up: bool) -> None:
         """A long text wraps towards the edge of the page. It is set smaller if the margin has too few lines."""
         shown = " ".join(self.setter.plain(text).splitlines())
-        size = _SMALL
+        size = NOTE_SIZE
         room = max(room, _LEAST_TITLE_ROOM)
         while len(lines := wrapped(self.setter.ruler, shown, room, size=size)) * size > _MARGIN_TEXT_HEIGHT:
             size *= 0.95

@@ -31,7 +31,7 @@ _CODE_SCALE = 0.92
 _QUOTE = LOOKS[Look.BODY].clone("quote", leftIndent=_INDENT, rightIndent=_INDENT, textColor=colour(Role.DIM))
 _HEAD_LINES = 8
 """A header row with more lines is not repeated."""
-_DIGIT = 5.8
+_DIGIT = 6.1
 _AROUND_TABLE = (4.0, 10.0)
 
 

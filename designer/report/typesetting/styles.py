@@ -1,4 +1,7 @@
-"""Paragraph styles of the PDF: fonts, sizes, leading and print colours."""
+"""Paragraph styles of the PDF: fonts, sizes, leading and print colours.
+
+Text, tables and notes each have one size, which Word shares. What does not fit wraps, or takes another page.
+"""
 
 from reportlab.lib.colors import Color
 from reportlab.lib.enums import TA_CENTER, TA_LEFT, TA_RIGHT
@@ -7,9 +10,13 @@ from reportlab.lib.styles import ParagraphStyle
 from designer.drawing.graphics.ink import PRINT, Face, Role
 from designer.report.content import Align, Look, Tone
 
-BODY_SIZE, BODY_LEADING = 9.5, 13.0
-TABLE_SIZE, TABLE_LEADING = 8.5, 11.0
-HEAD_SIZE = 7.8
+BODY_SIZE, BODY_LEADING = 10.0, 13.3
+TABLE_SIZE, TABLE_LEADING = 9.0, 11.3
+HEAD_SIZE = TABLE_SIZE
+CAPTION_SIZE = 8.5
+NOTE_SIZE, NOTE_LEADING = 8.0, 10.5
+CODE_SIZE = 8.0
+"""Commands and addresses, in a monospaced face that looks larger than the text's."""
 CELL_PADDING = 4.0
 
 _ALIGNED = {Align.LEFT: TA_LEFT, Align.RIGHT: TA_RIGHT, Align.CENTRE: TA_CENTER}
@@ -62,29 +69,29 @@ def style(  # noqa: PLR0913 - one parameter per style attribute
 HEADINGS = (
     style("heading-1", 17, 22, face=Face.SEMIBOLD, before=20, after=9),
     style("heading-2", 12, 16, face=Face.SEMIBOLD, before=15, after=5),
-    style("heading-3", 10, 14, face=Face.SEMIBOLD, before=9, after=2),
+    style("heading-3", 10.5, 14, face=Face.SEMIBOLD, before=9, after=2),
 )
 LOOKS = {
     Look.BODY: style("body", leading=BODY_LEADING, after=7),
     Look.LEAD: style("lead", 11, 15.5, before=10, after=6),
-    Look.NOTE: style("note", 8, 10.8, role=Role.DIM, after=3),
+    Look.NOTE: style("note", NOTE_SIZE, NOTE_LEADING, role=Role.DIM, after=3),
 }
 BULLET = style("bullet", leading=BODY_LEADING, after=3.5)
-TABLE_CAPTION = style("table-caption", 8.5, 11.5, role=Role.DIM, before=9, after=4)
-FIGURE_CAPTION = style("figure-caption", 8.5, 11.5, role=Role.DIM, before=6, after=10)
-TABLE_NOTE = style("table-note", 7.5, 10, role=Role.DIM, before=3, after=8)
-CALLOUT_TITLE = style("callout-title", 10, 13.5, face=Face.SEMIBOLD, after=2)
+TABLE_CAPTION = style("table-caption", CAPTION_SIZE, 11.5, role=Role.DIM, before=9, after=4)
+FIGURE_CAPTION = style("figure-caption", CAPTION_SIZE, 11.5, role=Role.DIM, before=6, after=10)
+TABLE_NOTE = style("table-note", NOTE_SIZE, NOTE_LEADING, role=Role.DIM, before=3, after=8)
+CALLOUT_TITLE = style("callout-title", 10.5, 13.5, face=Face.SEMIBOLD, after=2)
 CALLOUT_TEXT = style("callout-text", leading=BODY_LEADING)
 KEY_LABEL = style("key-label", 8, 10.5, role=Role.DIM)
-FACT_NAME = style("fact-name", 9, 12, role=Role.DIM)
-FACT_VALUE = style("fact-value", 9, 12)
+FACT_NAME = style("fact-name", TABLE_SIZE, 12, role=Role.DIM)
+FACT_VALUE = style("fact-value", TABLE_SIZE, 12)
 FRAME_TITLE = style("frame-title", 10, 13, face=Face.SEMIBOLD, after=1)
-FRAME_TIME = style("frame-time", 8, 10.5, role=Role.DIM, after=4)
-FRAME_TEXT = style("frame-text", 8.5, 11.5, after=3)
-FRAME_WHY = style("frame-why", 8.5, 11.5, role=Role.DIM)
+FRAME_TIME = style("frame-time", NOTE_SIZE, NOTE_LEADING, role=Role.DIM, after=4)
+FRAME_TEXT = style("frame-text", TABLE_SIZE, TABLE_LEADING, after=3)
+FRAME_WHY = style("frame-why", TABLE_SIZE, TABLE_LEADING, role=Role.DIM)
 CONTENTS = (
-    style("contents-1", 9.3, 12, face=Face.SEMIBOLD, before=3.4),
-    style("contents-2", 8.6, 10.8, before=0.4, indent=22),
+    style("contents-1", BODY_SIZE, 12.5, face=Face.SEMIBOLD, before=3.4),
+    style("contents-2", TABLE_SIZE, 11, before=0.4, indent=22),
 )
 COVER_KIND = style("cover-kind", 10, 13, face=Face.SEMIBOLD, role=Role.PRIMARY)
 COVER_TITLE = style("cover-title", 29, 35, face=Face.SEMIBOLD)
@@ -98,13 +105,12 @@ def key_value(tone: Tone, *, is_crowded: bool = False) -> ParagraphStyle:
 
 def cell_style(align: Align, tone: Tone, *, strong: bool, mono: bool) -> ParagraphStyle:
     face = Face.MONO if mono else Face.SEMIBOLD if strong else Face.REGULAR
-    small = mono or tone is Tone.FAINT
-    size, leading = (TABLE_SIZE - 0.8, TABLE_LEADING - 1) if small else (TABLE_SIZE, TABLE_LEADING)
-    return style(f"cell-{align}-{tone}-{face}", size, leading, face=face, role=_TONES[tone], align=align)
+    size = CODE_SIZE if mono else TABLE_SIZE
+    return style(f"cell-{align}-{tone}-{face}", size, TABLE_LEADING, face=face, role=_TONES[tone], align=align)
 
 
 def head_style(align: Align) -> ParagraphStyle:
-    return style(f"head-{align}", HEAD_SIZE, 10, face=Face.SEMIBOLD, role=Role.DIM, align=align)
+    return style(f"head-{align}", HEAD_SIZE, TABLE_LEADING, face=Face.SEMIBOLD, role=Role.DIM, align=align)
 
 
 GROUP_ROW = style("group-row", TABLE_SIZE, TABLE_LEADING, face=Face.SEMIBOLD)
