@@ -1,15 +1,44 @@
-"""The template's colours and logo, prepared for any output format."""
+"""The template's colours and logo, prepared for any output format.
+
+Outside diagrams, ``Role.PRIMARY`` stands for the firm's accent and ``Role.PRIMARY_TINT`` for its tint. Bars and rules
+keep the exact colour, and text takes the nearest shade that can be read. Colours are ``RRGGBB``.
+"""
 
 import base64
 
 from designer.base.errors import ReportFailed
 from designer.base.texts import msg
+from designer.drawing.graphics.ink import PRINT, Palette, Role
 from designer.model.project_data.authoring import MAX_LOGO_BYTES, Template
+from designer.report.contrast import BLACK, WHITE, contrast, legible, mixed
 from designer.report.images import Bitmap, decoded
 
-TEXT_CONTRAST = 4.5
-"""WCAG 2's minimum contrast ratio for normal text."""
+_TINT_CONTRAST = 1.14
+"""How far a tint may differ from the paper. Grey text and the colours of states stay legible on it."""
+_STRONGEST_TINT_PERCENT = 25
+_PALEST_ACCENT = 1.25
+"""The contrast with the paper below which a bar or a tint would not be seen."""
 _MAX_LOGO_PIXELS = 16_000_000
+
+
+def firm_palette(template: Template) -> Palette:
+    """Return the print palette, with the firm's accent and its tint in place of ours."""
+    if not template.accent_colour:
+        return PRINT
+    accent = _digits(template.accent_colour)
+    while contrast(accent, WHITE) < _PALEST_ACCENT:
+        accent = mixed(BLACK, accent, 0.02)
+    return Palette(PRINT.name, {**PRINT.colours, Role.PRIMARY: accent, Role.PRIMARY_TINT: _tint(accent)})
+
+
+def accent_text(template: Template) -> str:
+    """Return the accent for text, which may stand on the paper or on the tint."""
+    palette = firm_palette(template)
+    return legible(palette[Role.PRIMARY], (WHITE, palette[Role.PRIMARY_TINT]))
+
+
+def heading_text(template: Template) -> str:
+    return legible(_digits(template.heading_colour) or PRINT[Role.TEXT])
 
 
 def read_logo(data: bytes) -> Bitmap:
@@ -30,26 +59,6 @@ def logo_of(template: Template) -> Bitmap | None:
     return read_logo(data)
 
 
-def legible(colour: str) -> str:
-    """Darken a ``#rrggbb`` colour, keeping its hue, until text in it can be read on white paper."""
-    parts = list(bytes.fromhex(colour[1:]))
-    while contrast(bytes(parts).hex(), "ffffff") < TEXT_CONTRAST:
-        parts = [int(part * 0.97) for part in parts]
-    return "#" + bytes(parts).hex()
-
-
-def contrast(first: str, second: str) -> float:
-    """Return WCAG 2's contrast ratio of two ``rrggbb`` colours, from 1 to 21."""
-    darker, lighter = sorted((_luminance(first), _luminance(second)))
-    return (lighter + 0.05) / (darker + 0.05)
-
-
-def _luminance(colour: str) -> float:
-    shares = (part / 255 for part in bytes.fromhex(colour))
-    red, green, blue = (share / 12.92 if share <= 0.04045 else ((share + 0.055) / 1.055) ** 2.4 for share in shares)
-    return float(0.2126 * red + 0.7152 * green + 0.0722 * blue)
-
-
 def logo_too_large() -> ReportFailed:
     return ReportFailed(
         "logo-too-large",
@@ -59,6 +68,18 @@ def logo_too_large() -> ReportFailed:
             pixels=_MAX_LOGO_PIXELS // 1_000_000,
         ),
     )
+
+
+def _digits(colour: str) -> str:
+    return colour.removeprefix("#").upper()
+
+
+def _tint(accent: str) -> str:
+    """A dark colour is thinned more than a light one, so that all tints are about equally pale."""
+    percent = _STRONGEST_TINT_PERCENT
+    while contrast(mixed(accent, WHITE, percent / 100), WHITE) > _TINT_CONTRAST:
+        percent -= 1
+    return mixed(accent, WHITE, percent / 100)
 
 
 def _unreadable() -> ReportFailed:

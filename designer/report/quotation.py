@@ -19,6 +19,7 @@ from designer.costs.specifications import is_windows_licence, product_word
 from designer.model.drives import drive_size_text
 from designer.model.product_size import ProductKind, ProductSize
 from designer.model.project import Project
+from designer.report.branding import firm_palette
 from designer.report.office.form import FIRST_ROW, FormColumn, FormSheet, FormTotal, form_csv
 from designer.report.office.workbook import column_letter, form_workbook
 from designer.report.templates.client_names import ClientNames
@@ -49,7 +50,7 @@ def write_quotation(project: Project, suffix: str, translator: Translator) -> by
     form = _form(project, translator)
     if suffix.casefold().removeprefix(".") == "csv":
         return form_csv(form, translator.language)
-    return form_workbook(form, translator)
+    return form_workbook(form, translator, firm_palette(project.document.template))
 
 
 def _form(project: Project, translator: Translator) -> FormSheet:

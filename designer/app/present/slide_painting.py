@@ -5,18 +5,16 @@ from PySide6.QtGui import QImage, QPainter, QTransform
 
 from designer.app.canvas.rendering.qt_marks import Prepared, colour, paint, paint_marks, prepare, rect_f
 from designer.app.present.deck_job import Presentation
-from designer.app.widgets.theme import mixed
 from designer.drawing.graphics.ink import PRINT, Palette, Role
 from designer.drawing.graphics.marks import Text
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene
 from designer.film.beat import Cue
-from designer.report.branding import legible
+from designer.report.branding import accent_text, firm_palette, heading_text
 from designer.report.images import Bitmap
 from designer.report.slides.deck import COVER_LOGO_BOX, LOGO_BOX, SLIDE, SlideFilm, SlideTopic
 from designer.report.slides.scene import slide_marks
 
-_TINT_SHARE = 0.1
 _STROKE_MARGIN = 4.0
 """How far a stroke may reach beyond the bounds of its item, in the film's units."""
 
@@ -26,12 +24,12 @@ def paint_still(painter: QPainter, presentation: Presentation, index: int, ruler
     deck = presentation.deck
     marks = slide_marks(deck, index, ruler)
     painter.fillRect(rect_f(SLIDE), colour(PRINT, Role.CANVAS))
-    paint_marks(painter, marks.title, _heading_palette(deck.template.heading_colour))
-    accent = deck.template.accent_colour
+    paint_marks(painter, marks.title, _recoloured(PRINT, Role.TEXT, heading_text(deck.template)))
+    # A pale accent stays pale in a band, but is darkened where it must be read.
+    areas = firm_palette(deck.template)
+    texts = _recoloured(areas, Role.PRIMARY, accent_text(deck.template))
     for mark in marks.own:
-        # A pale accent stays pale in a band, but is darkened where it must be read.
-        shade = legible(accent) if accent and isinstance(mark, Text) else accent
-        paint_marks(painter, (mark,), _accent_palette(shade))
+        paint_marks(painter, (mark,), texts if isinstance(mark, Text) else areas)
     paint_marks(painter, marks.pictures, PRINT)
     if presentation.logo is not None:
         _paint_logo(painter, presentation.logo, is_cover=deck.slides[index].topic is SlideTopic.TITLE)
@@ -73,19 +71,8 @@ class FilmLayer:
         painter.restore()
 
 
-def _heading_palette(heading_colour: str) -> Palette:
-    return _recoloured(PRINT, Role.TEXT, legible(heading_colour)) if heading_colour else PRINT
-
-
-def _accent_palette(accent_colour: str) -> Palette:
-    if not accent_colour:
-        return PRINT
-    palette = _recoloured(PRINT, Role.PRIMARY, accent_colour)
-    return _recoloured(palette, Role.PRIMARY_TINT, mixed(palette, Role.PRIMARY, Role.CANVAS, _TINT_SHARE))
-
-
 def _recoloured(palette: Palette, role: Role, shade: str) -> Palette:
-    return Palette(palette.name, {**palette.colours, role: shade.removeprefix("#")})
+    return Palette(palette.name, {**palette.colours, role: shade})
 
 
 def _paint_logo(painter: QPainter, logo: Bitmap, *, is_cover: bool) -> None:

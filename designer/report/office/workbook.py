@@ -14,11 +14,12 @@ from openpyxl.utils import get_column_letter
 from openpyxl.xml.functions import tostring
 
 from designer.base.texts import Translator, msg
-from designer.drawing.graphics.ink import PRINT, Role
+from designer.drawing.graphics.ink import PRINT, Palette, Role
 from designer.drawing.graphics.xml_text import xml_safe
 from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.authoring import Paper
+from designer.report.branding import firm_palette
 from designer.report.content import (
     Align,
     Cell,
@@ -69,7 +70,7 @@ def workbook(
     for done, table in enumerate(tables):
         tell(done / len(tables))
         sheet = book.create_sheet(translator.render(table.caption))
-        results[sheet] = _fill(sheet, table, translator)
+        results[sheet] = _fill(sheet, table, translator, firm_palette(project.document.template))
         _set_up_page(sheet, project, title, translator)
     target = io.BytesIO()
     book.save(target)
@@ -80,7 +81,7 @@ def workbook(
     return data
 
 
-def form_workbook(form: FormSheet, translator: Translator) -> bytes:
+def form_workbook(form: FormSheet, translator: Translator, palette: Palette) -> bytes:
     """Return the .xlsx file. Its properties name neither the project nor an author."""
     book = Workbook()
     sheet = book.active
@@ -88,7 +89,7 @@ def form_workbook(form: FormSheet, translator: Translator) -> bytes:
     _put_text(sheet.cell(1, 1), form.note).alignment = _alignment(Align.LEFT)
     sheet.merge_cells(start_row=1, start_column=1, end_row=1, end_column=len(form.columns) // 2)
     sheet.row_dimensions[1].height = 3 * _LINE_HEIGHT_PT
-    _fill_form(sheet, form)
+    _fill_form(sheet, form, palette)
     results = {}
     for number, total in enumerate(form.totals, start=FIRST_ROW + len(form.rows)):
         cells = [_put_text(sheet.cell(number, min(total.formulas)), total.label)]
@@ -114,7 +115,7 @@ def column_letter(index: int) -> str:
     return str(get_column_letter(index + 1))
 
 
-def _fill_form(sheet: Worksheet, form: FormSheet) -> None:
+def _fill_form(sheet: Worksheet, form: FormSheet, palette: Palette) -> None:
     # Not every spreadsheet fits a row to its wrapped text when it opens the file.
     titles = [column.title for column in form.columns]
     for number, cells in enumerate((titles, *form.rows), start=FIRST_ROW - 1):
@@ -123,7 +124,7 @@ def _fill_form(sheet: Worksheet, form: FormSheet) -> None:
     for index, column in enumerate(form.columns):
         alignment = _alignment(Align.RIGHT if column.is_right_aligned else Align.LEFT)
         head = _put_text(sheet.cell(FIRST_ROW - 1, index + 1), column.title)
-        head.font, head.fill, head.alignment = _BOLD, _ground(Role.PRIMARY_TINT), alignment
+        head.font, head.fill, head.alignment = _BOLD, _ground(Role.PRIMARY_TINT, palette), alignment
         sheet.column_dimensions[column_letter(index)].width = column.width
         for number, row in enumerate(form.rows, start=FIRST_ROW):
             cell, value = sheet.cell(number, index + 1), row[index]
@@ -148,14 +149,14 @@ def _set_up_page(sheet: Worksheet, project: Project, title: str, translator: Tra
     sheet.oddFooter.left.text = footer[:_LONGEST_FOOTER].replace("&", "&&")
 
 
-def _fill(sheet: Worksheet, table: Table, translator: Translator) -> dict[str, float]:
+def _fill(sheet: Worksheet, table: Table, translator: Translator, palette: Palette) -> dict[str, float]:
     """Write the table, and return the values of its formulas by cell."""
     results = {}
     rows = [row for row in table.rows if isinstance(row, tuple)]
     for at, column in enumerate(table.columns, start=1):
         title = translator.render(column.title)
         head = _put_text(sheet.cell(1, at), title)
-        head.font, head.fill, head.alignment = _BOLD, _ground(Role.PRIMARY_TINT), _alignment(column.align)
+        head.font, head.fill, head.alignment = _BOLD, _ground(Role.PRIMARY_TINT, palette), _alignment(column.align)
         values = (row[at - 1] for row in rows)
         cells = [value if isinstance(value, Cell) else Cell(value) for value in values]
         is_numeric = column.align is Align.RIGHT
@@ -240,5 +241,5 @@ def _alignment(align: Align) -> Alignment:
     return Alignment(horizontal=_ALIGNED[align], vertical="top", wrap_text=True, indent=indent)
 
 
-def _ground(role: Role) -> PatternFill:
-    return PatternFill("solid", fgColor=PRINT[role])
+def _ground(role: Role, palette: Palette = PRINT) -> PatternFill:
+    return PatternFill("solid", fgColor=palette[role])

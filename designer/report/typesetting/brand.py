@@ -9,7 +9,7 @@ from reportlab.pdfgen.canvas import Canvas
 
 from designer.drawing.graphics.ink import Role
 from designer.model.project_data.authoring import Template
-from designer.report.branding import legible, logo_of
+from designer.report.branding import accent_text, firm_palette, heading_text, logo_of
 from designer.report.paper import sheets_of
 from designer.report.typesetting.styles import COVER_KIND, COVER_TITLE, HEADINGS, colour
 
@@ -20,13 +20,13 @@ class Brand:
     def __init__(self, template: Template) -> None:
         self.template = template
         self.portrait, self.landscape = sheets_of(template.paper)
-        accent = template.accent_colour
-        self.headings = tuple(_coloured(style, template.heading_colour) for style in HEADINGS)
-        self.cover_title = _coloured(COVER_TITLE, template.heading_colour)
-        self.cover_kind = _coloured(COVER_KIND, accent)
-        self.mark = HexColor(accent) if accent else colour(Role.PRIMARY)
-        self.rule = HexColor(accent) if accent else colour(Role.LINE)
-        self.link = legible(accent or f"#{self.mark.hexval()[2:]}")
+        heading = f"#{heading_text(template)}"
+        self.link = f"#{accent_text(template)}"
+        self.headings = tuple(_coloured(style, heading) for style in HEADINGS)
+        self.cover_title = _coloured(COVER_TITLE, heading)
+        self.cover_kind = _coloured(COVER_KIND, self.link)
+        self.mark = HexColor(f"#{firm_palette(template)[Role.PRIMARY]}")
+        self.rule = self.mark if template.accent_colour else colour(Role.LINE)
         self._logo = logo_of(template)
         self._image = None if self._logo is None else ImageReader(io.BytesIO(self._logo.data))
 
@@ -40,4 +40,4 @@ class Brand:
 
 
 def _coloured(style: ParagraphStyle, wanted: str) -> ParagraphStyle:
-    return style.clone(style.name, textColor=HexColor(legible(wanted))) if wanted else style
+    return style.clone(style.name, textColor=HexColor(wanted))

@@ -282,8 +282,8 @@ def callout(block: Callout, setter: Typesetter, width: float) -> Flowable:
     tint = GROUNDS.get(block.tone, Role.SECONDARY_TINT if block.tone is Tone.GOOD else Role.PRIMARY_TINT)
     return styled(
         made,
-        ("BACKGROUND", (0, 0), (-1, -1), colour(tint)),
-        ("LINEBEFORE", (0, 0), (0, -1), 3, colour(_BARS.get(block.tone, Role.PRIMARY)), "butt"),
+        ("BACKGROUND", (0, 0), (-1, -1), setter.fill(tint)),
+        ("LINEBEFORE", (0, 0), (0, -1), 3, setter.fill(_BARS.get(block.tone, Role.PRIMARY)), "butt"),
         ("LEFTPADDING", (0, 0), (-1, -1), 14),
         ("RIGHTPADDING", (0, 0), (-1, -1), 12),
         ("TOPPADDING", (0, 0), (-1, -1), 9),

@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from itertools import accumulate
 from math import fsum
 
+from reportlab.lib.colors import Color
 from reportlab.pdfgen.canvas import Canvas
 from reportlab.platypus import Flowable
 
@@ -37,7 +38,7 @@ class GridCell:
     text: Flowable | None
     width: float
     sides: Padding = SIDES
-    ground: Role | None = None
+    ground: Color | None = None
 
     @property
     def room(self) -> float:
@@ -86,7 +87,7 @@ class GridRow:
         left, bottom = 0.0, top - self.height
         for cell in self.cells:
             if cell.ground is not None:
-                canvas.setFillColor(colour(cell.ground))
+                canvas.setFillColor(cell.ground)
                 canvas.rect(left, bottom, cell.width, self.height, stroke=0, fill=1)
             if cell.text is not None:
                 height = cell.text_height()

@@ -74,7 +74,7 @@ def typeset(
 ) -> TypesetDocument:
     """Do the work of :func:`pdf`, and tell where the passages are."""
     register_fonts()
-    setter = Typesetter(translator, ruler)
+    setter = Typesetter(translator, ruler, document.template)
     flowables = [NextPageTemplate(UPRIGHT), PdfPageBreak(), *BlockSetter(document, setter).flowables()]
     content = _Layout(document, setter, progress, reproducible=reproducible).write(flowables)
     if progress is not None:

@@ -200,17 +200,18 @@ def _table(table: Table, setter: Typesetter, width: float) -> Grid:
     head = header_row(
         [GridCell(_head(column, setter, hang=hang), room, sides) for column, room, sides, hang in columns]
     )
+    tint = setter.fill(Role.PRIMARY_TINT)
     rows = []
     for number, row in enumerate(table.rows, start=1):
         if isinstance(row, GroupRow) and row.is_total:
             total = setter.paragraph(row.text, _style_of(Cell(row.text, strong=True), Align.RIGHT))
-            rows.append(GridRow([GridCell(total, width, SIDES, Role.PRIMARY_TINT)], stays_with_next=bool(table.note)))
+            rows.append(GridRow([GridCell(total, width, SIDES, tint)], stays_with_next=bool(table.note)))
         elif isinstance(row, GroupRow):
             cells = [GridCell(setter.paragraph(row.text, GROUP_ROW), width)]
             rows.append(GridRow(cells, HAIRLINE, (_ABOVE_GROUP, ROW_PADDING[1]), stays_with_next=True))
         else:
             cells = [
-                GridCell(_cell(cell, column, setter, hang=hang), room, sides, _ground(cell))
+                GridCell(_cell(cell, column, setter, hang=hang), room, sides, tint if cell.highlighted else None)
                 for cell, (column, room, sides, hang) in zip(map(_as_cell, row), columns, strict=True)
             ]
             stays = not _LAST_TOGETHER <= number <= len(table.rows) - _LAST_TOGETHER
@@ -270,10 +271,6 @@ def _hanging(style: ParagraphStyle, setter: Typesetter) -> ParagraphStyle:
 
 def _is_assumed(cell: Cell | Text) -> bool:
     return _as_cell(cell).origin is FigureOrigin.ASSUMED
-
-
-def _ground(cell: Cell) -> Role | None:
-    return Role.PRIMARY_TINT if cell.highlighted else None
 
 
 def _as_cell(cell: Cell | Text) -> Cell:

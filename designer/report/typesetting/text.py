@@ -1,12 +1,15 @@
 """Convert messages to ReportLab paragraphs: translate, add no-break spaces, replace missing glyphs, escape."""
 
+from reportlab.lib.colors import Color, HexColor
 from reportlab.lib.styles import ParagraphStyle
 from reportlab.platypus import Flowable
 
 from designer.base.record import record
 from designer.base.texts import Translator
-from designer.drawing.graphics.ink import Face
+from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.ruler import TextRuler
+from designer.model.project_data.authoring import Template
+from designer.report.branding import accent_text, firm_palette
 from designer.report.content import Text
 from designer.report.typesetting.paragraphs import paragraph_of
 from designer.report.typesetting.typography import markup, with_no_break_spaces, without_missing
@@ -14,10 +17,19 @@ from designer.report.typesetting.typography import markup, with_no_break_spaces,
 
 @record
 class Typesetter:
-    """Typesets text in one language with the bundled fonts."""
+    """Typesets text in one language with the bundled fonts, and knows the colours of the firm's ``template``."""
 
     translator: Translator
     ruler: TextRuler
+    template: Template = Template()
+
+    def fill(self, role: Role) -> Color:
+        """Return the colour of a bar, a rule or a ground, with the firm's accent and tint in place of ours."""
+        return Color(*firm_palette(self.template).rgb(role))
+
+    def accented(self, style: ParagraphStyle) -> ParagraphStyle:
+        """Return the style in the firm's accent, legible on the paper and on the tint."""
+        return style.clone(f"{style.name}-accented", textColor=HexColor(f"#{accent_text(self.template)}"))
 
     def plain(self, text: Text, face: Face = Face.REGULAR) -> str:
         """Render the text without markup."""

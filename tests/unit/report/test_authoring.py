@@ -17,9 +17,10 @@ from designer.persistence.template_file import load_template, save_template
 from designer.planning.blueprint import Blueprint, build
 from designer.report.assemble import assemble
 from designer.report.authored import authored_chapter
-from designer.report.branding import legible, read_logo
+from designer.report.branding import read_logo
 from designer.report.chapter import chapters_of
 from designer.report.content import Cover, Document, PageMarks, Paragraph, Section, texts_in, walk
+from designer.report.contrast import legible
 from designer.report.evidence import gather
 from designer.report.markdown import blocks_of
 from designer.report.outline import arranged, omitted_chapters, ordered_chapters, with_own_chapter
@@ -122,8 +123,8 @@ def test_awkward_text_is_typeset_to_its_end(markdown):
 
 def test_only_pale_colours_are_darkened():
     """#767676 is the lightest grey with a contrast of 4.5 on white."""
-    assert legible("#767676") == "#767676"
-    assert "#707070" <= legible("#ffffff") <= "#767676"
+    assert legible("767676") == "767676"
+    assert "707070" <= legible("FFFFFF") <= "767676"
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ failure or the blue of a site, are fixed values: those of the window's light the
 
 from designer.base.record import record
 from designer.drawing.graphics.ink import DARK, PRINT, Palette, Role
-from designer.report.branding import TEXT_CONTRAST, contrast, legible
+from designer.report.contrast import TEXT_CONTRAST, contrast, legible
 from designer.report.office.powerpoint.inheritance import Placeholder
 from designer.report.office.powerpoint.markup import Scale, attribute, exact_colour, solid_fill, theme_colour
 
@@ -68,4 +68,4 @@ class SlideLook:
             return self.fill(role)
         if self.is_dark:
             return self.fill(Role.TEXT)
-        return solid_fill(exact_colour(legible(f"#{self.accent}")))
+        return solid_fill(exact_colour(legible(self.accent)))

@@ -2,7 +2,7 @@
 
 from designer.drawing.graphics.ink import LIGHT, Role
 from designer.model.project_data.authoring import Template
-from designer.report.branding import legible
+from designer.report.branding import accent_text, firm_palette, heading_text
 from designer.report.office.powerpoint.markup import NAMESPACES, attribute, exact_colour, solid_fill, theme_colour
 
 _FONT = "Arial"
@@ -28,16 +28,15 @@ def theme_markup(template: Template) -> str:
 
 
 def _colours(template: Template) -> str:
-    accent = template.accent_colour or f"#{LIGHT[Role.PRIMARY]}"
     colours = {
         "dk1": LIGHT[Role.TEXT],
         "lt1": LIGHT[Role.PANEL],
-        "dk2": legible(template.heading_colour or f"#{LIGHT[Role.TEXT]}"),
+        "dk2": heading_text(template),
         "lt2": LIGHT[Role.BACKGROUND],
-        "accent1": accent,
+        "accent1": firm_palette(template)[Role.PRIMARY],
     }
     for number, role in enumerate(_FURTHER_ACCENTS, start=2):
         colours[f"accent{number}"] = LIGHT[role]
-    colours["hlink"] = legible(accent)
+    colours["hlink"] = accent_text(template)
     colours["folHlink"] = LIGHT[Role.DIM]
     return "".join(f"<a:{slot}>{exact_colour(colour)}</a:{slot}>" for slot, colour in colours.items())

@@ -3,9 +3,9 @@
 from dataclasses import replace
 
 from designer.base.record import record
-from designer.drawing.graphics.ink import PRINT, Palette, Role
+from designer.drawing.graphics.ink import Palette, Role
 from designer.model.project_data.authoring import Template
-from designer.report.branding import legible
+from designer.report.branding import accent_text, firm_palette, heading_text
 from designer.report.office.word.markup import twips
 
 HEADING_LEVELS = 4
@@ -63,13 +63,12 @@ class WordStyle:
 
 def catalogue(template: Template, widths: tuple[float, float]) -> dict[str, WordStyle]:
     """All styles by name, each after its base. ``widths`` are those of the portrait and the landscape text area."""
-    palette = PRINT
-    heading, accent = (
-        legible(colour).removeprefix("#").upper() if colour else ""
-        for colour in (template.heading_colour, template.accent_colour)
-    )
+    palette = firm_palette(template)
+    heading = heading_text(template) if template.heading_colour else ""
+    accent = accent_text(template)
+    rule = palette[Role.PRIMARY if template.accent_colour else Role.LINE]
     built_in = [replace(style, built_in=True) for style in _built_in(palette, heading, accent, widths[0])]
-    own = (*_text(palette, accent, widths), *_cells(palette), *_characters(palette), *_tables(palette))
+    own = (*_text(palette, accent, rule, widths), *_cells(palette), *_characters(palette), *_tables(palette))
     return {style.name: style for style in (*built_in, *own)}
 
 
@@ -98,11 +97,11 @@ def _built_in(palette: Palette, heading: str, accent: str, width: float) -> list
         WordStyle("toc 2", "Normal", 8.5, 0.5, 0, flow=_tabs(width, left=50), place=_indent(22)),
         WordStyle("Strong", "", bold=True, kind="character"),
         WordStyle("Emphasis", "", italic=True, kind="character"),
-        WordStyle("Hyperlink", "", colour=accent or palette[Role.PRIMARY], kind="character"),
+        WordStyle("Hyperlink", "", colour=accent, kind="character"),
     ]
 
 
-def _text(palette: Palette, accent: str, widths: tuple[float, float]) -> list[WordStyle]:
+def _text(palette: Palette, accent: str, rule: str, widths: tuple[float, float]) -> list[WordStyle]:
     dim, line = palette[Role.DIM], palette[Role.LINE]
     unnumbered = '<w:numPr><w:numId w:val="0"/></w:numPr>'
     styles = [
@@ -118,7 +117,7 @@ def _text(palette: Palette, accent: str, widths: tuple[float, float]) -> list[Wo
         WordStyle("Table Caption", "caption", before=9, after=4, flow="<w:keepNext/>"),
         WordStyle("Table Note", "Note", 7.5, 3, 9, 10),
         WordStyle("Table Gap", "Normal", 4, 0, 9),
-        WordStyle("Cover Kind", "Normal", 10, 20, 8, bold=True, colour=accent or palette[Role.PRIMARY]),
+        WordStyle("Cover Kind", "Normal", 10, 20, 8, bold=True, colour=accent),
         WordStyle("Cover Figure", "Figure", before=56),
         WordStyle("Cover Caption", "caption", after=72),
         *(
@@ -134,9 +133,7 @@ def _text(palette: Palette, accent: str, widths: tuple[float, float]) -> list[Wo
     for name, width in zip(("Portrait", "Landscape"), widths, strict=True):
         tabs = _tabs(width, leader="none")
         styles.append(
-            WordStyle(
-                f"Header {name}", "Normal", 7.5, 0, 0, colour=dim, flow=_border("pBdr", accent or line, bottom=4) + tabs
-            )
+            WordStyle(f"Header {name}", "Normal", 7.5, 0, 0, colour=dim, flow=_border("pBdr", rule, bottom=4) + tabs)
         )
         styles.append(
             WordStyle(f"Footer {name}", "Normal", 7.5, 0, 0, colour=dim, flow=_border("pBdr", line, top=4) + tabs)

@@ -5,6 +5,7 @@ import re
 from docx.document import Document as WordFile
 from docx.oxml.ns import qn
 
+from designer.drawing.graphics.ink import Palette
 from designer.report.office.word.markup import Element, attribute, elements, list_item, twips
 from designer.report.office.word.package import numbering
 from designer.report.office.word.styles import HEADING_LEVELS, WordStyle
@@ -29,8 +30,9 @@ _LOCAL_NAMES = {
 class Stylesheet:
     """Gives the id of each style in the catalogue, and list definitions."""
 
-    def __init__(self, file: WordFile, catalogue: dict[str, WordStyle], language: str) -> None:
+    def __init__(self, file: WordFile, catalogue: dict[str, WordStyle], language: str, palette: Palette) -> None:
         self.catalogue = catalogue
+        self.palette = palette
         self._styles: Element = file.styles.element
         self._lists = numbering(file)
         self._elements: dict[str, Element] = {}

@@ -5,7 +5,7 @@ from itertools import pairwise
 from math import fsum
 
 from designer.base.record import record
-from designer.drawing.graphics.ink import PRINT, Face, Role
+from designer.drawing.graphics.ink import Face, Role
 from designer.report.content import (
     Align,
     Cell,
@@ -179,14 +179,14 @@ def _cells(flow: BodyWriter, row: Row, widths: Sequence[float], properties: str)
     is_spanning = len(row) < len(widths)
     span = f'<w:gridSpan w:val="{len(widths)}"/>' if is_spanning else ""
     return "".join(
-        f'<w:tc><w:tcPr><w:tcW w:w="{twips(width)}" w:type="dxa"/>{span}{_tint(lines)}</w:tcPr>'
+        f'<w:tc><w:tcPr><w:tcW w:w="{twips(width)}" w:type="dxa"/>{span}{_tint(flow, lines)}</w:tcPr>'
         f"{''.join(paragraph(flow.styles[line.style], line.runs, properties) for line in lines)}</w:tc>"
         for lines, width in zip(row, [fsum(widths)] if is_spanning else widths, strict=True)
     )
 
 
-def _tint(lines: Sequence[CellLine]) -> str:
-    return shading(PRINT[Role.PRIMARY_TINT]) if any(line.is_highlighted for line in lines) else ""
+def _tint(flow: BodyWriter, lines: Sequence[CellLine]) -> str:
+    return shading(flow.styles.palette[Role.PRIMARY_TINT]) if any(line.is_highlighted for line in lines) else ""
 
 
 def _height(flow: BodyWriter, row: Row, widths: Sequence[float]) -> float:

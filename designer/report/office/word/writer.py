@@ -12,6 +12,7 @@ from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.xml_text import xml_safe
 from designer.model.project_data.authoring import Paper
 from designer.model.project_data.register import DocumentDetails
+from designer.report.branding import firm_palette
 from designer.report.content import Document
 from designer.report.office.archive import LOCALES, LONGEST_PROPERTY, repacked, time_stamp
 from designer.report.office.word.body import Body
@@ -68,7 +69,8 @@ def word(  # noqa: PLR0913 - the document's options
 
     portrait, landscape = page_setups(file, paper, document.template.paper, has_template=template is not None)
     widths = (portrait.sheet.room_width, landscape.sheet.room_width)
-    styles = Stylesheet(file, catalogue(document.template, widths), LOCALES[translator.language])
+    palette = firm_palette(document.template)
+    styles = Stylesheet(file, catalogue(document.template, widths), LOCALES[translator.language], palette)
     decorator = Decorator(file, document, styles, translator)
     decorator.decorate(portrait, landscape)
     front_pages = 0 if own_pages is None else own_pages.front_page_count
