@@ -14,7 +14,7 @@ from typing import Any, NoReturn
 from pydantic import ValidationError
 from pydantic_core import to_json
 
-from designer.base.errors import DesignerError, ProjectUnreadable
+from designer.base.errors import DesignerError, ProjectUnreadable, ProjectUnwritable
 from designer.base.texts import Message, msg, truncated
 from designer.model.project import Project
 from designer.persistence.baseline_delta import compress_baselines, expand_baselines
@@ -42,6 +42,17 @@ def encode(project: Project) -> bytes:
     if project.kept_baselines and len(encoded) > _MAX_BYTES_WITH_FULL_BASELINES:
         return _canonical_json(compress_baselines(document))
     return encoded
+
+
+def check_can_be_reopened(project: Project) -> None:
+    """Raise ``ProjectUnwritable`` if the firm's files and the rest make a file that :func:`decode` would refuse."""
+    if len(encode(project)) > MAX_BYTES:
+        text = msg(
+            "The project would be larger than {most}\u00a0MiB, and could not be opened again. "
+            "Remove images or some of the firm's files, or choose smaller ones.",
+            most=MAX_BYTES >> 20,
+        )
+        raise ProjectUnwritable("project-too-large", text)
 
 
 def encode_on_one_line(project: Project) -> bytes:

@@ -2,7 +2,7 @@
 
 Each open project has one journal, an append-only file of records. A record is a full snapshot of the project on one
 line, preceded by its length and SHA-256 digest. The last intact record is used, so a torn write loses only that write.
-Only the first record holds the document's images; when they change, the file is replaced.
+Only the first record holds the document's images and stationery; when they change, the file is replaced.
 """
 
 import hashlib
@@ -17,6 +17,7 @@ from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.model.project import Project
 from designer.model.project_data.authoring import StoredImage
+from designer.model.project_data.stationery import Stationery
 from designer.persistence.codec import MAX_BYTES, decode, encode, encode_on_one_line
 from designer.persistence.files import write_atomically
 from designer.persistence.process_lock import is_present
@@ -34,7 +35,18 @@ _MAGIC = b"geocluster-journal 1 "
 _RECORDS_KEPT = 8
 _DIGEST_LENGTH = 64
 _HEAD_MAX = 4096
-_HAS_IMAGES = b'"images":[{'
+_STARTS_OF_FILES = (b'"images":[{', b'{"pdf":"')
+
+
+@record
+class _Files:
+    """The files in a project that are too large to write with every record."""
+
+    images: tuple[StoredImage, ...]
+    stationery: Stationery
+
+
+_NO_FILES = _Files((), Stationery())
 
 
 @record
@@ -77,22 +89,23 @@ class Journal:
         self._base = ""
         self._records = 0
         self._last = b""
-        self._images: tuple[StoredImage, ...] = ()
+        self._files = _NO_FILES
 
     def write(self, project: Project, *, base: str = "") -> None:
         """Append a snapshot; ``base`` is the digest of the project file as last loaded or saved.
 
         Raises ``OSError``; earlier records remain intact.
         """
-        images = project.document.images
-        if (base, images) != (self._base, self._images):  # both are at the start, so the file must be rewritten
-            self._base, self._images, self._records, self._last = base, images, 0, b""
-        body = encode_on_one_line(_with_images(project, ()))
+        files = _files_of(project)
+        if (base, files) != (self._base, self._files):  # both are at the start, so the file must be rewritten
+            self._base, self._files, self._records, self._last = base, files, 0, b""
+        body = encode_on_one_line(_with_files(project, _NO_FILES))
         if body == self._last and self.path.exists():
             return
 
         def beginning() -> bytes:
-            return _head(self._origin, self._run, base) + _record(encode_on_one_line(project) if images else body)
+            whole = body if files == _NO_FILES else encode_on_one_line(project)
+            return _head(self._origin, self._run, base) + _record(whole)
 
         # After a failed write the end of the journal is unknown, so the next write replaces the file.
         records, self._records = self._records, 0
@@ -174,8 +187,8 @@ def read_journal(path: Path) -> Recoverable | None:
         return None
     try:
         project = decode(bodies[-1], path.name)
-        if len(bodies) > 1 and _HAS_IMAGES in bodies[0]:
-            project = _with_images(project, decode(bodies[0], path.name).document.images)
+        if len(bodies) > 1 and any(start in bodies[0] for start in _STARTS_OF_FILES):
+            project = _with_files(project, _files_of(decode(bodies[0], path.name)))
     except DesignerError:
         return None
     return Recoverable(path, origin, project, written_at, run, base)
@@ -186,9 +199,15 @@ def discard(path: Path) -> None:
     with_retries(partial(path.unlink, missing_ok=True))
 
 
-def _with_images(project: Project, images: tuple[StoredImage, ...]) -> Project:
-    details = project.document
-    return project if details.images == images else project.evolve(document=details.evolve(images=images))
+def _files_of(project: Project) -> _Files:
+    return _Files(project.document.images, project.document.template.stationery)
+
+
+def _with_files(project: Project, files: _Files) -> Project:
+    if _files_of(project) == files:
+        return project
+    template = project.document.template.evolve(stationery=files.stationery)
+    return project.evolve(document=project.document.evolve(images=files.images, template=template))
 
 
 def _head(origin: Path | None, run: str, base: str) -> bytes:

@@ -56,11 +56,19 @@ def load_company_template(path: str | os.PathLike[str]) -> CompanyTemplate:
 
 
 def save_template(template: Template, path: str | os.PathLike[str]) -> None:
-    """Raises ``ReportFailed`` if the file cannot be written."""
+    """Raises ``ReportFailed`` if the file cannot be written, or would be too large to load."""
     place = Path(path)
     text = json.dumps({"format": FORMAT} | template.model_dump(mode="json"), ensure_ascii=False, indent=1)
+    data = f"{text}\n".encode()
+    if len(data) > MAX_BYTES:
+        message = msg(
+            "The template would be larger than {most}\u00a0MiB, and could not be loaded again. "
+            "Untick some of its files.",
+            most=MAX_BYTES >> 20,
+        )
+        raise ReportFailed("template-too-large", message)
     try:
-        write_atomically(f"{text}\n".encode(), place)
+        write_atomically(data, place)
     except (OSError, ValueError) as error:
         message = msg(
             "The template could not be written to {name}: {reason}.", name=shown_name(place), reason=reason_of(error)

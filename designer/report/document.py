@@ -20,6 +20,7 @@ from designer.report.profile import Profile
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.slides.frame import OWN_FRAME, SlideFrame
 from designer.report.stated_facts import text_warnings
+from designer.report.stationery.printed import printed_sheets, size_warnings
 from designer.report.subject import DocumentSubject, find_subject
 from designer.report.terms import date_text
 from designer.report.typesetting.pdf import TypesetDocument, typeset
@@ -162,7 +163,8 @@ class DocumentWriter:
 
     def pages(self, profile: Profile, progress: Progress) -> TypesetDocument:
         """Return the PDF, with the places of its passages."""
-        tree = self._assembled(profile, None, progress).tree
+        tree = self._assembled(profile, self._pdf_sheet, progress).tree
+        self._warnings += size_warnings(tree.template)
         later = scaled_progress(progress, _ASSEMBLED, 1.0)
         return typeset(tree, self.translator, self.ruler, reproducible=self.reproducible, progress=later)
 
@@ -177,7 +179,7 @@ class DocumentWriter:
 
     def passages(self, profile: Profile) -> tuple[PassageState, ...]:
         """Return the passages of a document, in reading order."""
-        return self._assembled(profile, None, lambda _share: None).passages
+        return self._assembled(profile, self._pdf_sheet, lambda _share: None).passages
 
     def slide_passages(self) -> tuple[PassageState, ...]:
         """Return the slides' own passages. With several variants, the subject needs its comparison."""
@@ -220,6 +222,12 @@ class DocumentWriter:
     def warnings(self) -> tuple[Message, ...]:
         """Name the unprintable characters, replaced Word fields, overfull slides and unplayable scenarios."""
         return *self.ruler.warnings(), *dict.fromkeys(self._warnings)
+
+    @property
+    def _pdf_sheet(self) -> Sheet | None:
+        """The room that a letterhead leaves, for which charts are drawn."""
+        template = self.subject.project.document.template
+        return None if template.stationery.letterhead is None else printed_sheets(template)[0]
 
     def _passages_for_slides(self) -> tuple[PassageState, ...]:
         """Without own wording, the slides need nothing of the high-level design."""

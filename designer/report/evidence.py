@@ -120,7 +120,7 @@ class Evidence:
     collected: "CollectedCluster | None" = None
     """The installed cluster, for the as-built document."""
     sheet: Sheet | None = None
-    """The portrait page of a Word template, if it replaces the paper's."""
+    """The portrait page of a Word template or a letterhead, if it replaces the paper's."""
     out_of_date: tuple[Design, ...] = ()
     scenarios: TickedScenarios = NONE_TICKED
 

@@ -7,6 +7,7 @@ from designer.model.project_data.authoring import Paper
 
 A4_WIDTH, A4_HEIGHT = 595.276, 841.89
 LETTER_WIDTH, LETTER_HEIGHT = 612.0, 792.0
+MILLIMETRE = 72 / 25.4
 IMAGE_SHARE = 0.7
 MOST_REDUCED = 0.7
 STORY_TEXT_WIDTH = 176.0
@@ -14,13 +15,15 @@ STORY_TEXT_WIDTH = 176.0
 
 @record
 class Sheet:
-    """A page size and its margins."""
+    """A page size and its margins. ``head`` and ``foot`` lead from its edges to the running header and footer."""
 
     width: float
     height: float
     side: float
     top: float
     bottom: float
+    head: float = 40.0
+    foot: float = 34.0
 
     @property
     def room_width(self) -> float:

@@ -159,7 +159,8 @@ def _with_template(project: Project, name: str, kind: ReportKind) -> tuple[Proje
     if suffix == ".json":
         template = load_template(Path(name))
         lacking = [field for field in ("word_styles", "slide_master") if not getattr(template, field)]
-        template = template.with_fields_of(project.document.template, lacking)
+        stationery = project.document.template.stationery.with_files_of(template.stationery)
+        template = template.with_fields_of(project.document.template, lacking).evolve(stationery=stationery)
         return project.evolve(document=project.document.evolve(template=template)), None
     if suffix not in (*_WORD_TEMPLATES, *_SLIDE_MASTERS):
         message = msg("The template {name} must be a .json, .docx, .dotx, .pptx or .potx file.", name=name)

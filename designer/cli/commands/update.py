@@ -22,6 +22,7 @@ from designer.cli.out_of_date import print_out_of_date
 from designer.cli.passages import add_text_options, with_own_texts
 from designer.cli.price_options import add_price_options, read_price_options
 from designer.cli.projects import PreparedOutput, add_project_options, refuse_onto_input
+from designer.cli.stationery_options import add_stationery_options, update_stationery
 from designer.cli.usage import Options, UsageError, needs, shortened, whole
 from designer.comparison.proposal.cheaper_counts import cheaper_counts
 from designer.comparison.proposal.propose import ProposedVariant, proposal_command, propose
@@ -125,6 +126,7 @@ def add_options(options: Options) -> None:
     add_selection_options(options)
     add_price_options(options)
     add_text_options(options)
+    add_stationery_options(options)
     options.json_flag()
 
 
@@ -151,8 +153,9 @@ def run(arguments: Namespace, console: Console) -> int:
     project, text_lines = with_own_texts(_with_text_bases(before, project), arguments, own)
     wants_hints = (arguments.resize or arguments.follow) and not arguments.propose
     hints = cheaper_counts(project, words, today=local_date()) if wants_hints else {}
+    stationery = update_stationery(project, arguments)
     note_missing_exchange_rate(project, console)
-    console.put_after_answer(PreparedOutput(encode(project), arguments.output, keep_backup=True))
+    console.put_after_answer(PreparedOutput(encode(stationery.project), arguments.output, keep_backup=True))
     lost = _lost_prices(before, project, proposal)
     variants = [
         _reported(design, updated, hints.get(design.id), lost.get(design.id, ())) for design in upgrade(project).designs
@@ -160,20 +163,20 @@ def run(arguments: Namespace, console: Console) -> int:
     out_of_date = out_of_date_designs(upgrade(project), None)
     price_lines = prices.summary(before, project)
     if arguments.json:
-        changes = _document(update, unmatched, console) | prices.document(price_lines, console)
+        changes = _document(update, [*unmatched, *stationery.warnings], console) | prices.document(price_lines, console)
         changes["proposal"] = _proposal_document(resized, proposal, console) if proposal else None
         changes["also_considered"] = considered_document(project)
-        designs = [_variant_document(variant, console) for variant in variants]
         changes["out_of_date"] = [design.id for design in out_of_date]
-        console.json({"format": FORMAT, "file": arguments.output, **changes, "variants": designs})
+        changes["variants"] = [_variant_document(variant, console) for variant in variants]
+        console.json({"format": FORMAT, "file": arguments.output, **changes})
         return 0
     if update is not None:
         _print_update(update, console)
-    for line in filter(None, (*_fact_lines(project, stated), swap_text, *price_lines, *text_lines)):
+    for line in filter(None, (*_fact_lines(project, stated), swap_text, *price_lines, *text_lines, *stationery.report)):
         console.say(line)
     print_backup(project, arguments.backup, console)
-    for line in (*_tier_lines(project), *unmatched) if arguments.tier or arguments.in_tier else ():
-        console.say(line)
+    if arguments.tier or arguments.in_tier:
+        _print_tiers(project, unmatched, console)
     print_out_of_date(out_of_date, console)
     if proposal:
         _print_proposal(resized, project, proposal, console)
@@ -347,6 +350,11 @@ def _tier_commands(project: Project, arguments: Namespace) -> Iterator[Command]:
             old = design.cluster.requirements.tier_named(tier.name) or tier
             yield SetTier(design.id, tier.evolve(component=old.component))
         yield from (AssignTier(design.id, *assignment) for assignment in arguments.in_tier)
+
+
+def _print_tiers(project: Project, unmatched: Sequence[Message], console: Console) -> None:
+    for line in (*_tier_lines(project), *unmatched):
+        console.say(line)
 
 
 def _tier_lines(project: Project) -> Iterator[Message]:

@@ -36,8 +36,8 @@ class LoadTemplate(BaseCommand):
         texts, own = self._texts(details), details.template
         kept = [name for name in ("company", "footer") if getattr(own, name) and name not in self.replaced]
         kept += (name for name in ("logo", "word_styles", "slide_master") if not getattr(new, name))
-        outlines = tuple(self._outlines(details, texts))
-        after = details.evolve(template=new.with_fields_of(own, kept), outlines=outlines)
+        look = new.with_fields_of(own, kept).evolve(stationery=own.stationery.with_files_of(new.stationery))
+        after = details.evolve(template=look, outlines=tuple(self._outlines(details, texts)))
         for text in texts.values():
             old = details.text_of(text.chapter)
             first, second = (text, old) if f"text:{text.chapter}" in self.replaced else (old, text)

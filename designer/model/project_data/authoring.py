@@ -9,6 +9,7 @@ from pydantic import Field
 from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
 from designer.base.texts import msg
+from designer.model.project_data.stationery import Stationery
 
 OWN_PREFIX = "own-"
 MAX_MARKDOWN = 100_000
@@ -102,7 +103,7 @@ class Template(Frozen):
     ``heading_colour`` is for the title and headings, ``accent_colour`` for rules, the cover's mark and links.
     ``names_program`` prints the program's name and the project's fingerprint. ``word_styles`` is a .docx file in
     Base64, whose styles, headers, footers and own pages a Word document takes. ``slide_master`` is a .pptx file
-    without slides, also in Base64.
+    without slides, also in Base64. The ``stationery`` is for the PDF.
     """
 
     company: str = Field(default="", max_length=MAX_COMPANY)
@@ -114,6 +115,7 @@ class Template(Frozen):
     names_program: bool = True
     word_styles: str = Field(default="", max_length=(MAX_WORD_BYTES + 2) // 3 * 4, pattern=_ZIP, repr=False)
     slide_master: str = Field(default="", max_length=(MAX_SLIDE_MASTER_BYTES + 2) // 3 * 4, pattern=_ZIP, repr=False)
+    stationery: Stationery = Stationery()
 
     @property
     def word_file(self) -> bytes | None:

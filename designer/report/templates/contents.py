@@ -31,11 +31,13 @@ from designer.model.project_data.authoring import OWN_PREFIX, OwnPassage, Templa
 from designer.model.project_data.company_template import IMAGE_NAME, PRICE_LIST_KEY, CompanyTemplate, passage_key
 from designer.model.project_data.currency import RATES_CURRENCY
 from designer.model.project_data.register import DocumentDetails
+from designer.model.project_data.stationery import Stationery
 from designer.report.chapter import Chapter
 from designer.report.office.powerpoint.firm_file import master_texts
 from designer.report.office.word.stored_styles import kept_pages_text, stored_styles, word_texts
 from designer.report.outline import listed_title
 from designer.report.profile import Profile
+from designer.report.stationery.printed import stationery_text
 from designer.report.templates.client_names import ClientNames
 from designer.report.wording.names import SLIDES, chapter_of
 from designer.requirements.upgrade import upgrade
@@ -69,6 +71,9 @@ def template_entries(project: Project) -> Iterator[TemplateEntry]:
         if line := getattr(details.template, name):
             yield entry(name, field_label(name), line)
     yield from _office_entries(details.template, names)
+    for part in details.template.stationery.files:
+        printed = stationery_text(details.template, part)
+        yield TemplateEntry(part.value, field_label(part), printed, names.found_in(printed))
     for text in details.chapters:
         if text.is_own or text.chapter in tuple(Chapter):
             title = listed_title(project, Profile.HLD, text.chapter)
@@ -99,6 +104,7 @@ def template_of(project: Project, ticked: Collection[str]) -> CompanyTemplate:
     words = set(IMAGE_NAME.findall(" ".join((*texts, *(passage.text or "" for passage in passages)))))
     keys = {text.chapter for text in chapters}
     prices = {kind: price for kind, price in _unit_prices(project).items() if f"price:{kind}" in ticked}
+    stationery = {part.value: file for part, file in own.stationery.files.items() if part in ticked}
     product_list = _carried_list(project) if PRICE_LIST_KEY in ticked else None
 
     def held(order: tuple[str, ...]) -> tuple[str, ...]:
@@ -108,6 +114,7 @@ def template_of(project: Project, ticked: Collection[str]) -> CompanyTemplate:
         **lines | {name: getattr(own, name) for name in _LOOK},
         word_styles=_carried_word_file(own, ticked),
         slide_master=own.slide_master if "slide_master" in ticked else "",
+        stationery=Stationery.model_validate(stationery),
         chapters=chapters,
         passages=tuple(passage.evolve(design="", facts="") for passage in passages),
         outlines=tuple(old.evolve(order=held(old.order), omitted=held(old.omitted)) for old in details.outlines),

@@ -10,7 +10,7 @@ from reportlab.pdfgen.canvas import Canvas
 from designer.drawing.graphics.ink import Role
 from designer.model.project_data.authoring import Template
 from designer.report.branding import accent_text, firm_palette, heading_text, logo_of
-from designer.report.paper import sheets_of
+from designer.report.stationery.printed import printed_sheets
 from designer.report.typesetting.styles import COVER_KIND, COVER_TITLE, HEADINGS, colour
 
 
@@ -19,7 +19,7 @@ class Brand:
 
     def __init__(self, template: Template) -> None:
         self.template = template
-        self.portrait, self.landscape = sheets_of(template.paper)
+        self.portrait, self.landscape = printed_sheets(template)
         heading = f"#{heading_text(template)}"
         self.link = f"#{accent_text(template)}"
         self.headings = tuple(_coloured(style, heading) for style in HEADINGS)

@@ -1,35 +1,33 @@
-"""Draw the cover, headers, footers and watermark."""
+"""Draw what surrounds the text: headers, footers, the watermark and the firm's stationery."""
 
 from reportlab.lib.colors import Color
 from reportlab.pdfbase.pdfmetrics import getFont
 from reportlab.pdfgen.canvas import FILL_NON_ZERO, Canvas
-from reportlab.platypus import Flowable
 
 from designer.base.record import record
 from designer.base.texts import msg
-from designer.drawing.graphics.ink import PRINT, Face, Role
+from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.ruler import wrapped
-from designer.drawing.graphics.scene import Scene
 from designer.model.project_data.authoring import Template
-from designer.report.content import Cover, Facts, PageMarks, Text
+from designer.model.project_data.stationery import StationeryPart
+from designer.report.content import Cover, PageMarks, Text
 from designer.report.fonts.outlines import word_outline
 from designer.report.origins import assumed_note
 from designer.report.paper import Sheet
+from designer.report.stationery.embedding import StationeryCanvas
+from designer.report.stationery.printed import firm_pages
 from designer.report.typesetting.brand import Brand
+from designer.report.typesetting.cover import draw_cover, draw_title_panel
 from designer.report.typesetting.flowables import Places
-from designer.report.typesetting.marks import draw_marks
-from designer.report.typesetting.styles import COVER_CUSTOMER, FIGURE_CAPTION, NOTE_SIZE, colour
-from designer.report.typesetting.tables import facts_flowable
+from designer.report.typesetting.styles import NOTE_SIZE, colour
 from designer.report.typesetting.text import Typesetter
 
-_FOOT = 34.0
-_HEAD = 40.0
 _MARGIN_TEXT_HEIGHT, _LEAST_TITLE_ROOM = 20.0, 60.0
-_COVER_SIDE = 60.0
-_COVER_TOP = 96.0
-_COVER_BOTTOM = 74.0
-_COVER_LOGO, _HEADER_LOGO = (170.0, 48.0), (96.0, 19.0)
+_HEADER_LOGO = (96.0, 19.0)
 _WATERMARK, _WATERMARK_SIZE = "watermark", 104.0
+_WATERMARK_ON_WHITE = Color(0.957, 0.963, 0.972)
+_WATERMARK_ON_STATIONERY = Color(0.5, 0.55, 0.63, alpha=0.12)
+"""It lets the firm's page show through, and is as faint on a dark cover as on a white one."""
 _UNBRANDED = Brand(Template())
 
 
@@ -43,10 +41,34 @@ class PageDecor:
 
     def draw(self, canvas: Canvas, sheet: Sheet, places: Places) -> None:
         canvas.saveState()
+        self._draw_letterhead(canvas, sheet)
         self.draw_watermark(canvas, sheet)
         self._header(canvas, sheet)
         self._footer(canvas, sheet, places)
         canvas.restoreState()
+
+    def draw_front_page(self, canvas: StationeryCanvas, cover: Cover) -> None:
+        """Draw the title block on the firm's cover, or else our own cover, on the letterhead if there is one."""
+        sheet, template = self.brand.portrait, self.brand.template
+        firm_cover = template.stationery.cover
+        if firm_cover is None:
+            self._draw_letterhead(canvas, sheet)
+            self.draw_watermark(canvas, sheet)
+            draw_cover(canvas, cover, self.setter, self.brand)
+            return
+        canvas.draw_firm_page(firm_pages(template, StationeryPart.COVER)[0], sheet.width, sheet.height)
+        middle = sheet.height * (1 - firm_cover.title_percent / 100)
+        draw_title_panel(canvas, cover, self.setter, self.brand, middle=middle)
+        self.draw_watermark(canvas, sheet)
+
+    def add_closing_pages(self, canvas: StationeryCanvas) -> None:
+        """They have no header or footer, since nothing says where they leave room."""
+        for page in firm_pages(self.brand.template, StationeryPart.CLOSING_PAGES):
+            sheet = self.brand.landscape if page.is_landscape else self.brand.portrait
+            canvas.setPageSize((sheet.width, sheet.height))
+            canvas.draw_firm_page(page, sheet.width, sheet.height)
+            self.draw_watermark(canvas, sheet)
+            canvas.showPage()
 
     def draw_watermark(self, canvas: Canvas, sheet: Sheet) -> None:
         """Draw the watermark faintly enough for the text over it to stay legible.
@@ -61,11 +83,11 @@ class PageDecor:
             canvas.beginForm(
                 _WATERMARK, -_WATERMARK_SIZE, -_WATERMARK_SIZE, width + _WATERMARK_SIZE, 2 * _WATERMARK_SIZE
             )
-            canvas.setFillColorRGB(0.957, 0.963, 0.972)
             outline = word_outline(getFont(Face.BOLD.value).face, word, _WATERMARK_SIZE)
             canvas.drawPath(outline, stroke=0, fill=1, fillMode=FILL_NON_ZERO)
             canvas.endForm()
         canvas.saveState()
+        canvas.setFillColor(_WATERMARK_ON_STATIONERY if self.brand.template.stationery.files else _WATERMARK_ON_WHITE)
         canvas.translate(sheet.width / 2, sheet.height / 2)
         canvas.rotate(52 if sheet.height > sheet.width else 33)
         scale = min(1.0, (500 if sheet.height > sheet.width else 430) / width)
@@ -79,20 +101,30 @@ class PageDecor:
         canvas.saveState()
         canvas.setFillColor(colour(Role.DIM))
         canvas.setFont(Face.REGULAR.value, NOTE_SIZE)
-        canvas.drawString(sheet.side, _FOOT + 12.5, self.setter.plain(assumed_note()))
+        canvas.drawString(sheet.side, sheet.foot + 12.5, self.setter.plain(assumed_note()))
         canvas.restoreState()
 
+    def _has_letterhead(self, sheet: Sheet) -> bool:
+        return self.brand.template.stationery.letterhead is not None and sheet.height > sheet.width
+
+    def _draw_letterhead(self, canvas: StationeryCanvas, sheet: Sheet) -> None:
+        if self._has_letterhead(sheet):
+            page = firm_pages(self.brand.template, StationeryPart.LETTERHEAD)[0]
+            canvas.draw_firm_page(page, sheet.width, sheet.height)
+
     def _header(self, canvas: Canvas, sheet: Sheet) -> None:
-        y = sheet.height - _HEAD
+        y = sheet.height - sheet.head
         canvas.setFillColor(colour(Role.DIM))
-        logo = self.brand.draw_logo(canvas, (sheet.width - sheet.side, y - 2), _HEADER_LOGO)
+        logo = 0.0
+        if not self._has_letterhead(sheet):  # a letterhead has the logo itself
+            logo = self.brand.draw_logo(canvas, (sheet.width - sheet.side, y - 2), _HEADER_LOGO)
         edge = sheet.width - sheet.side - (logo + 12 if logo else 0)
         right = self._right_text(canvas, (edge, y), self.marks.classification, Face.SEMIBOLD)
         self._left_text(canvas, (sheet.side, y), self.marks.title, edge - sheet.side - right - 16, grows_up=True)
         self._rule(canvas, sheet, y - 6, self.brand.rule)
 
     def _footer(self, canvas: Canvas, sheet: Sheet, places: Places) -> None:
-        y = _FOOT
+        y = sheet.foot
         self._rule(canvas, sheet, y + 9.5, colour(Role.LINE))
         canvas.setFillColor(colour(Role.DIM))
         page = msg(
@@ -134,48 +166,3 @@ class PageDecor:
         canvas.setStrokeColor(ink)
         canvas.setLineWidth(0.5)
         canvas.line(sheet.side, y, sheet.width - sheet.side, y)
-
-
-def draw_cover(canvas: Canvas, cover: Cover, setter: Typesetter, brand: Brand = _UNBRANDED) -> None:
-    """Draw the title at the top, the diagram below it and the document details at the bottom."""
-    sheet = brand.portrait
-    width = sheet.width - 2 * _COVER_SIDE
-    brand.draw_logo(canvas, (sheet.width - _COVER_SIDE, sheet.height - _COVER_TOP + 4), _COVER_LOGO)
-    canvas.setFillColor(brand.mark)
-    canvas.rect(_COVER_SIDE, sheet.height - _COVER_TOP + 26, 44, 3.2, stroke=0, fill=1)
-    y = sheet.height - _COVER_TOP
-    for text, style, after in (
-        (cover.kind, brand.cover_kind, 8),
-        (cover.title, brand.cover_title, 8),
-        (cover.customer, COVER_CUSTOMER, 0),
-    ):
-        if setter.plain(text):
-            y = _below(canvas, setter.paragraph(text, style), y, width) - after
-    facts_height = 0.0
-    company = brand.template.company
-    if items := (*cover.facts, *([(msg("Prepared by"), company)] if company else [])):
-        facts = facts_flowable(Facts(items), setter, width)
-        facts_height = facts.wrapOn(canvas, width, sheet.height)[1]
-        facts.drawOn(canvas, _COVER_SIDE, _COVER_BOTTOM)
-    if cover.picture is not None:
-        caption = setter.paragraph(cover.picture_caption, FIGURE_CAPTION)
-        _, caption_height = caption.wrapOn(canvas, width, 100)
-        top, bottom = y - 34, _COVER_BOTTOM + facts_height + 34
-        used = _draw_picture(canvas, cover.picture, width=width, top=top, room=top - bottom - caption_height - 8)
-        caption.drawOn(canvas, _COVER_SIDE, used - caption_height - 8)
-
-
-def _below(canvas: Canvas, flowable: Flowable, y: float, width: float) -> float:
-    height: float = flowable.wrapOn(canvas, width, y)[1]
-    flowable.drawOn(canvas, _COVER_SIDE, y - height)
-    return y - height
-
-
-def _draw_picture(canvas: Canvas, scene: Scene, *, width: float, top: float, room: float) -> float:
-    """Scale the scene to fit the remaining height, draw it, and return its lower edge."""
-    box = scene.bounds
-    scale = min(width / box.width, room / box.height, 1.0)
-    upper = top - (room - box.height * scale) * 0.38
-    left = _COVER_SIDE + (width - box.width * scale) / 2 - box.x * scale
-    draw_marks(canvas, scene.marks, PRINT, left=left, top=upper + box.y * scale, scale=scale)
-    return upper - box.height * scale

@@ -22,9 +22,12 @@ from designer.base.record import record
 from designer.base.texts import Translator
 from designer.drawing.graphics.ink import Face
 from designer.drawing.graphics.ruler import TextRuler
+from designer.model.project_data.stationery import StationeryPart
 from designer.report.content import (
     Document,
 )
+from designer.report.stationery.embedding import PDF_VERSION, StationeryCanvas
+from designer.report.stationery.printed import firm_pages
 from designer.report.typesetting.blocks import BlockSetter
 from designer.report.typesetting.brand import Brand
 from designer.report.typesetting.floats import Floats
@@ -36,7 +39,7 @@ from designer.report.typesetting.frames import TextFrame
 from designer.report.typesetting.grid import Grid
 from designer.report.typesetting.marks import register_fonts
 from designer.report.typesetting.page_breaks import TURNED, UPRIGHT
-from designer.report.typesetting.pages import PageDecor, draw_cover
+from designer.report.typesetting.pages import PageDecor
 from designer.report.typesetting.passes import MOST_TRIALS, LayoutPass, layout_passes
 from designer.report.typesetting.regions import PassageRegion
 from designer.report.typesetting.text import Typesetter
@@ -187,7 +190,9 @@ class _Layout(BaseDocTemplate):  # type: ignore[misc]  # reportlab has no types
         super().build(flowables, **options)
 
         self._pass.end_part(self.page, self.frame)
-        self._pass.places.total = self.page
+        self._pass.places.total = self.page + len(firm_pages(self._document.template, StationeryPart.CLOSING_PAGES))
+        if not self._pass.is_trial:
+            self._decor.add_closing_pages(self.canv)
         if self._chapters:  # viewers find these names, and a URL reaches them with #nameddest=
             self.canv.setCatalogEntry("Dests", self._chapters)
 
@@ -198,8 +203,7 @@ class _Layout(BaseDocTemplate):  # type: ignore[misc]  # reportlab has no types
         if self._pass.is_trial:
             return
         if self.pageTemplate.id == _COVER:
-            self._decor.draw_watermark(canvas, area.sheet)
-            draw_cover(canvas, self._document.cover, self._setter, self._brand)
+            self._decor.draw_front_page(canvas, self._document.cover)
             canvas.bookmarkPage("cover")
             canvas.addOutlineEntry(self._setter.plain(self._document.cover.title), "cover", level=0)
         else:
@@ -240,7 +244,9 @@ class _Layout(BaseDocTemplate):  # type: ignore[misc]  # reportlab has no types
         return _PassProgress(self._progress, _SHARE_OF_TRIALS, 1.0)
 
     def _canvas(self, *arguments: object, **options: object) -> Canvas:
-        canvas = Canvas(*arguments, **options)
+        if self._document.template.stationery.files:
+            options["pdfVersion"] = PDF_VERSION
+        canvas = StationeryCanvas(*arguments, **options)
         canvas.places_before = self._pass.earlier_places
         canvas.showOutline()
         if self._reproducible:

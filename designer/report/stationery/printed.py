@@ -1,0 +1,87 @@
+"""The stored stationery on a document's paper: its pages, and the room that the letterhead leaves."""
+
+import base64
+from dataclasses import replace
+from functools import lru_cache
+
+from designer.base.texts import Message, msg
+from designer.help.field_labels import field_label
+from designer.model.project_data.authoring import Paper, Template
+from designer.model.project_data.stationery import StationeryPart
+from designer.report.paper import MILLIMETRE, Sheet, sheets_of
+from designer.report.stationery import refusals
+from designer.report.stationery.embedding import redrawn
+from designer.report.stationery.firm_page import FirmPage
+
+_ABOVE_HEAD, _BELOW_HEAD = 15.0, 18.0
+"""The room for a running header of two lines, and from its baseline to the text, in points."""
+_BELOW_FOOT, _BELOW_FOOT_WITH_LINE, _ABOVE_FOOT = 4.0, 22.0, 32.0
+"""The room under the running footer's baseline, without and with the company's line, and from there to the text."""
+_SAME_SIZE = 3.0
+"""Programs round a paper's size by up to this many points."""
+
+
+def firm_pages(template: Template, part: StationeryPart) -> tuple[FirmPage, ...]:
+    """Return the pages of a part; none if the firm has not given it. Raises ``ReportFailed`` for a damaged one."""
+    stored = template.stationery.files.get(part)
+    return () if stored is None else _pages_of(stored.pdf, part)
+
+
+def printed_sheets(template: Template) -> tuple[Sheet, Sheet]:
+    """Return the PDF's portrait and landscape sheets. The letterhead is only on the first."""
+    portrait, landscape = sheets_of(template.paper)
+    letterhead = template.stationery.letterhead
+    if letterhead is None:
+        return portrait, landscape
+
+    # The margins are those of the letterhead, so they are scaled and moved with it.
+    page = firm_pages(template, StationeryPart.LETTERHEAD)[0]
+    placement = page.placed_on(portrait.width, portrait.height)
+    millimetre = placement.scale * MILLIMETRE
+    side = placement.side + letterhead.side_mm * millimetre
+    head = max(portrait.head, placement.edge + letterhead.top_mm * millimetre + _ABOVE_HEAD)
+    below_foot = _BELOW_FOOT_WITH_LINE if template.company or template.footer else _BELOW_FOOT
+    foot = max(portrait.foot, placement.edge + letterhead.bottom_mm * millimetre + below_foot)
+    top = max(portrait.top, head + _BELOW_HEAD)
+    return replace(portrait, side=side, top=top, bottom=foot + _ABOVE_FOOT, head=head, foot=foot), landscape
+
+
+def size_warnings(template: Template) -> list[Message]:
+    """Name the parts that were made for another paper."""
+    portrait, _ = sheets_of(template.paper)
+    paper = "A4" if template.paper is Paper.A4 else "Letter"
+    warnings = []
+    for part in template.stationery.files:
+        if not all(_has_size_of(page, portrait) for page in firm_pages(template, part)):
+            text = msg(
+                "{part}: the file has another size than {paper}, and is scaled to fit.",
+                part=field_label(part),
+                paper=paper,
+            )
+            warnings.append(text)
+    return warnings
+
+
+def stationery_text(template: Template, part: StationeryPart) -> str:
+    """Return the text on the pages of a part that the firm has given. Raises ``ReportFailed`` for a damaged one."""
+    from designer.report.stationery.measuring import text_of  # noqa: PLC0415 - only stationery needs PDFium
+
+    return text_of(redrawn(firm_pages(template, part)))
+
+
+def _has_size_of(page: FirmPage, portrait: Sheet) -> bool:
+    shorter, longer = sorted((page.width, page.height))
+    return abs(shorter - portrait.width) <= _SAME_SIZE and abs(longer - portrait.height) <= _SAME_SIZE
+
+
+@lru_cache(maxsize=len(StationeryPart))
+def _pages_of(stored: str, part: StationeryPart) -> tuple[FirmPage, ...]:
+    """A project can be edited by hand, so the stored file is read with the same care as a chosen one."""
+    from designer.report.stationery.reading import read_pages  # noqa: PLC0415 - only stationery needs pypdf
+
+    name = msg("“{part}” of the template", part=field_label(part))
+    try:
+        file = base64.b64decode(stored)
+    except ValueError as error:
+        raise refusals.damaged(name) from error
+    return read_pages(file, name)

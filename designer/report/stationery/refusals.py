@@ -1,0 +1,38 @@
+"""Why a PDF cannot be the firm's stationery."""
+
+from designer.base.errors import ReportFailed
+from designer.base.texts import Message, msg
+
+MOST_PAGES = 20
+
+
+def damaged(name: Message | str) -> ReportFailed:
+    text = msg("The file {name} is damaged or is not a PDF. Save it as PDF again.", name=name)
+    return ReportFailed("stationery-damaged", text)
+
+
+def encrypted(name: Message | str) -> ReportFailed:
+    text = msg("The file {name} is encrypted. Save it without a password or restrictions.", name=name)
+    return ReportFailed("stationery-encrypted", text)
+
+
+def too_many_pages(name: Message | str) -> ReportFailed:
+    text = msg(
+        "The file {name} has more than {most} pages. Save only the pages that you need.", name=name, most=MOST_PAGES
+    )
+    return ReportFailed("stationery-too-long", text)
+
+
+def too_complex(name: Message | str) -> ReportFailed:
+    text = msg("The drawings or pictures in {name} are too large when unpacked. Save it with simpler ones.", name=name)
+    return ReportFailed("stationery-too-complex", text)
+
+
+def hidden_layers(name: Message | str) -> ReportFailed:
+    text = msg("The file {name} has hidden layers, which would be printed. Save it without layers.", name=name)
+    return ReportFailed("stationery-has-layers", text)
+
+
+def not_portrait(name: Message | str) -> ReportFailed:
+    text = msg("A cover or letterhead must be in portrait, from A5 to A3. The first page of {name} is not.", name=name)
+    return ReportFailed("stationery-not-portrait", text)
