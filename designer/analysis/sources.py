@@ -334,7 +334,8 @@ SOURCES: dict[str, Source] = {
     ),
     "S141": Source(
         "Microsoft: Virtual Machine Load Balancing Deep-Dive",
-        "github.com/MicrosoftDocs/windowsserverdocs failover-clustering/vm-load-balancing-deep-dive.md",
+        "github.com/MicrosoftDocs/windowsserverdocs/blob/32865f08d2/WindowsServerDocs/"
+        "failover-clustering/vm-load-balancing-deep-dive.md",
     ),
     "S142": Source(
         "Microsoft: Should I create a generation 1 or 2 virtual machine in Hyper-V?",
@@ -398,23 +399,23 @@ SOURCES: dict[str, Source] = {
     ),
     "S197": Source(
         "Microsoft: Create an Azure Stack HCI cluster using Windows PowerShell",
-        "github.com/MicrosoftDocs/azure-stack-docs azure-stack/hci/deploy/create-cluster-powershell.md",
+        "github.com/MicrosoftDocs/azure-stack-docs/blob/fcb6636c01/azure-stack/hci/deploy/create-cluster-powershell.md",
     ),
     "S198": Source(
         "Microsoft: Create stretched cluster volumes and set up replication",
-        "github.com/MicrosoftDocs/azure-stack-docs azure-stack/hci/manage/create-stretched-volumes.md",
+        "github.com/MicrosoftDocs/azure-stack-docs/blob/fcb6636c01/azure-stack/hci/manage/create-stretched-volumes.md",
     ),
     "S200": Source(
         "Microsoft: Azure Stack HCI, requirements of stretched clusters",
-        "github.com/MicrosoftDocs/azure-stack-docs azure-stack/hci/concepts/system-requirements.md",
+        "github.com/MicrosoftDocs/azure-stack-docs/blob/73bdc58b20/azure-stack/hci/concepts/system-requirements.md",
     ),
     "S201": Source(
         "Microsoft: Azure Stack HCI, stretched clusters overview",
-        "github.com/MicrosoftDocs/azure-stack-docs azure-stack/hci/concepts/stretched-clusters.md",
+        "github.com/MicrosoftDocs/azure-stack-docs/blob/658e0effce/azure-stack/hci/concepts/stretched-clusters.md",
     ),
     "S202": Source(
         "Microsoft: Compare Azure Local to Windows Server (April 2025)",
-        "github.com/MicrosoftDocs/azure-stack-docs azure-local/concepts/compare-windows-server.md",
+        "github.com/MicrosoftDocs/azure-stack-docs/blob/eac1d5e0a8/azure-local/concepts/compare-windows-server.md",
     ),
     "S240": Source(
         "Microsoft: Host network requirements for Azure Local",
@@ -579,7 +580,7 @@ SOURCES: dict[str, Source] = {
     ),
     "S585": Source(
         "Microsoft: Update Azure Stack HCI clusters, offline update of all servers",
-        "github.com/MicrosoftDocs/azure-stack-docs azure-stack/hci/manage/update-cluster.md",
+        "github.com/MicrosoftDocs/azure-stack-docs/blob/e6a9e7c160/azure-stack/hci/manage/update-cluster.md",
     ),
     "S586": Source(
         "Microsoft: Use Enhanced Log in Storage Replica",

@@ -61,7 +61,7 @@ class Hardware:
 
     @property
     def brief_text(self) -> Message:
-        """``4 × 48 cores, 768 GiB``, or ``3 × 12 cores, 64–96 GiB`` if the nodes differ."""
+        """``4 nodes × 48 cores, 768 GiB``, or ``3 nodes × 12 cores, 64–96 GiB`` if the nodes differ."""
         if not self.lots:
             return self.size_text
         cores = [lot.cores for lot in self.lots]
@@ -73,7 +73,7 @@ class Hardware:
             cores=_span(cores),
             memory=_span(gib),
         )
-        return msg("{nodes} × {size}", nodes=self.nodes, size=size)
+        return msg("{nodes} × {size}", nodes=msg_n("{n} node", "{n} nodes", self.nodes), size=size)
 
     @property
     def licence_text(self) -> Message:

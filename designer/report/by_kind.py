@@ -65,6 +65,10 @@ class StorageTexts:
         """Storage: how the product works. Only a product with a principle gets a table of :meth:`facts`."""
         return None
 
+    def pooling(self, label: str) -> Message | None:
+        """Say in the client's words how this variant uses the servers' drives; None for arrays."""
+        return None
+
     def facts(self, design: Design, product: StorageProduct, luns: list[LunPair]) -> Iterable[Fact]:
         return ()
 
@@ -166,6 +170,9 @@ class _PoolTexts(StorageTexts):
             "both racks. Every node can use every volume, so a VM moves between the racks without a storage operation."
         )
 
+    def pooling(self, label: str) -> Message:
+        return msg("Variant {label} needs no array: the drives of all its servers form one pool.", label=label)
+
     def facts(self, design: Design, product: StorageProduct, luns: list[LunPair]) -> Iterator[Fact]:
         yield msg("Arbitration"), msg("the cluster's quorum, then the pool's")
         for pool in design.pools:
@@ -191,6 +198,13 @@ class _StretchedPoolTexts(_ReplicaTexts):
     def principle(self, product: StorageProduct) -> Message:
         pools = msg("Storage Spaces Direct joins the drives of each site's nodes into a pool that only they can use.")
         return sentences(pools, super().principle(product))
+
+    def pooling(self, label: str) -> Message:
+        return msg(
+            "Variant {label} needs no array: the servers' drives form a pool at each site, and Storage Replica "
+            "replicates between the two.",
+            label=label,
+        )
 
     def facts(self, design: Design, product: StorageProduct, luns: list[LunPair]) -> Iterator[Fact]:
         yield from super().facts(design, product, luns)

@@ -28,7 +28,7 @@ from designer.report.sections.story.price import ComparedCosts
 from designer.report.terms import JUDGEMENT
 from designer.resilience.cluster.outcome import Outcome
 
-BARS_WIDTH, BARS_SCALE = 630.0, 0.75
+BARS_WIDTH, BARS_SCALE = 590.0, 0.8
 """At this scale the chart's text matches the size of table text."""
 _FAILURE_WIDTH = 135.0
 _OUTCOME_WIDTH, _OUTCOMES_ROOM = 100.0, 340.0

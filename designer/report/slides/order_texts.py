@@ -18,7 +18,7 @@ from designer.planning.sizing.distance import is_own_fibre
 from designer.report.left_out import bill_has_own_items, further_needs
 from designer.report.sections.hld.circuits import backup_line_text, circuit_orders, circuits_text
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.sections.story.storage_reason import storage_sentence
+from designer.report.sections.story.storage_reason import storage_text
 
 _MOST_LEFT_OUT = 3
 
@@ -37,7 +37,7 @@ def equipment_texts(chosen: Assessment) -> Iterator[Message]:
         items.append(msg_n("{n} backup repository", "{n} backup repositories", len(plan.repositories)))
     yield msg("The design has {items}.", items=tuple(items))
     if product := product_of(design):
-        yield storage_sentence(design, product)
+        yield storage_text(design, product)
     to_order = [order for order in circuit_orders(design) if not order.owned]
     alike = group_by(to_order, lambda order: (order.kind, order.rate_mbit))
     if circuits := tuple(circuits_text(orders) for orders in alike.values()):

@@ -27,7 +27,7 @@ from designer.report.slides.fitting import (
     text_height,
 )
 from designer.report.slides.frame import BODY_SIZE, DETAIL_SIZE, OWN_FRAME, MasterRuler, SlideFrame, TextPlace
-from designer.report.typesetting.typography import with_no_break_spaces
+from designer.report.typesetting.typography import as_printed
 
 _ROLE_BY_TONE = {Tone.CAUTION: Role.PENDING, Tone.BAD: Role.FAILED, Tone.GOOD: Role.ONLINE, Tone.FAINT: Role.DIM}
 
@@ -46,7 +46,7 @@ class SlideTypesetter:
 
     def line(self, text: Text) -> str:
         """Translate the text. A line break that the architect typed becomes a space."""
-        return with_no_break_spaces(" ".join(self.translator.render(text).splitlines()), self.translator.language)
+        return as_printed(" ".join(self.translator.render(text).splitlines()), self.translator.language)
 
     def heading(self, text: Text, size: float = BODY_SIZE, role: Role = Role.TEXT) -> SlideText:
         return SlideText(self.line(text), size, role, is_bold=True)

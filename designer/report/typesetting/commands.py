@@ -7,12 +7,12 @@ from reportlab.platypus import Table as PdfTable
 from designer.drawing.graphics.ink import PRINT, Face, Role
 from designer.report.content import Checklist, Commands
 from designer.report.typesetting.flowables import styled
-from designer.report.typesetting.styles import BULLET, colour
+from designer.report.typesetting.styles import BULLET, CODE_SIZE, colour
 from designer.report.typesetting.text import Typesetter
 from designer.report.typesetting.typography import without_missing
-from designer.runbook.writers.line_breaks import wrap_command
+from designer.runbook.writers.line_breaks import split_long_strings, wrap_command
 
-_SIZE, _LEADING, _SIDE, _PADDING = 8.0, 10.2, 8.0, 3.0
+_LEADING, _SIDE, _PADDING = 10.2, 8.0, 3.0
 _BACKGROUND = Color(*(1 - (1 - part) * 0.45 for part in PRINT.rgb(Role.GRID)))
 _BOX, _BOX_ROOM = 7.5, 15.0
 
@@ -20,15 +20,15 @@ _BOX, _BOX_ROOM = 7.5, 15.0
 def commands_flowable(block: Commands, setter: Typesetter, width: float, *, is_powershell: bool = True) -> Flowable:
     """Typeset commands on a tinted background, so that they still run when copied from the page.
 
-    A word that is too long for a line reduces the block's font size and is never split. Other code than
-    PowerShell is broken at the margin.
+    Other code than PowerShell is broken at the margin, as is a word that no line holds and that is no plain string.
     """
     room = width - 2 * _SIDE
     shown = without_missing(setter.ruler, block.text, Face.MONO)
-    columns = int(room / setter.width("0", _SIZE, Face.MONO))
-    lines = wrap_command(shown, columns) if is_powershell else _broken(shown, columns)
-    size = min(_SIZE, *(room / max(setter.width(line, 1.0, Face.MONO), 1.0) for line in lines))
-    heights = [_LEADING * size / _SIZE] * len(lines)
+    columns = int(room / setter.width("0", CODE_SIZE, Face.MONO))
+    if is_powershell:
+        shown = "\n".join(split_long_strings(wrap_command(shown, columns), columns))
+    lines = _broken(shown, columns)
+    heights = [_LEADING] * len(lines)
     heights[0] += _PADDING
     heights[-1] += _PADDING
     made = PdfTable(
@@ -41,7 +41,7 @@ def commands_flowable(block: Commands, setter: Typesetter, width: float, *, is_p
     )
     return styled(
         made,
-        ("FONT", (0, 0), (-1, -1), Face.MONO.value, size),
+        ("FONT", (0, 0), (-1, -1), Face.MONO.value, CODE_SIZE),
         ("TEXTCOLOR", (0, 0), (-1, -1), colour(Role.TEXT)),
         ("BACKGROUND", (0, 0), (-1, -1), _BACKGROUND),
         ("LINEBEFORE", (0, 0), (0, -1), 1.5, colour(Role.LINE), "butt"),

@@ -1,6 +1,6 @@
 """Fill the rest of a page where a figure or an unsplit table does not fit.
 
-A figure is first reduced, as far as its text stays legible. If that is not enough, it *floats*: it is taken out of
+A figure is first reduced, until its text is of a note's size. If that is not enough, it *floats*: it is taken out of
 ReportLab's queue, the text after it fills the page, and it returns at the top of the next page. It returns earlier if
 something comes that must not overtake it, such as the next figure. Only one figure or table waits at a time.
 """
@@ -12,6 +12,10 @@ from designer.report.typesetting.frames import TextFrame
 
 _SMALL_GAP = 0.2
 """The share of a page that is left empty rather than filled."""
+_LARGE_GAP = 0.35
+"""The share of a page that is filled even if a section must then begin without its opening figure."""
+_FIGURE_PARTS = 3
+"""A figure is a gap, a picture and a caption."""
 
 
 class Floating(Kept):
@@ -53,6 +57,9 @@ class Floats:
 
         _resize_picture(queue[0], area)
 
+        if self._waiting is None:
+            _release_opening_figure(queue, area)
+
         if self._waiting is None and _should_first_wait(queue, area):
             self._waiting = queue.pop(0)
             self._waiting_since_page = page
@@ -89,6 +96,19 @@ def _resize_picture(flowable: Flowable, area: TextFrame) -> None:
     picture.reduce_by(0.0)  # an earlier pass may have reduced it
     excess_height = stacked_height(flowable.parts, area.sheet) - area.room_left
     picture.reduce_by(excess_height)
+
+
+def _release_opening_figure(queue: list[Flowable], area: TextFrame) -> None:
+    """Let a figure float away from the heading and the text before it, if together they would leave a large gap."""
+    group = queue[0]
+    if not isinstance(group, Kept) or area.room_left < _LARGE_GAP * area.sheet.room_height:
+        return
+    opening, figure = group.parts[:-_FIGURE_PARTS], Floating(group.parts[-_FIGURE_PARTS:])
+    if not opening or not isinstance(figure.parts[1], Picture):
+        return
+    is_too_tall = stacked_height(group.parts, area.sheet) > area.room_left
+    if is_too_tall and stacked_height(opening, area.sheet) < area.room_left and _may_overtake(queue[1:], figure):
+        queue[:1] = [Kept(opening), figure]
 
 
 def _should_first_wait(queue: list[Flowable], area: TextFrame) -> bool:

@@ -18,7 +18,7 @@ from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.scene import Scene
 from designer.report.content import Callout, StoryFrame, Tone
 from designer.report.images import Bitmap
-from designer.report.paper import MOST_REDUCED, SMALLEST_TEXT, Sheet
+from designer.report.paper import MOST_REDUCED, Sheet
 from designer.report.typesetting.marks import draw_marks
 from designer.report.typesetting.styles import (
     CALLOUT_TEXT,
@@ -29,6 +29,7 @@ from designer.report.typesetting.styles import (
     FRAME_TITLE,
     FRAME_WHY,
     GROUNDS,
+    NOTE_SIZE,
     TABLE_SIZE,
     colour,
 )
@@ -219,13 +220,13 @@ class Picture(Flowable):  # type: ignore[misc]  # reportlab has no types
         self._room = width
 
     def reduce_by(self, height: float) -> bool:
-        """Make the picture so much lower than at full scale; if its text would be illegible, restore that scale."""
+        """Make the picture so much lower than at full scale; if its text would be less than a note's, restore that."""
         self._scale = self._full_scale
         if height <= 0:
             return True
         scale = self._full_scale - (height + 1) / self._scene.bounds.height
         sizes = (text.size * transform.a for text, transform in texts_of(self._scene.marks))
-        if scale < MOST_REDUCED * self._full_scale or any(size * scale < SMALLEST_TEXT for size in sizes):
+        if scale < MOST_REDUCED * self._full_scale or any(size * scale < NOTE_SIZE for size in sizes):
             return False
         self._scale = scale
         return True

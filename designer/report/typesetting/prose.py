@@ -21,7 +21,8 @@ from designer.report.content import (
 )
 from designer.report.typesetting.commands import commands_flowable
 from designer.report.typesetting.grid import Grid, GridCell, GridRow, header_row
-from designer.report.typesetting.styles import BULLET, CELL_PADDING, LOOKS, cell_style, colour, head_style
+from designer.report.typesetting.kept_rows import kept_for_items
+from designer.report.typesetting.styles import BULLET, CELL_PADDING, CODE_SIZE, LOOKS, cell_style, colour, head_style
 from designer.report.typesetting.tables import column_widths
 from designer.report.typesetting.text import Typesetter
 
@@ -68,7 +69,7 @@ class ProseSetter:
         parts = []
         for span in spans:
             face = _face(span, style)
-            size = style.fontSize * (_CODE_SCALE if span.code else 1)
+            size = max(style.fontSize * _CODE_SCALE, CODE_SIZE) if span.code else style.fontSize
             text = f'<font name="{face.value}" size="{size:.2f}">{self.setter.markup(span.text, face)}</font>'
             if span.link:
                 address = escape(span.link, {'"': "&quot;"})
@@ -90,7 +91,8 @@ class ProseSetter:
             [GridCell(self.paragraph(*cell), room, (padding, padding)) for cell, room in zip(row, widths, strict=True)]
             for row in rows
         )
-        lines = [GridRow(row) for row in body]
+        kept = kept_for_items([True] * len(body))
+        lines = [GridRow(row, stays_with_next=stays) for row, stays in zip(body, kept, strict=True)]
         if lines and is_head_short:
             return Grid(lines, repeated=[header_row(head)], space=_AROUND_TABLE)
         return Grid([header_row(head), *lines], space=_AROUND_TABLE)

@@ -23,6 +23,7 @@ from designer.report.typesetting.grid import (
     GridRow,
     header_row,
 )
+from designer.report.typesetting.kept_rows import kept_for_items, rows_kept_with_next
 from designer.report.typesetting.styles import (
     CELL_PADDING,
     FACT_NAME,
@@ -41,8 +42,6 @@ from designer.report.typesetting.text import Typesetter
 SHORT_TABLE = 170.0
 ROOM_FOR_START = 110.0
 _CAPTION_ROOM = 36.0
-_LAST_TOGETHER = 2
-"""The minimum number of rows on a table's last page."""
 _WIDE_WORD = 120.0
 _MOST_OF_ROOM = 0.6
 HEAD_IN_TWO_LINES = 0.62
@@ -78,17 +77,17 @@ def facts_flowable(facts: Facts, setter: Typesetter, width: float) -> Grid:
     """Names and values in two columns with hairlines between."""
     names = [setter.width(setter.plain(name), FACT_NAME.fontSize, Face.REGULAR) for name, _ in facts.items]
     first = min(max([FACT_NAME_WIDTH, *(name + 2 * CELL_PADDING + 8 for name in names)]), width * 0.45)
-    count = len(facts.items)
+    kept = kept_for_items([True] * len(facts.items))
     rows = [
         GridRow(
             [
                 GridCell(setter.paragraph(name, FACT_NAME), first, (0.0, CELL_PADDING)),
                 GridCell(_fact_value(value, setter), width - first),
             ],
-            stays_with_next=count <= 2 * _LAST_TOGETHER or not _LAST_TOGETHER <= number <= count - _LAST_TOGETHER,
+            stays_with_next=stays,
             has_assumed=_is_assumed(value),
         )
-        for number, (name, value) in enumerate(facts.items, start=1)
+        for (name, value), stays in zip(facts.items, kept, strict=True)
     ]
     return Grid(rows, space=(2.0, 10.0))
 
@@ -202,10 +201,10 @@ def _table(table: Table, setter: Typesetter, width: float) -> Grid:
     )
     tint = setter.fill(Role.PRIMARY_TINT)
     rows = []
-    for number, row in enumerate(table.rows, start=1):
+    for row, stays in zip(table.rows, rows_kept_with_next(table), strict=True):
         if isinstance(row, GroupRow) and row.is_total:
             total = setter.paragraph(row.text, _style_of(Cell(row.text, strong=True), Align.RIGHT))
-            rows.append(GridRow([GridCell(total, width, SIDES, tint)], stays_with_next=bool(table.note)))
+            rows.append(GridRow([GridCell(total, width, SIDES, tint)], stays_with_next=stays))
         elif isinstance(row, GroupRow):
             cells = [GridCell(setter.paragraph(row.text, GROUP_ROW), width)]
             rows.append(GridRow(cells, HAIRLINE, (_ABOVE_GROUP, ROW_PADDING[1]), stays_with_next=True))
@@ -214,18 +213,9 @@ def _table(table: Table, setter: Typesetter, width: float) -> Grid:
                 GridCell(_cell(cell, column, setter, hang=hang), room, sides, tint if cell.highlighted else None)
                 for cell, (column, room, sides, hang) in zip(map(_as_cell, row), columns, strict=True)
             ]
-            stays = not _LAST_TOGETHER <= number <= len(table.rows) - _LAST_TOGETHER
-            is_last = number == len(table.rows) and not table.note
-            stays = (stays and not is_last) or _is_continued(table, number)
             rows.append(GridRow(cells, stays_with_next=stays, has_assumed=any(map(_is_assumed, row))))
     notes = _notes(table, setter, width)
     return Grid([*rows, *notes], repeated=[head], space=(0.0, 0.0 if notes else _AFTER_TABLE))
-
-
-def _is_continued(table: Table, number: int) -> bool:
-    """Whether the row after this one, counted from 1, has no name of its own, and so must not begin a page."""
-    following = table.rows[number] if number < len(table.rows) else None
-    return isinstance(following, tuple) and not _as_cell(following[0]).text
 
 
 def _notes(table: Table, setter: Typesetter, width: float) -> list[GridRow]:

@@ -12,7 +12,7 @@ from designer.model.project_data.authoring import Template
 from designer.report.branding import accent_text, firm_palette
 from designer.report.content import Text
 from designer.report.typesetting.paragraphs import paragraph_of
-from designer.report.typesetting.typography import markup, with_no_break_spaces, without_missing
+from designer.report.typesetting.typography import as_printed, markup, with_no_break_spaces, without_missing
 
 
 @record
@@ -34,7 +34,8 @@ class Typesetter:
     def plain(self, text: Text, face: Face = Face.REGULAR) -> str:
         """Render the text without markup."""
         rendered = self.translator.render(text)
-        return without_missing(self.ruler, with_no_break_spaces(rendered, self.translator.language), face)
+        prepare = with_no_break_spaces if face is Face.MONO else as_printed
+        return without_missing(self.ruler, prepare(rendered, self.translator.language), face)
 
     def markup(self, text: Text, face: Face = Face.REGULAR) -> str:
         return markup(self.plain(text, face))

@@ -1,4 +1,4 @@
-"""Prepare text for print: no-break spaces, missing glyphs and escaping.
+"""Prepare text for print: no-break spaces, apostrophes, missing glyphs and escaping.
 
 A Czech line never ends with a one-letter preposition or conjunction, and a number stays with its unit.
 """
@@ -14,6 +14,18 @@ NBSP = "\u00a0"
 _ONE_LETTER = re.compile(r"(?<![^\s(„“‚\u00a0–])([AIKOSUVZaikosuvz]) +(?=\S)")
 _NUMBER_AND_WORD = re.compile(r"(?<=\d) (?=(?:%|°|s|ms|km|GiB|MiB|TiB|Gbit/s|Mbit/s|MiB/s)(?![^\W_]))")
 _DASH = re.compile(r" (?=[–—] )")
+_QUOTED_OR_APOSTROPHE = re.compile(r"(?P<quoted>(?<!\w)'[^']*'(?!\w))|(?<=\w)'(?=(?:s|t|d|m|ll|re|ve)\b)|(?<=s)'(?!\w)")
+
+
+def as_printed(text: str, language: Language) -> str:
+    """Give running text its no-break spaces and typographic apostrophes.
+
+    Only English endings are changed, as in "the client's VMs' disks". A name such as O'Brien stays as it was typed,
+    and so does a quoted argument such as -Name 'VMs'.
+    """
+    if "'" in text:
+        text = _QUOTED_OR_APOSTROPHE.sub(lambda found: found["quoted"] or "\u2019", text)
+    return with_no_break_spaces(text, language)
 
 
 def with_no_break_spaces(text: str, language: Language) -> str:

@@ -1,11 +1,16 @@
 """Wrap long PowerShell commands with line continuations."""
 
+import re
+
 _INDENT = "    "
 _CONTINUATION = " `"
 _OPEN_ENDS = (",", "|")
 """A line that ends with one of these continues without a backtick."""
 _QUOTES = dict.fromkeys("'\u2018\u2019\u201a\u201b", "single") | dict.fromkeys('"\u201c\u201d\u201e', "double")
 """PowerShell treats typographic quotes as plain quotes."""
+_LONE_STRING = re.compile(r"(?P<indent> +)'(?P<content>(?:[^']|'')*)'(?P<end>,?(?: `)?)")
+_CHARACTER = re.compile(r"['\u2018-\u201b]{2}|.")
+"""A doubled quote is one character of a string."""
 
 
 def wrap_command(command: str, longest: int) -> list[str]:
@@ -17,6 +22,26 @@ def wrap_command(command: str, longest: int) -> list[str]:
     for line in command.split("\n"):
         wrapped += _comment(line, longest) if line.startswith("#") else _wrap_line(line, longest)
     return wrapped
+
+
+def split_long_strings(lines: list[str], longest: int) -> list[str]:
+    """Write a string that no wrapped line holds as a sum of its parts: ``('first' +`` above ``'second')``."""
+    result: list[str] = []
+    for line in lines:
+        found = _LONE_STRING.fullmatch(line) if len(line) > longest else None
+        if found is None:
+            result.append(line)
+            continue
+        indent = found["indent"]
+        room = longest - len(f"{indent}(''),{_CONTINUATION}")
+        parts = [""]
+        for character in _CHARACTER.findall(found["content"]):
+            if len(parts[-1] + character) > room:
+                parts.append("")
+            parts[-1] += character
+        joined = f"' +\n{indent}'".join(parts)
+        result += f"{indent}('{joined}'){found['end']}".split("\n")
+    return result
 
 
 def _wrap_line(line: str, longest: int) -> list[str]:

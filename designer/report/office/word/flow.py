@@ -12,7 +12,7 @@ from designer.report.content import Spans, Text, plain_text
 from designer.report.office.word.markup import FIELD_END, field_start, paragraph, run
 from designer.report.office.word.pages import PageSetup
 from designer.report.office.word.stylesheet import Stylesheet
-from designer.report.typesetting.typography import with_no_break_spaces
+from designer.report.typesetting.typography import as_printed
 
 KEEP_WITH_NEXT = "<w:keepNext/>"
 _LINE = 1.15
@@ -68,7 +68,7 @@ class BodyWriter:
         self.page = self._started_page = count + 1
 
     def text(self, text: Text) -> str:
-        return with_no_break_spaces(self.translator.render(text), self.translator.language)
+        return as_printed(self.translator.render(text), self.translator.language)
 
     def run(self, text: Text, style: str = "") -> str:
         return run(self.text(text), self.styles[style] if style else "")
@@ -78,7 +78,7 @@ class BodyWriter:
         runs = []
         for span in spans:
             style = "Hyperlink" if span.link else "Code" if span.code else _SPAN_STYLES.get((span.bold, span.italic))
-            text = span.text if span.code else with_no_break_spaces(span.text, self.translator.language)
+            text = span.text if span.code else as_printed(span.text, self.translator.language)
             made = run(text, self.styles[style] if style else "")
             address = span.link.replace("\\", "%5C").replace('"', "%22")
             runs.append(field_start(f'HYPERLINK "{address}"') + made + FIELD_END if span.link else made)

@@ -49,16 +49,5 @@ HLD_WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.ASSUMPTIONS: lambda evidence: assumptions_section(evidence.chosen.assessment),
 }
 
-OPENS_PAGE = {
-    Chapter.VARIANTS: 0.7,
-    Chapter.ARCHITECTURE: 0.6,
-    Chapter.STORAGE: 0.7,
-    Chapter.NETWORKS: 0.7,
-    Chapter.MIGRATION: 0.7,
-    Chapter.OUTAGES: 0.7,
-    Chapter.DIRECTORY: 0.7,
-    Chapter.IMPLEMENTATION: 0.6,
-    Chapter.MATERIALS: 0.6,
-    Chapter.ASSUMPTIONS: 0.6,
-}
-"""The chapters that begin a new page once the one before is filled to this share. The last three take a page each."""
+OPENS_PAGE = {Chapter.MATERIALS: 0.6}
+"""The chapters that begin a new page once the one before is filled to this share. The bill is best read on one page."""

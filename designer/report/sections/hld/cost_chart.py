@@ -8,8 +8,8 @@ from designer.report.content import Figure
 from designer.report.evidence import Evidence
 from designer.report.paper import PORTRAIT
 
-_SCALE = 0.75
-"""The chart is lettered for the screen; this gives its text the size of a table's."""
+_SCALE = 0.8
+"""The chart is lettered for the screen; this gives its smallest text the size of a note's."""
 
 
 def cost_chart(evidence: Evidence) -> tuple[Figure, ...]:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from math import ceil
 
 from designer.assessment.outcome_words import joined
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.texts import Message, msg, sentences
 from designer.comparison.automatic_failover import vote_trade_off
 from designer.comparison.recommend import architects_choice
 from designer.comparison.summary.key_rows import (
@@ -73,21 +73,7 @@ def options_chapter(evidence: Evidence) -> Block | None:
 
 
 def _conclusion(evidence: Evidence) -> Message:
-    """Name the choice, and the other variants that fall short."""
-    chosen = evidence.chosen.assessment
-    others = [variant for variant in evidence.compared.assessments if variant.design.id != chosen.design.id]
-    short = tuple(msg("“{title}”", title=variant.design.label) for variant in others if not variant.meets_targets)
-    shortfall = msg_n(
-        "Variant {labels} falls short of the targets.",
-        "Variants {labels} fall short of the targets.",
-        len(short),
-        labels=short,
-    )
-    return sentences(
-        as_sentence(options_headline(evidence)),
-        errors_sentence(chosen),
-        shortfall if short else None,
-    )
+    return sentences(as_sentence(options_headline(evidence)), errors_sentence(evidence.chosen.assessment))
 
 
 def _chart(evidence: Evidence) -> Iterator[Figure]:

@@ -81,14 +81,13 @@ def _capacity_table(assessment: Assessment) -> Table:
     fullest_memory = tuple(_fullest_memory_rows(design, stages))
     use_rows = tuple(_cpu_use_rows(design, stages))
     note = sentences(
-        msg("Each row is the worst case. The targets apply to the sum over the nodes that may run the VMs."),
+        msg("The targets apply to the sum over the nodes that may run the VMs."),
         msg("A single node's row includes the VMs that restart on it, before any are moved.")
         if fullest_memory
         else None,
         msg("Available memory excludes the host reserve, and needed memory includes each VM's overhead."),
         capacity_note(assessment),
         msg("Needed memory includes the Dynamic Memory buffers.") if has_buffers else None,
-        msg("Growth adds {growth} to every need.", growth=percent_text(growth)) if growth else None,
         measured_use_text(design.vms),
         msg("A new core is assumed to be as fast as one of today's.") if use_rows else None,
     )

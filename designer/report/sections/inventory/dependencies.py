@@ -15,7 +15,7 @@ from designer.report.content import Align, Block, Cell, Column, Figure, Paragrap
 from designer.report.evidence import Evidence
 from designer.report.row_grouping import abbreviated_names
 
-_SCALE = 0.72
+_SCALE = 0.73
 _MOST_IN_BRIEF = 3
 _PLAIN_VM_RESOURCES = 2
 """A VM and its configuration: such a tree says nothing about the design."""

@@ -10,9 +10,10 @@ from designer.comparison.proposal.start import counts_of, product_of
 from designer.comparison.ranking.order import can_be_ranked, difference_of, is_clearly_cheaper, is_close_call
 from designer.model.design import Design
 from designer.model.equipment import EquipmentKind
-from designer.model.products import is_vendor_neutral
+from designer.model.products import is_vendor_neutral, products_of
 from designer.model.requirements import AcceptedStorage
 from designer.model.storage.product import StorageProduct
+from designer.report.by_kind import texts_for
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.requirements.equipment_texts import owned_items
@@ -43,7 +44,7 @@ def storage_reason(evidence: Evidence) -> Message | None:
             rivals.append(variant.assessment)
 
     constraint = _constraint(chosen.design, product)
-    parts = [storage_sentence(chosen.design, product), constraint]
+    parts = [storage_text(chosen.design, product), constraint]
     if rivals:
         parts.append(_against_rivals(chosen, rivals))
     if has_lapsed_options(evidence.project):
@@ -60,6 +61,12 @@ def storage_reason(evidence: Evidence) -> Message | None:
 def _kind(design: Design, product: StorageProduct) -> AcceptedStorage:
     """A single host's own disks count with the pools: neither needs an array."""
     return AcceptedStorage.S2D if has_own_disks(product, max(counts_of(design))) else storage_of(product)
+
+
+def storage_text(design: Design, product: StorageProduct) -> Message:
+    """Say what holds the data. Where the product's name would only repeat that, say how it works."""
+    pooling = texts_for(product).pooling(design.label) if product in products_of(design) else None
+    return pooling or storage_sentence(design, product)
 
 
 def storage_sentence(design: Design, product: StorageProduct) -> Message:

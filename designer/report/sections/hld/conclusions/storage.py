@@ -10,7 +10,6 @@ from designer.assessment.targets import rpo_text
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import gib_text, percent_text
 from designer.editing.quick_fixes.capacity import SizedPart
-from designer.model.design import Design
 from designer.model.write_load import throughput_text, write_load
 from designer.replica.clusters import each_cluster
 from designer.resilience.cluster.second_site import lacks_replication_path
@@ -20,7 +19,7 @@ from designer.storage.racks import SiteText
 
 def storage_conclusion(assessment: Assessment) -> Message | None:
     """Return None where the design is too incomplete to conclude anything."""
-    conclusions = tuple(filter(None, (_protection(assessment), _capacity(assessment), _load(assessment.design))))
+    conclusions = tuple(filter(None, (_protection(assessment), _capacity(assessment), _load(assessment))))
     return sentences(*conclusions) if conclusions else None
 
 
@@ -72,9 +71,12 @@ def _capacity(assessment: Assessment) -> Message | None:
     return msg("The volumes provide {size} for {used} of VM disks.", **sizes)
 
 
-def _load(design: Design) -> Message | None:
+def _load(assessment: Assessment) -> Message | None:
+    design = assessment.design
     if not design.vms:
         return None
+    if assessment.demand.links:  # the table of each link's bandwidth gives the write rate
+        return msg("The design does not size IOPS; the vendor must do that from a measurement.")
     writes = write_load(design).whole
     rate = throughput_text(writes.average_mib_s)
     if writes.is_assumed:
