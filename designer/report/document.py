@@ -21,6 +21,7 @@ from designer.report.sections.story.advice import ClientAdvice
 from designer.report.slides.frame import OWN_FRAME, SlideFrame
 from designer.report.stated_facts import text_warnings
 from designer.report.stationery.printed import printed_sheets, size_warnings
+from designer.report.stationery.word_pages import missing_pages_notice
 from designer.report.subject import DocumentSubject, find_subject
 from designer.report.terms import date_text
 from designer.report.typesetting.pdf import TypesetDocument, typeset
@@ -99,6 +100,10 @@ def report(  # noqa: PLR0913 - the document's options
         to_check = writer.check_warnings(Profile.HLD if is_deck else profile, with_slides=is_deck)
         for warning in (*to_check, *writer.warnings()):
             warn(warning)
+    if warn is not None and kind == "pdf":
+        own = project.document.template
+        if notice := missing_pages_notice(own.word_file, own.stationery):
+            warn(notice)
     return data
 
 

@@ -170,13 +170,12 @@ def run(arguments: Namespace, console: Console) -> int:
         changes["variants"] = [_variant_document(variant, console) for variant in variants]
         console.json({"format": FORMAT, "file": arguments.output, **changes})
         return 0
-    if update is not None:
-        _print_update(update, console)
+    _print_update(update, console)
     for line in filter(None, (*_fact_lines(project, stated), swap_text, *price_lines, *text_lines, *stationery.report)):
         console.say(line)
     print_backup(project, arguments.backup, console)
-    if arguments.tier or arguments.in_tier:
-        _print_tiers(project, unmatched, console)
+    for line in (*_tier_lines(project), *unmatched) if arguments.tier or arguments.in_tier else ():
+        console.say(line)
     print_out_of_date(out_of_date, console)
     if proposal:
         _print_proposal(resized, project, proposal, console)
@@ -352,11 +351,6 @@ def _tier_commands(project: Project, arguments: Namespace) -> Iterator[Command]:
         yield from (AssignTier(design.id, *assignment) for assignment in arguments.in_tier)
 
 
-def _print_tiers(project: Project, unmatched: Sequence[Message], console: Console) -> None:
-    for line in (*_tier_lines(project), *unmatched):
-        console.say(line)
-
-
 def _tier_lines(project: Project) -> Iterator[Message]:
     design = max(project.designs, key=lambda design: len(design.vms))
     for tier in design.cluster.requirements.tiers:
@@ -392,7 +386,9 @@ def _document(update: InventoryUpdate | None, unmatched: list[Message], console:
     return {"added": added, "removed": removed, "changed": changed, "warnings": warnings}
 
 
-def _print_update(update: InventoryUpdate, console: Console) -> None:
+def _print_update(update: InventoryUpdate | None, console: Console) -> None:
+    if update is None:
+        return
     if rows := update.changes.rows:
         console.table(HEADINGS, rows)
         console.line("")

@@ -20,15 +20,13 @@ from designer.report.handover.issued_files import DOCUMENTS, VERSION_NOTE, expor
 from designer.report.handover.open_items import open_items
 from designer.report.handover.order import Deliverable, Handover, HandoverOrder
 from designer.report.profile import Profile
+from designer.report.stationery.word_pages import missing_pages_notice
 from designer.report.subject import DocumentSubject, find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.issuing import issue_command
 from designer.report.wording.notices import stops_issue, unchecked_refusal
 from designer.report.wording.states import PassageState
 
-_PDF_LACKS_OWN_PAGES = msg(
-    "The PDF does not have the cover or other pages of your Word template. To send those, save the Word file as PDF."
-)
 _EFFORTS = {".pdf": 6, ".docx": 4, ".pptx": 12, ".html": 4, ".mp4": 30}
 """Rough times for the progress bar; any other file counts as 1."""
 _ASSESSED, _GENERATED = 0.15, 0.98
@@ -75,8 +73,10 @@ def export_handover(
     warnings = tuple(warning for warning in documents.warnings() if warning not in subject.scenarios.warnings)
     if order.ticks.get(Deliverable.ANIMATIONS) and not any(path.stem == "failover" for path in planned):
         warnings += (msg("The animation of {label} is left out: it cannot be played.", label=subject.design.label),)
-    if any(path.name in DOCUMENTS and path.suffix == ".pdf" for path in planned) and _has_own_pages(project, order):
-        warnings += (_PDF_LACKS_OWN_PAGES,)
+    has_pdf = any(path.name in DOCUMENTS and path.suffix == ".pdf" for path in planned)
+    # The open items tell the same of the project's own Word template.
+    if has_pdf and (notice := missing_pages_notice(order.word_template, project.document.template.stationery)):
+        warnings += (notice,)
     has_cover = any(path.name in DOCUMENTS for path in planned)
     version = documents.version if planned else None
     if version and not has_cover:
@@ -109,15 +109,6 @@ def _refuse_passages_to_check(subject: DocumentSubject, order: HandoverOrder) ->
     to_check = [state for state in handed_over_passages(_writer(subject, order)) if stops_issue(state)]
     if to_check:
         raise unchecked_refusal(to_check)
-
-
-def _has_own_pages(project: Project, order: HandoverOrder) -> bool:
-    file = order.word_template or project.document.template.word_file
-    if file is None:
-        return False
-    from designer.report.office.word.stored_styles import kept_pages_text  # noqa: PLC0415 - only Word files need it
-
-    return bool(kept_pages_text(file))
 
 
 def _writer(subject: DocumentSubject, order: HandoverOrder) -> DocumentWriter:

@@ -16,6 +16,7 @@ from designer.report.open_points import open_errors, placeholders_in, placeholde
 from designer.report.profile import Profile
 from designer.report.stated_cost import stated_budget, stated_cost
 from designer.report.stated_facts import left_out_warnings
+from designer.report.stationery.word_pages import missing_pages_notice
 from designer.report.subject import DocumentSubject
 from designer.report.versions.history import current_version, history, printed_details
 from designer.report.wording.notices import check_text, outdated_text
@@ -98,6 +99,7 @@ def _items(subject: DocumentSubject, today: str) -> Iterator[OpenItem]:
         yield OpenItem(warning, CheckPlace.SIMULATE)
     yield from _text_items(subject)
     yield from _empty_field_items(project.document)
+    yield from _missing_page_items(project.document)
     own = {baseline.id for baseline in history(project)}
     if names := tuple(baseline.name for baseline in project.kept_baselines if baseline.id not in own):
         text = msg(
@@ -125,6 +127,11 @@ def _empty_field_items(details: DocumentDetails) -> Iterator[OpenItem]:
         if not value.strip():
             text = msg("The field {field} is empty, which leaves a gap if your Word template prints it.", field=label)
             yield OpenItem(text, CheckPlace.DOCUMENT)
+
+
+def _missing_page_items(details: DocumentDetails) -> Iterator[OpenItem]:
+    if notice := missing_pages_notice(details.template.word_file, details.template.stationery):
+        yield OpenItem(notice, CheckPlace.DOCUMENT)
 
 
 def _price_items(subject: DocumentSubject) -> Iterator[OpenItem]:

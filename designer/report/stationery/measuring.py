@@ -37,14 +37,15 @@ def free_margins(letterhead: bytes) -> Margins:
     width, height = marks.size
 
     # Beside the middle of the page there is no header or footer, so any mark there is a stripe or a note at the side.
-    side = _USUAL_SIDE_MM
+    needed_side = _USUAL_SIDE_MM
     middle = marks.crop((0, MOST_MARGIN_MM, width, height - MOST_MARGIN_MM))
     for turn in (Image.Transpose.ROTATE_90, Image.Transpose.ROTATE_270):
-        side = max(side, _margin_from_top(middle.transpose(turn), MOST_SIDE_MM))
+        needed_side = max(needed_side, _margin_from_top(middle.transpose(turn)))
+    side = min(needed_side, MOST_SIDE_MM)
 
-    column = marks.crop((side, 0, width - side, height))
-    top = max(_USUAL_EDGE_MM, _margin_from_top(column, MOST_MARGIN_MM))
-    bottom = max(_USUAL_EDGE_MM, _margin_from_top(column.transpose(Image.Transpose.ROTATE_180), MOST_MARGIN_MM))
+    column = marks.crop((needed_side, 0, width - needed_side, height))
+    top = max(_USUAL_EDGE_MM, _margin_from_top(column))
+    bottom = max(_USUAL_EDGE_MM, _margin_from_top(column.transpose(Image.Transpose.ROTATE_180)))
     is_clear = marks.crop((side, top, width - side, height - bottom)).getbbox() is None
     return Margins(top, bottom, side, is_clear)
 
@@ -81,7 +82,7 @@ def _marks(file: bytes) -> Image.Image:
     return marks.reduce(_PIXELS_PER_MM).point(lambda share: 255 if share else 0)
 
 
-def _margin_from_top(marks: Image.Image, most: int) -> int:
-    """Return the margin that holds the marks in the top ``most`` millimetres."""
-    box = marks.crop((0, 0, marks.width, most)).getbbox()
-    return 0 if box is None else min(most, box[3] + _GAP_MM)
+def _margin_from_top(marks: Image.Image) -> int:
+    """Return the margin that holds the marks near the top, as far as a margin can."""
+    box = marks.crop((0, 0, marks.width, MOST_MARGIN_MM)).getbbox()
+    return 0 if box is None else min(MOST_MARGIN_MM, box[3] + _GAP_MM)

@@ -16,7 +16,7 @@ from designer.report.stationery.firm_page import FirmPage
 _ABOVE_HEAD, _BELOW_HEAD = 15.0, 18.0
 """The room for a running header of two lines, and from its baseline to the text, in points."""
 _BELOW_FOOT, _BELOW_FOOT_WITH_LINE, _ABOVE_FOOT = 4.0, 22.0, 32.0
-"""The room under the running footer's baseline, without and with the company's line, and from there to the text."""
+"""The room under the running footer's baseline, without and with the template's footer, and from there to the text."""
 _SAME_SIZE = 3.0
 """Programs round a paper's size by up to this many points."""
 
@@ -40,7 +40,7 @@ def printed_sheets(template: Template) -> tuple[Sheet, Sheet]:
     millimetre = placement.scale * MILLIMETRE
     side = placement.side + letterhead.side_mm * millimetre
     head = max(portrait.head, placement.edge + letterhead.top_mm * millimetre + _ABOVE_HEAD)
-    below_foot = _BELOW_FOOT_WITH_LINE if template.company or template.footer else _BELOW_FOOT
+    below_foot = _BELOW_FOOT_WITH_LINE if template.footer else _BELOW_FOOT
     foot = max(portrait.foot, placement.edge + letterhead.bottom_mm * millimetre + below_foot)
     top = max(portrait.top, head + _BELOW_HEAD)
     return replace(portrait, side=side, top=top, bottom=foot + _ABOVE_FOOT, head=head, foot=foot), landscape

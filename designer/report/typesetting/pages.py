@@ -116,7 +116,7 @@ class PageDecor:
         y = sheet.height - sheet.head
         canvas.setFillColor(colour(Role.DIM))
         logo = 0.0
-        if not self._has_letterhead(sheet):  # a letterhead has the logo itself
+        if not self._has_letterhead(sheet):  # a letterhead has the logo and the company's name itself
             logo = self.brand.draw_logo(canvas, (sheet.width - sheet.side, y - 2), _HEADER_LOGO)
         edge = sheet.width - sheet.side - (logo + 12 if logo else 0)
         right = self._right_text(canvas, (edge, y), self.marks.classification, Face.SEMIBOLD)
@@ -135,7 +135,8 @@ class PageDecor:
         left = " · ".join(self.setter.plain(part) for part in identity)
         canvas.setFont(Face.REGULAR.value, NOTE_SIZE)
         canvas.drawString(sheet.side, y, left)
-        own = (self.brand.template.company, self.brand.template.footer)
+        company = "" if self._has_letterhead(sheet) else self.brand.template.company
+        own = (company, self.brand.template.footer)
         if line := " · ".join(self.setter.translator.render(part) for part in own if part):
             self._left_text(canvas, (sheet.side, y - 11), line, sheet.room_width, grows_up=False)
         canvas.setFont(Face.REGULAR.value, NOTE_SIZE)

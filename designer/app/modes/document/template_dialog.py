@@ -10,9 +10,10 @@ from PySide6.QtGui import QColor, QIcon, QPixmap, QRegularExpressionValidator
 from PySide6.QtWidgets import QCheckBox, QColorDialog, QComboBox, QLabel, QLineEdit, QWidget
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.layouts import container, form
+from designer.app.layouts import STRETCH, column, container, form, grows, row
 from designer.app.modes.document.file_choice import FileChoice, ask_file
 from designer.app.modes.document.start_template import FOR_NEW_PROJECTS, TEMPLATES, StartTemplateChoice
+from designer.app.modes.document.stationery_fields import StationeryFields
 from designer.app.modes.document.template_ticks import TemplateTicks
 from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import Dialog
@@ -26,6 +27,7 @@ from designer.editing.undo.macro import MacroCommand
 from designer.help.field_labels import field_label
 from designer.model.project import Project
 from designer.model.project_data.authoring import MAX_COMPANY, MAX_FOOTER, MAX_LOGO_BYTES, Paper, Template
+from designer.persistence.codec import check_can_be_reopened
 from designer.persistence.files import read_bytes, shown_name
 from designer.persistence.template_file import load_company_template, save_template
 from designer.report.branding import logo_of, logo_too_large, read_logo
@@ -33,6 +35,8 @@ from designer.report.office.powerpoint.firm_file import stored_master
 from designer.report.office.template_files import read_office_template
 from designer.report.office.word.package import dropped_pages_notice, unknown_fields_notice
 from designer.report.office.word.stored_styles import stored_styles
+from designer.report.stationery.printed import size_warnings
+from designer.report.stationery.word_pages import missing_pages_notice
 from designer.report.templates.contents import template_conflicts, template_entries, template_of
 
 _LOGO_BOX = (240, 56)
@@ -78,7 +82,7 @@ class TemplateDialog(Dialog):
         self._context = context
         self._logo = self._word_styles = self._slide_master = ""
         self._loads: tuple[LoadTemplate, ...] = ()
-        self.setMinimumWidth(520)
+        self.setMinimumWidth(900)
         self._refusal = hint_label(context, role=Role.FAILED)
         hint = msg("A pale colour is darkened where it is used for text, so that the text stays legible.")
         self._state = hint_label(context, msg("A template file also holds your standard texts and the price list."))
@@ -86,9 +90,9 @@ class TemplateDialog(Dialog):
         self.save = push_button(context, msg("Save…"), self._save)
         self.ok = push_button(context, msg("OK"), self._apply, accent=True)
         cancel = push_button(context, msg("Cancel"), self.reject)
+        look = container(column(self._build_form(), hint_label(context, hint), STRETCH, spacing=12))
         self.lay_out(
-            self._build_form(),
-            hint_label(context, hint),
+            container(row(grows(look), separator(context, vertical=True), grows(self._build_stationery()), spacing=16)),
             separator(context),
             container(form((context.text(FOR_NEW_PROJECTS), StartTemplateChoice(context)))),
             self._state,
@@ -130,6 +134,32 @@ class TemplateDialog(Dialog):
         fields.insertRow(2, "", self.names_program)
         return holder
 
+    def _build_stationery(self) -> QWidget:
+        context = self._context
+        self.stationery = StationeryFields(context)
+        self.stationery.changed.connect(self._show_stationery_notices)
+        self.stationery.refused.connect(self._refuse)
+        self.paper.activated.connect(lambda: self._show_stationery_notices())  # noqa: PLW0108 - drops the index
+        self._stationery_notices = hint_label(context, role=Role.PENDING)
+        hint = msg(
+            "Save your firm's pages as PDF, for example from Word. The title is printed over the cover, "
+            "and the text on the letterhead."
+        )
+        return container(
+            column(self.stationery, hint_label(context, hint), self._stationery_notices, STRETCH, spacing=12)
+        )
+
+    def _show_stationery_notices(self, about_new_file: tuple[Message, ...] = ()) -> None:
+        """Say what the PDF will lack or scale, with the files and the paper that are chosen now."""
+        self._refuse("")
+        notices: list[Message | None] = [*about_new_file]
+        paper = Paper(self.paper.currentData())
+        template = Template(paper=paper, word_styles=self._word_styles, stationery=self.stationery.value())
+        with self._showing_refusal():
+            notices += size_warnings(template)
+            notices.append(missing_pages_notice(template.word_file, template.stationery))
+        show_or_hide(self._stationery_notices, "\n".join(self._context.text(notice) for notice in notices if notice))
+
     def _template(self) -> Template | None:
         """Return the entered template; None, with the reason shown, if a colour is incomplete."""
         for field in (self.heading_colour, self.accent_colour):
@@ -143,6 +173,7 @@ class TemplateDialog(Dialog):
             logo=self._logo,
             word_styles=self._word_styles,
             slide_master=self._slide_master,
+            stationery=self.stationery.value(),
             heading_colour=self.heading_colour.value(),
             accent_colour=self.accent_colour.value(),
             paper=Paper(self.paper.currentData()),
@@ -156,6 +187,7 @@ class TemplateDialog(Dialog):
         self._show_slide_master(template.slide_master)
         self.names_program.setChecked(template.names_program)
         self.paper.setCurrentIndex(self.paper.findData(template.paper.value))
+        self.stationery.show_value(template.stationery)
         try:
             logo = logo_of(template)
         except DesignerError as refusal:
@@ -163,6 +195,7 @@ class TemplateDialog(Dialog):
             self._refuse(refusal.message)
         else:
             self._show_logo(b"" if logo is None else logo.data)
+            self._show_stationery_notices()
 
     def _show_logo(self, data: bytes) -> None:
         self._logo = base64.b64encode(data).decode()
@@ -194,10 +227,12 @@ class TemplateDialog(Dialog):
         if path is None:
             self._context.preferences.word_template = ""
             self._show_word_styles("")
+            self._show_stationery_notices()
             return
         with self._showing_refusal():
             file = read_office_template(path)
             self._show_word_styles(stored_styles(file))
+            self._show_stationery_notices()
             self._refuse(dropped_pages_notice(file) or unknown_fields_notice(file) or "")
 
     def _show_slide_master(self, master: str) -> None:
@@ -235,10 +270,12 @@ class TemplateDialog(Dialog):
     def _take(self, load: LoadTemplate) -> None:
         with self._showing_refusal():
             project = self._command(load).apply(self._controller.project)
+            stationery = self.stationery.value().with_files_of(load.template.stationery)
             self._loads += (load,)
             word_styles = load.template.word_styles or self._word_styles
             slide_master = load.template.slide_master or self._slide_master
-            self._show(project.document.template.evolve(word_styles=word_styles, slide_master=slide_master))
+            look = project.document.template
+            self._show(look.evolve(word_styles=word_styles, slide_master=slide_master, stationery=stationery))
             self._state.setText(self._context.text(msg("OK applies the template to the project.")))
             if warning := load.warning(project):
                 self._refuse(warning)
@@ -266,6 +303,11 @@ class TemplateDialog(Dialog):
                 self._refuse("")
 
     def _apply(self) -> None:
-        if (template := self._template()) is not None:
-            self._controller.run(self._command(SetDocumentDetail("template", template)))
+        if (template := self._template()) is None:
+            return
+        command = self._command(SetDocumentDetail("template", template))
+        with self._showing_refusal():
+            if template.stationery.files or template.word_styles or template.slide_master:
+                check_can_be_reopened(command.apply(self._controller.project))
+            self._controller.run(command)
             self.accept()

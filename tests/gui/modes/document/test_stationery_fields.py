@@ -1,0 +1,73 @@
+"""Choosing and removing the firm's stationery in the template dialog."""
+
+import pytest
+from PySide6.QtWidgets import QLabel
+
+from designer.app.modes.document.template_dialog import TemplateDialog
+from designer.model.project_data.stationery import StationeryPart
+from designer.persistence import codec
+from tests.support.stationery import cover, letterhead
+from tests.support.word_files import TemplateBuilder, p, section
+
+pytestmark = pytest.mark.every_case
+
+
+@pytest.fixture
+def dialog(qtbot, controller, context):
+    qtbot.addWidget(dialog := TemplateDialog(controller, context))
+    return dialog
+
+
+@pytest.fixture
+def choose(dialog, tmp_path):
+    def chosen(part, file):
+        (tmp_path / "firm.pdf").write_bytes(file)
+        dialog.stationery.choices[part].chosen.emit(tmp_path / "firm.pdf")
+
+    return chosen
+
+
+def said(dialog):
+    return " ".join(label.text() for label in dialog.findChildren(QLabel) if label.isVisibleTo(dialog))
+
+
+def test_files_and_a_typed_margin_are_stored_in_one_step(dialog, choose, controller):
+    before, top = controller.project, dialog.stationery.margins["top_mm"]
+    assert not top.isVisibleTo(dialog)
+    choose(StationeryPart.LETTERHEAD, letterhead())
+    top.setValue(45)
+    choose(StationeryPart.COVER, cover())
+    choose(StationeryPart.CLOSING_PAGES, cover())
+    dialog.stationery.choices[StationeryPart.CLOSING_PAGES].clear.click()
+
+    dialog.ok.click()
+
+    stationery = controller.project.document.template.stationery
+    assert (list(stationery.files), stationery.letterhead.top_mm) == (["cover", "letterhead"], 45)
+    controller.undo()
+    assert controller.project == before
+
+
+def test_a_damaged_file_is_refused_and_the_earlier_one_stays(dialog, choose):
+    choose(StationeryPart.COVER, cover())
+    earlier = dialog.stationery.value()
+    choose(StationeryPart.COVER, cover()[:500])
+    assert "firm.pdf is damaged" in said(dialog)
+    assert dialog.stationery.value() == earlier
+
+
+def test_a_word_cover_is_said_to_be_missing_until_it_is_given_as_pdf(dialog, choose, tmp_path):
+    (tmp_path / "firm.docx").write_bytes(TemplateBuilder().saved(p("Our cover"), p("{{content}}"), section()))
+    dialog.word_styles.chosen.emit(tmp_path / "firm.docx")
+    assert "The PDF does not have the cover" in said(dialog)
+    choose(StationeryPart.COVER, cover())
+    assert "The PDF does not have" not in said(dialog)
+
+
+def test_ok_refuses_what_the_project_cannot_hold(dialog, choose, controller, monkeypatch):
+    before = controller.project
+    monkeypatch.setattr(codec, "MAX_BYTES", len(codec.encode(before)) + 100)
+    choose(StationeryPart.COVER, cover())
+    dialog.ok.click()
+    assert "could not be opened again" in said(dialog)
+    assert controller.project == before
