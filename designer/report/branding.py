@@ -22,13 +22,25 @@ _MAX_LOGO_PIXELS = 16_000_000
 
 
 def firm_palette(template: Template) -> Palette:
-    """Return the print palette, with the firm's accent and its tint in place of ours."""
-    if not template.accent_colour:
+    """Return the print palette, with the firm's accent and its tint in place of ours.
+
+    A firm that gives only the colour of its headings has that as its accent too.
+    """
+    accent = _digits(template.accent_colour or template.heading_colour)
+    if not accent:
         return PRINT
-    accent = _digits(template.accent_colour)
     while contrast(accent, WHITE) < _PALEST_ACCENT:
         accent = mixed(BLACK, accent, 0.02)
-    return Palette(PRINT.name, {**PRINT.colours, Role.PRIMARY: accent, Role.PRIMARY_TINT: _tint(accent)})
+    tint = mixed(accent, WHITE, tint_opacity(accent))
+    return Palette(PRINT.name, {**PRINT.colours, Role.PRIMARY: accent, Role.PRIMARY_TINT: tint})
+
+
+def tint_opacity(accent: str, ground: str = WHITE, most_contrast: float = _TINT_CONTRAST) -> float:
+    """A strong colour is thinned more than a weak one, so that all tints stand out about equally."""
+    percent = _STRONGEST_TINT_PERCENT
+    while contrast(mixed(accent, ground, percent / 100), ground) > most_contrast:
+        percent -= 1
+    return percent / 100
 
 
 def accent_text(template: Template) -> str:
@@ -72,14 +84,6 @@ def logo_too_large() -> ReportFailed:
 
 def _digits(colour: str) -> str:
     return colour.removeprefix("#").upper()
-
-
-def _tint(accent: str) -> str:
-    """A dark colour is thinned more than a light one, so that all tints are about equally pale."""
-    percent = _STRONGEST_TINT_PERCENT
-    while contrast(mixed(accent, WHITE, percent / 100), WHITE) > _TINT_CONTRAST:
-        percent -= 1
-    return mixed(accent, WHITE, percent / 100)
 
 
 def _unreadable() -> ReportFailed:

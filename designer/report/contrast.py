@@ -10,6 +10,8 @@ TEXT_CONTRAST = 4.5
 """WCAG 2's minimum contrast ratio for normal text."""
 WHITE, BLACK = "FFFFFF", "000000"
 _STEPS = 50
+_NEARLY_THE_SAME = 2.0
+_MOST_CHROMA_OF_GREY = 24
 
 
 def contrast(first: str, second: str) -> float:
@@ -39,6 +41,17 @@ def legible(colour: str, grounds: Collection[str] = (WHITE,)) -> str:
         if is_legible(shade, grounds):
             return shade
     return plainest
+
+
+def mended(colour: str, grounds: Collection[str]) -> str:
+    """Return the colour to use instead of a firm's illegible one.
+
+    White or black that was meant for the opposite ground is reversed. Its nearest legible shade would be a dull grey.
+    """
+    parts = bytes.fromhex(colour)
+    is_grey = max(parts) - min(parts) <= _MOST_CHROMA_OF_GREY
+    is_extreme = min(contrast(colour, WHITE), contrast(colour, BLACK)) < _NEARLY_THE_SAME
+    return plainest_on(grounds) if is_grey and is_extreme else legible(colour, grounds)
 
 
 def mixed(over: str, under: str, opacity: float) -> str:

@@ -6,6 +6,7 @@ import zipfile
 from functools import cache
 
 import pptx
+from PIL import Image, ImageDraw
 from pptx.oxml import parse_xml
 from pptx.oxml.ns import nsdecls
 
@@ -116,6 +117,45 @@ def custom() -> bytes:
 
 
 MASTERS = {"classic": classic, "dark": dark, "custom": custom}
+
+
+def flat(rgb: str) -> str:
+    return f'<a:solidFill><a:srgbClr val="{rgb}"/></a:solidFill>'
+
+
+def gradient(left: str, right: str) -> str:
+    stops = f'<a:gs pos="0"><a:srgbClr val="{left}"/></a:gs><a:gs pos="100000"><a:srgbClr val="{right}"/></a:gs>'
+    return f'<a:gradFill><a:gsLst>{stops}</a:gsLst><a:lin ang="0"/></a:gradFill>'
+
+
+def stripes(first: str, second: str) -> bytes:
+    image = Image.new("RGB", (320, 180), f"#{first}")
+    for left in range(0, 320, 40):
+        ImageDraw.Draw(image).rectangle((left, 0, left + 19, 180), f"#{second}")
+    image.save(target := io.BytesIO(), "PNG")
+    return target.getvalue()
+
+
+@cache
+def painted(background: str | bytes, *, has_white_text: bool = False, body=(48, 110, 864, 380), artwork=None) -> bytes:
+    """A 16:9 master on a fill, a picture or a ``p:bgRef``. ``artwork`` is the box of a navy rectangle."""
+    presentation = pptx.Presentation()
+    presentation.slide_width = 960 * POINT
+    master = presentation.slide_master
+    boxes = ((48, 20, 864, 80), body, (700, 500, 120, 28), (48, 500, 600, 28), (832, 500, 80, 28))
+    for shape, box in zip(master.placeholders, boxes, strict=True):
+        _move(shape, box)
+    if isinstance(background, bytes):
+        _image, key = master.part.get_or_add_image_part(io.BytesIO(background))
+        background = f'<a:blipFill><a:blip r:embed="{key}"/><a:stretch><a:fillRect/></a:stretch></a:blipFill>'
+    if not background.startswith("<p:bgRef"):
+        background = f"<p:bgPr>{background}<a:effectLst/></p:bgPr>"
+    master.element.cSld[0][:] = parse_xml(f"<p:bg {_NAMESPACES}>{background}</p:bg>")[:]
+    if has_white_text:
+        master.element.xpath("./p:clrMap")[0].attrib.update({"bg1": "dk1", "tx1": "lt1"})
+    if artwork is not None:
+        _add_artwork(master, artwork, "tx2")
+    return saved(presentation)
 
 
 def _move(shape, box) -> None:

@@ -14,7 +14,6 @@ from designer.report.sections.control import title_of
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.variants import alt_text
 from designer.report.slides.deck import (
-    BODY_BOX,
     Slide,
     SlidePart,
     SlidePicture,
@@ -55,8 +54,7 @@ def design_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideT
     headline = wording.title(SlideTopic.DESIGN)
     if headline is None:
         return None
-    diagram = _diagram(advice.evidence.chosen, BODY_BOX, READABLE_TEXT, typesetter, legend=True)
-    diagram = replace(diagram, box=fitted_box(diagram.scene.bounds, typesetter.frame.body))
+    diagram = _diagram(advice.evidence.chosen, typesetter.frame.picture_room, READABLE_TEXT, typesetter, legend=True)
     topics = ((msg("Servers"), chosen.hardware.size_text), *writer.operation(chosen))
     facts = (msg("{title}: {value}", title=title, value=value) for title, value in topics)
     introduction = wording.as_in_document("architecture/conclusion", writer.introduction(chosen))

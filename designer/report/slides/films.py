@@ -63,6 +63,8 @@ def _film_slide(
     """The speaker's notes follow the film, caption by caption."""
     alt = msg("Film: {what}", what=headline)
     ending = film.cue_at(film.length_s)
-    part = SlideFilm(fitted_box(film.captioned_bounds, typesetter.frame.body), film, ending, typesetter.line(alt))
+    part = SlideFilm(
+        fitted_box(film.captioned_bounds, typesetter.frame.picture_room), film, ending, typesetter.line(alt)
+    )
     captions = (as_sentence(beat.title) for beat in film.beats if beat.kind is BeatKind.ACTION)
     return typesetter.slide(topic, headline, (part,), (explanation, *captions))

@@ -49,7 +49,10 @@ class TextPlace:
 
 @record
 class SlideFrame:
-    """``has_wide_font`` is that of the body. A firm's title slide has its own artwork, and so no ``cover_picture``."""
+    """``has_wide_font`` is that of the body. A firm's title slide has its own artwork, and so no ``cover_picture``.
+
+    ``larger_room`` is the empty part of the slide around a small body.
+    """
 
     title: TextPlace
     body: Rect
@@ -57,6 +60,12 @@ class SlideFrame:
     cover_subtitle: TextPlace
     cover_picture: Rect | None = None
     has_wide_font: bool = False
+    larger_room: Rect | None = None
+
+    @property
+    def picture_room(self) -> Rect:
+        """The room of a slide that has a diagram or a film."""
+        return self.larger_room or self.body
 
     def placed(self, box: Rect) -> Rect:
         """Return the part of this body that ``box`` is of ``BODY_BOX``."""

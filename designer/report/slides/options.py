@@ -36,9 +36,10 @@ def options_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
     figures = VariantFigures(advice)
     project_order = [design.id for design in advice.evidence.project.designs]
     variants = sorted(figures.variants, key=lambda variant: project_order.index(variant.design.id))
-    body = typesetter.frame.body
-    table_box = typesetter.frame.placed(_TABLE)
-    columns = side_by_side(typesetter.frame.placed(_MINIATURES), len(variants), gap=0)
+    frame = replace(typesetter.frame, body=typesetter.frame.picture_room)
+    body = frame.body
+    table_box = frame.placed(_TABLE)
+    columns = side_by_side(frame.placed(_MINIATURES), len(variants), gap=0)
     miniatures = [_miniature(variant, column, typesetter) for variant, column in zip(variants, columns, strict=True)]
     widths = (columns[0].x - body.x, *(column.width for column in columns))
     chosen_column = 1 + [variant.design.id for variant in variants].index(advice.chosen.design.id)

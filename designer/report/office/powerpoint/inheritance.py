@@ -12,16 +12,15 @@ LibreOffice saves no text styles, and formats the placeholders' sample text inst
 not pass it on to a slide, so such a placeholder's look must be repeated there.
 """
 
-import colorsys
-
 from pptx.opc.constants import RELATIONSHIP_TYPE
 from pptx.oxml import parse_xml
 from pptx.oxml.ns import qn
 
 from designer.base.record import record
 from designer.drawing.graphics.geometry import Rect
+from designer.drawing.graphics.ink import DARK, PRINT, Role
+from designer.report.contrast import luminance
 from designer.report.office.powerpoint.markup import (
-    WHOLE,
     Element,
     PlaceholderKey,
     Scale,
@@ -29,6 +28,7 @@ from designer.report.office.powerpoint.markup import (
     local_name,
     theme_colour,
 )
+from designer.report.office.theme_colours import ThemeColours, opacity_of
 from designer.report.slides.frame import TextPlace
 
 _MASTER_KINDS = {"ctrTitle": "title", "subTitle": "body", "obj": "body"}
@@ -36,8 +36,7 @@ _MASTER_KINDS = {"ctrTitle": "title", "subTitle": "body", "obj": "body"}
 _TEXT_STYLES = {"title": "titleStyle", "body": "bodyStyle"}
 _DEFAULT_INSETS_EMU = {"l": 91440, "t": 45720, "r": 91440, "b": 45720}
 _DEFAULT_SIZE = "1800"
-_PLAIN_BACKGROUND = "./p:cSld/p:bg/p:bgPr/a:solidFill/* | ./p:cSld/p:bg/p:bgRef[@idx='1001']/*"
-_NAMED_COLOURS = {"black": "000000", "white": "FFFFFF", "windowText": "000000", "window": "FFFFFF"}
+_DARK_TEXT, _LIGHT_TEXT = 0.18, 0.5
 _USUAL_WIDTH_FONTS = frozenset(
     {"arial", "arial narrow", "helvetica", "liberation sans", "ibm plex sans", "roboto", "segoe ui", "segoe ui light"}
     | {"aptos", "aptos display", "calibri", "calibri light", "carlito", "cambria", "times new roman"}
@@ -47,7 +46,11 @@ _USUAL_WIDTH_FONTS = frozenset(
 
 @record
 class Placeholder:
-    """``typeface`` and ``colour`` are as the file gives them, often slots of its theme. ``rgb`` is the colour."""
+    """``typeface`` and ``colour`` are as the file gives them, often slots of its theme. ``rgb`` is the colour.
+
+    ``fill`` is the colour and opacity of the placeholder's own ground, if it has one. ``canvas`` is a plain ground
+    of the kind that its text was made for, light or dark.
+    """
 
     key: PlaceholderKey
     place: TextPlace
@@ -56,6 +59,9 @@ class Placeholder:
     rgb: str
     text: str
     is_inherited: bool
+    opacity: float
+    fill: tuple[str, float] | None
+    canvas: str
 
 
 class LayoutReader:
@@ -64,6 +70,8 @@ class LayoutReader:
         self._master = layout.slide_master.element
         self._theme = parse_xml(layout.slide_master.part.part_related_by(RELATIONSHIP_TYPE.THEME).blob)
         self._scale = scale
+        maps = self._layout.xpath("./p:clrMapOvr/a:overrideClrMapping") or self._master.xpath("./p:clrMap")
+        self.colours = ThemeColours(self._theme, dict(maps[0].attrib))
 
     def placeholders(self) -> list[Placeholder]:
         """Return those that have a place and horizontal text."""
@@ -78,19 +86,6 @@ class LayoutReader:
     def body_text(self) -> Placeholder:
         """Return the master's body text, for a layout that has none."""
         return self._placeholder(PlaceholderKey("body", 1), [])
-
-    def background(self) -> str | None:
-        """Return its ``RRGGBB``; None for a picture or a gradient."""
-        for page in (self._layout, self._master):
-            if page.xpath("./p:cSld/p:bg"):
-                return next(map(self._rgb, page.xpath(_PLAIN_BACKGROUND)), None)
-        return self.slot_rgb("bg1")
-
-    def slot_rgb(self, slot: str) -> str:
-        """Return the ``RRGGBB`` of a slot. A dark master maps the text's slot, ``tx1``, to the theme's light colour."""
-        maps = self._layout.xpath("./p:clrMapOvr/a:overrideClrMapping") or self._master.xpath("./p:clrMap")
-        name = maps[0].get(slot, slot)
-        return self._rgb(self._theme.find(f".//{qn('a:clrScheme')}/{qn(f'a:{name}')}")[0])
 
     def _placeholder(self, key: PlaceholderKey, own_shapes: list[Element]) -> Placeholder:
         kind = _MASTER_KINDS.get(key.kind, key.kind)
@@ -111,8 +106,18 @@ class LayoutReader:
         texts = ("".join(shape.xpath("./p:txBody//a:r/a:t/text()")).strip() for shape in shapes)
         text = next(filter(None, texts), "") if is_inherited else ""
         if colour is None:
-            return Placeholder(key, place, typeface, theme_colour("tx1"), self.slot_rgb("tx1"), text, is_inherited)
-        return Placeholder(key, place, typeface, _markup(colour), self._rgb(colour), text, is_inherited)
+            markup, rgb, opacity = theme_colour("tx1"), self.colours.slot_rgb("tx1"), 1.0
+        else:
+            markup, rgb, opacity = _markup(colour), self.colours.rgb(colour), opacity_of(colour)
+        fill, canvas = self._fill(shapes), self._canvas(rgb)
+        return Placeholder(key, place, typeface, markup, rgb, text, is_inherited, opacity, fill, canvas)
+
+    def _canvas(self, text_rgb: str) -> str:
+        """Grey or orange text may be meant for either ground. Then the master's plain text decides."""
+        brightness = luminance(text_rgb)
+        if _DARK_TEXT < brightness < _LIGHT_TEXT:
+            brightness = luminance(self.colours.slot_rgb("tx1"))
+        return (DARK if brightness >= _LIGHT_TEXT else PRINT)[Role.CANVAS]
 
     def _character_styles(self, shapes: list[Element], kind: str) -> list[Element]:
         styles = []
@@ -143,23 +148,11 @@ class LayoutReader:
             return typeface
         return str(self._theme.find(f".//{qn(theme_fonts[typeface])}/{qn('a:latin')}").get("typeface"))
 
-    def _rgb(self, colour: Element) -> str:
-        """Of the changes to a colour, only those of the colour picker's "lighter" and "darker" are applied."""
-        kind, value = local_name(colour), colour.get("val", "")
-        if kind == "schemeClr":
-            rgb = self.slot_rgb(value)
-        elif kind == "srgbClr":
-            rgb = value
-        else:
-            rgb = colour.get("lastClr") or _NAMED_COLOURS.get(value, "000000")
-        hue, lightness, saturation = colorsys.rgb_to_hls(*(part / 255 for part in bytes.fromhex(rgb)))
-        for change in colour:
-            if local_name(change) == "lumMod":
-                lightness *= int(change.get("val")) / WHOLE
-            elif local_name(change) == "lumOff":
-                lightness += int(change.get("val")) / WHOLE
-        parts = colorsys.hls_to_rgb(hue, min(max(lightness, 0.0), 1.0), saturation)
-        return bytes(round(255 * part) for part in parts).hex().upper()
+    def _fill(self, shapes: list[Element]) -> tuple[str, float] | None:
+        """A gradient is taken for its first colour."""
+        fill = _first(shapes, "./p:spPr/*[self::a:noFill or self::a:solidFill or self::a:gradFill]", None)
+        colour = None if fill is None else next(iter(fill.findall(".//{*}gs/*") or fill), None)
+        return None if colour is None else (self.colours.rgb(colour), opacity_of(colour))
 
 
 def _first(elements: list[Element], path: str, default: Element) -> Element:

@@ -30,11 +30,12 @@ from designer.report.office.powerpoint.markup import (
     picture_shape,
     placeholder_shape,
     position,
+    theme_colour,
 )
 from designer.report.office.powerpoint.text import (
-    BULLET,
     INHERITED_FRAME,
     SlideTextWriter,
+    bullet,
     one_line,
     space_before,
     text_frame,
@@ -176,7 +177,9 @@ class MasterWriter:
         for level, size in enumerate(_BODY_SIZES, start=1):
             characters = _characters(SlideText("", size), self._text.look.fill(Role.TEXT), "+mn-lt")
             indents = f'marL="{emu(level * BULLET_INDENT)}" indent="{-emu(BULLET_INDENT)}"'
-            styles += f"<a:lvl{level}pPr {indents}>{spacing}{BULLET}{characters}</a:lvl{level}pPr>"
+            styles += (
+                f"<a:lvl{level}pPr {indents}>{spacing}{bullet(theme_colour('accent1'))}{characters}</a:lvl{level}pPr>"
+            )
         return styles
 
 

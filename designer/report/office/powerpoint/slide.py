@@ -7,12 +7,14 @@ from dataclasses import replace
 from itertools import count
 
 from designer.base.texts import Translator
+from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.report.office.powerpoint.diagram import DiagramWriter
 from designer.report.office.powerpoint.film import film_image
 from designer.report.office.powerpoint.inheritance import Placeholder
 from designer.report.office.powerpoint.layouts import is_content
+from designer.report.office.powerpoint.look import SlideLook
 from designer.report.office.powerpoint.markup import (
     FIRST_SHAPE_ID,
     RECTANGLE,
@@ -20,9 +22,11 @@ from designer.report.office.powerpoint.markup import (
     PlaceholderKey,
     ShapeLabel,
     elements,
+    exact_colour,
     picture_shape,
     placeholder_shape,
     position,
+    solid_fill,
 )
 from designer.report.office.powerpoint.slide_master import SlideMaster
 from designer.report.office.powerpoint.tables import table_shape
@@ -44,6 +48,8 @@ from designer.report.slides.fitting import fitted_in
 
 _CORNER_INSET = 0.29289 * PANEL_RADIUS
 """PowerPoint keeps the text of a rounded rectangle this far from its edges, before any padding."""
+_CARD_MARGIN = 6.0
+_NO_FILL = "<a:noFill/>"
 
 
 class SlideWriter:
@@ -62,9 +68,14 @@ class SlideWriter:
 
     def write(self, progress: Callable[[float], None]) -> None:
         shapes = [self._inheriting_shape(self._slide.title, self._layout.title)]
+        if self._look.plate and not self._is_cover:
+            shapes.append(self._ground("Plate", self._master.frame.picture_room, self._look.plate))
         free_placeholders = iter(self._layout.contents)
         for part in self._slide.parts:
             placeholder = next(free_placeholders, None) if is_content(part) else None
+            if isinstance(part, SlidePicture | SlideFilm) and self._look.needs_card:
+                canvas = solid_fill(exact_colour(self._look.palette[Role.CANVAS]))
+                shapes.append(self._ground("Card", part.box, canvas))
             shapes.append(self._shape(part, placeholder, progress))
         if not self._is_cover:
             shapes += [self._footer(), self._slide_number()]
@@ -79,7 +90,7 @@ class SlideWriter:
             case SlideTextBox() if placeholder and self._is_cover:
                 return self._inheriting_shape(part, placeholder)
             case SlideTextBox():
-                return self._text_shape(part, key)
+                return self._text_shape(part, key, self._text, has_own_plate=self._is_cover)
             case SlideTable():
                 return table_shape(part, self._label("Table", part.alt), key, self._text)
             case SlidePicture():
@@ -92,22 +103,39 @@ class SlideWriter:
     def _inheriting_shape(self, area: SlideTextBox, placeholder: Placeholder) -> str:
         """Return a title, subtitle or footer, which stands where its layout says and looks as that says."""
         breaks_lines = self._is_cover and placeholder is self._layout.title
-        body = self._text.inheriting_body(area, placeholder, breaks_lines=breaks_lines)
-        return placeholder_shape(self._label(placeholder.key.name), placeholder.key, "", body)
+        text = self._text_in(placeholder)
+        body = text.inheriting_body(area, placeholder, breaks_lines=breaks_lines)
+        return placeholder_shape(
+            self._label(placeholder.key.name), placeholder.key, _plate(text.look, placeholder), body
+        )
 
-    def _text_shape(self, area: SlideTextBox, key: PlaceholderKey | None) -> str:
-        """Return a placeholder, or without a ``key`` a text box or a panel."""
+    def _text_in(self, placeholder: Placeholder) -> SlideTextWriter:
+        look = self._master.look_at(self._layout, placeholder, placeholder.place.box)
+        return SlideTextWriter(self._deck.language, look)
+
+    def _ground(self, kind: str, box: Rect, fill: str) -> str:
+        """Return a plain area that reaches a little beyond the box."""
+        box = box.grown(_CARD_MARGIN)
+        return (
+            f"<p:sp><p:nvSpPr>{self._label(kind).markup}<p:cNvSpPr/><p:nvPr/></p:nvSpPr><p:spPr>"
+            f"{position(self._look.scale.box(box))}{_rounded(box)}{fill}<a:ln>{_NO_FILL}</a:ln></p:spPr></p:sp>"
+        )
+
+    def _text_shape(
+        self, area: SlideTextBox, key: PlaceholderKey | None, text: SlideTextWriter, *, has_own_plate: bool
+    ) -> str:
+        """Return a placeholder, or without a ``key`` a text box or a panel. Those of the body share one plate."""
         place = position(self._look.scale.box(area.box))
         if key is not None:
-            return placeholder_shape(self._label(key.name), key, place, self._text.body(area))
+            return placeholder_shape(self._label(key.name), key, place + _NO_FILL, text.body(area))
         if area.fill is None:
             label = self._label("Text")
-            look = RECTANGLE + "<a:noFill/>"
-            body = self._text.body(area)
+            look = RECTANGLE + (text.look.plate if has_own_plate and text.look.plate else _NO_FILL)
+            body = text.body(area)
         else:
             label = self._label("Panel")
-            look = _rounded(area) + self._look.fill(area.fill)
-            body = self._text.body(area, PANEL_PADDING - _CORNER_INSET)
+            look = _rounded(area.box) + self._look.fill(area.fill)
+            body = text.body(area, PANEL_PADDING - _CORNER_INSET)
         return (
             f'<p:sp><p:nvSpPr>{label.markup}<p:cNvSpPr txBox="{int(area.fill is None)}"/><p:nvPr/></p:nvSpPr>'
             f"<p:spPr>{place}{look}<a:ln><a:noFill/></a:ln></p:spPr><p:txBody>{body}</p:txBody></p:sp>"
@@ -122,15 +150,18 @@ class SlideWriter:
         line = SlideText(words, place.size, Role.DIM, place.is_bold)
         area = fitted_in(place, (line,), BundledRuler(), VerticalAnchor.BOTTOM)
         if placeholder is None:
-            return self._text_shape(area, None)
+            text = SlideTextWriter(self._deck.language, self._master.free_footer_look)
+            return self._text_shape(area, None, text, has_own_plate=True)
         # LibreOffice sets a footer that states nothing in its own font, if the layout's footer has no text.
         return self._inheriting_shape(area, replace(placeholder, is_inherited=False))
 
     def _slide_number(self) -> str:
-        if self._layout.number is None:
+        placeholder = self._layout.number
+        if placeholder is None:
             return ""
-        key, field = self._layout.number.key, self._text.slide_number(str(self._number))
-        return placeholder_shape(self._label(key.name), key, "", INHERITED_FRAME + field)
+        key, text = placeholder.key, self._text_in(placeholder)
+        body = INHERITED_FRAME + text.slide_number(str(self._number), placeholder)
+        return placeholder_shape(self._label(key.name), key, _plate(text.look, placeholder), body)
 
     def _label(self, kind: str, alt: str = "") -> ShapeLabel:
         number = next(self._ids)
@@ -152,7 +183,13 @@ class SlideWriter:
         body[:] = elements(INHERITED_FRAME + paragraphs)
 
 
-def _rounded(panel: SlideTextBox) -> str:
+def _plate(look: SlideLook, placeholder: Placeholder) -> str:
+    """Return the fill that a placeholder must state: none if it inherits the one that it needs."""
+    inherited = "" if placeholder.fill is None else solid_fill(exact_colour(*placeholder.fill))
+    return "" if look.plate == inherited else look.plate
+
+
+def _rounded(box: Rect) -> str:
     """A corner's radius is given as a share of the shape's shorter side."""
-    radius = round(WHOLE * PANEL_RADIUS / min(panel.box.width, panel.box.height))
+    radius = round(WHOLE * PANEL_RADIUS / min(box.width, box.height))
     return f'<a:prstGeom prst="roundRect"><a:avLst><a:gd name="adj" fmla="val {radius}"/></a:avLst></a:prstGeom>'

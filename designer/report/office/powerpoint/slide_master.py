@@ -15,11 +15,13 @@ from designer.base.errors import ReportFailed
 from designer.base.record import record
 from designer.base.texts import msg
 from designer.drawing.graphics.geometry import Rect
+from designer.report.office.powerpoint.backdrop import Backdrop
+from designer.report.office.powerpoint.free_room import free_room
 from designer.report.office.powerpoint.inheritance import LayoutReader, Placeholder
 from designer.report.office.powerpoint.layouts import is_content
 from designer.report.office.powerpoint.look import SlideLook
 from designer.report.office.powerpoint.markup import Element, Scale
-from designer.report.slides.deck import FOOTER_BOX, FOOTER_SIZE, SLIDE, Slide, SlideTopic
+from designer.report.slides.deck import BODY_BOX, FOOTER_BOX, FOOTER_SIZE, SLIDE, Slide, SlideTopic
 from designer.report.slides.frame import DETAIL_SIZE, SlideFrame, TextPlace
 
 _LEAST_TITLE_WIDTH, _LEAST_TITLE_HEIGHT = 240, 16
@@ -27,6 +29,8 @@ _LEAST_BODY_WIDTH, _LEAST_BODY_HEIGHT = 480, 240
 _MOST_CONTENTS = 2
 _GAP = 8.0
 _SUBTITLE_HEIGHT = 80.0
+_SMALL_BODY = 0.7
+"""A body that is less than this share of ours in width or height would make a diagram's labels too small."""
 
 
 @record
@@ -55,40 +59,83 @@ class SlideMaster:
         self._layouts = _layouts_with_title(presentation, self.scale)
         self.content = _content_layout(self._layouts)
         self.cover = next((layout for layout in self._layouts if layout.is_cover), self._layouts[0])
+        self._backdrops: dict[Element, Backdrop] = {}
+        self._alike = [self.content, *filter(self._looks_like_content, self._layouts)]
         # A cover may be dark where the other slides are light.
-        self.cover_look = self._look(self.cover, self.cover.title)
-        self.content_look = self._look(self.content, _body_text(self.content))
+        cover_text = self.cover.contents[0] if self.cover.contents else self.cover.title
+        self.cover_look = self.look_at(self.cover, cover_text, self._subtitle.box)
+        self._larger_room = self._room_around_small_body()
+        self.content_look = self.look_at(self.content, _body_text(self.content), self._larger_room or self.body)
+
+    @property
+    def body(self) -> Rect:
+        room = _room(self.content)
+        return room if self.content.footer else replace(room, height=room.height - FOOTER_BOX.height)
 
     @property
     def frame(self) -> SlideFrame:
-        body = _room(self.content)
-        if self.content.footer is None:
-            body = replace(body, height=body.height - FOOTER_BOX.height)
-        has_wide_font = self.content_look.has_wide_font
-        cover_title = self.cover.title.place
-        return SlideFrame(self.content.title.place, body, cover_title, self._subtitle, has_wide_font=has_wide_font)
+        return SlideFrame(
+            self.content.title.place,
+            self.body,
+            self.cover.title.place,
+            self._subtitle,
+            has_wide_font=self.content_look.has_wide_font,
+            larger_room=self._larger_room,
+        )
 
     @property
     def footer_place(self) -> TextPlace:
         """The footer says that the slides are a draft, so a master without one gets it below the body."""
         if self.content.footer is not None:
             return self.content.footer.place
-        frame = self.frame
-        box = Rect(frame.body.x, frame.body.bottom, frame.body.width, FOOTER_BOX.height)
-        return TextPlace(box, FOOTER_SIZE, has_wide_font=frame.has_wide_font)
+        box = Rect(self.body.x, self.body.bottom, self.body.width, FOOTER_BOX.height)
+        return TextPlace(box, FOOTER_SIZE, has_wide_font=self.content_look.has_wide_font)
+
+    @property
+    def free_footer_look(self) -> SlideLook:
+        """The look of the footer on a master that has no place for one."""
+        return self.look_at(self.content, _body_text(self.content), self.footer_place.box)
 
     def layout_for(self, slide: Slide) -> TitledLayout:
         """Choose the layout with as many placeholders as the slide fills, if there is one."""
         if slide.topic is SlideTopic.TITLE:
             return self.cover
         count = min(sum(1 for part in slide.parts if is_content(part)), _MOST_CONTENTS)
-        for layout in (self.content, *self._layouts):
-            if len(layout.contents) == count and _looks_the_same(layout, self.content):
+        for layout in self._alike:
+            if len(layout.contents) == count:
                 return layout
         return self.content
 
-    def _look(self, layout: TitledLayout, text: Placeholder) -> SlideLook:
-        return SlideLook.of(text, layout.reader.background(), layout.reader.slot_rgb("accent1"), self.scale)
+    def look_at(self, layout: TitledLayout, text: Placeholder, box: Rect) -> SlideLook:
+        """Return the look of a placeholder's text, if that stands in this box."""
+        grounds = self._backdrop(layout).grounds(box, text.canvas)
+        return SlideLook.of(text, grounds, layout.reader.colours.slot_rgb("accent1"), self.scale)
+
+    def _backdrop(self, layout: TitledLayout) -> Backdrop:
+        key = layout.page.element
+        if key not in self._backdrops:
+            width = self.scale.points(self.presentation.slide_width or 0)
+            self._backdrops[key] = Backdrop(layout.page, layout.reader.colours, self.scale, width)
+        return self._backdrops[key]
+
+    def _looks_like_content(self, layout: TitledLayout) -> bool:
+        """A custom layout is never taken: its pictures may stand where our content does."""
+        content = self.content
+        is_plain = layout.kind in {"titleOnly", "twoObj"} and layout.page.slide_master == content.page.slide_master
+        if not is_plain or _appearance(layout) != _appearance(content):
+            return False
+        return self._backdrop(layout).image == self._backdrop(content).image
+
+    def _room_around_small_body(self) -> Rect | None:
+        """Content that needs a plate stays on it."""
+        body, layout, text = self.body, self.content, _body_text(self.content)
+        is_small = min(body.width / BODY_BOX.width, body.height / BODY_BOX.height) < _SMALL_BODY
+        if not is_small or self.look_at(layout, text, body).plate:
+            return None
+        taken = [layout.title.place.box, self.footer_place.box]
+        if layout.number is not None:
+            taken.append(layout.number.place.box)
+        return free_room(body, taken, self._backdrop(layout), text.canvas)
 
     @property
     def _subtitle(self) -> TextPlace:
@@ -152,19 +199,11 @@ def _room(layout: TitledLayout) -> Rect:
     return Rect(title.x, title.bottom + _GAP, title.width, max(bottom - title.bottom - 2 * _GAP, 0.0))
 
 
-def _looks_the_same(layout: TitledLayout, content: TitledLayout) -> bool:
-    """A custom layout is never taken: its pictures may stand where our content does."""
-    if layout is content:
-        return True
-    is_plain = layout.kind in {"titleOnly", "twoObj"} and layout.page.slide_master == content.page.slide_master
-    return is_plain and _appearance(layout) == _appearance(content)
-
-
 def _appearance(layout: TitledLayout) -> tuple[object, ...]:
     footer = layout.footer and (layout.footer.place, layout.footer.text)
     artwork = layout.page.element.xpath("./p:cSld/p:spTree/*[not(.//p:ph)]//a:off/@*")
     shows_master = layout.page.element.get("showMasterSp", "1")
-    return layout.title.place, layout.title.rgb, footer, layout.reader.background(), artwork, shows_master
+    return layout.title.place, layout.title.rgb, footer, artwork, shows_master
 
 
 def _of_kind(placeholders: list[Placeholder], *kinds: str) -> Placeholder | None:

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from xml.sax.saxutils import escape
 
+from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.drawing.graphics.xml_text import xml_safe
 from designer.report.office.archive import LOCALES
@@ -13,7 +14,6 @@ from designer.report.slides.deck import BULLET_INDENT, SlideText, SlideTextBox, 
 from designer.report.slides.fitting import indent_of, lines_of
 from designer.report.slides.frame import TextPlace
 
-BULLET = '<a:buClr><a:schemeClr val="accent1"/></a:buClr><a:buFont typeface="Arial"/><a:buChar char="•"/>'
 INHERITED_FRAME = "<a:bodyPr/><a:lstStyle/>"
 _SINGLE_LINES = f'<a:lnSpc><a:spcPct val="{WHOLE}"/></a:lnSpc>'
 _NO_SPACE_AFTER = '<a:spcAft><a:spcPts val="0"/></a:spcAft>'
@@ -40,9 +40,10 @@ class SlideTextWriter:
         hanging = -scale.emu(BULLET_INDENT) if text.has_bullet else 0
         level = 1 if text.is_indented else 0
         spacing = _SINGLE_LINES + space_before(scale.hundredths(text.space_before)) + _NO_SPACE_AFTER
+        mark = bullet(self.look.legible_colour(Role.PRIMARY)) if text.has_bullet else "<a:buNone/>"
         layout = (
             f'<a:pPr marL="{scale.emu(indent_of(text))}" lvl="{level}" indent="{hanging}" '
-            f'algn="{"ctr" if is_centred else "l"}">{spacing}{BULLET if text.has_bullet else "<a:buNone/>"}</a:pPr>'
+            f'algn="{"ctr" if is_centred else "l"}">{spacing}{mark}</a:pPr>'
         )
         style = f'lang="{self.locale}" sz="{self._size(text)}" b="{int(text.is_bold)}" cap="none"'
         look = self.look.text_fill(text.role) + self.look.font
@@ -50,12 +51,12 @@ class SlideTextWriter:
         return f"<a:p>{layout}{runs}<a:endParaRPr {style}>{look}</a:endParaRPr></a:p>"
 
     def inheriting_body(self, area: SlideTextBox, placeholder: Placeholder, *, breaks_lines: bool = False) -> str:
-        """Return a text body that states only its size, and that only if it had to be smaller than the layout's.
+        """Return a text body that states only a size that had to be smaller, and a colour that had to be mended.
 
         ``breaks_lines`` ends the lines where the window does. PowerPoint would also end one after "Hyper-".
         """
         place = placeholder.place
-        look = "" if placeholder.is_inherited else solid_fill(placeholder.colour)
+        look = self._own_colour(placeholder)
         paragraphs = ""
         for text in area.paragraphs:
             inherits_size = placeholder.is_inherited and round(text.size) == round(place.size)
@@ -72,10 +73,15 @@ class SlideTextWriter:
         runs = _runs(text.splitlines(), f'<a:rPr lang="{self.locale}"/>')
         return f'<a:p><a:pPr lvl="{level}"/>{runs}</a:p>'
 
-    def slide_number(self, shown: str) -> str:
+    def slide_number(self, shown: str, placeholder: Placeholder | None = None) -> str:
         """Return a paragraph with the field that PowerPoint keeps up to date."""
-        field = f'<a:fld id="{_SLIDE_NUMBER_FIELD}" type="slidenum"><a:rPr lang="{self.locale}"/>'
+        look = "" if placeholder is None else self._own_colour(placeholder)
+        field = f'<a:fld id="{_SLIDE_NUMBER_FIELD}" type="slidenum"><a:rPr lang="{self.locale}">{look}</a:rPr>'
         return f"<a:p>{field}<a:t>{shown}</a:t></a:fld></a:p>"
+
+    def _own_colour(self, placeholder: Placeholder) -> str:
+        inherits_colour = placeholder.is_inherited and self.look.text_colour == placeholder.colour
+        return "" if inherits_colour else solid_fill(self.look.text_colour)
 
     def _size(self, text: SlideText) -> int:
         return max(self.look.scale.hundredths(text.size), _LEAST_SIZE)
@@ -86,6 +92,10 @@ def text_frame(anchor: VerticalAnchor, padding: float = 0.0, style: str = "") ->
     insets = " ".join(f'{side}Ins="{emu(padding)}"' for side in "ltrb")
     frame = f'<a:bodyPr wrap="square" {insets} numCol="1" anchor="{_ANCHORS[anchor]}"><a:noAutofit/></a:bodyPr>'
     return f"{frame}<a:lstStyle>{style}</a:lstStyle>"
+
+
+def bullet(colour: str) -> str:
+    return f'<a:buClr>{colour}</a:buClr><a:buFont typeface="Arial"/><a:buChar char="•"/>'
 
 
 def space_before(hundredths: int) -> str:

@@ -156,7 +156,7 @@ def picture(relation: str, number: int, size: tuple[float, float], alt: str, *, 
     )
 
 
-def watermark(text: str, number: int) -> str:
+def watermark(text: str, number: int, rgb: str) -> str:
     """The shape that Word's Watermark command recognises, and so can remove."""
     width = min(440, 80 * len(text))
     place = (
@@ -171,7 +171,7 @@ def watermark(text: str, number: int) -> str:
         '<v:f eqn="if @0 21600 @1"/><v:f eqn="if @0 0 @2"/><v:f eqn="if @0 @4 21600"/></v:formulas>'
         '<v:path textpathok="t"/><v:textpath on="t" fitshape="t"/></v:shapetype>'
         f'<v:shape id="PowerPlusWaterMarkObject{number}" type="#_x0000_t136" style="{place}" o:allowincell="f" '
-        'fillcolor="#e4e8ee" stroked="f"><v:fill opacity=".5"/>'
+        f'fillcolor="#{rgb}" stroked="f"><v:fill opacity=".5"/>'
         f'<v:textpath style="font-family:&quot;Arial&quot;;font-size:1pt" string={attribute(text)}/>'
         "</v:shape></w:pict></w:r>"
     )

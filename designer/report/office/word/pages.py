@@ -15,6 +15,8 @@ from designer.base.texts import Translator, msg
 from designer.model.project_data.authoring import Paper
 from designer.report.branding import logo_of
 from designer.report.content import Document, Text
+from designer.report.contrast import mixed, plainest_on
+from designer.report.office.word.colours import WordColours
 from designer.report.office.word.markup import (
     TAB,
     Element,
@@ -35,6 +37,7 @@ _HEADER_LOGO = (90.0, 16.0)
 _TOP, _BOTTOM = 66.0, 56.0
 """Narrower than the PDF's margins, so that what fills one page there also fits one in Word."""
 _LEAST_ROOM = 144.0
+_WATERMARK_OPACITY = 0.1
 _NO_ROOM = msg("The Word template's page size and margins leave too little room for text. Change them in Word.")
 _FIRST_SHAPE = 100_000
 """Shapes in headers are numbered from here, apart from those in the body and in a template."""
@@ -119,6 +122,8 @@ class Decorator:
         self._translator = translator
         self._marked: set[str] = set()
         self._shapes = _FIRST_SHAPE
+        page = WordColours(file).page
+        self._watermark_rgb = mixed(plainest_on((page,)), page, _WATERMARK_OPACITY)
 
     def decorate(self, portrait: PageSetup, landscape: PageSetup) -> None:
         self._copy_for_landscape(landscape.properties, landscape.sheet.room_width / portrait.sheet.room_width)
@@ -211,7 +216,7 @@ class Decorator:
                 if header.find(qn("w:p")) is None:
                     header.extend(elements(paragraph(self._styles["Table Gap"])))
                 self._shapes += 1
-                header.find(qn("w:p")).extend(elements(watermark(text, self._shapes)))
+                header.find(qn("w:p")).extend(elements(watermark(text, self._shapes, self._watermark_rgb)))
 
     def _header(self, part: Element) -> str:
         marks, render = self._document.marks, self._translator.render

@@ -3,15 +3,30 @@
 import re
 
 from docx.document import Document as WordFile
+from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.oxml.ns import qn
 
 from designer.drawing.graphics.ink import Palette
-from designer.report.office.word.markup import Element, attribute, elements, list_item, twips
+from designer.report.office.word.markup import (
+    Element,
+    attribute,
+    elements,
+    list_item,
+    remove,
+    select,
+    twips,
+    with_its_styles,
+)
 from designer.report.office.word.package import numbering
 from designer.report.office.word.styles import HEADING_LEVELS, WordStyle
 
 LIST_LEVELS = 6
 LIST_STEP = 16.0
+_NUMBER_EMS = (2.5, 3.3)
+"""The width of a chapter's and of a section's number in the contents, as a multiple of the text size."""
+_WORDS_DEFAULT_SIZE = 10.0
+_MEASURED_STYLES = ("Table Text", "Table Head")
+_MOST_ENLARGED = 1.15
 _VALUE, _ID = qn("w:val"), qn("w:styleId")
 _LOCAL_NAMES = {
     "normal": ("normální", "standard"),
@@ -36,16 +51,16 @@ class Stylesheet:
         self._styles: Element = file.styles.element
         self._lists = numbering(file)
         self._elements: dict[str, Element] = {}
-        present = {
+        self._present = {
             (style.get(qn("w:type")), name.get(_VALUE, "").casefold()): style
             for style in self._styles.findall(qn("w:style"))
             for name in style.findall(qn("w:name"))
             if style.get(_ID)
         }
         for name, style in catalogue.items():
-            names = (name.casefold(), *_LOCAL_NAMES.get(name.casefold(), ()))
-            existing = [present[style.kind, known] for known in names if (style.kind, known) in present]
-            self._elements[name] = existing[0] if existing else self._add(style)
+            self._elements[name] = self._adopt(style)
+            if name in _MEASURED_STYLES:
+                self._keep_size(style)
         self._ids = {name: str(element.get(_ID)) for name, element in self._elements.items()}
         self._number_headings()
         self._bullets = self._list_style("List Bullet", "bullet", "–")
@@ -66,6 +81,51 @@ class Stylesheet:
         level = min(level, LIST_LEVELS - 1)
         restart = f'<w:lvlOverride w:ilvl="{level}"><w:startOverride w:val="{start}"/></w:lvlOverride>'
         return list_item(self._instance(self._numbers, restart), level)
+
+    def set_contents_tabs(self, width: float) -> None:
+        """Give the contents a tab stop for the title and one for the page, and no other.
+
+        A template's stops and indents are often made for entries without a number. They are replaced in the styles,
+        because Word writes the entries anew when it updates them.
+        """
+        indent = 0.0
+        for level, ems in enumerate(_NUMBER_EMS, start=1):
+            style = self._elements[f"toc {level}"]
+            title_stop = indent + ems * self._size(style)
+            properties = style.get_or_add_pPr()
+            remove(select(properties, "./w:tabs | ./w:ind | ./w:jc"))
+            stops = dict.fromkeys(self._inherited(style, "./w:pPr/w:tabs/w:tab/@w:pos"), 'w:val="clear"')
+            stops[str(twips(title_stop))] = 'w:val="left"'
+            stops[str(twips(width))] = 'w:val="right" w:leader="dot"'
+            tabs = "".join(f"<w:tab {kind} w:pos={attribute(place)}/>" for place, kind in stops.items())
+            properties.get_or_add_tabs().extend(elements(tabs))
+            for side, length in (("left", indent), ("right", 0), ("firstLine", 0)):
+                properties.get_or_add_ind().set(qn(f"w:{side}"), str(twips(length)))
+            properties.jc_val = WD_ALIGN_PARAGRAPH.LEFT
+            indent = title_stop
+
+    def _adopt(self, style: WordStyle) -> Element:
+        """Return the template's style of that name, or else add ours."""
+        name = style.name.casefold()
+        for known in (name, *_LOCAL_NAMES.get(name, ())):
+            if (style.kind, known) in self._present:
+                return self._present[style.kind, known]
+        return self._add(style)
+
+    def _keep_size(self, style: WordStyle) -> None:
+        """The columns are measured for our size. A much larger style lends its look to one that has that size."""
+        if style.size and self._size(self._elements[style.name]) > style.size * _MOST_ENLARGED:
+            sized = WordStyle(f"{style.name} Fitted", style.name, style.size, 0, 0, flow=style.flow, place=style.place)
+            self._elements[style.name] = self._adopt(sized)
+
+    def _inherited(self, style: Element, path: str) -> list[str]:
+        """Return the values at this path in the style, in those that it is based on, and in the file's defaults."""
+        holders = [*with_its_styles(style, self._styles), *select(self._styles, "./w:docDefaults/*")]
+        return [value for holder in holders for value in select(holder, path)]
+
+    def _size(self, style: Element) -> float:
+        half_points = next(filter(str.isdecimal, self._inherited(style, "./w:rPr/w:sz/@w:val")), None)
+        return _WORDS_DEFAULT_SIZE if half_points is None else int(half_points) / 2
 
     def _add(self, style: WordStyle) -> Element:
         taken = {element.get(_ID) for element in self._styles}

@@ -4,9 +4,12 @@ from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.opc.part import Part
 
 from designer.drawing.export.svg import office_svg
-from designer.drawing.graphics.geometry import Rect
-from designer.drawing.graphics.ink import PRINT
+from designer.drawing.graphics.geometry import Rect, rectangle
+from designer.drawing.graphics.ink import PRINT, Role
+from designer.drawing.graphics.marks import area
 from designer.drawing.graphics.scene import Scene
+from designer.report.contrast import WHITE
+from designer.report.office.word.colours import WordColours
 from designer.report.office.word.markup import Element
 
 
@@ -14,5 +17,8 @@ def add_svg(document_part: Element, scene: Scene, view: Rect) -> str:
     """Add the picture to the file, and return the id of its relationship. python-docx reads only bitmaps."""
     package = document_part.package
     name = package.next_partname("/word/media/diagram%d.svg")
-    part = Part(name, "image/svg+xml", office_svg(scene.marks, PRINT, view).encode(), package)
+    marks = scene.marks
+    if WordColours(document_part.document).page != WHITE:  # the labels are made for white paper
+        marks = (area(rectangle(view), Role.CANVAS), *marks)
+    part = Part(name, "image/svg+xml", office_svg(marks, PRINT, view).encode(), package)
     return str(document_part.relate_to(part, RELATIONSHIP_TYPE.IMAGE))

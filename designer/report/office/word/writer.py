@@ -17,6 +17,7 @@ from designer.report.content import Document
 from designer.report.office.archive import LOCALES, LONGEST_PROPERTY, repacked, time_stamp
 from designer.report.office.word.body import Body
 from designer.report.office.word.flow import BodyWriter
+from designer.report.office.word.legibility import LegibilityGuard
 from designer.report.office.word.margin_fields import settle_fields
 from designer.report.office.word.markup import Element, elements
 from designer.report.office.word.package import (
@@ -37,6 +38,7 @@ from designer.report.office.word.template.placeholders import fill_placeholders
 from designer.report.paper import Sheet
 
 _SHARE_OF_BLOCKS = 0.9
+_MARGIN_STYLES = ("Header Portrait", "Header Landscape", "Footer Portrait", "Footer Landscape", "Footer Identity")
 _TEMPLATE_ALLOWANCE = 40.0
 """Points kept free for a template's larger heading and wider font, and for the identity line in its footer."""
 
@@ -71,6 +73,8 @@ def word(  # noqa: PLR0913 - the document's options
     widths = (portrait.sheet.room_width, landscape.sheet.room_width)
     palette = firm_palette(document.template)
     styles = Stylesheet(file, catalogue(document.template, widths), LOCALES[translator.language], palette)
+    styles.set_contents_tabs(portrait.sheet.room_width)
+    guard = LegibilityGuard(file, own_bodies)
     decorator = Decorator(file, document, styles, translator)
     decorator.decorate(portrait, landscape)
     front_pages = 0 if own_pages is None else own_pages.front_page_count
@@ -82,6 +86,7 @@ def word(  # noqa: PLR0913 - the document's options
     file.element.body[:] = _parsed(flow)
 
     if template is not None:
+        guard.mend(styles[name] for name in _MARGIN_STYLES)
         warnings += settle_fields(file, values, own_bodies)
         warnings += filter(None, [dropped_pages_notice(template)])
     if own_pages is not None:

@@ -154,6 +154,7 @@ def test_the_footer_keeps_the_firms_words_and_is_there_without_a_placeholder():
 @pytest.mark.every_case
 def test_a_master_without_text_styles_is_read_from_its_sample_text():
     file = edited(classic(), MASTER_PART, r"(?s)<p:txStyles>.*</p:txStyles>", "")
+    file = edited(file, MASTER_PART, 'bg1="lt1"', 'bg1="dk1"')
     white = '<a:r><a:rPr sz="2000"><a:solidFill><a:srgbClr val="FFFFFF"/></a:solidFill></a:rPr>'
     options = slides_on(edited(file, MASTER_PART, r"<a:r><a:rPr [^>]*/>", white))[2]
     assert options.shapes.title.element.xpath(".//a:rPr/@sz | .//a:srgbClr/@val") == ["2000", "FFFFFF"]

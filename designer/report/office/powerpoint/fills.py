@@ -1,0 +1,114 @@
+"""Paint the fill of a master's background or shape as a small image: a colour, a gradient, a pattern or a picture."""
+
+import io
+from math import cos, hypot, radians, sin
+
+from PIL import Image
+
+from designer.report.contrast import WHITE, mixed
+from designer.report.images import MAX_PIXELS
+from designer.report.office.powerpoint.markup import WHOLE, Element, local_name
+from designer.report.office.theme_colours import ThemeColours, opacity_of
+
+FILLS = ("{*}noFill", "{*}solidFill", "{*}gradFill", "{*}pattFill", "{*}blipFill")
+_FORMATS = ("PNG", "JPEG", "GIF", "BMP", "TIFF")
+_LONGEST_SIDE = 256
+_GRADIENT_SIDE = 48
+_UNITS_A_DEGREE = 60_000
+
+Rgba = tuple[int, ...]
+
+
+class FillPainter:
+    """``part`` is the part of the file that holds the fill, and ``given`` the colour for a fill of the theme."""
+
+    def __init__(self, colours: ThemeColours, part: Element, given: str = WHITE) -> None:
+        self._colours = colours
+        self._part = part
+        self._given = given
+
+    def image(self, fill: Element) -> Image.Image | None:
+        """Return an RGBA image to stretch over the shape; None for a picture that cannot be read, such as EMF."""
+        match local_name(fill):
+            case "blipFill":
+                return self._picture(fill)
+            case "gradFill":
+                return self._gradient(fill)
+            case "pattFill":
+                shades = [self._colours.rgb(colour, self._given) for colour in fill.findall("./*/*")] or [WHITE]
+                return Image.new("RGBA", (1, 1), f"#{mixed(shades[0], shades[-1], 0.5)}")
+        return Image.new("RGBA", (1, 1), self._rgba(fill[0]) if len(fill) else (0, 0, 0, 0))
+
+    def _rgba(self, colour: Element) -> Rgba:
+        return (*bytes.fromhex(self._colours.rgb(colour, self._given)), round(255 * opacity_of(colour)))
+
+    def _gradient(self, fill: Element) -> Image.Image | None:
+        stops = sorted((int(stop.get("pos")) / WHOLE, self._rgba(stop[0])) for stop in fill.iter("{*}gs"))
+        if not stops:
+            return None
+        image = Image.new("RGBA", (_GRADIENT_SIDE, _GRADIENT_SIDE))
+        image.putdata([_between(stops, position) for position in _positions(fill)])
+        return image
+
+    def _picture(self, fill: Element) -> Image.Image | None:
+        keys = [key for blip in fill.iter("{*}blip") for name, key in blip.items() if name.endswith("}embed")]
+        try:
+            with Image.open(io.BytesIO(self._part.rels[keys[0]].target_part.blob), formats=_FORMATS) as file:
+                if file.width * file.height > MAX_PIXELS:
+                    return None
+                file.draft("RGB", (_LONGEST_SIDE, _LONGEST_SIDE))
+                image = _cropped(file.convert("RGBA"), fill.find("{*}srcRect"))
+        except (LookupError, OSError, ValueError, SyntaxError, Image.DecompressionBombError):
+            return None
+        image.thumbnail((_LONGEST_SIDE, _LONGEST_SIDE))
+        return self._with_effects(image, fill.find("{*}blip"))
+
+    def _with_effects(self, image: Image.Image, blip: Element) -> Image.Image | None:
+        """A picture may be translucent, or recoloured in two of the theme's colours. Other effects are not known."""
+        for effect in blip:
+            alpha = image.getchannel("A")
+            match local_name(effect):
+                case "alphaModFix":
+                    opacity = int(effect.get("amt", WHOLE)) / WHOLE
+                    alpha = alpha.point([min(round(level * opacity), 255) for level in range(256)])
+                case "duotone":
+                    dark, light = (Image.new("RGBA", image.size, self._rgba(colour)) for colour in effect)
+                    image = Image.composite(light, dark, image.convert("L"))
+                case "lum" | "clrChange" | "biLevel" if len(effect) or effect.attrib:
+                    return None
+            image.putalpha(alpha)
+        return image
+
+
+def _cropped(image: Image.Image, cuts: Element | None) -> Image.Image:
+    if cuts is None:
+        return image
+    left, top, right, bottom = (max(int(cuts.get(side, 0)) / WHOLE, 0.0) for side in "ltrb")
+    width, height = image.size
+    box = (int(left * width), int(top * height), int((1 - right) * width), int((1 - bottom) * height))
+    return image.crop(box) if box[0] < box[2] and box[1] < box[3] else image
+
+
+def _positions(gradient: Element) -> list[float]:
+    """Return how far along the gradient each pixel lies, from 0 to 1, row by row."""
+    shares = [index / (_GRADIENT_SIDE - 1) for index in range(_GRADIENT_SIDE)]
+    focus, line = gradient.find("./{*}path/{*}fillToRect"), gradient.find("{*}lin")
+    if focus is not None:
+        left, top, right, bottom = (int(focus.get(side, 0)) / WHOLE for side in "ltrb")
+        centre_x, centre_y = (left + 1 - right) / 2, (top + 1 - bottom) / 2
+        distances = [hypot(x - centre_x, y - centre_y) for y in shares for x in shares]
+    else:
+        angle = radians(90 if line is None else int(line.get("ang", 0)) / _UNITS_A_DEGREE)
+        distances = [x * cos(angle) + y * sin(angle) for y in shares for x in shares]
+    nearest, farthest = min(distances), max(distances)
+    return [(distance - nearest) / (farthest - nearest) for distance in distances]
+
+
+def _between(stops: list[tuple[float, Rgba]], position: float) -> Rgba:
+    start, before = stops[0]
+    for end, after in stops:
+        if position <= end:
+            share = (position - start) / (end - start) if end > start else 1.0
+            return tuple(round(old + (new - old) * share) for old, new in zip(before, after, strict=True))
+        start, before = end, after
+    return before

@@ -1,0 +1,96 @@
+"""The outlines of a master's shapes and pictures, as polygons on the slide. Lengths are in the file's EMU."""
+
+from collections.abc import Iterator
+from math import cos, radians, sin
+
+from designer.base.record import record
+from designer.drawing.graphics.geometry import Curve, Point, Transform, ellipse, translation
+from designer.report.office.powerpoint.markup import Element, local_name
+
+Polygon = tuple[Point, ...]
+
+_UNIT_SQUARE = (Point(0, 0), Point(1, 0), Point(1, 1), Point(0, 1))
+_PRESETS = {
+    "ellipse": ellipse(Point(0.5, 0.5), 0.5, 0.5).flattened()[0],
+    "rtTriangle": (Point(0, 0), Point(1, 1), Point(0, 1)),
+    "triangle": (Point(0.5, 0), Point(1, 1), Point(0, 1)),
+    "diamond": (Point(0.5, 0), Point(1, 0.5), Point(0.5, 1), Point(0, 0.5)),
+    "line": (),
+    "frame": (),
+}
+"""In a square of side 1. Any other of PowerPoint's shapes is taken to fill its box."""
+_VERBS = {"moveTo": "M", "lnTo": "L", "cubicBezTo": "C", "close": "Z"}
+_UNITS_A_DEGREE = 60_000
+
+
+@record
+class Artwork:
+    """``holders`` are the shape and the groups around it, from which it may take its fill."""
+
+    holders: tuple[Element, ...]
+    polygons: tuple[Polygon, ...]
+
+
+def artwork_in(tree: Element, to_slide: Transform, groups: tuple[Element, ...] = ()) -> Iterator[Artwork]:
+    """Yield what every slide shows, from back to front. Placeholders are only patterns for a slide's own shapes."""
+    for shape in tree.iterchildren("{*}sp", "{*}pic", "{*}grpSp"):
+        place = shape.find("./*/{*}xfrm")
+        is_shown = shape.find("./*/{*}cNvPr[@hidden='1']") is None and shape.find("./*/*/{*}ph") is None
+        if not is_shown or place is None or place.find("{*}ext") is None:
+            continue
+        from_unit_square = to_slide.after(_placing(place))
+        if local_name(shape) == "grpSp":
+            yield from artwork_in(shape, from_unit_square.after(_from_children(place)), (shape, *groups))
+            continue
+        outlines = [outline for outline in _outlines(shape) if len(outline) > 2]
+        yield Artwork((shape, *groups), tuple(_moved(outline, from_unit_square) for outline in outlines))
+
+
+def _moved(polygon: Polygon, transform: Transform) -> Polygon:
+    return tuple(transform.apply(*corner) for corner in polygon)
+
+
+def _placing(place: Element) -> Transform:
+    """A shape is flipped and turned about its centre."""
+    x, y = _pair(place.find("{*}off"), "x", "y")
+    width, height = _pair(place.find("{*}ext"), "cx", "cy")
+    across = -width if place.get("flipH") in {"1", "true"} else width
+    down = -height if place.get("flipV") in {"1", "true"} else height
+    angle = radians(int(place.get("rot", 0)) / _UNITS_A_DEGREE)
+    turning = Transform(cos(angle), sin(angle), -sin(angle), cos(angle), x + width / 2, y + height / 2)
+    return turning.after(Transform(across, 0, 0, down, -across / 2, -down / 2))
+
+
+def _from_children(place: Element) -> Transform:
+    """The members of a group have coordinates of their own, which this maps to the unit square."""
+    x, y = _pair(place.find("{*}chOff"), "x", "y")
+    width, height = _pair(place.find("{*}chExt"), "cx", "cy")
+    return Transform(1 / (width or 1), 0, 0, 1 / (height or 1), 0, 0).after(translation(-x, -y))
+
+
+def _outlines(shape: Element) -> Iterator[Polygon]:
+    paths = shape.findall("./{*}spPr/{*}custGeom/{*}pathLst/{*}path")
+    if not paths:
+        preset = shape.find("./{*}spPr/{*}prstGeom")
+        yield _PRESETS.get("rect" if preset is None else preset.get("prst"), _UNIT_SQUARE)
+    for path in paths:
+        if path.get("fill") != "none":
+            yield from _freeform(path)
+
+
+def _freeform(path: Element) -> tuple[Polygon, ...]:
+    """A path that has arcs, or whose points are formulas, is taken to fill its box."""
+    width, height = _pair(path, "w", "h")
+    values = [point.get(axis, "") for point in path.iter("{*}pt") for axis in "xy"]
+    verbs = "".join(_VERBS.get(local_name(step), "?") for step in path)
+    is_plain = verbs.startswith("M") and "?" not in verbs and all(value.lstrip("-").isdigit() for value in values)
+    if not (is_plain and width and height):
+        return (_UNIT_SQUARE,)
+    numbers = tuple(int(value) / (height if index % 2 else width) for index, value in enumerate(values))
+    return Curve(verbs, numbers).flattened()
+
+
+def _pair(element: Element | None, first: str, second: str) -> tuple[int, int]:
+    if element is None:
+        return 0, 0
+    return int(element.get(first, 0)), int(element.get(second, 0))

@@ -1,0 +1,98 @@
+"""Resolve the colours of an Office file to ``RRGGBB``.
+
+A colour is often a *slot* of the file's theme, such as ``accent1``, with changes such as "40 % lighter". The slots of
+text and background are mapped first: a dark master maps ``tx1`` to the theme's light colour, ``lt1``.
+"""
+
+import colorsys
+from collections.abc import Mapping
+from typing import Any
+
+from PIL.ImageColor import colormap, getrgb
+
+from designer.report.contrast import BLACK, WHITE
+
+Element = Any
+"""An lxml element; lxml has no types."""
+
+_WHOLE = 100_000
+_FULL_CIRCLE = 21_600_000
+_GAMMA = 2.2
+_SYSTEM_COLOURS = {"windowText": BLACK, "window": WHITE}
+
+
+class ThemeColours:
+    """Raises ``ValueError`` or ``TypeError`` for a damaged colour, or a slot that the theme lacks."""
+
+    def __init__(self, theme: Element, mapping: Mapping[str, str]) -> None:
+        self._theme = theme
+        self._mapping = mapping
+
+    def slot_rgb(self, slot: str) -> str:
+        name = self._mapping.get(slot, slot)
+        return self.rgb(self._theme.find(f".//{{*}}clrScheme/{{*}}{name}")[0])
+
+    def rgb(self, colour: Element, given: str = WHITE) -> str:
+        """The theme's fills leave their colour open, as the slot ``phClr``. It is ``given`` where one is used."""
+        rgb = self._unchanged(colour, given)
+        for change in colour.iterchildren("{*}lumMod", "{*}lumOff", "{*}tint", "{*}shade"):
+            kind, share = _kind(change), _share(change, "val")
+            if kind == "lumMod":
+                rgb = relit(rgb, share, 0.0)
+            elif kind == "lumOff":
+                rgb = relit(rgb, 1.0, share)
+            else:
+                rgb = _thinned(rgb, share, added_light=1 - share if kind == "tint" else 0.0)
+        return _digits(_parts(rgb))
+
+    def _unchanged(self, colour: Element, given: str) -> str:
+        value = colour.get("val", "")
+        match _kind(colour):
+            case "schemeClr":
+                return given if value == "phClr" else self.slot_rgb(value)
+            case "srgbClr":
+                return str(value)
+            case "scrgbClr":
+                return _digits(tuple(max(_share(colour, part), 0.0) ** (1 / _GAMMA) for part in "rgb"))
+            case "hslClr":
+                hue = int(colour.get("hue")) / _FULL_CIRCLE
+                return _digits(colorsys.hls_to_rgb(hue, _share(colour, "lum"), _share(colour, "sat")))
+            case "prstClr":
+                name = value.replace("dk", "dark").replace("lt", "light").lower()  # the names of CSS, shortened
+                return bytes(getrgb(name)).hex() if name in colormap else BLACK
+        return str(colour.get("lastClr") or _SYSTEM_COLOURS.get(value, BLACK))
+
+
+def opacity_of(colour: Element) -> float:
+    alpha = colour.find("{*}alpha")
+    return 1.0 if alpha is None else min(max(_share(alpha, "val"), 0.0), 1.0)
+
+
+def relit(rgb: str, factor: float, offset: float) -> str:
+    """Change the lightness, as the colour picker's "lighter" and "darker" do."""
+    hue, lightness, saturation = colorsys.rgb_to_hls(*_parts(rgb))
+    lightness = min(max(lightness * factor + offset, 0.0), 1.0)
+    return _digits(colorsys.hls_to_rgb(hue, lightness, saturation))
+
+
+def _thinned(rgb: str, share: float, *, added_light: float) -> str:
+    """Tints and shades are mixed in linear light."""
+    linear = (part**_GAMMA * share + added_light for part in _parts(rgb))
+    return _digits(tuple(max(part, 0.0) ** (1 / _GAMMA) for part in linear))
+
+
+def _kind(element: Element) -> str:
+    return str(element.tag).rpartition("}")[2]
+
+
+def _share(element: Element, name: str) -> float:
+    return int(element.get(name)) / _WHOLE
+
+
+def _parts(rgb: str) -> tuple[float, float, float]:
+    red, green, blue = (part / 255 for part in bytes.fromhex(rgb))
+    return red, green, blue
+
+
+def _digits(parts: tuple[float, ...]) -> str:
+    return bytes(round(255 * min(max(part, 0.0), 1.0)) for part in parts).hex().upper()
