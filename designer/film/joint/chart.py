@@ -22,7 +22,8 @@ from designer.film.joint.variant_course import VariantCourse
 
 _AXIS, _NAME, _RESULT = Style(12, role=Role.DIM), Style(13, Face.SEMIBOLD), Style(12, Face.SEMIBOLD)
 _TITLE = msg("VMs running")
-_ON_PAPER = 8 / _AXIS.size
+_ON_PAPER = 8.2 / _AXIS.size
+"""The text keeps 8 points when the chart, whose strokes reach beyond its width, is fitted to the page."""
 _PITCH_ON_PAPER = 36.0
 _HEADROOM, _AXIS_HEIGHT = 22.0, 24.0
 """The room above each strip for its result, and below the last for the times."""

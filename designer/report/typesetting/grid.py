@@ -104,10 +104,16 @@ class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
     """Rows below the ``repeated`` ones, which begin every page. It breaks inside a row only if it has tall rows."""
 
     def __init__(
-        self, rows: Sequence[GridRow], *, repeated: Sequence[GridRow] = (), space: Padding = (0.0, 0.0)
+        self,
+        rows: Sequence[GridRow],
+        *,
+        repeated: Sequence[GridRow] = (),
+        space: Padding = (0.0, 0.0),
+        is_continued: bool = False,
     ) -> None:
         super().__init__()
         self._rows, self._repeated = rows, repeated
+        self._is_continued = is_continued
         self.spaceBefore, self.spaceAfter = space
         self.width = fsum(cell.width for cell in (repeated or rows)[0].cells)
         self.height = fsum(row.height for row in (*repeated, *rows))
@@ -123,12 +129,8 @@ class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
     @property
     def start_height(self) -> float:
         """The least that can stand at the foot of a page: the header, and the rows that stay with the first."""
-        height = fsum(row.height for row in self._repeated)
-        for row in self._rows:
-            height += min(row.height, _HIGH_ROW)  # a higher row is split
-            if not row.stays_with_next:
-                break
-        return height
+        heights = (min(row.height, _HIGH_ROW) for row in self._first_rows())  # a higher row is split
+        return fsum(row.height for row in self._repeated) + fsum(heights)
 
     def wrap(self, _available_width: float, _available_height: float) -> tuple[float, float]:
         return self.width, self.height
@@ -147,7 +149,7 @@ class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
             return [self] if does_header_fit else []
 
         parts = self._split_between_rows(fitting_count)
-        if parts is None and any(row.is_tall for row in self._rows):
+        if parts is None and self._may_fit_no_page():
             # The next page may be too low for these rows as well, and ReportLab fails if nothing fits there.
             parts = self._split_despite_tall_rows(fitting_count, room)
         return [] if parts is None else parts
@@ -161,6 +163,19 @@ class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
         for row, bottom in zip(rows, edges[1:], strict=True):
             if row.rule is not None:
                 self._draw_rule(row.rule, bottom)
+
+    def _may_fit_no_page(self) -> bool:
+        """Whether the first rows, which stay together, have a tall one and are too high to be put off as they are."""
+        first_rows = self._first_rows()
+        if not any(row.is_tall for row in first_rows):
+            return False
+        return not self._is_continued or fsum(row.height for row in first_rows) > 3 * _HIGH_ROW
+
+    def _first_rows(self) -> Sequence[GridRow]:
+        for count, row in enumerate(self._rows, start=1):
+            if not row.stays_with_next:
+                return self._rows[:count]
+        return self._rows
 
     def _split_between_rows(self, fitting_count: int) -> list[Flowable] | None:
         """Break after the last fitting row that need not stay with the next; None if there is no such row."""
@@ -185,7 +200,7 @@ class Grid(Flowable):  # type: ignore[misc]  # reportlab has no types
     def _parts(self, upper: Sequence[GridRow], lower: Sequence[GridRow]) -> list[Flowable]:
         return [
             Grid(upper, repeated=self._repeated, space=(self.spaceBefore, 0.0)),
-            Grid(lower, repeated=self._repeated, space=(0.0, self.spaceAfter)),
+            Grid(lower, repeated=self._repeated, space=(0.0, self.spaceAfter), is_continued=True),
         ]
 
     def _draw_rule(self, rule: Rule, y: float) -> None:

@@ -1,6 +1,7 @@
 """Typeset tables: hairline rules, content-based column widths and repeated header rows."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from math import fsum
 
 from reportlab.lib.styles import ParagraphStyle
@@ -44,6 +45,7 @@ ROOM_FOR_START = 110.0
 _CAPTION_ROOM = 36.0
 _WIDE_WORD = 120.0
 _MOST_OF_ROOM = 0.6
+_SHORT_TEXT, _MOST_FOR_SHORT_TEXTS = 76.0, 0.8
 HEAD_IN_TWO_LINES = 0.62
 _MARK_BESIDE_FIGURE = 12
 _AFTER_FIGURES = 7.0
@@ -121,7 +123,8 @@ def column_widths(
     """Compute column widths that fill ``room``.
 
     ``cells`` holds, for each column, the widths of every cell's widest word and of its text on one line. Every column
-    gets its widest word. The remainder goes to the columns whose texts would still wrap, and then by the shares.
+    gets its widest word, and its short texts if there is room. The remainder goes to
+    the columns whose texts would still wrap, and then by the shares.
     """
     needs = [_column_need(column, extents) for column, extents in zip(columns, cells, strict=True)]
 
@@ -133,6 +136,9 @@ def column_widths(
     if fsum(unwrapped_widths) <= room:  # no text wraps
         return _widened(unwrapped_widths, [need.share for need in needs], room)
 
+    with_short_texts = [_with_short_texts(need, extents) for need, extents in zip(needs, cells, strict=True)]
+    if fsum(need.least_width for need in with_short_texts) <= _MOST_FOR_SHORT_TEXTS * room:
+        needs = with_short_texts
     return _wrapping_widths(needs, room)
 
 
@@ -155,6 +161,12 @@ def _column_need(column: Column, extents: Sequence[tuple[float, float]]) -> _Col
     widest_line = max((line for _, line in extents), default=0.0)
     least_width = max(column.least, min(widest_word, _WIDE_WORD))
     return _ColumnNeed(least_width, max(least_width, widest_line), column.share)
+
+
+def _with_short_texts(need: _ColumnNeed, extents: Sequence[tuple[float, float]]) -> _ColumnNeed:
+    """Widen the column so that no short value below its header wraps, such as "at least 10 %"."""
+    short_lines = [line for _, line in extents[1:] if line <= _SHORT_TEXT]
+    return replace(need, least_width=max([need.least_width, *short_lines]))
 
 
 def _wrapping_widths(needs: list[_ColumnNeed], room: float) -> list[float]:

@@ -64,3 +64,7 @@ def test_pdf_and_word_link_the_same_addresses_and_a_template_omits_the_program()
     for text in (xml, pages[1].extract_text()):
         assert "Geocluster Designer" not in text
         assert "the fingerprint" not in text
+
+
+def test_no_address_of_a_source_has_a_space():
+    assert [address for source in SOURCES.values() for address in source.vendor_addresses if " " in address] == []

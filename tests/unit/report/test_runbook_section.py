@@ -125,7 +125,7 @@ def test_what_is_copied_from_the_page_is_the_command(evidence: Evidence) -> None
 
     copied = re.sub(r"(?: `|(?<=[,|]))\s*\n\s*", " ", text)
     assert f"Get-ClusterGroup -Name {names}" in copied
-    assert long in copied
+    assert long in re.sub(r"\(('n+)' \+\s+'(n+')\)", r"\1\2", copied)  # PowerShell adds the two strings
     assert rightmost <= PORTRAIT.width - PORTRAIT.side + 1
 
 

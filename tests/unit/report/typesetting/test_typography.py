@@ -4,7 +4,7 @@ import pytest
 
 from designer.drawing.graphics.ink import Face
 from designer.drawing.graphics.ruler import BundledRuler
-from designer.report.typesetting.typography import NBSP, markup, with_no_break_spaces, without_missing
+from designer.report.typesetting.typography import NBSP, as_printed, markup, with_no_break_spaces, without_missing
 
 
 @pytest.mark.parametrize(
@@ -42,3 +42,15 @@ def test_a_character_without_a_glyph_becomes_a_question_mark_and_line_ends_stay(
 
 def test_markup_escapes_signs_and_drops_control_characters() -> None:
     assert markup("a<b>&\x07\nc") == "a&lt;b&gt;&amp;<br/>c"
+
+
+@pytest.mark.parametrize(
+    ("typed", "expected"),
+    [
+        ("the client's VMs' disks don't move", "the client\u2019s VMs\u2019 disks don\u2019t move"),
+        ("the node's -Name 'VMs' and 's1'", "the node\u2019s -Name 'VMs' and 's1'"),
+        ("O'Brien", "O'Brien"),
+    ],
+)
+def test_apostrophes_are_typographic_but_names_and_arguments_stay(typed: str, expected: str) -> None:
+    assert as_printed(typed, "en") == expected
