@@ -8,8 +8,10 @@ from designer.base.texts import msg
 from designer.drawing.graphics.ink import PRINT
 from designer.drawing.graphics.scene import Scene
 from designer.model.project_data.authoring import Template
+from designer.model.project_data.stationery import StationeryPart
 from designer.report.content import Cover, Facts
 from designer.report.paper import PORTRAIT, Sheet
+from designer.report.stationery.printed import firm_pages
 from designer.report.typesetting.brand import Brand
 from designer.report.typesetting.marks import draw_marks
 from designer.report.typesetting.styles import COVER_CUSTOMER, FIGURE_CAPTION
@@ -51,15 +53,17 @@ def draw_cover(canvas: Canvas, cover: Cover, setter: Typesetter, brand: Brand = 
 def draw_title_panel(canvas: Canvas, cover: Cover, setter: Typesetter, brand: Brand, *, middle: float) -> None:
     """Draw the title and the document details around the height ``middle``, on white, since the cover may be dark."""
     sheet = brand.portrait
-    panel_width = sheet.width - 2 * _PANEL_SIDE
+    firm_cover = firm_pages(brand.template, StationeryPart.COVER)[0]
+    left = firm_cover.placed_on(sheet.width, sheet.height).side + _PANEL_SIDE
+    panel_width = sheet.width - 2 * left
     width = panel_width - 2 * _PANEL_PADDING
     stack = [*_titles(cover, setter, brand), Spacer(0, _PANEL_PADDING), *_facts(cover, setter, brand, width)]
     panel_height = _height(canvas, stack, width) + 2 * _PANEL_PADDING
     bottom = max(middle - panel_height / 2, _PANEL_SIDE)
     top = min(bottom + panel_height, sheet.height - _PANEL_SIDE)
     canvas.setFillColor(white)
-    canvas.rect(_PANEL_SIDE, top - panel_height, panel_width, panel_height, stroke=0, fill=1)
-    _draw_stack(canvas, stack, left=_PANEL_SIDE + _PANEL_PADDING, top=top - _PANEL_PADDING, width=width)
+    canvas.rect(left, top - panel_height, panel_width, panel_height, stroke=0, fill=1)
+    _draw_stack(canvas, stack, left=left + _PANEL_PADDING, top=top - _PANEL_PADDING, width=width)
 
 
 def _titles(cover: Cover, setter: Typesetter, brand: Brand) -> list[Flowable]:
