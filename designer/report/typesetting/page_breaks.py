@@ -5,13 +5,15 @@ There are two means. A ``Kept`` group moves to the next page as a whole, which l
 So a heading is grouped with a short paragraph, but asks only for some room above a long table. Heights are in points.
 """
 
+from itertools import takewhile
+
 from reportlab.platypus import CondPageBreak, Flowable, NextPageTemplate
 from reportlab.platypus import PageBreak as PdfPageBreak
 
-from designer.report.content import Block, Callout, Figure, Section, Storyboard, TableOfContents
+from designer.report.content import Block, Callout, Figure, Look, Section, Storyboard, Table, TableOfContents
 from designer.report.paper import Sheet
 from designer.report.typesetting.flowables import Kept, keep_with_next, parts_in, stacked_height
-from designer.report.typesetting.styles import HEADINGS
+from designer.report.typesetting.styles import HEADINGS, LOOKS
 from designer.report.typesetting.tables import ROOM_FOR_START
 from designer.report.wording.applying import is_paragraph
 
@@ -23,6 +25,8 @@ HEADING_HEIGHT = {
 _ROOM_FROM_HEADING = {1: 150.0, 2: 110.0, 3: 65.0}
 """By heading level: the space a heading needs below it, or it moves to the next page."""
 _TALLEST_UNBROKEN_SECTION = {1: 340.0, 2: 340.0, 3: 110.0}
+_MOST_FOR_OPENING = 0.3
+"""The share of a page that a chapter's opening may ask for, and so leave empty."""
 _FEW_FLOWABLES = 6
 """A section of so few parts may be shorter than the room that its heading asks for."""
 
@@ -39,6 +43,8 @@ def section_flowables(
 
     if _opens_with_introduction(section):
         body = _keep_introduction(body, sheet)
+    elif level == 1:
+        body = _keep_opening_table(section, body, sheet)
     body = _keep_opening_figure(section, body, sheet)
     return _keep_heading(section, heading, body, level=level, sheet=sheet)
 
@@ -89,6 +95,18 @@ def _keep_introduction(body: list[Flowable], sheet: Sheet) -> list[Flowable]:
             return [CondPageBreak(min(room, sheet.room_height / 2)), introduction, *rest]
         first, *rest = rest
     return [keep_with_next(introduction, first), *rest]
+
+
+def _keep_opening_table(section: Section, body: list[Flowable], sheet: Sheet) -> list[Flowable]:
+    """Ask for room for the paragraphs that open a chapter and for the start of the table after them."""
+    count = len(list(takewhile(is_paragraph, section.blocks)))
+    if not 0 < count < len(section.blocks) or not isinstance(section.blocks[count], Table):
+        return body
+    table_start = body[count]
+    room = stacked_height(body[: count + 1], sheet)
+    if isinstance(table_start, CondPageBreak):
+        room += table_start.height + LOOKS[Look.BODY].spaceAfter
+    return [CondPageBreak(min(room, _MOST_FOR_OPENING * sheet.room_height)), *body]
 
 
 def _keep_opening_figure(section: Section, body: list[Flowable], sheet: Sheet) -> list[Flowable]:

@@ -7,11 +7,13 @@ from designer.assessment.settings import ChangedSetting
 from designer.base.texts import Message, msg, msg_n, sentences, with_semicolons
 from designer.costs.equipment_titles import model_text
 from designer.costs.materials import arrays
+from designer.model.design import Design
 from designer.model.era import facts
 from designer.replica.clusters import local_pools
 from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Block, Paragraph, Section, Text
 from designer.report.evidence import AnalysedDesign
+from designer.report.row_grouping import name_ranges
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.conclusions.cloud_witness import cloud_witness_conclusion
 from designer.report.sections.hld.open_findings import findings_tables
@@ -75,13 +77,13 @@ def _equipment(variant: AnalysedDesign) -> Iterator[Topic]:
 def _defaults(variant: AnalysedDesign) -> Iterator[Topic]:
     design, assessment = variant.design, variant.assessment
     if real_clusters(design) and (changed := (*assessment.settings, *operating_settings(design))):
-        yield msg("Changed defaults"), lines(*map(_setting, changed))
+        yield msg("Changed defaults"), lines(*(_setting(design, setting) for setting in changed))
     if any(node.processor_compatibility for node in design.nodes):
         why = msg("On, so that VMs can migrate between CPU generations. It hides the newer instructions from them.")
         yield msg("Processor compatibility"), why
 
 
-def _setting(setting: ChangedSetting) -> Message:
+def _setting(design: Design, setting: ChangedSetting) -> Message:
     values = {"name": setting.name, "value": setting.value, "default": setting.default}
     match setting.name:
         case "ResiliencyDefaultPeriod":
@@ -90,5 +92,8 @@ def _setting(setting: ChangedSetting) -> Message:
             return msg("VM load balancing is off ({name})", name=setting.name)
         case "PreferredSite":
             return msg("Preferred site: {value} ({name})", name=setting.name, value=setting.value)
+        case "NodeWeight":
+            voteless = name_ranges(design, [node.id for node in design.nodes if not node.votes])
+            return msg("No vote for {nodes} ({name})", nodes=voteless, name=setting.name)
         case _:
             return msg("{name}: {value} instead of {default}", **values)

@@ -378,6 +378,25 @@ def test_a_chapter_that_opens_with_a_sentence_and_a_figure_begins_on_the_figure_
     assert "Figure 1" in next(text for text in pages if "1 Architecture" in text)
 
 
+@pytest.mark.parametrize("lines", range(22, 29))
+def test_a_chapter_that_opens_with_a_sentence_and_a_table_begins_on_the_table_s_page(lines: int) -> None:
+    table = Table("Phases", (Column("A"),), (("row\nb\nc\nd\ne",),) * 8)
+    chapter = Section("Implementation", (Paragraph("A sentence."), table))
+
+    pages = page_texts(drawn(tree(*[Paragraph("before")] * lines, chapter)))
+
+    assert "Table 1" in next(text for text in pages if "1 Implementation" in text)
+
+
+def test_a_chapter_begins_before_its_opening_figure_rather_than_leave_half_a_page_empty() -> None:
+    chapter = Section("Networks", (Paragraph("A sentence."), _figure(500, 7), *[Paragraph("after")] * 20))
+
+    pages = page_texts(drawn(tree(*[Paragraph("before")] * 15, chapter)))
+
+    assert "1 Networks A sentence. after" in pages[1]
+    assert "Figure 1" in pages[2]
+
+
 def test_the_next_chapter_does_not_overtake_a_figure() -> None:
     first = Section("Storage", (*[Paragraph("before")] * 12, _figure(550, 7)))
 
