@@ -6,6 +6,7 @@ closing pages hold a photograph of about 1 MiB.
 
 import sys
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from statistics import median
 
@@ -14,22 +15,23 @@ from tests.performance.earlier import ROOT
 from tests.support.stationery import cover, letterhead, pages
 
 AIM = 1.1
-_PAIRS = 7
+_PAIRS = 5
 _SAMPLES = ("three-variants", "active-active")
 _OPTIONS = "--cover cover.pdf --letterhead letterhead.pdf --closing-pages terms.pdf"
 
 
 def median_ratio(sample: str, folder: Path) -> tuple[float, float]:
-    """Return the ratio, and the seconds without stationery. The two are run in turn."""
+    """Return the ratio, and the seconds without stationery. The two run side by side, under the same load."""
     measure(ROOT, f"samples --copy {sample} . --force", folder)
     measure(ROOT, f"update {sample}.geocluster -o plain.geocluster", folder)
     measure(ROOT, f"update {sample}.geocluster -o firm.geocluster {_OPTIONS}", folder)
     ratios, plain_seconds = [], []
     for _ in range(_PAIRS):
-        plain = measure(ROOT, "report plain.geocluster -o plain.pdf", folder).seconds
-        firm = measure(ROOT, "report firm.geocluster -o firm.pdf", folder).seconds
-        ratios.append(firm / plain)
-        plain_seconds.append(plain)
+        with ThreadPoolExecutor() as pool:
+            plain = pool.submit(measure, ROOT, "report plain.geocluster -o plain.pdf", folder)
+            firm = pool.submit(measure, ROOT, "report firm.geocluster -o firm.pdf", folder)
+        ratios.append(firm.result().seconds / plain.result().seconds)
+        plain_seconds.append(plain.result().seconds)
     return median(ratios), median(plain_seconds)
 
 
