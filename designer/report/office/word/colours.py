@@ -39,7 +39,7 @@ _SURELY_DARK, _SURELY_LIGHT = 0.04, 0.4
 
 
 @record
-class TextSetting:
+class RunSetting:
     """Where a text stands: the ids of its styles, and the fill of its cell."""
 
     paragraph_style: str
@@ -61,7 +61,7 @@ class WordColours:
             for background in file.element.findall(qn("w:background")):
                 self.page = self._rgb(background, _PATTERN_COLOUR) or WHITE
 
-    def text(self, setting: TextSetting) -> str | None:
+    def text(self, setting: RunSetting) -> str | None:
         """Return None for automatic text on a ground on which it may be black or white."""
         holders = [*self.styles(setting.character_style), *self.styles(setting.paragraph_style), *self._table(setting)]
         holders += select(self._styles, "./w:docDefaults/w:rPrDefault")
@@ -73,7 +73,7 @@ class WordColours:
             return WHITE
         return BLACK if brightness > _SURELY_LIGHT else None
 
-    def ground(self, setting: TextSetting) -> str:
+    def ground(self, setting: RunSetting) -> str:
         paragraph_styles, table = self.styles(setting.paragraph_style), self._table(setting)
         layers = (
             self._shade(_first([*self.styles(setting.character_style), *paragraph_styles], "./w:rPr/w:shd")),
@@ -88,7 +88,7 @@ class WordColours:
         """Return the style, and those that it is based on."""
         return list(with_its_styles(style_by_id(self._styles, style_id), self._styles))
 
-    def _table(self, setting: TextSetting) -> list[Element]:
+    def _table(self, setting: RunSetting) -> list[Element]:
         styles = self.styles(setting.table_style)
         heads = []
         if setting.is_in_head:

@@ -15,7 +15,7 @@ from docx.oxml.ns import qn
 from docx.shared import RGBColor
 
 from designer.report.contrast import is_legible, mended, plainest_on
-from designer.report.office.word.colours import TextSetting, WordColours
+from designer.report.office.word.colours import RunSetting, WordColours
 from designer.report.office.word.markup import Element, elements, paragraphs_in, remove, select
 from designer.report.office.word.package import margins
 from designer.report.office.word.styles import shading
@@ -67,13 +67,13 @@ class LegibilityGuard:
         for style_id in (*style_ids, *select(paragraph, ".//w:rStyle/@w:val")):
             self._firm_styles.update(self._colours.styles(style_id))
 
-    def _wanted_colour(self, setting: TextSetting) -> str:
+    def _wanted_colour(self, setting: RunSetting) -> str:
         colour, grounds = self._colours.text(setting), (self._colours.ground(setting),)
         if colour is None:
             return plainest_on(grounds)
         return colour if is_legible(colour, grounds) else mended(colour, grounds)
 
-    def _deciding_style(self, setting: TextSetting) -> Element:
+    def _deciding_style(self, setting: RunSetting) -> Element:
         """A character style without a colour, such as Strong, must go on taking that of its paragraph."""
         character_styles = self._colours.styles(setting.character_style)
         if any(select(style, "./w:rPr/w:color") for style in character_styles):
@@ -87,13 +87,13 @@ class LegibilityGuard:
                 _put_before(run.get_or_add_rPr(), shading(self._colours.ground(setting)), "./w:rtl | ./w:lang")
 
 
-def _runs_by_setting(paragraphs: Iterable[Element]) -> dict[TextSetting, list[Element]]:
+def _runs_by_setting(paragraphs: Iterable[Element]) -> dict[RunSetting, list[Element]]:
     runs = defaultdict(list)
     for paragraph in paragraphs:
         cell = _cell_of(paragraph)
         for run in paragraph.iter(qn("w:r")):
             if run.find(qn("w:drawing")) is None and run.find(qn("w:pict")) is None:
-                runs[TextSetting(paragraph.style, run.style or "", *cell)].append(run)
+                runs[RunSetting(paragraph.style, run.style or "", *cell)].append(run)
     return runs
 
 
