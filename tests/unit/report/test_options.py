@@ -56,7 +56,7 @@ def test_the_overview_says_what_compare_says():
     assert [str(column.title) for column in table.columns[1:]] == ["1+1", "2+1", "Suggested: 2+1 with a witness"]
     assert [cell.strong for cell in node[1:3]] == [False, True]
     assert [cell.highlighted for cell in node[1:]] == [False, True, False]
-    assert str(chapter.blocks[0].text).startswith("2+1 comes closest to the targets. Variant “1+1” falls short")
+    assert str(chapter.blocks[0].text) == "2+1 comes closest to the targets."
     assert str(evidence.compared.suggestion.sentence) in text_of(chapter)
     assert str(evidence.compared.recommendation.deciding) not in text_of(chapter)
     assert "gives up" not in text_of(chapter)
