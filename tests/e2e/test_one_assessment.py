@@ -22,8 +22,8 @@ pytestmark = pytest.mark.slow
 
 
 def squeezed(text: object) -> str:
-    """Drop what typesetting changes: spaces, line breaks, hyphens and footnote marks."""
-    return re.sub(r"[\s\u2060\u00ad\ufffe\x02†‑-]", "", ENGLISH.render(text or ""))
+    """Drop what typesetting changes: spaces, line breaks, hyphens, apostrophes and footnote marks."""
+    return re.sub(r"[\s\u2060\u00ad\ufffe\x02†'\u2019‑-]", "", ENGLISH.render(text or ""))
 
 
 def capitalised(text: object) -> str:

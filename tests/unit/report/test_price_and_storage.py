@@ -27,6 +27,7 @@ from designer.report.slides.options import options_slide
 from designer.report.slides.typesetter import SlideTypesetter
 from designer.report.slides.wording import SlideWording
 from designer.report.stated_cost import budget_range
+from tests.support.documented_projects import evidence_of
 from tests.support.shipped import gathered
 
 TYPESETTER = SlideTypesetter(ENGLISH, BundledRuler())
@@ -108,6 +109,15 @@ def test_a_slide_gives_the_decision_whole_or_refers_to_the_document(single):
 def test_storage_without_an_alternative_is_called_a_choice(single, dearer_first):
     assert "No other storage product was assessed." in text_of(storage_chapter(single))
     assert "No other storage product was assessed." in text_of(options_chapter(dearer_first))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("product", "expected"),
+    [("s2d-stretch", "a pool at each site, and Storage Replica"), ("s2d-campus", "all its servers form one pool")],
+)
+def test_a_pool_is_explained_rather_than_named_twice(product, expected):
+    assert expected in str(storage_reason(evidence_of(product)))
 
 
 @pytest.mark.every_case

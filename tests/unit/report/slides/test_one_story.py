@@ -152,7 +152,7 @@ def test_an_estimate_is_never_an_amount_on_a_slide():
     slides = slides_of("three-variants").values()
 
     assert [slide.topic for slide in slides if "EUR" in body(slide) + " ".join(slide.notes)] == []
-    assert "The price awaits the suppliers' quotations." in body(slides_of("three-variants")[SlideTopic.DECISION])
+    assert "The price awaits the suppliers\u2019 quotations." in body(slides_of("three-variants")[SlideTopic.DECISION])
 
 
 @pytest.mark.every_case
