@@ -21,11 +21,11 @@ from designer.report.sections.story.advice import ClientAdvice
 from designer.report.slides.frame import OWN_FRAME, SlideFrame
 from designer.report.stated_facts import text_warnings
 from designer.report.stationery.printed import printed_sheets, size_warnings
-from designer.report.stationery.word_pages import missing_pages_notice
 from designer.report.subject import DocumentSubject, find_subject
 from designer.report.terms import date_text
 from designer.report.typesetting.pdf import TypesetDocument, typeset
 from designer.report.versions.history import current_version, printed_details
+from designer.report.word_only_pages import missing_pages_notice
 from designer.report.wording.names import profile_of
 from designer.report.wording.notices import check_text
 from designer.report.wording.states import PassageState

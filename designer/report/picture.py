@@ -72,7 +72,8 @@ def _pdf(
 ) -> bytes:
     from reportlab.pdfgen.canvas import Canvas  # noqa: PLC0415 - keeps start-up fast
 
-    from designer.report.typesetting.marks import draw_marks, register_fonts  # noqa: PLC0415 - as above
+    from designer.report.fonts.embedding import register_fonts  # noqa: PLC0415 - as above
+    from designer.report.typesetting.marks import draw_marks  # noqa: PLC0415 - as above
 
     register_fonts()
     target = io.BytesIO()

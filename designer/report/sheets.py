@@ -11,8 +11,9 @@ from designer.base.texts import Translator, msg
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import PRINT, Face, Role
 from designer.drawing.graphics.scene import Scene
+from designer.report.fonts.embedding import register_fonts
 from designer.report.picture import MARGIN
-from designer.report.typesetting.marks import draw_marks, register_fonts
+from designer.report.typesetting.marks import draw_marks
 
 EDGE = 34.0
 """12 mm, which exceeds the unprintable margin of office printers."""

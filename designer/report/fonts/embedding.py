@@ -1,15 +1,27 @@
 """A ReportLab font that takes the glyphs it lacks from installed fonts, in paragraphs and drawings alike."""
 
+import io
 from collections.abc import Iterator
 from itertools import groupby
 from math import fsum
 
+from reportlab.pdfbase import pdfmetrics
 from reportlab.pdfbase.ttfonts import TTFont
 
+from designer.drawing.graphics.ink import Face
+from designer.drawing.graphics.ruler import font_bytes
 from designer.report.fonts.installed import font_for
 
 Subset = int | tuple[TTFont, int]
 """One of the font's own subsets, or another font and its subset."""
+
+
+def register_fonts() -> None:
+    """Register every bundled face with ReportLab under its :class:`Face` value. Idempotent."""
+    known = set(pdfmetrics.getRegisteredFontNames())
+    for face in Face:
+        if face.value not in known:
+            pdfmetrics.registerFont(FontWithFallback(face.value, io.BytesIO(font_bytes(face))))
 
 
 class FontWithFallback(TTFont):  # type: ignore[misc]  # reportlab has no types

@@ -20,10 +20,10 @@ from designer.report.handover.issued_files import DOCUMENTS, VERSION_NOTE, expor
 from designer.report.handover.open_items import open_items
 from designer.report.handover.order import Deliverable, Handover, HandoverOrder
 from designer.report.profile import Profile
-from designer.report.stationery.word_pages import missing_pages_notice
 from designer.report.subject import DocumentSubject, find_subject
 from designer.report.versions.change_lines import change_lines
 from designer.report.versions.issuing import issue_command
+from designer.report.word_only_pages import missing_pages_notice
 from designer.report.wording.notices import stops_issue, unchecked_refusal
 from designer.report.wording.states import PassageState
 

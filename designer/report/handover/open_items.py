@@ -16,9 +16,9 @@ from designer.report.open_points import open_errors, placeholders_in, placeholde
 from designer.report.profile import Profile
 from designer.report.stated_cost import stated_budget, stated_cost
 from designer.report.stated_facts import left_out_warnings
-from designer.report.stationery.word_pages import missing_pages_notice
 from designer.report.subject import DocumentSubject
 from designer.report.versions.history import current_version, history, printed_details
+from designer.report.word_only_pages import missing_pages_notice
 from designer.report.wording.notices import check_text, outdated_text
 from designer.report.wording.outdated import outdated_texts
 from designer.report.wording.states import CheckReason, PassageState, printed_fields

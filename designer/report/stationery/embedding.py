@@ -7,8 +7,8 @@ from reportlab.pdfbase.pdfdoc import PDFDocument, PDFObject
 from reportlab.pdfgen.canvas import Canvas
 
 from designer.drawing.graphics.ink import Face
+from designer.report.fonts.embedding import register_fonts
 from designer.report.stationery.firm_page import FirmPage, PdfObject, PdfValue
-from designer.report.typesetting.marks import register_fonts
 
 PDF_VERSION = (1, 7)
 """The version of a file with such pages, which may use whatever that allows."""
@@ -24,14 +24,21 @@ class StationeryCanvas(Canvas):  # type: ignore[misc]  # reportlab has no types
 
     def draw_firm_page(self, page: FirmPage, width: float, height: float) -> None:
         """Fit the page to a sheet of this size."""
-        if page.form not in self._form_names:
-            self._form_names[page.form] = f"firm-{len(self._form_names) + 1}"
-            self._doc.addForm(self._form_names[page.form], _Embedded(page.form, self._embedded))
         placement = page.placed_on(width, height)
         self.saveState()
+        if page.form not in self._form_names:
+            self._define_form(page)
         self.transform(placement.scale, 0, 0, placement.scale, placement.side, placement.edge)
         self.doForm(self._form_names[page.form])
         self.restoreState()
+
+    def _define_form(self, page: FirmPage) -> None:
+        """A canvas draws only its own forms, so define one whose single resource is the firm's page."""
+        name = self._form_names[page.form] = f"firm-{len(self._form_names) + 1}"
+        resources = PdfObject({b"/XObject": {b"/Page": page.form}})
+        self.beginForm(name, 0, 0, page.width, page.height)
+        self.addLiteral("/Page Do")
+        self.endForm(Resources=_Embedded(resources, self._embedded))
 
 
 def redrawn(pages: Sequence[FirmPage]) -> bytes:

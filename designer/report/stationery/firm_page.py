@@ -18,7 +18,7 @@ PdfValue = bytes | list["PdfValue"] | dict[bytes, "PdfValue"] | PdfObject
 
 
 @record
-class Placement:
+class PageFit:
     """Where a page is on a sheet. It is centred, so it leaves ``side`` and ``edge`` points free on opposite sides."""
 
     scale: float
@@ -38,7 +38,7 @@ class FirmPage:
     def is_landscape(self) -> bool:
         return self.width > self.height
 
-    def placed_on(self, width: float, height: float) -> Placement:
+    def placed_on(self, width: float, height: float) -> PageFit:
         """Fit the whole page to a sheet of this size, without distorting it."""
         scale = min(width / self.width, height / self.height)
-        return Placement(scale, side=(width - scale * self.width) / 2, edge=(height - scale * self.height) / 2)
+        return PageFit(scale, side=(width - scale * self.width) / 2, edge=(height - scale * self.height) / 2)

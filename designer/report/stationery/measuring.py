@@ -22,7 +22,7 @@ _USUAL_TITLE_PERCENT = 48
 
 
 @record
-class Margins:
+class FreeMargins:
     """In millimetres. The text area ``is_clear`` unless the letterhead reaches further than margins can."""
 
     top: int
@@ -31,7 +31,7 @@ class Margins:
     is_clear: bool
 
 
-def free_margins(letterhead: bytes) -> Margins:
+def free_margins(letterhead: bytes) -> FreeMargins:
     """Return the least margins that keep the text off the marks of the first page."""
     marks = _marks(letterhead)
     width, height = marks.size
@@ -47,7 +47,7 @@ def free_margins(letterhead: bytes) -> Margins:
     top = max(_USUAL_EDGE_MM, _margin_from_top(column))
     bottom = max(_USUAL_EDGE_MM, _margin_from_top(column.transpose(Image.Transpose.ROTATE_180)))
     is_clear = marks.crop((side, top, width - side, height - bottom)).getbbox() is None
-    return Margins(top, bottom, side, is_clear)
+    return FreeMargins(top, bottom, side, is_clear)
 
 
 def title_percent(cover: bytes) -> int:

@@ -11,10 +11,11 @@ import re
 import zlib
 from typing import Any
 
+from PIL.Image import DecompressionBombError
 from pypdf import PageObject, PdfReader
+from pypdf.errors import DependencyError, PyPdfError
 from pypdf.generic import ArrayObject, DictionaryObject, IndirectObject, NameObject, StreamObject
 
-from designer.base.errors import DesignerError
 from designer.base.texts import Message
 from designer.report.images import MAX_PIXELS
 from designer.report.stationery import refusals
@@ -27,6 +28,11 @@ _MOST_UNPACKED_BYTES = 400 << 20
 _MOST_VALUES = 300_000
 _LEAST_PAGE, _MOST_PAGE = 72, 14_400
 """The range of a page's width and height, in points."""
+_DAMAGE = (
+    *(PyPdfError, DependencyError, DecompressionBombError, zlib.error, OSError, SyntaxError),
+    *(ArithmeticError, AssertionError, AttributeError, LookupError, RuntimeError, TypeError, ValueError),
+)
+"""Besides their own errors, the readers raise whatever a wrong value in the file leads to."""
 _NAME = re.compile(rb"/[^\s\0/\[\]()<>{}%]+")
 _ESCAPE = re.compile(rb"#([0-9A-Fa-f]{2})")
 
@@ -40,9 +46,7 @@ def read_pages(data: bytes, name: Message | str, *, checks_streams: bool = False
         reader = _opened(data, name)
         copier = _Copier(name, checks_streams=checks_streams)
         return tuple(copier.page(page) for page in reader.pages)
-    except DesignerError:
-        raise
-    except Exception as error:  # pypdf reports damage with errors of any class
+    except _DAMAGE as error:
         raise refusals.damaged(name) from error
 
 
@@ -52,7 +56,7 @@ def _opened(data: bytes, name: Message | str) -> PdfReader:
         raise refusals.damaged(name)
     try:
         reader = PdfReader(io.BytesIO(data))
-    except Exception as error:
+    except _DAMAGE as error:
         if b"/Encrypt" in data:  # pypdf tries to decrypt at once, and may lack the cipher
             raise refusals.encrypted(name) from error
         raise

@@ -5,32 +5,21 @@ TrueType outlines (the bundled fonts have them); default caps, joins and winding
 explicitly); opacity applies to each mark, not to a flattened group.
 """
 
-import io
 from collections.abc import Iterable
 from typing import assert_never
 
-from reportlab.pdfbase import pdfmetrics
 from reportlab.pdfgen.canvas import FILL_NON_ZERO, Canvas
 from reportlab.pdfgen.pathobject import PDFPathObject
 
 from designer.drawing.graphics.geometry import Curve, Transform
-from designer.drawing.graphics.ink import Face, Palette, Role, Stroke
+from designer.drawing.graphics.ink import Palette, Role, Stroke
 from designer.drawing.graphics.marks import Group, Mark, Path, Text
-from designer.drawing.graphics.ruler import font_bytes
-from designer.report.fonts.embedding import FontWithFallback
+from designer.report.fonts.embedding import register_fonts
 
 _BUTT_CAP = 0
 _MITER_JOIN = 0
 _MITER_LIMIT = 10
 _OPERATORS = {"M": "%.4f %.4f m", "L": "%.4f %.4f l", "C": "%.4f %.4f %.4f %.4f %.4f %.4f c", "Z": "h"}
-
-
-def register_fonts() -> None:
-    """Register every bundled face with ReportLab under its :class:`Face` value. Idempotent."""
-    known = set(pdfmetrics.getRegisteredFontNames())
-    for face in Face:
-        if face.value not in known:
-            pdfmetrics.registerFont(FontWithFallback(face.value, io.BytesIO(font_bytes(face))))
 
 
 def draw_marks(

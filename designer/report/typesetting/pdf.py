@@ -26,6 +26,7 @@ from designer.model.project_data.stationery import StationeryPart
 from designer.report.content import (
     Document,
 )
+from designer.report.fonts.embedding import register_fonts
 from designer.report.stationery.embedding import PDF_VERSION, StationeryCanvas
 from designer.report.stationery.printed import firm_pages
 from designer.report.typesetting.blocks import BlockSetter
@@ -37,7 +38,6 @@ from designer.report.typesetting.flowables import (
 )
 from designer.report.typesetting.frames import TextFrame
 from designer.report.typesetting.grid import Grid
-from designer.report.typesetting.marks import register_fonts
 from designer.report.typesetting.page_breaks import TURNED, UPRIGHT
 from designer.report.typesetting.pages import PageDecor
 from designer.report.typesetting.passes import MOST_TRIALS, LayoutPass, layout_passes

@@ -36,8 +36,8 @@ from designer.report.office.template_files import read_office_template
 from designer.report.office.word.package import dropped_pages_notice, unknown_fields_notice
 from designer.report.office.word.stored_styles import stored_styles
 from designer.report.stationery.printed import size_warnings
-from designer.report.stationery.word_pages import missing_pages_notice
 from designer.report.templates.contents import template_conflicts, template_entries, template_of
+from designer.report.word_only_pages import missing_pages_notice
 
 _LOGO_BOX = (240, 56)
 

@@ -8,7 +8,8 @@ from reportlab.pdfbase import pdfmetrics
 from reportlab.pdfgen.canvas import Canvas
 
 from designer.drawing.graphics.ink import LIGHT, Face, Role
-from designer.report.typesetting.marks import draw_marks, register_fonts
+from designer.report.fonts.embedding import register_fonts
+from designer.report.typesetting.marks import draw_marks
 from tests.support.adapter_promises import AdapterPromises
 
 
