@@ -1,6 +1,6 @@
 """The two failures that every client asks about, in whole sentences: a failed server and a lost site."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from math import inf
 
 from designer.assessment.assess import Assessment
@@ -28,16 +28,24 @@ def server_failure_text(variant: Assessment) -> Message | None:
     return sentences(_if_it_happens(design, worst, recovery_clause(line.recovery, vms)), *provisos(design, line))
 
 
-def site_loss_text(variant: Assessment) -> Message | None:
-    """Tell of the most important tier first, and then of each of the others once."""
-    design = variant.design
-    leading, *others = ranked_tiers(design)
+def worst_site_loss(variant: Assessment) -> WorstCase | None:
+    """Join the losses of a site that VMs feel; only the harmful ones, if one harms the most important tier."""
+    leading = ranked_tiers(variant.design)[0]
     losses = [effect for effect in variant.singles.of(FailureKind.SITE) if effect.is_felt]
     if not losses:
         return None
     if any(effect.of_tier(leading).is_harmful for effect in losses):
         losses = [effect for effect in losses if effect.is_harmful]
-    worst = WorstCase(tuple(losses))
+    return WorstCase(tuple(losses))
+
+
+def site_loss_text(variant: Assessment) -> Message | None:
+    """Tell of the most important tier first, and then of each of the others once."""
+    worst = worst_site_loss(variant)
+    if worst is None:
+        return None
+    design = variant.design
+    leading, *others = ranked_tiers(design)
     first, *lines = lines_of_tiers(design, worst, [leading])
     if others:
         lines += lines_of_tiers(design, worst, others)
@@ -45,11 +53,16 @@ def site_loss_text(variant: Assessment) -> Message | None:
     told = [_if_it_happens(design, worst, first.clause(design)), *provisos(design, first)]
     for line in lines:
         told += _of_lesser_tiers(design, line, first.recovery)
-    if all(line.recovery.certainty is not Certainty.AFTER_DELIVERY for line in (first, *lines)):
-        told.append(hardware_wait(worst.restore))
-    if any(line.recovery.loss is LostData.SINCE_BACKUP for line in (first, *lines)):
-        told.append(msg("This design does not assess that backup."))
+    told += backup_provisos(worst, (first, *lines))
     return sentences(*dict.fromkeys(told))
+
+
+def backup_provisos(worst: WorstCase, lines: Sequence[TierLine]) -> Iterator[Message | None]:
+    """Say what the restores among a failure's lines assume."""
+    if all(line.recovery.certainty is not Certainty.AFTER_DELIVERY for line in lines):
+        yield hardware_wait(worst.restore)
+    if any(line.recovery.loss is LostData.SINCE_BACKUP for line in lines):
+        yield msg("This design does not assess that backup.")
 
 
 def telling_failure(variant: Assessment) -> Effect | None:

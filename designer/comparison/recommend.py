@@ -78,6 +78,7 @@ class Recommendation:
     ``takeover`` is the change that would make site failover automatic, None if it is impossible or a variant has it.
     ``tied_with`` holds the ids of the equals whose cost does not decide, and ``price_request`` says what would settle
     that. ``price_warning`` says why the costs may not compare. ``questions`` ask what could change the first place.
+    ``client_reason`` and ``client_conditions`` are without the errors and the votes, which the summary tells apart.
     """
 
     design: str
@@ -95,6 +96,8 @@ class Recommendation:
     gives_up: tuple[Message, ...] = ()
     runner_up: CostStep | None = None
     questions: tuple[OpenQuestion, ...] = ()
+    client_reason: Message | None = None
+    client_conditions: Message | None = None
 
     @property
     def risks(self) -> tuple[Risk, ...]:
@@ -169,6 +172,7 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
         runner_up=None if first_place.tied_with else runner_up(first, others),
         step_up=step_up(first, others),
         depends_on=conditions_text(first),
+        client_conditions=conditions_text(first, with_votes=False),
         assessment=as_stated[0],
     )
 
@@ -191,7 +195,7 @@ def with_unlisted_saving(project: Project, recommendation: Recommendation | None
     if saving is None:
         return recommendation
     grounds = tuple(replace(reason, text=sentences(reason.text, saving)) for reason in recommendation.grounds)
-    return replace(recommendation, grounds=grounds)
+    return replace(recommendation, grounds=grounds, client_reason=sentences(recommendation.client_reason, saving))
 
 
 def dismissed_questions(stored: Collection[str]) -> tuple[ReasonTopic, ...]:
@@ -238,6 +242,7 @@ def _first_place(order: Sequence[Assessment], as_stated: Sequence[Assessment]) -
         price_request=wording.settling_text(first, tied),
         price_warning=wording.price_warning(first, rivals),
         questions=open_questions(order),
+        client_reason=deciding,
     )
 
 

@@ -57,21 +57,24 @@ class Formula(StrEnum):
 
 
 class Look(StrEnum):
-    """Paragraph style."""
+    """Paragraph style. A ``CARD`` is a key figure (see ``cards``)."""
 
     BODY = "body"
+    HEADLINE = "headline"
+    CARD = "card"
     LEAD = "lead"
     NOTE = "note"
 
 
 @record
 class Paragraph:
-    """Body text, preceded by ``label`` in semibold."""
+    """Body text, preceded by ``label`` in semibold. One that ``is_optional`` is printed only if it is reworded."""
 
     text: Text
     look: Look = Look.BODY
     label: Text = ""
     name: str = ""
+    is_optional: bool = False
 
 
 @record
@@ -178,7 +181,8 @@ def highlighted(*cells: Cell | Text) -> tuple[Cell, ...]:
 class Table:
     """A table with an optional ``note`` below it. Only a table with a ``caption`` is numbered.
 
-    A short table stays on one page, and a ``whole`` one up to three quarters of a page's height.
+    A short table stays on one page, and a ``whole`` one up to three quarters of a page's height. One that
+    ``is_optional`` is printed only if its caption or its note is reworded.
     """
 
     caption: Text
@@ -187,6 +191,7 @@ class Table:
     note: Text = ""
     whole: bool = False
     name: str = ""
+    is_optional: bool = False
 
     def has_assumed(self) -> bool:
         """Whether any cell is assumed, so that the table needs the footnote."""
@@ -206,7 +211,8 @@ class Facts:
 class Figure:
     """A numbered vector figure with alternative text.
 
-    ``scale`` is points on paper per scene point; None scales to fit.
+    ``scale`` is points on paper per scene point; None scales to fit. A summary that needs the room leaves out a figure
+    that ``is_dispensable``.
     """
 
     scene: Scene
@@ -214,6 +220,7 @@ class Figure:
     alt: Text
     scale: float | None = None
     name: str = ""
+    is_dispensable: bool = False
 
 
 @record

@@ -33,7 +33,7 @@ def pages_with_budget(project, output, language):
 def test_a_full_summary_fits_one_page_in_czech_and_the_options_say_what_else_was_tried(proposed, tmp_path):
     pages = pages_with_budget(proposed, tmp_path / "hld.pdf", "cs")
 
-    for expected in ("1 Shrnutí", "Orientační rozpočet", "Ransomware", "Požadované rozhodnutí"):
+    for expected in ("1 Shrnutí", "orientační rozpočet", "Ransomware", "Požadované rozhodnutí"):
         assert expected in pages[2]
     for expected in ("Kam jdou peníze", "Proč toto úložiště", "Další zvažované možnosti", "Plan volumes"):
         assert expected in " ".join(pages[3:])

@@ -11,7 +11,7 @@ from designer.base.texts import ENGLISH
 from designer.comparison.summary.if_this_fails import if_this_fails
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.persistence.files import load
-from designer.report.content import Callout, Cell, Figure, Paragraph, Table
+from designer.report.content import Callout, Cell, Figure, Look, Paragraph, Table
 from designer.report.evidence import evidence_for
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.summary import summary_section
@@ -97,6 +97,8 @@ def lines_of(section, translator):
 
     for block in section.blocks:
         match block:
+            case Paragraph(look=Look.CARD):
+                yield f"<{line(block.label, block.text)}>"
             case Paragraph():
                 yield line(block.label or "", block.text)
             case Callout():

@@ -109,6 +109,7 @@ GUARDED: dict[str, Callable[[], Project]] = {
     "ranked": _ranked,
     "faulty": _faulty,
     "article": partial(sample_project, "article"),
+    "differing-requirements": partial(sample_project, "small-survivor"),
     "roles": project_with_roles,
     "iscsi": partial(on_product, "powerstore-metro", san=SanProtocol.ISCSI),
     "pool-or-arrays": _pool_or_arrays,

@@ -14,9 +14,10 @@ from designer.planning.sizing.distance import assumes_one_location
 _DISTANT_RTT_US = 2000
 
 
-def conditions_text(first: Assessment) -> Message | None:
+def conditions_text(first: Assessment, *, with_votes: bool = True) -> Message | None:
     """Say what the first place depends on; None if it is nothing but the targets and the costs."""
-    conditions = _one_location(first.design), _tight_latency(first), _outside_help(first), _voteless_nodes(first.design)
+    votes = _voteless_nodes(first.design) if with_votes else None
+    conditions = _one_location(first.design), _tight_latency(first), _outside_help(first), votes
     needs = tuple(filter(None, conditions))
     depends = msg("The design depends on {needs}.", needs=needs) if needs else None
     support = first.vendor_conditions

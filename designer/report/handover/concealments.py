@@ -31,6 +31,7 @@ ON_TARGETS = frozenset(
     {
         "summary/reasons",
         "summary/variants",
+        "summary/downtime",
         "summary/decision",
         "registers/conclusion",
         "registers/tiers",
@@ -51,6 +52,8 @@ ON_TARGETS = frozenset(
 ON_DATA_LOSS = frozenset(
     {
         "summary/variants",
+        "summary/data-loss",
+        "summary/outcomes",
         "summary/other-risks",
         "registers/tiers",
         "variants/comparison",

@@ -9,7 +9,13 @@ from designer.report.content import Text
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.implementation import phase_names
 from designer.report.sections.story.price import price_sentence
-from designer.report.sections.story.told_risks import ATTACK_KEY, leading_risks, offered_risks, other_risks_text
+from designer.report.sections.story.told_risks import (
+    ATTACK_KEY,
+    displaced_risks,
+    leading_risks,
+    offered_risks,
+    other_risks_text,
+)
 from designer.report.slides.deck import BODY_BOX, Slide, SlideText, SlideTopic
 from designer.report.slides.frame import DETAIL_SIZE
 from designer.report.slides.order_texts import decision_caveats
@@ -26,7 +32,8 @@ def risks_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTy
     """The remedies and the lesser risks are left to the speaker's notes."""
     project, chosen = advice.evidence.project, advice.chosen
     paragraphs: list[SlideText] = []
-    for risk in leading_risks(project, chosen):
+    reworded = [risk for risk in displaced_risks(project, chosen) if wording.is_reworded(f"risks/{risk.key}")]
+    for risk in (*leading_risks(project, chosen), *reworded):
         lines = wording.lines(f"risks/{risk.key}")
         paragraphs += [
             replace(typesetter.heading(line), has_bullet=True, space_before=_WIDE_SPACE) for line in lines[:1]
@@ -74,7 +81,7 @@ def decision_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slid
     names = phase_names(advice.chosen.design)
     phases = [(typesetter.heading(name, DETAIL_SIZE, Role.PRIMARY),) for name in names]
     steps = typesetter.panels(typesetter.frame.placed(_PHASES), _PHASE_GAP, phases)
-    notes = [*wording.as_in_document("summary/recommendation", advice.headline), *request]
+    notes = [*wording.as_in_document("summary/recommendation", advice.recommendation), *request]
     for question in advice.to_confirm:
         notes += wording.as_in_document(f"summary/question-{question.name}", question.client_paragraph)
     for caveat in decision_caveats(advice):

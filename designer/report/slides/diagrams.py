@@ -45,7 +45,7 @@ def title_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTy
         parts.append(_subtitle([fact for fact in facts if fact], typesetter))
     if design.nodes and frame.cover_picture is not None:
         parts.append(_diagram(evidence.chosen, frame.cover_picture, _COVER_TEXT, typesetter, legend=False))
-    notes = wording.as_in_document("summary/recommendation", advice.headline)
+    notes = wording.as_in_document("summary/recommendation", advice.recommendation)
     return Slide(SlideTopic.TITLE, title, tuple(parts), typesetter.notes(notes))
 
 

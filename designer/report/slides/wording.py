@@ -11,10 +11,11 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.questions.question import TO_CONFIRM_TITLE
 from designer.report.content import NestedList, Prose, Section, Text, plain_text, texts_in, walk
+from designer.report.sections.former_summary import former_texts
 from designer.report.sections.story import headlines
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.scenario_texts import scenario_result
-from designer.report.sections.story.told_risks import leading_risks, other_tiers_text
+from designer.report.sections.story.told_risks import displaced_risks, leading_risks, other_tiers_text
 from designer.report.sections.story.variant_figures import VariantFigures
 from designer.report.slides.deck import SlideTopic
 from designer.report.slides.need_texts import need_remark
@@ -22,7 +23,13 @@ from designer.report.slides.order_texts import decision_caveats, equipment_texts
 from designer.report.wording.applying import own_blocks, plain_lines
 from designer.report.wording.basis import design_facts
 from designer.report.wording.names import SLIDES
-from designer.report.wording.passages import GeneratedPassage, PassageKind, list_passage, text_passage
+from designer.report.wording.passages import (
+    GeneratedPassage,
+    PassageKind,
+    list_passage,
+    text_passage,
+    with_former_texts,
+)
 from designer.report.wording.states import OwnWording, PassageState
 
 PLAIN_TITLES = {
@@ -58,8 +65,8 @@ class SlideWording:
         self._forms = {form.name: form for form in _short_forms(advice, document)}
         facts = design_facts(evidence.project, advice.chosen, evidence.translator)
         wording = OwnWording(evidence.project.document, evidence.translator, advice.chosen.design.id, facts)
-        passages = [*(state.passage for state in document), *map(self._passage, self._forms.values())]
-        self._states = wording.states(passages)
+        own = with_former_texts(map(self._passage, self._forms.values()), former_texts(advice), self._translator)
+        self._states = wording.states([*(state.passage for state in document), *own])
 
     @property
     def passages(self) -> tuple[PassageState, ...]:
@@ -81,6 +88,11 @@ class SlideWording:
         if state.printed_own is None:
             return [text for text in (form.label, *form.texts) if text]
         return list(_own_lines(state, splits_label=bool(form.label), keeps_markers=form.kind is not PassageKind.LIST))
+
+    def is_reworded(self, name: str) -> bool:
+        """Whether one of the slides' passages, or its long form, is in the architect's words."""
+        state = self._states[f"{SLIDES}/{name}"]
+        return bool(state.printed_own or state.long_text)
 
     def as_in_document(self, name: str, generated: Text | None) -> list[Text]:
         """Return the generated text, unless the architect has reworded or hidden the document's passage."""
@@ -107,9 +119,10 @@ def _short_forms(advice: ClientAdvice, document: Sequence[PassageState]) -> Iter
         yield _ShortForm("need/remark", "", (remark,))
     yield from _of_options(advice)
     yield from _of_scenarios(advice)
-    for risk in leading_risks(advice.evidence.project, advice.chosen):
+    project, chosen = advice.evidence.project, advice.chosen
+    for risk in (*leading_risks(project, chosen), *displaced_risks(project, chosen)):
         yield _ShortForm(f"risks/{risk.key}", f"summary/{risk.passage}", (risk.consequence,), label=risk.title)
-    if other_tiers := other_tiers_text(advice.evidence.project, advice.chosen):
+    if other_tiers := other_tiers_text(project, chosen):
         yield _ShortForm("risks/other-tiers", "summary/other-risks", (other_tiers,))
     if _has_cluster(advice):
         yield from _of_decision(advice, document)
@@ -159,8 +172,8 @@ def _of_scenarios(advice: ClientAdvice) -> Iterator[_ShortForm]:
 
 def _of_decision(advice: ClientAdvice, document: Sequence[PassageState]) -> Iterator[_ShortForm]:
     yield _ShortForm("decision/equipment", "", tuple(equipment_texts(advice.chosen)), PassageKind.LIST)
-    if advice.ranking is not None and not advice.is_overruled and advice.ranking.depends_on is not None:
-        yield _ShortForm("decision/conditions", "summary/reasons", (advice.ranking.depends_on,))
+    if advice.ranking is not None and not advice.is_overruled and advice.ranking.client_conditions is not None:
+        yield _ShortForm("decision/conditions", "summary/reasons", (advice.ranking.client_conditions,))
     yield _ShortForm("decision/left-out", "materials/conclusion", left_out_texts(advice.chosen), PassageKind.LIST)
     hidden = {state.name for state in document if state.is_hidden}
     questions = [question for question in advice.to_confirm if f"summary/question-{question.name}" not in hidden]

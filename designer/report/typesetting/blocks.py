@@ -1,8 +1,11 @@
 """Convert the content tree to ReportLab's flowables, block by block."""
 
+from collections.abc import Mapping
+from functools import partial
 from itertools import pairwise
 from typing import assert_never
 
+from reportlab.lib.styles import ParagraphStyle
 from reportlab.platypus import (
     CondPageBreak,
     Flowable,
@@ -14,6 +17,7 @@ from reportlab.platypus import PageBreak as PdfPageBreak
 
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face
+from designer.report.cards import CardRow, with_card_rows
 from designer.report.chapter import Chapter
 from designer.report.content import (
     Block,
@@ -28,6 +32,7 @@ from designer.report.content import (
     Illustration,
     KeyFigures,
     Landscape,
+    Look,
     NestedList,
     PageBreak,
     Paragraph,
@@ -40,8 +45,9 @@ from designer.report.content import (
     Text,
     sections_with_levels,
 )
-from designer.report.paper import STORY_TEXT_WIDTH
+from designer.report.paper import STORY_TEXT_WIDTH, Sheet
 from designer.report.typesetting.brand import Brand
+from designer.report.typesetting.cards import CardsFlowable
 from designer.report.typesetting.commands import checklist_flowable, commands_flowable
 from designer.report.typesetting.floats import Floating
 from designer.report.typesetting.flowables import (
@@ -59,7 +65,7 @@ from designer.report.typesetting.flowables import (
     story_frame,
     story_row,
 )
-from designer.report.typesetting.one_page import fitted_to_page
+from designer.report.typesetting.one_page import CLOSE_LOOKS, fitted_to_page
 from designer.report.typesetting.page_breaks import (
     HEADING_HEIGHT,
     TURNED,
@@ -77,6 +83,7 @@ from designer.report.typesetting.tables import (
 )
 from designer.report.typesetting.text import Typesetter
 from designer.report.wording.applying import is_paragraph
+from designer.report.wording.names import chapter_of_text
 
 _STORY_CAPTION, _FRAME_PADDING = 32.0, 15.0
 _LAST_POINTS_TOGETHER = 2
@@ -85,9 +92,9 @@ _DEEPEST_HEADING = 3
 
 
 class BlockSetter:
-    """Converts blocks to flowables and numbers the figures and tables."""
+    """Converts blocks to flowables and numbers the figures and tables. A ``sheet`` replaces the template's."""
 
-    def __init__(self, document: Document, setter: Typesetter) -> None:
+    def __init__(self, document: Document, setter: Typesetter, sheet: Sheet | None = None) -> None:
         self._document = document
         self._setter = setter
         self._figures = 0
@@ -95,7 +102,7 @@ class BlockSetter:
         self._sections = 0
         self._brand = Brand(document.template)
         self._prose = ProseSetter(setter, self._brand.link)
-        self._sheet = self._brand.portrait
+        self._sheet = sheet or self._brand.portrait
 
     def flowables(self) -> list[Flowable]:
         """Return everything after the cover."""
@@ -164,14 +171,44 @@ class BlockSetter:
                 assert_never(block)
 
     def _section(self, section: Section, level: int) -> list[Flowable]:
+        if section.chapter == Chapter.SUMMARY:
+            return self._fitted_summary(section)
         heading_level = min(level, _DEEPEST_HEADING)
         heading = self._heading(section, heading_level)
-        if section.chapter == Chapter.SUMMARY:
-            converted = [(block, self._convert_block(block, level + 1)) for block in section.blocks]
-            body = fitted_to_page(heading, converted, self._prose, self._sheet)
-        else:
-            body = self._convert_blocks(section.blocks, level + 1)
+        body = self._convert_blocks(section.blocks, level + 1)
         return section_flowables(section, heading, body, level=heading_level, sheet=self._sheet)
+
+    def _fitted_summary(self, summary: Section) -> list[Flowable]:
+        height_of = partial(summary_height, self._document, self._setter, self._sheet)
+        fitted = fitted_to_page(summary, height_of, self._sheet.room_height)
+        has_room = height_of(fitted, looks=LOOKS) <= self._sheet.room_height
+        return self.summary(fitted, LOOKS if has_room else CLOSE_LOOKS)
+
+    def summary(self, summary: Section, looks: Mapping[Look, ParagraphStyle]) -> list[Flowable]:
+        """Convert the summary as it is, whether or not it fits its page."""
+        heading = self._heading(summary, 1)
+        heading.spaceBefore = 0  # it begins the page
+        flowables: list[Flowable] = [heading]
+        for part in with_card_rows(summary.blocks):
+            match part:
+                case CardRow():
+                    flowables.append(CardsFlowable(part, self._setter, self._sheet.room_width))
+                case Paragraph() | Prose(quoted=False) if not chapter_of_text(part.name):
+                    flowables.append(self._summary_paragraph(part, looks[part.look]))
+                case _:
+                    flowables += self._convert_block(part, 2)
+        return flowables
+
+    def _summary_paragraph(self, block: Paragraph | Prose, look: ParagraphStyle) -> Flowable:
+        if block.look is Look.HEADLINE:
+            look = self._setter.accented(look)
+        if isinstance(block, Paragraph):
+            paragraph = self._setter.paragraph(block.text, look, label=block.label)
+        else:
+            paragraph = self._prose.paragraph(block.spans, look)
+        paragraph.keepWithNext = block.look is Look.LEAD  # a heading does not end the page
+        name_passage([paragraph], block.name)
+        return paragraph
 
     def _heading(self, section: Section, level: int) -> Anchored:
         self._sections += 1
@@ -266,6 +303,18 @@ class BlockSetter:
             for number, (section, level) in enumerate(sections_with_levels(self._document.blocks), start=1)
             if section.number and level <= levels
         ]
+
+
+def summary_height(
+    document: Document,
+    setter: Typesetter,
+    sheet: Sheet,
+    summary: Section,
+    *,
+    looks: Mapping[Look, ParagraphStyle] = CLOSE_LOOKS,
+) -> float:
+    """Measure it with a setter of its own, so that no figure uses up a number."""
+    return stacked_height(BlockSetter(document, setter, sheet).summary(summary, looks), sheet)
 
 
 def _points(items: list[ListItem], first: int, *, numbered: bool) -> Flowable:

@@ -5,6 +5,7 @@ from reportlab.platypus import Flowable, Frame
 
 from designer.drawing.graphics.geometry import Rect
 from designer.report.paper import Sheet
+from designer.report.typesetting.cards import CardsFlowable
 from designer.report.typesetting.flowables import name_passage, passage_of
 from designer.report.typesetting.grid import Grid
 from designer.report.typesetting.regions import PassageRegion, add_region
@@ -58,8 +59,17 @@ class TextFrame(Frame):  # type: ignore[misc]  # reportlab has no types
             name_passage(parts, name)
         return parts
 
+    def _note_cards(self, cards: CardsFlowable, canvas: Canvas, y: float) -> None:
+        _, height = cards.wrapOn(canvas, self.sheet.room_width, self.height)
+        for name, left, width in cards.places:
+            rectangle = Rect(self.sheet.side + left, self.sheet.height - y - height, width, height)
+            add_region(self._regions, PassageRegion(name, canvas.getPageNumber() - 1, rectangle))
+
     def _note_region(self, flowable: Flowable, canvas: Canvas, y: float) -> None:
         """``y`` is the flowable's lower edge, from the foot of the page."""
+        if isinstance(flowable, CardsFlowable):
+            self._note_cards(flowable, canvas, y)
+            return
         name, sheet = passage_of(flowable), self.sheet
         if not name:
             return

@@ -73,6 +73,8 @@ HEADINGS = (
 )
 LOOKS = {
     Look.BODY: style("body", leading=BODY_LEADING, after=7),
+    Look.HEADLINE: style("headline", 14, 18, face=Face.SEMIBOLD, after=6),
+    Look.CARD: style("card", TABLE_SIZE, TABLE_LEADING),
     Look.LEAD: style("lead", 11, 15.5, before=10, after=6),
     Look.NOTE: style("note", NOTE_SIZE, NOTE_LEADING, role=Role.DIM, after=3),
 }

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from designer.model.project_data.authoring import StoredImage
+from designer.report.cards import can_be_card, is_card
 from designer.report.content import (
     Block,
     Callout,
@@ -29,9 +30,11 @@ from designer.report.content import (
 from designer.report.wording.names import chapter_of_text, continues_passage, marked, name_of, note_name
 from designer.report.wording.passages import PassageKind
 from designer.report.wording.states import PassageState
+from designer.report.wording.summary_passages import is_left_out
 
 _EMPTY_LINE = re.compile(r"\n[ \t]*\n")
 _LONGEST_HEADING = 200
+_LONGEST_HEADLINE = 400
 _LONGEST_CAPTION = 600
 _LONGEST_INTRODUCTION = 1000
 
@@ -44,6 +47,8 @@ def with_own_wording(
     for block in blocks:
         state = states.get(name_of(block))
         match block:
+            case Paragraph() | Table() if is_left_out(block, states, result):
+                pass
             case Paragraph() if continues_passage(previous, block) and state and state.printed_own is not None:
                 pass  # the architect's text has taken the place of the first paragraph
             case Landscape():
@@ -58,7 +63,7 @@ def with_own_wording(
         previous = block
     # A page break would leave an empty page where hidden content stood.
     is_all_hidden = _has_content(blocks) and not _has_content(tuple(result))
-    return () if is_all_hidden else tuple(result)
+    return () if is_all_hidden else _with_cards_together(result, blocks)
 
 
 def is_paragraph(block: Block) -> bool:
@@ -94,6 +99,15 @@ def plain_lines(block: Block) -> list[str] | None:
         text = plain_text(entry.spans)
         lines.append(text if entry.continued else f"{marker} {text}")
     return lines
+
+
+def _with_cards_together(worded: list[Block], generated: tuple[Block, ...]) -> tuple[Block, ...]:
+    """An own text that does not suit its card follows the row."""
+    card_names = {name_of(block) for block in generated if is_card(block)}
+    start = next((place for place, block in enumerate(worded) if name_of(block) in card_names), len(worded))
+    cards = [block for block in worded[start:] if is_card(block)]
+    later = [block for block in worded[start:] if not is_card(block)]
+    return (*worded[:start], *cards, *later)
 
 
 def _has_content(blocks: tuple[Block, ...]) -> bool:
@@ -136,9 +150,14 @@ def _reworded(block: Block, state: PassageState, own: tuple[Block, ...]) -> list
         case Section():
             title, rest = _first_line(own, _LONGEST_HEADING)
             return [replace(block, title=title or block.title, blocks=(*rest, *block.blocks))]
-        case Table() | Figure() | Storyboard():
+        case Figure():  # the architect's caption is printed, so its figure is too
+            caption, rest = _first_line(own, _LONGEST_CAPTION)
+            return [replace(block, caption=caption or block.caption, is_dispensable=False), *rest]
+        case Table() | Storyboard():
             caption, rest = _first_line(own, _LONGEST_CAPTION)
             return [replace(block, caption=caption or block.caption), *rest]
+        case Paragraph(look=Look.HEADLINE | Look.CARD):
+            return _with_prominent_opening(own, block.look)
         case Callout():
             return _in_callout(block, own)
         case Paragraph():
@@ -146,6 +165,15 @@ def _reworded(block: Block, state: PassageState, own: tuple[Block, ...]) -> list
         case _:
             # A table that has no caption keeps its values, and gets the text above it.
             return [*own, block] if state.passage.kind is PassageKind.TABLE else list(own)
+
+
+def _with_prominent_opening(own: tuple[Block, ...], look: Look) -> list[Block]:
+    """The first paragraph becomes the headline or the card if it suits that, and the rest is body text."""
+    if not own or not isinstance(own[0], Prose):
+        return list(own)
+    first = own[0]
+    suits = can_be_card(first) if look is Look.CARD else len(plain_text(first.spans)) <= _LONGEST_HEADLINE
+    return [replace(first, look=look) if suits else first, *own[1:]]
 
 
 def _first_line(own: tuple[Block, ...], longest: int) -> tuple[str, tuple[Block, ...]]:

@@ -1,7 +1,7 @@
 """Read the generated passages of a content tree, in one language."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from enum import StrEnum
 
@@ -47,7 +47,8 @@ class GeneratedPassage:
     """``generated`` is its text as printed, and ``markdown`` the same for the architect to start from.
 
     Both are empty for a table without a caption. It ``is_general`` if it holds no value of the project. A slide's
-    passage may be the shorter form of the document's passage ``short_for``.
+    passage may be the shorter form of the document's passage ``short_for``. One that ``is_optional`` is printed only
+    in the architect's words. ``former`` is what an earlier release would generate in its place, if that differs.
     """
 
     name: str
@@ -56,6 +57,8 @@ class GeneratedPassage:
     markdown: str
     is_general: bool = False
     short_for: str = ""
+    is_optional: bool = False
+    former: str | None = None
 
     @property
     def is_plain_line(self) -> bool:
@@ -71,9 +74,20 @@ def passages_in(blocks: tuple[Block, ...], translator: Translator) -> list[Gener
         name = name_of(block)
         if name and not chapter_of_text(name):
             found = list(_passages_of(block, name, translator))
+            if isinstance(block, Paragraph | Table) and block.is_optional:
+                found = [replace(passage, is_optional=True) for passage in found]
             passages += [_joined(passages.pop(), found[0])] if continues_passage(previous, block) else found
         previous = block
     return [passage for passage in passages if name_in_document(passage.name) != _FINGERPRINT_NOTE]
+
+
+def with_former_texts(
+    passages: Iterable[GeneratedPassage], texts: Mapping[str, Message], translator: Translator
+) -> Iterator[GeneratedPassage]:
+    """``texts`` are by the name that a passage has in any document."""
+    for passage in passages:
+        text = texts.get(name_in_document(passage.name))
+        yield passage if text is None else replace(passage, former=_printed(text, translator))
 
 
 def _joined(first: GeneratedPassage, second: GeneratedPassage) -> GeneratedPassage:

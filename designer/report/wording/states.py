@@ -111,7 +111,7 @@ class OwnWording:
         return replace(worded, check_reason=self._why(stored, passage))
 
     def _why(self, stored: OwnPassage, passage: GeneratedPassage) -> CheckReason | None:
-        is_same_generated = stored.generated == passage.generated
+        is_same_generated = stored.generated in {passage.generated, passage.former}
         # A heading such as "Monitoring" is the same in two languages. Hiding it holds for both, but words do not.
         if stored.language != self._translator.language:
             return None if is_same_generated and not stored.text else CheckReason.OTHER_LANGUAGE

@@ -151,7 +151,8 @@ def test_no_chapter_that_is_kept_reads_the_architects_texts(profile: Profile):
 def test_every_passage_of_the_document_has_a_region(sample: str, profile: Profile):
     shown = Previewer().preview(sample_project(sample), profile=profile)
 
-    names = {state.name for state in shown.passages if chapter_of(state.name) != SLIDES}
+    printed = [state for state in shown.passages if not state.passage.is_optional]
+    names = {state.name for state in printed if chapter_of(state.name) != SLIDES}
     assert names - {region.name for region in shown.regions} == set()
 
 

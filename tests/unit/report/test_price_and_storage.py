@@ -77,9 +77,9 @@ def test_the_budget_varies_only_the_estimates_by_a_third_and_rounds_outwards(amo
 def test_summary_and_slide_give_the_same_range_and_only_on_request(single):
     ticked = with_details(single, indicative_budget=True)
 
-    budget = re.search(r"[\d,]+ to [\d,]+\sEUR over 5\syears.*not a quotation", text_of(summary_section(ticked)))
+    budget = re.search(r"([\d,]+ to [\d,]+\sEUR over 5\syears).*not a quotation", text_of(summary_section(ticked)))
 
-    assert budget[0] in last_slide_text(ticked)
+    assert budget[1] in last_slide_text(ticked)
     assert "EUR" not in text_of(summary_section(single)) + last_slide_text(single)
 
 

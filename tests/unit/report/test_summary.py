@@ -20,6 +20,7 @@ from designer.report.content import Cell, Look, Paragraph, Section, Table, texts
 from designer.report.document import report
 from designer.report.evidence import gather
 from designer.report.profile import Profile
+from designer.report.sections.hld.options import options_chapter
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.registers import registers_section
 from designer.report.sections.story.need import need_text
@@ -56,14 +57,13 @@ def tables(section):
 def test_the_article_starts_with_why_then_its_price_and_then_the_cure():
     """docs/model/timings.md by hand: the primary site needs two decisions of 30 min, and two minutes to restart."""
     summary = summary_section(gathered("article"))
-    (variants,) = tables(summary)
     text = text_of(summary)
 
-    assert variants[0] == ["2+1", "100 %", "manual, 62 min", "Met, 1 error"]
-    assert text.index("We recommend 2+1") < text.index("least costly") < text.index("an administrator restarts")
-    assert "If the primary site is lost, an administrator restarts" in text
+    assert tables(summary) == []
+    assert "62 min\nof downtime if the primary site is lost; an administrator restarts 6 VMs" in text
+    assert "does not suit the storage.\nSRDF/CE does not support these arrays" in text
+    assert text.index("(variant 2+1)") < text.index("least costly") < text.index("an administrator restarts")
     assert "not included: Add a witness at a third site, and give both sites equal votes." in text
-    assert {row[0]: row[-1] for row in variants}["1+1"] == "Missed: restart on site"
     assert "the primary site is lost while replication is down" in text.lower()
 
 
@@ -155,7 +155,7 @@ def test_one_storage_path_is_told_from_all_paths_of_a_server():
 def test_an_open_error_is_in_the_summary_and_qualifies_the_downtime():
     equal_votes, wrong = of(build(Blueprint(2, 2))), of(with_settings(SMALL, "enabler", product=EnablerProduct.SRDF_CE))
 
-    assert "2+2 has 1 design error to correct first." in text_of(summary_section(equal_votes))
+    assert "The design has 1 error to correct first:" in text_of(summary_section(equal_votes))
     assert "SRDF/CE does not support these arrays" in text_of(summary_section(wrong))
     assert "1 design error to correct first" in text_of(outages_chapter(equal_votes))
 
@@ -230,10 +230,12 @@ def test_the_hld_of_a_sample_has_its_summary_on_page_3(name):
 def test_a_part_of_the_total_never_stands_above_percentages():
     first, second = (build(Blueprint(nodes, nodes, vms=2, witness=WitnessPlace.THIRD)) for nodes in (2, 3))
 
-    variants = tables(summary_section(of(changed_all(first, "nodes", cost=10_000), second)))[0]
+    evidence = of(changed_all(first, "nodes", cost=10_000), second)
 
-    assert variants[0][1] == "100 %"
-    assert variants[1][1].endswith("% more")
+    costs = next(row for row in tables(options_chapter(evidence))[0] if row[0] == "Cost")
+    assert costs[1].startswith("100 %")
+    assert "% more" in costs[2]
+    assert "EUR" not in text_of(summary_section(evidence))
 
 
 @pytest.mark.every_case
@@ -252,13 +254,13 @@ def test_the_architects_opening_gets_no_addition_about_the_backup_tier():
 
     summary = summary_section(of(design, document=DocumentDetails(summary=opening)))
 
-    assert plain(summary.blocks[0].text) == opening
-    assert text_of(summary).count("Test VM") == 1
+    assert [plain(block.text) for block in summary.blocks if block.name == "need"] == [opening]
+    assert text_of(summary).count("Test VM is restored") == 1
 
 
 @pytest.mark.every_case
 def test_s2d_is_explained_where_a_label_has_it():
     summary = text_of(summary_section(of(on("s2d-stretch").evolve(label="2+2 S2D"))))
 
-    assert "“S2D” means storage on the servers' own drives (Storage Spaces Direct)" in summary
+    assert "S2D is storage on the servers' own drives." in summary
     assert "S2D" not in text_of(summary_section(of(SMALL)))

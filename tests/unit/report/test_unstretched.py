@@ -86,10 +86,11 @@ def test_one_site_is_documented_without_a_word_about_a_second(name, profile):
 
 @pytest.mark.every_case
 def test_the_summary_of_one_site_says_what_its_loss_means():
-    assert (
-        "If the site is lost, 4 VMs stay off until the repair, and the data may have to be restored from a backup. "
-        "The loss of a storage array has much the same effect."
-    ) in chapter("3+0", Profile.HLD, Chapter.SUMMARY)
+    summary = chapter("3+0", Profile.HLD, Chapter.SUMMARY)
+
+    assert "Long outage\nif the site is lost: 4 VMs stay off until the repair" in summary
+    assert "Data at risk\nif the site is lost: the data may have to be restored from a backup" in summary
+    assert "A failed storage array has much the same effect as a lost site." in summary
 
 
 @pytest.mark.slow
@@ -104,10 +105,10 @@ def test_the_summary_opens_with_what_is_built_and_the_manual_failover():
     opening = chapter("3+2", Profile.HLD, Chapter.SUMMARY).partition("Variant")[0]
 
     assert "3 servers at the primary site and 2 on standby, with Hyper-V Replica" in opening
-    assert "If the primary site is lost, an administrator restarts 4 VMs" in opening
+    assert "if the primary site is lost; an administrator restarts 4 VMs" in opening
     # 30 min to decide, 4 × 10 s to fail over, 1 min to boot and 5 min for the addresses
     assert "37 min" in opening
-    assert re.search(r"up to 5(\.\d)? min of data", opening)
+    assert re.search(r"5(\.\d)? min\sof data can be lost", opening)
 
 
 @pytest.mark.every_case
@@ -216,9 +217,10 @@ def test_the_summary_of_the_sample_says_that_failover_is_manual():
     evidence = gathered("stretch-or-replicate")
     text = rendered(texts_of(assemble(evidence, Profile.HLD, "")))
 
-    assert re.search(r"If the primary site is lost, an administrator restarts the \d+ ERP VMs", text)
-    assert re.search(r"Standard VMs(, the outage is| in about) 49", text)
-    assert "manual, 49 min, 7.4 min of data lost" in text.replace("\u00a0", " ")
+    words = " ".join(text.split())
+    assert "49 min of downtime if the primary site is lost; an administrator restarts the 80 ERP and Standard" in words
+    assert "VMs (ERP: 37 min)" in words
+    assert "7.4 min of data can be lost if the primary site is lost" in words
 
 
 @pytest.mark.slow

@@ -47,7 +47,7 @@ def test_the_summary_names_no_rule_and_words_missed_targets_as_sentences():
     assert "Targets missed" not in text
     missed = text_of(summary_section(gathered("small-survivor"), ()))
     assert "The design misses 2 targets for automatic recovery and memory headroom." in missed
-    assert "If the primary site is lost, an administrator restarts" in missed
+    assert "if the primary site is lost; an administrator restarts" in missed
 
 
 @pytest.mark.slow

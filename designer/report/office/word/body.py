@@ -3,6 +3,7 @@
 import io
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from itertools import takewhile
 from typing import assert_never
 
@@ -12,6 +13,7 @@ from designer.base.texts import msg
 from designer.drawing.graphics.ink import PRINT
 from designer.drawing.graphics.scene import Scene
 from designer.report.branding import logo_of
+from designer.report.cards import CardRow, with_card_rows
 from designer.report.chapter import Chapter
 from designer.report.content import (
     Block,
@@ -49,6 +51,7 @@ from designer.report.office.word.styles import HEADING_LEVELS
 from designer.report.office.word.stylesheet import LIST_LEVELS, LIST_STEP
 from designer.report.office.word.tables import (
     CellLine,
+    add_cards,
     add_facts,
     add_grid,
     add_key_figures,
@@ -59,14 +62,25 @@ from designer.report.office.word.tables import (
 from designer.report.office.word.vector_pictures import add_svg
 from designer.report.paper import IMAGE_SHARE, LANDSCAPE, MOST_REDUCED, STORY_TEXT_WIDTH
 from designer.report.picture import images
+from designer.report.typesetting.blocks import summary_height
+from designer.report.typesetting.marks import register_fonts
+from designer.report.typesetting.one_page import fitted_to_page
 from designer.report.typesetting.page_breaks import count_before_figure
+from designer.report.typesetting.text import Typesetter
 from designer.report.wording.applying import is_paragraph
 
 _DPI = 288
-_LOOKS = {Look.BODY: "Body Text", Look.LEAD: "Lead", Look.NOTE: "Note"}
+_LOOKS = {Look.BODY: "Body Text", Look.LEAD: "Lead", Look.NOTE: "Note", Look.HEADLINE: "Summary Headline"}
 _CALLOUTS = {Tone.GOOD: "Callout Good", Tone.CAUTION: "Callout Caution", Tone.BAD: "Callout Bad"}
-_SUMMARY_STYLES = {"Body Text": "Summary Text", "List Bullet": "Summary Bullet", "List Number": "Summary Number"}
+_SUMMARY_STYLES = {
+    "Body Text": "Summary Text",
+    "List Bullet": "Summary Bullet",
+    "List Number": "Summary Number",
+    "Lead": "Summary Lead",
+}
 """The summary is fitted to one page, so its text has a fixed size whatever the template's is."""
+_SUMMARY_SHARE, _SUMMARY_SHARE_IN_OWN_FONT = 0.97, 0.9
+"""The share of a page that the summary may fill as the PDF sets it, since Word's lines and fonts can be larger."""
 _ROOM_AROUND_FIGURE = 100.0
 _PARAGRAPH_ROOM = 60.0
 _LARGE_GAP = 280.0
@@ -192,7 +206,22 @@ class Body:
             title = f"{section.number}\t{title}" if section.number else title
         runs = flow.bookmark(heading_bookmark(self._sections), run(title))
         flow.add(f"{kind} {min(level, HEADING_LEVELS)}", runs, title)
-        self._blocks(self._in_filling_order(section.blocks), level + 1)
+        if section.chapter == Chapter.SUMMARY:
+            self._summary(section)
+        else:
+            self._blocks(self._in_filling_order(section.blocks), level + 1)
+
+    def _summary(self, summary: Section) -> None:
+        flow = self._flow
+        register_fonts()
+        height_of = partial(summary_height, self._document, Typesetter(flow.translator, flow.ruler), flow.setup.sheet)
+        share = _SUMMARY_SHARE_IN_OWN_FONT if flow.has_own_font else _SUMMARY_SHARE
+        fitted = fitted_to_page(summary, height_of, share * flow.room[1])
+        for part in with_card_rows(fitted.blocks):
+            if isinstance(part, CardRow):
+                add_cards(flow, part)
+            else:
+                self._blocks((part,), 2)
 
     def _in_filling_order(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
         """Word floats nothing. If the opening table needs the next page, the text and figure after it fill this one."""

@@ -6,6 +6,7 @@ from designer.base.record import record
 from designer.drawing.graphics.ink import Palette, Role
 from designer.model.project_data.authoring import Template
 from designer.report.branding import accent_text, firm_palette, heading_text
+from designer.report.cards import CARD_PADDING, FIGURE_SIZE, LONG_FIGURE_SIZE
 from designer.report.office.word.markup import twips
 
 HEADING_LEVELS = 4
@@ -107,9 +108,21 @@ def _text(palette: Palette, accent: str, rule: str, widths: tuple[float, float])
     styles = [
         WordStyle("Lead", "Body Text", 11, 10, 6, 15),
         WordStyle("Note", "Body Text", 8, 3, 6, 10.5, colour=dim),
-        WordStyle("Summary Text", "Body Text", 9, 0, 4, 11),
-        WordStyle("Summary Bullet", "List Bullet", 9, 0, 3, 11),
-        WordStyle("Summary Number", "List Number", 9, 0, 3, 11),
+        WordStyle("Summary Text", "Body Text", 10, 0, 4, 13),
+        WordStyle("Summary Bullet", "List Bullet", 10, 0, 3, 13),
+        WordStyle("Summary Number", "List Number", 10, 0, 3, 13),
+        WordStyle("Summary Lead", "Lead", 11, 8, 3, 15, flow="<w:keepNext/>"),
+        WordStyle(
+            "Summary Headline",
+            "Normal",
+            14,
+            0,
+            6,
+            18,
+            bold=True,
+            colour=accent or palette[Role.PRIMARY],
+            place=_FLUSH_LEFT,
+        ),
         WordStyle("Footer Identity", "Normal", 7.5, 0, 0, 9, colour=dim, place=_FLUSH_LEFT),
         WordStyle("Checklist", after=4, leading=12.5),
         WordStyle("Commands", "Normal", 7.5, 2, 8, 10.5, mono=True, flow=shading("F3F5F8"), place=_FLUSH_LEFT),
@@ -160,6 +173,9 @@ def _cells(palette: Palette) -> list[WordStyle]:
         WordStyle("Fact Name", "Table Text", 9, colour=dim),
         WordStyle("Fact Value", "Table Text", 9),
         WordStyle("Key Figure", "Table Text", 18, 6, bold=True, flow="<w:keepNext/>"),
+        WordStyle("Card Figure", "Table Text", FIGURE_SIZE, 6, 1, bold=True),
+        WordStyle("Card Long Figure", "Card Figure", LONG_FIGURE_SIZE),
+        WordStyle("Card Text", "Table Text", 9, 0, 6),
         WordStyle("Key Figure Label", "Table Text", 8, colour=dim),
         WordStyle("Frame Title", "Table Text", 10, 4, 1, bold=True),
         WordStyle("Frame Text", "Table Text", after=3),
@@ -200,6 +216,7 @@ def _tables(palette: Palette) -> list[WordStyle]:
         "Design Table": _table(rules, 4) + head,
         "Design Facts": _table(rules, 4),
         "Design Key Figures": _table(_border("tblBorders", line, insideV=4), 8),
+        "Design Cards": _table(_border("tblBorders", "FFFFFF", insideV=48), CARD_PADDING),
         "Design Frames": _table("", 4),
         "Design Storyboard": _table(_border("tblBorders", line, top=4, insideH=4), 4),
     }

@@ -6,6 +6,7 @@ from math import fsum
 
 from designer.base.record import record
 from designer.drawing.graphics.ink import Face, Role
+from designer.report.cards import CARD_PADDING, CardRow, has_long_figure
 from designer.report.content import (
     Align,
     Cell,
@@ -101,6 +102,18 @@ def add_key_figures(flow: BodyWriter, figures: KeyFigures) -> None:
         labels.append([_line(flow, item.label, "Key Figure Label")])
     if values:
         add_grid(flow, "Design Key Figures", [flow.room[0] / len(values)] * len(values), [values, labels])
+
+
+def add_cards(flow: BodyWriter, row: CardRow) -> None:
+    width = flow.room[0] / len(row.cards)
+    figures = [flow.text(card.figure) for card in row.cards]
+    room = (width - 2 * CARD_PADDING) / _font_allowance(flow)
+    figure_style = "Card Long Figure" if has_long_figure(figures, room, flow.ruler) else "Card Figure"
+    cells = []
+    for card, figure in zip(row.cards, figures, strict=True):
+        figure_line = CellLine(figure_style, run(figure), figure, is_highlighted=True)
+        cells.append([figure_line, CellLine("Card Text", flow.run(card.meaning), flow.text(card.meaning))])
+    add_grid(flow, "Design Cards", [width] * len(cells), [cells], is_figure=True)
 
 
 def add_grid(  # noqa: PLR0913 - the table and its options

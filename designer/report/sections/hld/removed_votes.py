@@ -11,12 +11,17 @@ from designer.resilience.evaluation.name_lists import named
 from designer.runbook.procedures.votes import give_votes_back
 
 
-def removed_votes_note(design: Design) -> Iterator[Paragraph]:
-    """A site without any vote needs no note: that is Microsoft's own layout for manual failover."""
-    site_ids = voting_sites(design)
+def nodes_with_removed_votes(design: Design) -> list[str]:
+    """The nodes of a site without any vote do not count: that is Microsoft's own layout for manual failover."""
+    if len(voting_sites(design)) < 2:
+        return []
     with_votes = {node.site for node in design.nodes if node.votes}
-    removed = [node.id for node in design.nodes if not node.votes and node.site in with_votes]
-    if not removed or len(site_ids) < 2:
+    return [node.id for node in design.nodes if not node.votes and node.site in with_votes]
+
+
+def removed_votes_note(design: Design) -> Iterator[Paragraph]:
+    removed = nodes_with_removed_votes(design)
+    if not removed:
         return
     parts = [
         msg_n("{nodes} has no vote.", "{nodes} have no vote.", len(removed), nodes=named(design, removed)),
@@ -25,7 +30,7 @@ def removed_votes_note(design: Design) -> Iterator[Paragraph]:
             "equal numbers of servers meet both."
         ),
     ]
-    for site in map(design.site, site_ids):
+    for site in map(design.site, voting_sites(design)):
         if copies_any_data(design) and any(give_votes_back(design, site)):
             exposure = msg(
                 "While {site} is down, one more failure can cost quorum, until an administrator gives the votes "

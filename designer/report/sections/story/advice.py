@@ -8,11 +8,13 @@ from collections.abc import Iterator
 
 from designer.analysis.lookups import oldest_era
 from designer.analysis.rules.products import figures_note
+from designer.analysis.run import RULES
 from designer.assessment.assess import Assessment
-from designer.assessment.conclusion import missed_targets_text, shortage_sentences, status_sentence
+from designer.assessment.conclusion import missed_targets_text, shortage_sentences, targets_sentence
 from designer.assessment.drawbacks import memory_drawback
 from designer.base.lazy import cached_property
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_n, sentences, without_full_stop
 from designer.comparison.questions.question import OpenQuestion
 from designer.comparison.ranking.steps import CostStep
 from designer.comparison.recommend import Recommendation
@@ -24,9 +26,12 @@ from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.requirements import errors_note
 from designer.report.sections.story.headlines import is_closest_to_targets
 from designer.report.sections.story.need import need_text
+from designer.report.sections.story.site_names import layout_text
 from designer.requirements.like_for_like.unequal import unequal_note
 from designer.requirements.out_of_date import quoted_labels
 from designer.resilience.evaluation.reasons import never_running_text
+
+_PRODUCT_RULES = ("ST01", "ST02")
 
 
 def step_name(recommendation: Recommendation, step: CostStep) -> str:
@@ -34,6 +39,12 @@ def step_name(recommendation: Recommendation, step: CostStep) -> str:
     if step == recommendation.step_down:
         return "step-down"
     return "step-up" if step == recommendation.step_up else "runner-up"
+
+
+@record
+class OpenErrors:
+    statement: Message
+    explanation: Message
 
 
 class ClientAdvice:
@@ -75,39 +86,60 @@ class ClientAdvice:
 
     @property
     def headline(self) -> Message:
-        project, design = self.evidence.project, self.chosen.design
-        layout = writer_of(design).phrases(design).layout
-        is_architects_choice = project.recommended == design.id
+        """The summary's first line, which has no full stop. It leads with what is built, not with our label for it."""
+        if self._is_only_ahead or not self._is_recommended:
+            return without_full_stop(self.recommendation)
+        design = self.chosen.design
+        return msg("We recommend {layout} (variant {label})", layout=layout_text(design), label=design.label)
+
+    @property
+    def recommendation(self) -> Message:
+        design = self.chosen.design
+        names: dict[str, Message | str] = {"label": design.label, "layout": writer_of(design).phrases(design).layout}
+        if self._is_only_ahead and is_closest_to_targets(self.evidence):
+            return msg("{label} comes closest to the targets: {layout}.", **names)
+        if self._is_only_ahead:
+            return msg("{label} ranks first: {layout}.", **names)
+        if self._is_recommended:
+            return msg("We recommend {label}: {layout}.", **names)
+        return msg("This document describes {label}: {layout}.", **names)
+
+    @property
+    def _is_architects_choice(self) -> bool:
+        return self.evidence.project.recommended == self.chosen.design.id
+
+    @property
+    def _is_only_ahead(self) -> bool:
+        """Whether it ranks first, but a small change would be better than recommending it."""
         ranks_first = self.evidence.is_comparison and not self.is_overruled
         can_be_mended = self.suggestion is not None and not self.chosen.meets_targets
-        if ranks_first and can_be_mended and not is_architects_choice:
-            if is_closest_to_targets(self.evidence):
-                return msg("{label} comes closest to the targets: {layout}.", label=design.label, layout=layout)
-            return msg("{label} ranks first: {layout}.", label=design.label, layout=layout)
-        is_recommended = self.evidence.is_comparison or len(project.designs) == 1 or is_architects_choice
-        if is_recommended and design.vms:
-            return msg("We recommend {label}: {layout}.", label=design.label, layout=layout)
-        return msg("This document describes {label}: {layout}.", label=design.label, layout=layout)
+        return ranks_first and can_be_mended and not self._is_architects_choice
+
+    @property
+    def _is_recommended(self) -> bool:
+        is_only_variant = len(self.evidence.project.designs) == 1
+        is_preferred = self.evidence.is_comparison or is_only_variant or self._is_architects_choice
+        return is_preferred and bool(self.chosen.design.vms)
 
     def reasons(self) -> Iterator[Message]:
-        """Say why this variant, and where it falls short."""
+        """Say why this variant, and where it falls short. ``open_errors`` must follow."""
         chosen, ranking = self.chosen, self.ranking
         if ranking is None:
             if not chosen.missed_targets and not chosen.idle_count:
-                yield status_sentence(chosen)
-            yield from self._shortfalls()
+                yield targets_sentence(chosen)
+            yield from self.shortfalls()
         elif self.is_overruled:
             if own_reason := self.own_text(self.evidence.project.recommendation_reason):
                 yield msg("{name}", name=own_reason)
-            yield from self._shortfalls()
+            yield from self.shortfalls()
             yield msg("By the figures alone: {sentence}", sentence=ranking.deciding)
         else:
-            yield ranking.deciding
-            yield from self._shortfalls()
-            if ranking.depends_on is not None:
-                yield ranking.depends_on
+            yield ranking.client_reason or ranking.deciding
+            yield from self.shortfalls()
+            if ranking.client_conditions is not None:
+                yield ranking.client_conditions
 
-    def _shortfalls(self) -> Iterator[Message]:
+    def shortfalls(self) -> Iterator[Message]:
         """What the failures do is told apart, so this only names the missed targets and what is too small or slow."""
         chosen = self.chosen
         if chosen.idle_count:
@@ -120,6 +152,22 @@ class ClientAdvice:
             yield msg("After the worst failure, {what}.", what=memory)
         if chosen.slower_writes:
             yield chosen.slower_writes
+
+    @property
+    def open_errors(self) -> OpenErrors | None:
+        """The note on a product that does not suit the arrays stands for its error."""
+        errors, note = self.chosen.errors, figures_note(self.chosen.design)
+        if not errors:
+            return None if note is None else OpenErrors(msg("The failover software does not suit the storage."), note)
+        product_errors = {rule.title for rule in RULES if rule.id in _PRODUCT_RULES}
+        if note is not None and product_errors.issuperset(errors):
+            statement = msg("An error must be corrected first: the failover software does not suit the storage.")
+            return OpenErrors(statement, note)
+        statement = msg_n(
+            "The design has {n} error to correct first:", "The design has {n} errors to correct first:", len(errors)
+        )
+        titles = tuple(msg("“{title}”", title=title) for title in errors)
+        return OpenErrors(statement, sentences(msg("{title}.", title=titles), note))
 
     @property
     def steps(self) -> tuple[CostStep, ...]:
@@ -152,9 +200,10 @@ class ClientAdvice:
         """The errors that the reasons do not name, and a Windows version whose support has ended."""
         chosen = self.chosen
         errors = figures_note(chosen.design) if chosen.meets_targets else errors_note(chosen)
-        return tuple(filter(None, (errors, self._support_note())))
+        return tuple(filter(None, (errors, self.support_note)))
 
-    def _support_note(self) -> Message | None:
+    @property
+    def support_note(self) -> Message | None:
         """A document that is dated earlier cannot know of the end of support."""
         era, date = oldest_era(self.chosen.design), self.evidence.project.document.date
         year = None if era is None else facts(era).support_ended

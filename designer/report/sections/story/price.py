@@ -63,10 +63,10 @@ class ComparedCosts:
 
 
 def price_sentence(evidence: Evidence) -> Message:
-    cost = chosen_cost(evidence)
-    if cost is None and evidence.chosen.assessment.total.typed_amount:
+    cost = printed_price(evidence)
+    if chosen_cost(evidence) is None and evidence.chosen.assessment.total.typed_amount:
         return msg("Some parts are priced; the total awaits the remaining quotations.")
-    if cost is None or cost.total == CostSum(0):
+    if cost is None:
         return msg("The price awaits the suppliers' quotations.")
     if cost.is_budget or not cost.yearly.priced:
         return cost_sentence(cost)
@@ -77,6 +77,12 @@ def price_sentence(evidence: Evidence) -> Message:
     else:
         parts = msg("That is {purchase} to buy, and {yearly} a year.", purchase=purchase, yearly=yearly)
     return sentences(cost_sentence(cost), parts)
+
+
+def printed_price(evidence: Evidence) -> StatedCost | None:
+    """Return the documented variant's cost, if it is an amount to tell the client."""
+    cost = chosen_cost(evidence)
+    return None if cost is None or cost.total == CostSum(0) else cost
 
 
 def chosen_cost(evidence: Evidence) -> StatedCost | None:

@@ -1,23 +1,30 @@
 """The few risks that a director is told of. Any other way to lose data, or single failure, is at least named.
 
-The program chooses three risks and ransomware. The architect may choose others instead, also from the register.
+The program chooses the three gravest risks. Ransomware and removed votes then each displace one of them, though never
+a loss of data or a single failure. The architect may choose others instead, also from the register.
 """
 
 from collections.abc import Sequence
+from math import inf
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
+from designer.assessment.ransomware import Attack
+from designer.assessment.recovery_texts import outage_cell
 from designer.assessment.risks import Risk, main_risks
 from designer.assessment.stopped_replication import lone_replicators_text
 from designer.base.record import record
-from designer.base.texts import Message, capitalised, msg, sentence_of, sentences
+from designer.base.texts import Message, capitalised, msg, msg_n, sentence_of, sentences
 from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind
+from designer.model.site import SiteRole
 from designer.report.content import Text
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.sections.hld.removed_votes import nodes_with_removed_votes
 
 ATTACK = msg("ransomware encrypts the data")
 ATTACK_KEY = "ransomware"
+VOTES_KEY = "removed-votes"
 MAIN_FAILURES = (FailureKind.NODE, FailureKind.SITE)
 _MOST_RISKS = 3
 
@@ -32,7 +39,7 @@ class ToldRisks:
 class OfferedRisk:
     """A risk that can lead. The slide has its ``title`` and ``consequence``, the summary its ``label`` and ``text``.
 
-    One that ``is_main_failure`` is left out of the summary's risks, since an earlier paragraph tells it.
+    One that ``is_main_failure`` is left out of the summary's risks, since the key figures tell it.
     One that ``is_own`` comes from the architect's register.
     """
 
@@ -76,38 +83,71 @@ def leading_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]
     A chosen risk that the design no longer has is skipped.
     """
     details = project.document
-    gravest = (*(risk.key for risk in told_risks(assessment).risks), ATTACK_KEY)
-    keys = (*(details.leading_risks or ()), *(key for key in gravest if key not in details.declined_risks))
+    left_out = {*details.declined_risks, *_displaced_keys(assessment)}
+    gravest = (*(risk.key for risk in told_risks(assessment).risks), VOTES_KEY, ATTACK_KEY)
+    keys = (*(details.leading_risks or ()), *(key for key in gravest if key not in left_out))
     offered = {risk.key: risk for risk in offered_risks(project, assessment)}
     return [offered[key] for key in dict.fromkeys(keys) if key in offered]
 
 
+def displaced_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]:
+    """Return those of the gravest risks that have made room for others. They are told only if they are reworded."""
+    details = project.document
+    keys = set(_displaced_keys(assessment)) - {*(details.leading_risks or ()), *details.declined_risks}
+    return [risk for risk in offered_risks(project, assessment) if risk.key in keys]
+
+
 def other_risks_text(project: Project, assessment: Assessment) -> Message | None:
     """Name the losses of data and the single failures that do not lead."""
-    return told_risks(assessment, [risk.key for risk in leading_risks(project, assessment)]).remarks
+    return told_risks(assessment, _keys_with_passage(project, assessment)).remarks
 
 
 def other_tiers_text(project: Project, assessment: Assessment) -> Message | None:
     """Return the last sentence of ``other_risks_text``, without which the lesser tiers would seem to be spared."""
-    leading_keys = [risk.key for risk in leading_risks(project, assessment)]
-    return _other_tiers_remark(told_risks(assessment, leading_keys).risks)
+    return _other_tiers_remark(told_risks(assessment, _keys_with_passage(project, assessment)).risks)
 
 
 def offered_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]:
     """Return the design's risks, the gravest first, and then those of the register."""
     offered = [_of_design(risk) for risk in assessment.risks if not risk.is_repetition]
+    if votes := votes_risk(assessment):
+        offered.append(votes)
     if assessment.attack:
-        sentence = assessment.attack.sentence
-        loss = msg("Changes since the last clean backup are lost.") if assessment.attack.source else None
-        text = sentences(sentence, loss)
-        offered.append(
-            OfferedRisk(ATTACK_KEY, capitalised(ATTACK), sentence, sentence_of(ATTACK), text, loses_data=True)
-        )
+        offered.append(_of_attack(assessment.attack))
     return offered + own_risks(project)
+
+
+def votes_risk(assessment: Assessment) -> OfferedRisk | None:
+    """A server without a vote is no failure, but the client must not learn of Microsoft's advice from someone else."""
+    count = len(nodes_with_removed_votes(assessment.design))
+    if not count:
+        return None
+    design = assessment.design
+    title = msg_n("One server has no vote in the cluster", "{n} servers have no vote in the cluster", count)
+    is_automatic = all(effect.is_automatic for effect in assessment.singles.of(FailureKind.SITE))
+    has_equal_sites = design.node_count(SiteRole.PRIMARY) == design.node_count(SiteRole.SECONDARY)
+    consequence = msg("Microsoft advises against that.")
+    if is_automatic and not has_equal_sites:
+        consequence = msg("Automatic failover needs that, although Microsoft advises equal sites instead.")
+    return OfferedRisk(VOTES_KEY, title, consequence, sentence_of(title), consequence)
 
 
 def own_risks(project: Project) -> list[OfferedRisk]:
     return [_of_register(entry) for entry in project.registers if entry.kind is RegisterKind.RISK]
+
+
+def _displaced_keys(assessment: Assessment) -> list[str]:
+    """A failed failover, which is the same assumption in any design, goes first, and then the least grave risk."""
+    gravest = [risk for risk in told_risks(assessment).risks if risk.kind not in MAIN_FAILURES]
+    further = [risk for risk in (assessment.attack, votes_risk(assessment)) if risk is not None]
+    surplus = max(len(gravest) + len(further) - _MOST_RISKS, 0)
+    dispensable = [risk for risk in reversed(gravest) if not risk.data_rank and risk.kind is None]
+    dispensable.sort(key=lambda risk: risk.assumption is None)
+    return [risk.key for risk in dispensable[:surplus]]
+
+
+def _keys_with_passage(project: Project, assessment: Assessment) -> list[str]:
+    return [risk.key for risk in (*leading_risks(project, assessment), *displaced_risks(project, assessment))]
 
 
 def _other_tiers_remark(told: Sequence[Risk]) -> Message | None:
@@ -127,6 +167,18 @@ def _of_design(risk: Risk) -> OfferedRisk:
         loses_data=bool(risk.data_rank),
         is_main_failure=risk.kind in MAIN_FAILURES,
     )
+
+
+def _of_attack(attack: Attack) -> OfferedRisk:
+    text = attack.sentence
+    if attack.source and attack.recovery.time_s < inf:
+        text = msg(
+            "Restoring the protected backup takes {time}, and later changes are lost.",
+            time=outage_cell(attack.recovery),
+        )
+    elif attack.source:
+        text = sentences(text, msg("Changes since the last clean backup are lost."))
+    return OfferedRisk(ATTACK_KEY, capitalised(ATTACK), text, sentence_of(ATTACK), text, loses_data=True)
 
 
 def _of_register(entry: RegisterEntry) -> OfferedRisk:

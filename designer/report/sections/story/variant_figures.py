@@ -1,4 +1,4 @@
-"""The few figures by which a director compares the variants: a table in the summary, and one on a slide."""
+"""The few figures by which a director compares the variants on a slide, and what a price leaves out."""
 
 import re
 from collections.abc import Sequence
@@ -12,11 +12,13 @@ from designer.assessment.target_texts import target_names
 from designer.base.texts import Message, msg, msg_n
 from designer.comparison.ranking.order import can_be_ranked, ranked
 from designer.costs.bill import excluded_text
+from designer.costs.parts import listed_parts
 from designer.report.content import Cell, Tone
 from designer.report.left_out import bill_has_own_items, further_needs
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.price import ComparedCosts
+from designer.report.stated_cost import StatedCost
 from designer.report.terms import JUDGEMENT
 from designer.requirements.equipment_texts import uncounted_cost_text
 from designer.storage.racks import SiteText, is_campus_among_sites, worded_for
@@ -97,6 +99,18 @@ class VariantFigures:
 
     def cost(self, variant: Assessment) -> Cell:
         return Cell(self.costs.text(variant))
+
+
+def price_caveats(chosen: Assessment, price: StatedCost) -> tuple[Message, ...]:
+    """Say what the price of one variant leaves out."""
+    has_own_equipment = any(part.owned for part in listed_parts(chosen.design))
+    caveats = (
+        msg("The budget does not use the bill's prices, which are in another currency.") if price.omits_bill else None,
+        msg("Equipment that you already own is not in the price.") if has_own_equipment else None,
+        excluded_text(chosen.cost),
+        _extras_note(chosen),
+    )
+    return tuple(filter(None, caveats))
 
 
 def _extras_note(chosen: Assessment) -> Message:

@@ -21,7 +21,7 @@ from designer.report.wording.states import PassageState
 
 pytestmark = pytest.mark.slow
 
-NEED, FAILURES, DECISION = "summary/need", "summary/main-failures", "summary/decision"
+NEED, RISKS, DECISION = "summary/need", "summary/risks", "summary/decision"
 
 
 @pytest.fixture
@@ -263,7 +263,7 @@ def test_a_passage_of_another_document_opens_that_document(page, panel):
 
 
 def test_an_own_risk_is_added_and_put_first(page, panel, controller):
-    page.preview.passage_chosen.emit(FAILURES)
+    page.preview.passage_chosen.emit(RISKS)
     panel.risks_link.click()
     dialog = page.findChild(RisksDialog)
     before = dialog.ticked_keys()

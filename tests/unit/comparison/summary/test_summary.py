@@ -87,7 +87,10 @@ def test_the_key_rows_of_the_article():
     ]
     assert answers("article", OverviewTopic.LINK) == ["Manual restart", "Manual restart", "No impact"]
     assert answers("article", OverviewTopic.SITE_THEN_NODE) == ["6 VMs stay off", "All VMs run again", "6 VMs stay off"]
-    assert answers("article", OverviewTopic.HARDWARE)[1:] == ["4 nodes × 12 cores, 96 GiB", "3 nodes × 12 cores, 64–96 GiB"]
+    assert answers("article", OverviewTopic.HARDWARE)[1:] == [
+        "4 nodes × 12 cores, 96 GiB",
+        "3 nodes × 12 cores, 64–96 GiB",
+    ]
     assert set(OverviewTopic) - {key.topic for key in key_rows(compared("article"))} == {
         OverviewTopic.ENCRYPTION,
         OverviewTopic.WARNINGS,

@@ -1,5 +1,6 @@
 """The slides, the document and Compare give the same recommendation, in the same words and figures."""
 
+import re
 from functools import cache
 
 import pytest
@@ -18,8 +19,9 @@ from designer.model.prices import Price, PriceList, TypedPrice
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.assemble import assemble
+from designer.report.cards import is_card
 from designer.report.chapter import Chapter
-from designer.report.content import Cell, Paragraph, Section, Table, Tone, texts_in
+from designer.report.content import Cell, Paragraph, Section, Tone, texts_in
 from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.sections.hld.purchase import purchase_section
@@ -67,10 +69,11 @@ def test_slides_summary_and_compare_recommend_the_same_variant_for_the_same_reas
     label = sample_project(name).design(ranking.design).label
     summary = " ".join(map(plain, texts_in((summary_section(gathered(name)),))))
 
-    assert f"We recommend {label}:" in summary
+    assert re.search(rf"We recommend [^.]* \(variant {re.escape(label)}\)", summary)
     assert slides[SlideTopic.OPTIONS].headline.startswith(label)
     assert slides[SlideTopic.DECISION].headline == f"We ask you to approve {label}"
-    assert plain(ranking.deciding) in summary
+    assert plain(ranking.client_reason) in summary
+    assert plain(ranking.deciding).startswith(plain(ranking.client_reason).removesuffix("."))
     assert plain(ranking.deciding) in body(slides[SlideTopic.OPTIONS])
 
 
@@ -78,11 +81,12 @@ def test_slides_summary_and_compare_recommend_the_same_variant_for_the_same_reas
 @pytest.mark.parametrize("name", SAMPLES)
 def test_slides_summary_and_compare_give_the_same_figures(name):
     on_slide = columns(slides_of(name)[SlideTopic.OPTIONS])
-    table = next(block for block in summary_section(gathered(name)).blocks if isinstance(block, Table))
-    in_summary = {plain(row[0]): [plain(cell) for cell in row[-3:]] for row in table.rows}
+    cards = {block.name: plain(block.label) for block in summary_section(gathered(name)).blocks if is_card(block)}
     rows = {row.topic: row.answers for row in key_rows(compared(name))}
 
-    assert {label: [cost, site, targets] for label, (targets, cost, _, site) in on_slide.items()} == in_summary
+    _, chosen_cost, _, chosen_site = on_slide[gathered(name).chosen.design.label]
+    assert chosen_site.split(", ")[1] == cards["downtime"]
+    assert chosen_cost == cards.get("price", "100 %")
     for place, variant in enumerate(compared(name).assessments):
         _, cost, server, site = on_slide[variant.design.label]
         assert cost == plain(rows[OverviewTopic.COST][place].text)
@@ -133,8 +137,12 @@ def test_the_summary_tells_every_risk_of_the_slide(name):
     summary = " ".join(map(plain, texts_in((summary_section(gathered(name)),))))
 
     assert risks.paragraphs
-    for paragraph in risks.paragraphs:
-        assert plain(paragraph.text).lower() in summary.lower()
+    for title, consequence in zip(risks.paragraphs[::2], risks.paragraphs[1::2], strict=False):
+        assert plain(title.text).lower() in summary.lower()
+        if plain(title.text) == "The primary site is lost":  # the key figures tell it
+            assert all(time in summary for time in re.findall(r"[\d.]+ min", plain(consequence.text)))
+        else:
+            assert plain(consequence.text) in summary
 
 
 @pytest.mark.every_case

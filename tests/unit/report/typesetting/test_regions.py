@@ -124,11 +124,11 @@ def test_a_figure_that_floats_has_its_region_on_the_next_page():
 
 
 def test_a_summary_that_is_set_closer_keeps_its_regions():
-    paragraphs = tuple(Paragraph(word, name=word) for word in MANY[:42])
+    paragraphs = tuple(Paragraph(word, name=word) for word in MANY[:36])
 
     pages = pages_of(Section("Summary", paragraphs, chapter="summary"))
 
-    assert [(region.name, region.page) for region in pages.regions] == [(word, 1) for word in MANY[:42]]
+    assert [(region.name, region.page) for region in pages.regions] == [(word, 1) for word in MANY[:36]]
 
 
 def test_a_table_in_an_appendix_is_also_found_by_its_reference():

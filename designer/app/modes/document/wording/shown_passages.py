@@ -51,7 +51,8 @@ class ShownPassages:
         state = self._states.get(name)
         if state is None or chapter_of(name) != SLIDES:
             return name
-        return state.passage.short_for if state.passage.short_for in self._states else SLIDES
+        long_form = self._states.get(state.passage.short_for)
+        return SLIDES if long_form is None or long_form.passage.is_optional else long_form.name
 
     def chapter_of(self, name: str) -> str:
         """Return the key of the chapter in which a passage, its long form or a chapter's text stands."""

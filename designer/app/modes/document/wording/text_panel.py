@@ -22,7 +22,7 @@ from designer.report.chapter import Chapter
 from designer.report.wording.names import SLIDES, chapter_of_text, chapter_text_name, name_in_document
 from designer.report.wording.states import PassageState
 
-_ON_RISKS = ("summary/risk", "summary/other-risks", "summary/main-failures", chapter_text_name(Chapter.SUMMARY))
+_ON_RISKS = ("summary/risk", "summary/other-risks", "summary/outcomes", chapter_text_name(Chapter.SUMMARY))
 """How the names begin beside which the risks can be chosen."""
 
 

@@ -1,0 +1,276 @@
+"""The three figures that a director remembers: the cost, the downtime, and the data that can be lost.
+
+Each holds for the most important tier and for those that fare alike, and names them. A lost site may give "2.8 min of
+downtime; the Gold and Silver VMs run again automatically". ``outcomes_text`` then tells what the figures leave out,
+such as the Test VMs that are restored from backup. The figures are those of the table of failures.
+"""
+
+from collections.abc import Iterator, Sequence
+from math import inf
+
+from designer.assessment.assess import Assessment
+from designer.assessment.by_architecture import failure_words_of
+from designer.assessment.effect import WorstCase
+from designer.assessment.effects import FailureKind
+from designer.assessment.failure_lines import TierLine, failure_lines
+from designer.assessment.failure_names import happening
+from designer.assessment.main_failures import (
+    backup_provisos,
+    server_failure_text,
+    site_loss_text,
+    worst_site_loss,
+)
+from designer.assessment.recovery import Certainty, LostData, Means, Recovery
+from designer.assessment.recovery_texts import loss_cell, loss_clause, outage_cell, outage_clause
+from designer.assessment.risk_texts import provisos
+from designer.assessment.targets import exceeds_rpo, exceeds_rto
+from designer.base.record import record
+from designer.base.texts import Message, capitalised, msg, msg_in, msg_n, sentence_of, sentences
+from designer.costs.bill import money_text
+from designer.help.role_texts import role_counts
+from designer.model.design import Design
+from designer.model.policy import FailureCase
+from designer.model.tiers import ranked_tiers
+from designer.report.sections.budget import period_text
+from designer.report.sections.story.headlines import needed_case
+from designer.report.sections.story.site_names import named_sites
+from designer.report.sections.story.told_risks import MAIN_FAILURES
+from designer.report.stated_cost import CostForm, StatedCost
+from designer.resilience.cluster.fault_syntax import parse_target
+
+_CLEARLY_SOONER_S = 60
+
+
+@record
+class HeadlineFigure:
+    """The ``meaning`` continues the ``figure``, as in "2.7 min" and "of downtime if Praha is lost"."""
+
+    figure: Message
+    meaning: Message
+
+
+@record
+class _ToldFailure:
+    """``leading`` is the line of the most important tier, and ``others`` are those of the VMs that fare otherwise."""
+
+    kind: FailureKind
+    worst: WorstCase
+    leading: TierLine
+    others: tuple[TierLine, ...]
+
+
+def cost_figure(cost: StatedCost) -> HeadlineFigure:
+    period = period_text(cost)
+    if cost.is_budget:
+        return HeadlineFigure(cost.text, msg("{period}; an indicative budget, not a quotation", period=period))
+    purchase = cost.purchase.text(cost.currency)
+    yearly = cost.yearly.text(cost.currency)
+    meaning = period
+    if cost.form is CostForm.QUOTED:
+        rest = money_text(cost.total.estimated, cost.currency)
+        meaning = msg("quoted, about {rest} estimated, {period}", rest=rest, period=period)
+        if cost.yearly.priced:
+            meaning = msg("{cost}; the quoted purchase is {purchase}", cost=meaning, purchase=purchase)
+    elif cost.yearly.priced:
+        meaning = msg(
+            "{period}: {purchase} to buy, and {yearly} a year", period=period, purchase=purchase, yearly=yearly
+        )
+    return HeadlineFigure(money_text(cost.total.priced, cost.currency), meaning)
+
+
+def servers_figure(design: Design) -> HeadlineFigure:
+    servers = msg_n("{n} server", "{n} servers", len(design.nodes))
+    vms = role_counts(failure_words_of(design).production_vms(design), spelled_out=True)
+    return HeadlineFigure(servers, msg("to run {vms}", vms=vms))
+
+
+def downtime_figure(chosen: Assessment) -> HeadlineFigure | None:
+    if count := chosen.idle_count:
+        return HeadlineFigure(msg_n("{n} VM", "{n} VMs", count), msg("cannot be started, even without a failure"))
+    told = _main_failure(chosen)
+    if told is None:
+        return None
+    design, line = chosen.design, told.leading
+    recovery = line.recovery
+    cause = _cause(design, told.worst)
+    are_of_one_server = told.kind is FailureKind.NODE and recovery.is_automatic and not told.others
+    vms = msg("its VMs") if are_of_one_server else line.vms(design)
+
+    if _has_known_time(recovery):
+        figure = capitalised(outage_cell(recovery))
+        how = _with_leading_time(design, line, _how(recovery, vms))
+        meaning = msg("of downtime if {cause}; {how}", cause=cause, how=how)
+    else:
+        figure = _without_time(recovery)
+        meaning = msg("if {cause}: {what}", cause=cause, what=outage_clause(recovery, vms))
+    is_missed = any(exceeds_rto(design, effect) for effect in line.worst.effects)
+    return HeadlineFigure(figure, _judged(meaning, is_missed=is_missed))
+
+
+def data_loss_figure(chosen: Assessment) -> HeadlineFigure | None:
+    """Give the most that any single failure loses. None while VMs cannot run, whose data no failure touches."""
+    if chosen.idle_count or not chosen.singles.of():
+        return None
+    design = chosen.design
+    leading: list[TierLine] = []
+    lesser: list[TierLine] = []
+    for kind in (FailureKind.SITE, *(kind for kind in FailureKind if kind is not FailureKind.SITE)):
+        if worst := chosen.singles.worst_case(kind):
+            told = _split(design, kind, worst)
+            leading += filter(_loses_data, (told.leading,))
+            lesser += filter(_loses_data, told.others)
+
+    if not leading and not lesser:
+        return HeadlineFigure(msg("No data lost"), msg("in any single failure"))
+    if not leading:
+        meaning = msg("in any single failure, except for {vms}", vms=_exceptions(design, lesser))
+        return HeadlineFigure(msg("No data lost"), meaning)
+
+    line = max(leading, key=_amount_lost)
+    loss = _loss_figure(design, line)
+    is_missed = any(exceeds_rpo(design, effect) for effect in line.worst.effects)
+    meaning = _judged(loss.meaning, is_missed=is_missed)
+    if any(_amount_lost(other) > _amount_lost(line) for other in lesser):
+        meaning = msg("{loss}; some VMs can lose more", loss=meaning)
+    return HeadlineFigure(loss.figure, meaning)
+
+
+def outcomes_text(chosen: Assessment, *, with_improvements: bool) -> Message | None:
+    """Tell what a failed server and a lost site do beyond the figures, and which change of the design would help."""
+    told = None if chosen.idle_count else _main_failure(chosen)
+    parts: list[Message | None] = []
+    if told is not None:
+        parts += _beside_figure(chosen.design, told)
+    if told is None or told.kind is not FailureKind.SITE:
+        parts.append(site_loss_text(chosen))
+    if any(risk.is_repetition and risk.kind is FailureKind.ARRAY for risk in chosen.risks):
+        parts.append(msg("A failed storage array has much the same effect as a lost site."))
+    if told is None or (told.kind is not FailureKind.NODE and _is_server_failure_notable(chosen, told)):
+        parts.append(server_failure_text(chosen))
+    if with_improvements:
+        parts += _improvements(chosen)
+    texts = dict.fromkeys(filter(None, parts))
+    return sentences(*texts) if texts else None
+
+
+def _main_failure(chosen: Assessment) -> _ToldFailure | None:
+    """Return the loss of a site if the design has two or must survive it, and otherwise the failure of a server."""
+    design = chosen.design
+    has_two_sites = len({node.site for node in design.nodes}) > 1
+    site_loss = worst_site_loss(chosen)
+    if site_loss is not None and (has_two_sites or needed_case(design) is FailureCase.SITE):
+        return _split(design, FailureKind.SITE, site_loss)
+    server_failure = chosen.singles.worst_case(FailureKind.NODE)
+    return None if server_failure is None else _split(design, FailureKind.NODE, server_failure)
+
+
+def _split(design: Design, kind: FailureKind, worst: WorstCase) -> _ToldFailure:
+    lines = failure_lines(design, worst)
+    tier = ranked_tiers(design)[0]
+    leading = next((line for line in lines if not line.tiers or tier in line.tiers), lines[0])
+    return _ToldFailure(kind, worst, leading, tuple(line for line in lines if line is not leading))
+
+
+def _cause(design: Design, worst: WorstCase) -> Message:
+    events = {effect.event for effect in worst.effects}
+    for site in named_sites(design):
+        if events == {f"site:{site.id}"}:
+            return msg("{site} is lost", site=site.name)
+    return happening(design, [parse_target(effect.event, design) for effect in worst.effects])
+
+
+def _has_known_time(recovery: Recovery) -> bool:
+    return 0 < recovery.time_s < inf and recovery.certainty is not Certainty.AFTER_DELIVERY
+
+
+def _how(recovery: Recovery, vms: Message) -> Message:
+    if recovery.is_automatic:
+        return msg("{vms} run again automatically", vms=vms)
+    if recovery.needs_backup:
+        return msg_n("{vms} is restored from backup", "{vms} are restored from backup", recovery.count, vms=vms)
+    return msg("an administrator restarts {vms}", vms=vms)
+
+
+def _with_leading_time(design: Design, line: TierLine, how: Message) -> Message:
+    """Add the time of the most important tier if it is back clearly sooner. It would seem to miss its target."""
+    tier = ranked_tiers(design)[0]
+    if not tier or line.is_left_out:
+        return how
+    own = line.worst.of_tiers((tier,)).recovery
+    if not _has_known_time(own) or line.recovery.time_s - own.time_s < _CLEARLY_SOONER_S:
+        return how
+    return msg("{how} ({tier}: {time})", how=how, tier=tier, time=outage_cell(own))
+
+
+def _without_time(recovery: Recovery) -> Message:
+    if recovery.is_automatic:
+        return msg_in("key figure", "No downtime")
+    if recovery.means is Means.RESTORE:
+        return msg_in("key figure", "From backup")
+    return msg_in("key figure", "No recovery") if recovery.means is Means.LOST else msg_in("key figure", "Long outage")
+
+
+def _judged(meaning: Message, *, is_missed: bool) -> Message:
+    return msg("{result} (target missed)", result=meaning) if is_missed else meaning
+
+
+def _loses_data(line: TierLine) -> bool:
+    return line.recovery.loss is not LostData.NONE
+
+
+def _amount_lost(line: TierLine) -> tuple[bool, bool, float]:
+    """Sort key. A few seconds have no figure, but are less than any other loss."""
+    recovery = line.recovery
+    is_more_than_seconds = recovery.loss not in {LostData.SECONDS, LostData.ASSUMED_SECONDS}
+    return recovery.loss is LostData.ALL, is_more_than_seconds, recovery.loss_s
+
+
+def _exceptions(design: Design, lines: Sequence[TierLine]) -> Message:
+    """Name the VMs of these lines, by their tiers if they are not the same in each."""
+    if len({(line.tiers, line.is_left_out) for line in lines}) == 1:
+        return max(lines, key=lambda line: line.recovery.count).vms(design)
+    if all(line.tiers and all(line.tiers) for line in lines):
+        return msg("the {tiers} VMs", tiers=tuple(dict.fromkeys(tier for line in lines for tier in line.tiers)))
+    return msg("some VMs")
+
+
+def _loss_figure(design: Design, line: TierLine) -> HeadlineFigure:
+    recovery = line.recovery
+    lossy = tuple(effect for effect in line.worst.effects if effect.risks_data)
+    cause = _cause(design, WorstCase(lossy) if lossy else line.worst)
+    can_be_lost = msg("of data can be lost if {cause}", cause=cause)
+    if recovery.loss is LostData.TIMED:
+        return HeadlineFigure(capitalised(loss_cell(recovery)), can_be_lost)
+    if recovery.loss in {LostData.SECONDS, LostData.ASSUMED_SECONDS}:
+        return HeadlineFigure(msg_in("key figure", "Seconds"), can_be_lost)
+    what = loss_clause(recovery) or outage_clause(recovery, line.vms(design))
+    return HeadlineFigure(msg_in("key figure", "Data at risk"), msg("if {cause}: {what}", cause=cause, what=what))
+
+
+def _beside_figure(design: Design, told: _ToldFailure) -> Iterator[Message | None]:
+    """Tell of the VMs that fare otherwise than the figure says, and on what the figure depends."""
+    cause = _cause(design, told.worst)
+    own_provisos = tuple(filter(None, provisos(design, told.leading)))
+    lines = (told.leading, *told.others) if own_provisos else told.others
+    for line in lines:
+        clause = line.clause(design)
+        yield msg("If {cause}, {what}.", cause=cause, what=clause) if line is lines[0] else sentence_of(clause)
+        yield from provisos(design, line)
+    yield from backup_provisos(told.worst, (told.leading, *told.others))
+
+
+def _improvements(chosen: Assessment) -> Iterator[Message]:
+    cause_by_change = {
+        risk.remedy: risk.cause for risk in chosen.risks if risk.kind in MAIN_FAILURES and risk.needs_redesign
+    }
+    for change, cause in cause_by_change.items():
+        yield msg("Possible improvement in case {cause}, not included: {change}", cause=cause, change=change)
+
+
+def _is_server_failure_notable(chosen: Assessment, site_loss: _ToldFailure) -> bool:
+    """A failed server needs no words if its VMs return by themselves, no later than after a lost site."""
+    worst = chosen.singles.worst_case(FailureKind.NODE)
+    if worst is None:
+        return False
+    is_harmless = not any(effect.is_harmful or effect.left_out for effect in worst.effects)
+    return not is_harmless or worst.rto_s > site_loss.leading.recovery.time_s

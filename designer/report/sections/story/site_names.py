@@ -1,0 +1,44 @@
+"""Call the sites as the client does, such as "Praha", where the architect has named them."""
+
+from designer.base.default_sites import has_default_name
+from designer.base.texts import Message, msg_n
+from designer.model.design import Design
+from designer.model.site import Site, SiteRole
+from designer.report.sections.by_architecture.lookup import writer_of
+from designer.storage.racks import spans_racks
+
+_LONGEST_NAME = 24
+
+
+def named_sites(design: Design) -> tuple[Site, ...]:
+    """Return the primary and the secondary site if both have servers and a short name of their own; otherwise none."""
+    sites = [design.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY)]
+    named = tuple(site for site in sites if site is not None and design.nodes_in(site.id) and _has_own_name(site))
+    return named if len(named) == len(sites) and not spans_racks(design) else ()
+
+
+def layout_text(design: Design) -> Message:
+    """``2 servers in Praha and 1 in Kolín``."""
+    sites = named_sites(design)
+    if not sites:
+        return writer_of(design).phrases(design).layout
+    first, second = sites
+    count, other_count = (len(design.nodes_in(site.id)) for site in sites)
+    names: dict[str, str | int] = {"first": first.name, "count": other_count, "second": second.name}
+    if design.is_stretched:
+        return msg_n(
+            "{n} server in {first} and {count} in {second}",
+            "{n} servers in {first} and {count} in {second}",
+            count,
+            **names,
+        )
+    return msg_n(
+        "{n} server in {first} and {count} on standby in {second}",
+        "{n} servers in {first} and {count} on standby in {second}",
+        count,
+        **names,
+    )
+
+
+def _has_own_name(site: Site) -> bool:
+    return not has_default_name((site.name,)) and 0 < len(site.name) <= _LONGEST_NAME

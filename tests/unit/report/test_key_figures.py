@@ -1,0 +1,220 @@
+"""The summary's cards: what they say, how they are reworded, and how the page makes room."""
+
+import io
+import zipfile
+from dataclasses import replace
+from functools import cache
+
+import pypdfium2
+import pytest
+
+from designer.base.texts import ENGLISH
+from designer.model.project import Project
+from designer.model.project_data.authoring import OwnPassage
+from designer.report.assemble import assemble_chapters
+from designer.report.cards import is_card, with_card_rows
+from designer.report.content import Look, Section, Table, texts_in
+from designer.report.document import DocumentWriter
+from designer.report.profile import Profile
+from designer.report.subject import find_subject
+from designer.report.wording.edits import rewording
+from tests.support.shipped import sample_project
+from tests.support.unstretched import single_site
+
+pytestmark = [pytest.mark.slow, pytest.mark.every_case]
+
+PRICED = "stretch-or-replicate"
+WRITTEN_BY_0_8 = {
+    "summary/recommendation": "We recommend 2+1: 2 servers at the primary site and 1 at the secondary.",
+    "summary/reasons": (
+        "Of those compared, 2+1 is the least costly variant that meets every target, by our estimates. "
+        "The design depends on a witness at a third site and P2 having no quorum vote."
+    ),
+    "summary/main-failures": (
+        "If a server fails, its VMs run again automatically after 1.7\u00a0min. "
+        "If the primary site is lost, all VMs run again automatically after 2.7\u00a0min."
+    ),
+    "summary/diagram": "2+1 uses array storage, with Storage Replica.",
+    "summary/variants": "Variants",
+    "summary/variants/note": (
+        "The witness decides which servers carry on if they lose contact. "
+        "Estimated times end when the guest has booted."
+    ),
+    "summary/risk-failed-failover": (
+        "An automatic failover fails (assumed: 1 in 20). An administrator restarts the VMs in about 33\u00a0min."
+    ),
+    "summary/risk-ransomware": (
+        "Ransomware encrypts the data. A protected backup survives, and reaches 14 days back. "
+        "Restoring all VMs takes at least 4.2\u00a0h. Changes since the last clean backup are lost."
+    ),
+}
+"""The summary of the sample three-variants, as that release printed it."""
+
+
+@cache
+def subject_of(sample: str):
+    return find_subject(sample_project(sample), with_comparison=True)
+
+
+def writer_with(sample: str, passages=()) -> DocumentWriter:
+    subject = subject_of(sample)
+    project = subject.project.evolve(document=subject.project.document.evolve(passages=tuple(passages)))
+    return DocumentWriter(replace(subject, project=project), ENGLISH)
+
+
+@cache
+def states_of(sample: str):
+    return {state.name: state for state in writer_with(sample).passages(Profile.HLD)}
+
+
+def reworded(sample: str, texts: dict[str, str]) -> DocumentWriter:
+    states = states_of(sample)
+    return writer_with(sample, [rewording(states[f"summary/{name}"], text).passage for name, text in texts.items()])
+
+
+def summary_of(writer: DocumentWriter) -> Section:
+    printed = ["summary"]
+    tree = assemble_chapters(writer.evidence, Profile.HLD, "", printed, generated={}).tree
+    return next(block for block in tree.blocks if isinstance(block, Section) and block.chapter == "summary")
+
+
+def plain(*texts) -> str:
+    return " ".join(" ".join(map(ENGLISH.render, texts)).split())
+
+
+def cards(summary: Section) -> list[str]:
+    (row,) = with_card_rows([block for block in summary.blocks if is_card(block)])
+    return [plain(card.figure, card.meaning) for card in row.cards]
+
+
+def words(summary: Section) -> str:
+    return plain(*texts_in((summary,)))
+
+
+def pdf_pages(writer: DocumentWriter) -> list[str]:
+    with pypdfium2.PdfDocument(writer.write(Profile.HLD, "pdf", lambda _share: None)) as pdf:
+        return [" ".join(page.get_textpage().get_text_range().split()) for page in pdf]
+
+
+def test_without_a_price_the_servers_lead_and_the_votes_are_a_risk():
+    summary = summary_of(writer_with("three-variants"))
+
+    assert cards(summary) == [
+        "3 servers to run 10 virtual machines",
+        "2.7 min of downtime if Praha is lost; all VMs run again automatically",
+        "No data lost in any single failure",
+    ]
+    assert "We recommend 2 servers in Praha and 1 in Kolín" in words(summary)
+    assert "although Microsoft advises" in words(summary)
+    assert "quorum" not in words(summary)
+    assert "100 %" not in words(summary)
+    assert sum(block.name.startswith("summary/risk-") for block in summary.blocks) == 3
+
+
+def test_the_price_adds_up_and_the_tier_that_fares_worse_is_told():
+    summary = summary_of(writer_with(PRICED))
+    price, _, loss = cards(summary)
+
+    # 604,200 + 5 × 49,100
+    assert price == "849,700 EUR over 5 years (example prices): 604,200 EUR to buy, and 49,100 EUR a year"
+    assert loss.endswith("some VMs can lose more")
+    assert "the 40 Test VMs are restored from backup" in words(summary)
+
+
+def test_one_site_promises_no_more_than_the_restart_of_a_server():
+    design = single_site(vms=4)
+    targets = design.cluster.targets.evolve(covers_site_loss=False)
+    project = Project(designs=(design.evolve(cluster=design.cluster.evolve(targets=targets)),))
+    summary = summary_of(DocumentWriter(find_subject(project, with_comparison=False), ENGLISH))
+    _, downtime, loss = cards(summary)
+
+    assert "if a server fails" in downtime
+    assert loss.startswith("Data at risk if the site is lost")
+    assert "If the site is lost, 4 VMs stay off until the repair" in words(summary)
+
+
+@pytest.mark.parametrize("own", ["", "Our offer has the price."])
+def test_a_price_that_is_hidden_or_retyped_does_not_come_back_in_a_card(own):
+    summary = summary_of(reworded(PRICED, {"price": own}))
+
+    assert cards(summary)[0] == "5 servers to run 120 virtual machines"
+    assert [is_card(block) for block in summary.blocks[3:7]] == [True, True, True, False]
+    assert "EUR" not in words(summary)
+    assert own in words(summary)
+
+
+def test_a_card_and_the_headline_keep_their_look_when_they_are_retyped():
+    summary = summary_of(reworded(PRICED, {"price": "**800,000 EUR** fixed", "recommendation": "Buy five.\n\nSoon."}))
+
+    assert cards(summary)[0] == "800,000 EUR fixed"
+    assert len(cards(summary)) == 3
+    assert [block.look for block in summary.blocks[:2]] == [Look.HEADLINE, Look.BODY]
+
+
+def test_failures_that_were_hidden_do_not_come_back_in_the_cards():
+    summary = summary_of(reworded(PRICED, {"main-failures": ""}))
+
+    assert len(cards(summary)) == 1
+    assert "Test VMs" not in words(summary)
+
+
+def test_the_wording_of_an_older_project_is_printed_and_is_not_to_check():
+    design_id = subject_of("three-variants").design.id
+    stored = [
+        OwnPassage(name=name, language="en", text=f"Own {name}.", generated=generated, design=design_id)
+        for name, generated in WRITTEN_BY_0_8.items()
+    ]
+    writer = writer_with("three-variants", stored)
+    summary = summary_of(writer)
+
+    assert [state.name for state in writer.passages(Profile.HLD) if state.is_to_check] == []
+    assert [passage.name for passage in stored if passage.text not in words(summary)] == []
+    assert any(isinstance(block, Table) for block in summary.blocks)
+
+
+def test_such_wording_is_to_check_once_the_design_says_otherwise():
+    generated = "We recommend 2+1: 3 servers at the primary site and 1 at the secondary."
+    design_id = subject_of("three-variants").design.id
+    stored = OwnPassage(
+        name="summary/recommendation", language="en", text="Ours", generated=generated, design=design_id
+    )
+
+    states = writer_with("three-variants", [stored]).passages(Profile.HLD)
+
+    assert [state.name for state in states if state.is_to_check] == ["summary/recommendation"]
+
+
+def test_each_card_is_a_place_of_its_own_in_the_preview():
+    regions = writer_with(PRICED).pages(Profile.HLD, lambda _share: None).regions
+    boxes = {region.name: region.rectangle for region in regions}
+    price, downtime, loss = (boxes[f"summary/{name}"] for name in ("price", "downtime", "data-loss"))
+
+    assert price.right < downtime.x < downtime.right < loss.x
+    assert price.y == downtime.y == loss.y
+
+
+def test_a_long_summary_loses_its_picture_before_the_figures_are_numbered_and_then_takes_a_second_page():
+    long, longer = (pdf_pages(reworded(PRICED, {"need": "word " * count})) for count in (300, 900))
+
+    assert "Decision requested" in long[2]
+    assert "Figure" not in long[2]
+    assert "Figure 1 " in " ".join(long[3:])
+    assert "Decision requested" in longer[3]
+
+
+def test_a_picture_with_the_architects_caption_stays():
+    pages = pdf_pages(reworded(PRICED, {"need": "word " * 300, "diagram": "Our two rooms"}))
+
+    assert "Our two rooms" in " ".join(pages[2:4])
+
+
+@pytest.mark.parametrize(("count", "has_picture"), [(10, True), (400, False)])
+def test_word_has_the_same_summary(count, has_picture):
+    data = reworded(PRICED, {"need": "word " * count}).write(Profile.HLD, "docx", lambda _share: None)
+    with zipfile.ZipFile(io.BytesIO(data)) as package:
+        body = package.read("word/document.xml").decode()
+
+    summary = body[body.index("We recommend 3") : body.index("Decision requested")]
+    assert summary.count("<w:tc>") == 3
+    assert "849,700" in summary
+    assert ("<w:drawing>" in summary) == has_picture
