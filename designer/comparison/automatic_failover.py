@@ -105,6 +105,14 @@ def voting_sites(design: Design) -> tuple[str, ...]:
     return tuple(site.id for site in sites if site is not None and cluster.nodes_in(site.id))
 
 
+def nodes_with_removed_votes(design: Design) -> list[str]:
+    """The nodes of a site without any vote do not count: that is Microsoft's own layout for manual failover."""
+    if len(voting_sites(design)) < 2:
+        return []
+    with_votes = {node.site for node in design.nodes if node.votes}
+    return [node.id for node in design.nodes if not node.votes and node.site in with_votes]
+
+
 def _vote_trade_off(variant: Assessment) -> Message | None:
     """Compare a cut of the LAN with the same cut while every node has a vote."""
     design = variant.design

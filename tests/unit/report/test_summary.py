@@ -255,7 +255,7 @@ def test_the_architects_opening_gets_no_addition_about_the_backup_tier():
     summary = summary_section(of(design, document=DocumentDetails(summary=opening)))
 
     assert [plain(block.text) for block in summary.blocks if block.name == "need"] == [opening]
-    assert text_of(summary).count("Test VM is restored") == 1
+    assert text_of(summary).count("Test VM") == 1
 
 
 @pytest.mark.every_case

@@ -43,6 +43,7 @@ from designer.report.content import (
     Tone,
     walk,
 )
+from designer.report.fonts.embedding import register_fonts
 from designer.report.office.word.contents import ContentsWriter, Sequence, heading_bookmark, sequences
 from designer.report.office.word.flow import KEEP_WITH_NEXT, BodyWriter
 from designer.report.office.word.markup import field, picture, run, twips
@@ -63,7 +64,6 @@ from designer.report.office.word.vector_pictures import add_svg
 from designer.report.paper import IMAGE_SHARE, LANDSCAPE, MOST_REDUCED, STORY_TEXT_WIDTH
 from designer.report.picture import images
 from designer.report.typesetting.blocks import summary_height
-from designer.report.typesetting.marks import register_fonts
 from designer.report.typesetting.one_page import fitted_to_page
 from designer.report.typesetting.page_breaks import count_before_figure
 from designer.report.typesetting.text import Typesetter

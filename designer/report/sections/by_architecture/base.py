@@ -8,7 +8,7 @@ from designer.analysis.caveats import Result
 from designer.assessment.assess import Assessment
 from designer.backup.plan import backup_plan
 from designer.base.record import record
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.model.design import Design
 from designer.model.link import Network
 from designer.model.products import products_of
@@ -89,6 +89,17 @@ class ArchitectureWriter(ABC):
     @abstractmethod
     def headline(self, design: Design) -> Message:
         """Describe the design in one clause, for a slide's title and the opening of the architecture."""
+
+    def named_layout(self, servers: tuple[int, int], sites: tuple[str, str]) -> Message:
+        """Summary: say how many servers each of two sites has, by the sites' own names."""
+        return msg_n(
+            "{n} server in {first} and {count} in {second}",
+            "{n} servers in {first} and {count} in {second}",
+            servers[0],
+            first=sites[0],
+            count=servers[1],
+            second=sites[1],
+        )
 
     def other_data_losses(self, causes: Sequence[Message]) -> Message:
         """Summary: name the ways to lose data that its risks leave out."""

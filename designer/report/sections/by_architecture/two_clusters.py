@@ -71,6 +71,16 @@ class TwoClustersWriter(ArchitectureWriter):
     def introduction(self, assessment: Assessment) -> Message:
         return _protection(assessment.design)
 
+    def named_layout(self, servers: tuple[int, int], sites: tuple[str, str]) -> Message:
+        return msg_n(
+            "{n} server in {first} and {count} on standby in {second}",
+            "{n} servers in {first} and {count} on standby in {second}",
+            servers[0],
+            first=sites[0],
+            count=servers[1],
+            second=sites[1],
+        )
+
     def other_data_losses(self, causes: Sequence[Message]) -> Message:
         del causes  # any loss of the primary site loses some
         return msg("A lost site costs more data if replication has fallen behind.")

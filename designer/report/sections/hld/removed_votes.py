@@ -3,20 +3,12 @@
 from collections.abc import Iterator
 
 from designer.base.texts import msg, msg_n, sentences
-from designer.comparison.automatic_failover import voting_sites
+from designer.comparison.automatic_failover import nodes_with_removed_votes, voting_sites
 from designer.model.design import Design
 from designer.report.content import Paragraph
 from designer.resilience.cluster.second_site import copies_any_data
 from designer.resilience.evaluation.name_lists import named
 from designer.runbook.procedures.votes import give_votes_back
-
-
-def nodes_with_removed_votes(design: Design) -> list[str]:
-    """The nodes of a site without any vote do not count: that is Microsoft's own layout for manual failover."""
-    if len(voting_sites(design)) < 2:
-        return []
-    with_votes = {node.site for node in design.nodes if node.votes}
-    return [node.id for node in design.nodes if not node.votes and node.site in with_votes]
 
 
 def removed_votes_note(design: Design) -> Iterator[Paragraph]:

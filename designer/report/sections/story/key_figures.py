@@ -37,6 +37,7 @@ from designer.report.sections.story.site_names import named_sites
 from designer.report.sections.story.told_risks import MAIN_FAILURES
 from designer.report.stated_cost import CostForm, StatedCost
 from designer.resilience.cluster.fault_syntax import parse_target
+from designer.storage.racks import SiteText, worded_for
 
 _CLEARLY_SOONER_S = 60
 
@@ -173,10 +174,11 @@ def _split(design: Design, kind: FailureKind, worst: WorstCase) -> _ToldFailure:
 
 def _cause(design: Design, worst: WorstCase) -> Message:
     events = {effect.event for effect in worst.effects}
+    cause = happening(design, [parse_target(effect.event, design) for effect in worst.effects])
     for site in named_sites(design):
         if events == {f"site:{site.id}"}:
-            return msg("{site} is lost", site=site.name)
-    return happening(design, [parse_target(effect.event, design) for effect in worst.effects])
+            return worded_for(SiteText(msg("{site} is lost", site=site.name), cause), design)
+    return cause
 
 
 def _has_known_time(recovery: Recovery) -> bool:

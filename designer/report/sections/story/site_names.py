@@ -1,11 +1,11 @@
 """Call the sites as the client does, such as "Praha", where the architect has named them."""
 
 from designer.base.default_sites import has_default_name
-from designer.base.texts import Message, msg_n
+from designer.base.texts import Message
 from designer.model.design import Design
 from designer.model.site import Site, SiteRole
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.storage.racks import spans_racks
+from designer.storage.racks import SiteText, worded_for
 
 _LONGEST_NAME = 24
 
@@ -14,30 +14,19 @@ def named_sites(design: Design) -> tuple[Site, ...]:
     """Return the primary and the secondary site if both have servers and a short name of their own; otherwise none."""
     sites = [design.site_with_role(role) for role in (SiteRole.PRIMARY, SiteRole.SECONDARY)]
     named = tuple(site for site in sites if site is not None and design.nodes_in(site.id) and _has_own_name(site))
-    return named if len(named) == len(sites) and not spans_racks(design) else ()
+    return named if len(named) == len(sites) else ()
 
 
 def layout_text(design: Design) -> Message:
     """``2 servers in Praha and 1 in Kolín``."""
     sites = named_sites(design)
+    layout = writer_of(design).phrases(design).layout
     if not sites:
-        return writer_of(design).phrases(design).layout
+        return layout
     first, second = sites
-    count, other_count = (len(design.nodes_in(site.id)) for site in sites)
-    names: dict[str, str | int] = {"first": first.name, "count": other_count, "second": second.name}
-    if design.is_stretched:
-        return msg_n(
-            "{n} server in {first} and {count} in {second}",
-            "{n} servers in {first} and {count} in {second}",
-            count,
-            **names,
-        )
-    return msg_n(
-        "{n} server in {first} and {count} on standby in {second}",
-        "{n} servers in {first} and {count} on standby in {second}",
-        count,
-        **names,
-    )
+    servers = (len(design.nodes_in(first.id)), len(design.nodes_in(second.id)))
+    named = writer_of(design).named_layout(servers, (first.name, second.name))
+    return worded_for(SiteText(named, layout), design)
 
 
 def _has_own_name(site: Site) -> bool:

@@ -15,12 +15,12 @@ from designer.assessment.risks import Risk, main_risks
 from designer.assessment.stopped_replication import lone_replicators_text
 from designer.base.record import record
 from designer.base.texts import Message, capitalised, msg, msg_n, sentence_of, sentences
+from designer.comparison.automatic_failover import nodes_with_removed_votes
 from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.model.site import SiteRole
 from designer.report.content import Text
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.sections.hld.removed_votes import nodes_with_removed_votes
 
 ATTACK = msg("ransomware encrypts the data")
 ATTACK_KEY = "ransomware"
