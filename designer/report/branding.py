@@ -5,11 +5,15 @@ keep the exact colour, and text takes the nearest shade that can be read. Colour
 """
 
 import base64
+from collections.abc import Iterable, Iterator
+from math import dist
 
 from designer.base.errors import ReportFailed
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import PRINT, Palette, Role
+from designer.drawing.graphics.marks import Group, Mark, Path
 from designer.model.project_data.authoring import MAX_LOGO_BYTES, Template
+from designer.report.content import Figure
 from designer.report.contrast import BLACK, WHITE, contrast, legible, mixed
 from designer.report.images import Bitmap, decoded
 
@@ -18,6 +22,9 @@ _TINT_CONTRAST = 1.14
 _STRONGEST_TINT_PERCENT = 25
 _PALEST_ACCENT = 1.25
 """The contrast with the paper below which a bar or a tint would not be seen."""
+_LEAST_DISTANCE = 80
+"""Colours that are nearer than this in RGB are mistaken for each other in a chart."""
+_SERIES_ROLES = {Role.SECONDARY, Role.THIRD, Role.REPLICATION, Role.ONLINE, Role.PENDING, Role.OFFLINE, Role.FAILED}
 _MAX_LOGO_PIXELS = 16_000_000
 
 
@@ -53,6 +60,18 @@ def heading_text(template: Template) -> str:
     return legible(_digits(template.heading_colour) or PRINT[Role.TEXT])
 
 
+def figure_palette(template: Template, figure: Figure) -> Palette:
+    """Return a figure's colours. Where the firm's accent looks like another series of a chart, slate stands in."""
+    palette = firm_palette(template)
+    if not figure.is_chart or palette is PRINT:
+        return PRINT
+    accent = accent_text(template)  # bars carry white figures
+    others = [PRINT[role] for role in _SERIES_ROLES.intersection(_fills(figure.scene.marks))]
+    if any(dist(bytes.fromhex(accent), bytes.fromhex(other)) < _LEAST_DISTANCE for other in others):
+        accent = PRINT[Role.CHASSIS]
+    return Palette(palette.name, {**palette.colours, Role.PRIMARY: accent})
+
+
 def read_logo(data: bytes) -> Bitmap:
     """Check an image file; raises ``ReportFailed`` if it is too large, damaged, or neither PNG nor JPEG."""
     if len(data) > MAX_LOGO_BYTES:
@@ -80,6 +99,14 @@ def logo_too_large() -> ReportFailed:
             pixels=_MAX_LOGO_PIXELS // 1_000_000,
         ),
     )
+
+
+def _fills(marks: Iterable[Mark]) -> Iterator[Role]:
+    for mark in marks:
+        if isinstance(mark, Group):
+            yield from _fills(mark.marks)
+        elif isinstance(mark, Path) and mark.fill is not None:
+            yield mark.fill
 
 
 def _digits(colour: str) -> str:

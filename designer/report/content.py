@@ -212,7 +212,7 @@ class Figure:
     """A numbered vector figure with alternative text.
 
     ``scale`` is points on paper per scene point; None scales to fit. A summary that needs the room leaves out a figure
-    that ``is_dispensable``.
+    that ``is_dispensable``. A chart takes the firm's accent, and a diagram keeps the colours of its sites.
     """
 
     scene: Scene
@@ -221,6 +221,7 @@ class Figure:
     scale: float | None = None
     name: str = ""
     is_dispensable: bool = False
+    is_chart: bool = False
 
 
 @record

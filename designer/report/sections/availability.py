@@ -216,7 +216,7 @@ def _tornado(evidence: Evidence, availability: Availability) -> tuple[Block, ...
         "Most influential inputs, to be confirmed first: {figures}.",
         figures=tuple(swing.lever.title for swing in swings[:3]),
     )
-    return (Figure(bars, msg("Sensitivity of annual downtime"), alt, BARS_SCALE, name="sensitivity"),)
+    return (Figure(bars, msg("Sensitivity of annual downtime"), alt, BARS_SCALE, name="sensitivity", is_chart=True),)
 
 
 def _cross_check(availability: Availability) -> list[Block]:

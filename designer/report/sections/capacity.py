@@ -121,6 +121,7 @@ def _chart(design: Design, states: list[tuple[Message, Survivors]], lettering: L
             msg("{title}.", title=each),
             BARS_SCALE,
             name="memory-chart",
+            is_chart=True,
         ),
     )
 

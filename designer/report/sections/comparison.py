@@ -79,7 +79,7 @@ def _downtime_chart(evidence: Evidence) -> tuple[Block, ...]:
     )
     caption = msg("Annual downtime per VM, by cause")
     bars = yearly_bars(lettering, known, BARS_WIDTH)
-    return (Figure(bars, caption, msg("{years}.", years=totals), BARS_SCALE, name="downtime-chart"),)
+    return (Figure(bars, caption, msg("{years}.", years=totals), BARS_SCALE, name="downtime-chart", is_chart=True),)
 
 
 def _cells(criterion: Criterion) -> tuple[Cell, ...]:

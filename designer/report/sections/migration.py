@@ -132,7 +132,12 @@ def _chart(evidence: Evidence, timeline: Timeline, spans: tuple[PhaseSpan, ...])
     each = tuple(msg("{title}: {value}", title=title, value=duration_text(time)) for title, time, _ in phases)
     return [
         Figure(
-            bars, msg("Duration of the migration's phases"), msg("{title}.", title=each), BARS_SCALE, name="phase-chart"
+            bars,
+            msg("Duration of the migration's phases"),
+            msg("{title}.", title=each),
+            BARS_SCALE,
+            name="phase-chart",
+            is_chart=True,
         )
     ]
 

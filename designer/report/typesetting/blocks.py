@@ -17,6 +17,7 @@ from reportlab.platypus import PageBreak as PdfPageBreak
 
 from designer.base.texts import msg
 from designer.drawing.graphics.ink import Face
+from designer.report.branding import figure_palette
 from designer.report.cards import CardRow, with_card_rows
 from designer.report.chapter import Chapter
 from designer.report.content import (
@@ -250,7 +251,8 @@ class BlockSetter:
         box = figure.scene.bounds
         fitting = min(sheet.room_width / box.width, (sheet.room_height - 90) / box.height)
         scale = min(figure.scale if figure.scale is not None else 1.0, fitting)
-        return Floating([gap(4), Picture(figure.scene, scale, sheet.room_width), self._figure_caption(figure.caption)])
+        picture = Picture(figure.scene, scale, sheet.room_width, figure_palette(self._document.template, figure))
+        return Floating([gap(4), picture, self._figure_caption(figure.caption)])
 
     def _illustration(self, block: Illustration) -> Flowable:
         alt = self._setter.plain(block.alt, Face.REGULAR)

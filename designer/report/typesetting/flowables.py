@@ -13,7 +13,7 @@ from reportlab.pdfbase.pdfdoc import Destination
 from reportlab.platypus import CondPageBreak, Flowable, KeepTogether, Paragraph, Spacer, TableStyle
 from reportlab.platypus import Table as PdfTable
 
-from designer.drawing.graphics.ink import PRINT, Face, Role
+from designer.drawing.graphics.ink import PRINT, Face, Palette, Role
 from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.scene import Scene
 from designer.report.content import Callout, StoryFrame, Tone
@@ -213,9 +213,10 @@ def tighten_contents(lines: Sequence[ContentsLine], sheet: Sheet, *, taken: floa
 class Picture(Flowable):  # type: ignore[misc]  # reportlab has no types
     """A scene as vector graphics, centred in its width."""
 
-    def __init__(self, scene: Scene, scale: float, width: float) -> None:
+    def __init__(self, scene: Scene, scale: float, width: float, palette: Palette = PRINT) -> None:
         super().__init__()
         self._scene = scene
+        self._palette = palette
         self._scale = self._full_scale = scale
         self._room = width
 
@@ -238,7 +239,7 @@ class Picture(Flowable):  # type: ignore[misc]  # reportlab has no types
         box = self._scene.bounds
         left = self._room / 2 - box.centre.x * self._scale
         top = box.bottom * self._scale
-        draw_marks(self.canv, self._scene.marks, PRINT, left=left, top=top, scale=self._scale)
+        draw_marks(self.canv, self._scene.marks, self._palette, left=left, top=top, scale=self._scale)
 
 
 class BitmapPicture(Flowable):  # type: ignore[misc]  # reportlab has no types

@@ -10,9 +10,9 @@ from typing import assert_never
 from docx.document import Document as WordFile
 
 from designer.base.texts import msg
-from designer.drawing.graphics.ink import PRINT
+from designer.drawing.graphics.ink import PRINT, Palette
 from designer.drawing.graphics.scene import Scene
-from designer.report.branding import logo_of
+from designer.report.branding import figure_palette, logo_of
 from designer.report.cards import CardRow, with_card_rows
 from designer.report.chapter import Chapter
 from designer.report.content import (
@@ -269,7 +269,7 @@ class Body:
             lacking = max(LANDSCAPE.room_height - height, 0.0)
             most = max(most - lacking / figure.scene.bounds.height, most * MOST_REDUCED)
         scale = _fitting([figure.scene], width, height - _ROOM_AROUND_FIGURE, most=most)
-        drawn = self._picture(figure.scene, scale, figure.alt)
+        drawn = self._picture(figure.scene, scale, figure.alt, figure_palette(self._document.template, figure))
         self._flow.add("Figure", drawn, height=figure.scene.bounds.height * scale)
         self._caption(self._figures, "caption", figure.caption)
 
@@ -313,13 +313,13 @@ class Body:
         words = [CellLine(style, flow.run(text), flow.text(text)) for style, text in texts if flow.text(text)]
         return [CellLine("Frame Picture", drawn, height=frame.scene.bounds.height * scale + 8), *words]
 
-    def _picture(self, scene: Scene, scale: float, alt: Text) -> str:
+    def _picture(self, scene: Scene, scale: float, alt: Text, palette: Palette = PRINT) -> str:
         view = scene.bounds.grown(0.5)
-        (image,) = images([(scene, view)], PRINT, scale * _DPI / 72)
+        (image,) = images([(scene, view)], palette, scale * _DPI / 72)
         data = io.BytesIO()
         image.save(data, format="PNG", dpi=(_DPI, _DPI), compress_level=4)
         size = (view.width * scale, view.height * scale)
-        return self._image(data.getvalue(), size, self._flow.text(alt), add_svg(self._file.part, scene, view))
+        return self._image(data.getvalue(), size, self._flow.text(alt), add_svg(self._file.part, scene, view, palette))
 
     def _image(self, data: bytes, size: tuple[float, float], alt: str, svg_relation: str = "") -> str:
         key, _ = self._file.part.get_or_add_image(io.BytesIO(data))

@@ -68,12 +68,12 @@ def catalogue(template: Template, widths: tuple[float, float]) -> dict[str, Word
     heading = heading_text(template) if template.heading_colour else ""
     accent = accent_text(template)
     rule = palette[Role.PRIMARY if template.accent_colour else Role.LINE]
-    built_in = [replace(style, built_in=True) for style in _built_in(palette, heading, accent, widths[0])]
+    built_in = [replace(style, built_in=True) for style in _built_in(palette, heading, accent)]
     own = (*_text(palette, accent, rule, widths), *_cells(palette), *_characters(palette), *_tables(palette))
     return {style.name: style for style in (*built_in, *own)}
 
 
-def _built_in(palette: Palette, heading: str, accent: str, width: float) -> list[WordStyle]:
+def _built_in(palette: Palette, heading: str, accent: str) -> list[WordStyle]:
     dim = palette[Role.DIM]
     headings = ((17, 20, 9), (12, 15, 5), (10, 11, 4), (9.5, 9, 3))
     return [
@@ -94,8 +94,8 @@ def _built_in(palette: Palette, heading: str, accent: str, width: float) -> list
         WordStyle(
             "Quote", "Body Text", italic=True, flow=_border("pBdr", palette[Role.LINE], left=12), place=_indent(12)
         ),
-        WordStyle("toc 1", "Normal", 9, 3, 0, bold=True, flow=_tabs(width, left=22)),
-        WordStyle("toc 2", "Normal", 8.5, 0.5, 0, flow=_tabs(width, left=50), place=_indent(22)),
+        WordStyle("toc 1", "Normal", 9, 3, 0, bold=True),
+        WordStyle("toc 2", "Normal", 8.5, 0.5, 0),
         WordStyle("Strong", "", bold=True, kind="character"),
         WordStyle("Emphasis", "", italic=True, kind="character"),
         WordStyle("Hyperlink", "", colour=accent, kind="character"),
@@ -144,7 +144,7 @@ def _text(palette: Palette, accent: str, rule: str, widths: tuple[float, float])
         WordStyle("Cover Logo", place='<w:jc w:val="right"/>'),
     ]
     for name, width in zip(("Portrait", "Landscape"), widths, strict=True):
-        tabs = _tabs(width, leader="none")
+        tabs = _right_tab(width)
         styles.append(
             WordStyle(f"Header {name}", "Normal", 7.5, 0, 0, colour=dim, flow=_border("pBdr", rule, bottom=4) + tabs)
         )
@@ -252,9 +252,8 @@ def shading(colour: str) -> str:
     return f'<w:shd w:val="clear" w:color="auto" w:fill="{colour}"/>'
 
 
-def _tabs(right: float, *, left: float = 0, leader: str = "dot") -> str:
-    first = f'<w:tab w:val="left" w:pos="{twips(left)}"/>' if left else ""
-    return f'<w:tabs>{first}<w:tab w:val="right" w:leader="{leader}" w:pos="{twips(right)}"/></w:tabs>'
+def _right_tab(place: float) -> str:
+    return f'<w:tabs><w:tab w:val="right" w:leader="none" w:pos="{twips(place)}"/></w:tabs>'
 
 
 def _indent(points: float) -> str:

@@ -33,5 +33,6 @@ def cost_chart(evidence: Evidence) -> tuple[Figure, ...]:
             caption,
             _SCALE,
             name="cost-chart",
+            is_chart=True,
         ),
     )
