@@ -8,10 +8,12 @@ from designer.model.project_data.authoring import Template
 from designer.report.branding import accent_text, firm_palette, heading_text
 from designer.report.cards import CARD_PADDING, FIGURE_SIZE, LONG_FIGURE_SIZE
 from designer.report.office.word.markup import twips
+from designer.report.typesetting.styles import BODY_SIZE, CAPTION_SIZE, CODE_SIZE, NOTE_SIZE, TABLE_SIZE
 
 HEADING_LEVELS = 4
 INSET = 6.0
 """Separates a column of text from the numbers to its left."""
+_BODY_LEADING = 13.0
 _MONO = '<w:rFonts w:ascii="Consolas" w:hAnsi="Consolas" w:cs="Consolas"/>'
 _CENTRED = '<w:ind w:left="0" w:firstLine="0"/><w:jc w:val="center"/>'
 _FLUSH_LEFT = '<w:ind w:left="0" w:firstLine="0"/><w:jc w:val="left"/>'
@@ -75,10 +77,10 @@ def catalogue(template: Template, widths: tuple[float, float]) -> dict[str, Word
 
 def _built_in(palette: Palette, heading: str, accent: str) -> list[WordStyle]:
     dim = palette[Role.DIM]
-    headings = ((17, 20, 9), (12, 15, 5), (10, 11, 4), (9.5, 9, 3))
+    headings = ((17, 20, 9), (12, 15, 5), (10.5, 11, 4), (BODY_SIZE, 9, 3))
     return [
-        WordStyle("Normal", "", 9.5, colour=palette[Role.TEXT]),
-        WordStyle("Body Text", after=7, leading=12.5),
+        WordStyle("Normal", "", BODY_SIZE, colour=palette[Role.TEXT]),
+        WordStyle("Body Text", after=7, leading=_BODY_LEADING),
         *(
             WordStyle(
                 f"heading {at + 1}", "Normal", *lengths, bold=True, colour=heading, flow=_KEEP, place=_outline(at)
@@ -87,15 +89,15 @@ def _built_in(palette: Palette, heading: str, accent: str) -> list[WordStyle]:
         ),
         WordStyle("Title", "Normal", 28, 0, 8, bold=True, colour=heading),
         WordStyle("Subtitle", "Normal", 14, 0, 8, colour=dim),
-        WordStyle("caption", "Normal", 8.5, 6, 10, colour=dim, flow="<w:keepLines/>"),
-        WordStyle("List Bullet", after=4, leading=12.5),
-        WordStyle("List Number", after=4, leading=12.5),
-        WordStyle("List Continue", after=4, leading=12.5, place=_indent(16)),
+        WordStyle("caption", "Normal", CAPTION_SIZE, 6, 10, colour=dim, flow="<w:keepLines/>"),
+        WordStyle("List Bullet", after=4, leading=_BODY_LEADING),
+        WordStyle("List Number", after=4, leading=_BODY_LEADING),
+        WordStyle("List Continue", after=4, leading=_BODY_LEADING, place=_indent(16)),
         WordStyle(
             "Quote", "Body Text", italic=True, flow=_border("pBdr", palette[Role.LINE], left=12), place=_indent(12)
         ),
-        WordStyle("toc 1", "Normal", 9, 3, 0, bold=True),
-        WordStyle("toc 2", "Normal", 8.5, 0.5, 0),
+        WordStyle("toc 1", "Normal", BODY_SIZE, 3, 0, bold=True),
+        WordStyle("toc 2", "Normal", TABLE_SIZE, 0.5, 0),
         WordStyle("Strong", "", bold=True, kind="character"),
         WordStyle("Emphasis", "", italic=True, kind="character"),
         WordStyle("Hyperlink", "", colour=accent, kind="character"),
@@ -107,7 +109,7 @@ def _text(palette: Palette, accent: str, rule: str, widths: tuple[float, float])
     unnumbered = '<w:numPr><w:numId w:val="0"/></w:numPr>'
     styles = [
         WordStyle("Lead", "Body Text", 11, 10, 6, 15),
-        WordStyle("Note", "Body Text", 8, 3, 6, 10.5, colour=dim),
+        WordStyle("Note", "Body Text", NOTE_SIZE, 3, 6, 10.5, colour=dim),
         WordStyle("Summary Text", "Body Text", 10, 0, 4, 13),
         WordStyle("Summary Bullet", "List Bullet", 10, 0, 3, 13),
         WordStyle("Summary Number", "List Number", 10, 0, 3, 13),
@@ -123,12 +125,12 @@ def _text(palette: Palette, accent: str, rule: str, widths: tuple[float, float])
             colour=accent or palette[Role.PRIMARY],
             place=_FLUSH_LEFT,
         ),
-        WordStyle("Footer Identity", "Normal", 7.5, 0, 0, 9, colour=dim, place=_FLUSH_LEFT),
-        WordStyle("Checklist", after=4, leading=12.5),
-        WordStyle("Commands", "Normal", 7.5, 2, 8, 10.5, mono=True, flow=shading("F3F5F8"), place=_FLUSH_LEFT),
+        WordStyle("Footer Identity", "Normal", NOTE_SIZE, 0, 0, 9.5, colour=dim, place=_FLUSH_LEFT),
+        WordStyle("Checklist", after=4, leading=_BODY_LEADING),
+        WordStyle("Commands", "Normal", CODE_SIZE, 2, 8, 10.5, mono=True, flow=shading("F3F5F8"), place=_FLUSH_LEFT),
         WordStyle("Figure", before=6, after=0, flow="<w:keepNext/>", place=_CENTRED),
         WordStyle("Table Caption", "caption", before=9, after=4, flow="<w:keepNext/>"),
-        WordStyle("Table Note", "Note", 7.5, 3, 9, 10),
+        WordStyle("Table Note", "Note", NOTE_SIZE, 3, 9, 10),
         WordStyle("Table Gap", "Normal", 4, 0, 9),
         WordStyle("Cover Kind", "Normal", 10, 20, 8, bold=True, colour=accent),
         WordStyle("Cover Figure", "Figure", before=56),
@@ -146,10 +148,12 @@ def _text(palette: Palette, accent: str, rule: str, widths: tuple[float, float])
     for name, width in zip(("Portrait", "Landscape"), widths, strict=True):
         tabs = _right_tab(width)
         styles.append(
-            WordStyle(f"Header {name}", "Normal", 7.5, 0, 0, colour=dim, flow=_border("pBdr", rule, bottom=4) + tabs)
+            WordStyle(
+                f"Header {name}", "Normal", NOTE_SIZE, 0, 0, colour=dim, flow=_border("pBdr", rule, bottom=4) + tabs
+            )
         )
         styles.append(
-            WordStyle(f"Footer {name}", "Normal", 7.5, 0, 0, colour=dim, flow=_border("pBdr", line, top=4) + tabs)
+            WordStyle(f"Footer {name}", "Normal", NOTE_SIZE, 0, 0, colour=dim, flow=_border("pBdr", line, top=4) + tabs)
         )
     for name, bar, fill in (
         ("Callout", Role.PRIMARY, Role.PRIMARY_TINT),
@@ -159,7 +163,16 @@ def _text(palette: Palette, accent: str, rule: str, widths: tuple[float, float])
     ):
         box = _box(palette[bar], palette[fill])
         styles.append(
-            WordStyle(name, "Body Text", 9.5, 10, 14, 12.5, flow=box, place='<w:ind w:left="220" w:right="120"/>')
+            WordStyle(
+                name,
+                "Body Text",
+                BODY_SIZE,
+                10,
+                14,
+                _BODY_LEADING,
+                flow=box,
+                place='<w:ind w:left="220" w:right="120"/>',
+            )
         )
     return styles
 
@@ -167,15 +180,15 @@ def _text(palette: Palette, accent: str, rule: str, widths: tuple[float, float])
 def _cells(palette: Palette) -> list[WordStyle]:
     dim = palette[Role.DIM]
     styles = [
-        WordStyle("Table Text", "Normal", 8.5, 0, 0, 10.5, place=_FLUSH_LEFT),
-        WordStyle("Table Head", "Table Text", 8, bold=True, colour=dim, flow="<w:keepNext/>"),
+        WordStyle("Table Text", "Normal", TABLE_SIZE, 0, 0, 11, place=_FLUSH_LEFT),
+        WordStyle("Table Head", "Table Text", TABLE_SIZE, bold=True, colour=dim, flow="<w:keepNext/>"),
         WordStyle("Table Group", "Table Text", before=3, bold=True, flow="<w:keepNext/>"),
-        WordStyle("Fact Name", "Table Text", 9, colour=dim),
-        WordStyle("Fact Value", "Table Text", 9),
+        WordStyle("Fact Name", "Table Text", TABLE_SIZE, colour=dim),
+        WordStyle("Fact Value", "Table Text", TABLE_SIZE),
         WordStyle("Key Figure", "Table Text", 18, 6, bold=True, flow="<w:keepNext/>"),
         WordStyle("Card Figure", "Table Text", FIGURE_SIZE, 6, 1, bold=True),
         WordStyle("Card Long Figure", "Card Figure", LONG_FIGURE_SIZE),
-        WordStyle("Card Text", "Table Text", 9, 0, 6),
+        WordStyle("Card Text", "Table Text", TABLE_SIZE, 0, 6),
         WordStyle("Key Figure Label", "Table Text", 8, colour=dim),
         WordStyle("Frame Title", "Table Text", 10, 4, 1, bold=True),
         WordStyle("Frame Text", "Table Text", after=3),
@@ -192,7 +205,7 @@ def _cells(palette: Palette) -> list[WordStyle]:
 def _characters(palette: Palette) -> list[WordStyle]:
     styles = (
         WordStyle("Code", mono=True),
-        WordStyle("Table Code", size=7.5, mono=True),
+        WordStyle("Table Code", size=CODE_SIZE, mono=True),
         WordStyle("Key Figure Mark", size=11),
         WordStyle("Strong Emphasis", bold=True, italic=True),
         WordStyle("Status Faint", colour=palette[Role.DIM]),

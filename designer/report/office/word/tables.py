@@ -25,12 +25,13 @@ from designer.report.office.word.flow import KEEP_WITH_NEXT, BodyWriter
 from designer.report.office.word.markup import attribute, paragraph, run, twips
 from designer.report.office.word.styles import INSET, shading
 from designer.report.origins import ASSUMED, assumed_note
+from designer.report.typesetting.kept_rows import kept_for_items, rows_kept_with_next
+from designer.report.typesetting.styles import CODE_SIZE, TABLE_SIZE
 from designer.report.typesetting.tables import FACT_NAME_WIDTH, HEAD_IN_TWO_LINES, SHORT_TABLE, column_widths
 
 _ALIGNED = {Align.LEFT: "", Align.RIGHT: " Right", Align.CENTRE: " Centre"}
 _STATUS = {Tone.FAINT: "Status Faint", Tone.GOOD: "Status Good", Tone.CAUTION: "Status Caution", Tone.BAD: "Status Bad"}
 _PADDING, _ROW_PADDING = 8.0, 4.5
-_SIZE, _MONO_SIZE = 8.5, 7.5
 _USUAL_FONT, _WIDEST_FONT = 1.06, 1.26
 """How much wider Word's font may be than the measured one. A company's template may name one as wide as Verdana."""
 _HIGH_ROW = 200.0
@@ -60,7 +61,9 @@ def add_table(flow: BodyWriter, table: Table) -> None:
     widths = _widths(flow, table.columns, head, rows)
     note = " ".join(filter(None, map(flow.text, notes)))
     texts, height = (flow.text(table.caption), note), flow.room[1] if table.whole else SHORT_TABLE
-    add_grid(flow, "Design Table", widths, rows, head=head, texts=texts, whole_up_to=height)
+    add_grid(
+        flow, "Design Table", widths, rows, head=head, texts=texts, whole_up_to=height, kept=rows_kept_with_next(table)
+    )
     if is_explained:
         flow.footnote_page = flow.page
 
@@ -87,7 +90,7 @@ def add_plain_table(flow: BodyWriter, table: PlainTable) -> None:
 
 def add_facts(flow: BodyWriter, facts: Facts) -> None:
     rows = [[[_line(flow, name, "Fact Name")], [_line(flow, value, "Fact Value")]] for name, value in facts.items]
-    names = (flow.ruler.width(row[0][0].text, 9) * _font_allowance(flow) + 2 * _PADDING for row in rows)
+    names = (flow.ruler.width(row[0][0].text, TABLE_SIZE) * _font_allowance(flow) + 2 * _PADDING for row in rows)
     first = min(max([FACT_NAME_WIDTH, *names]), flow.room[0] * 0.45)
     add_grid(flow, "Design Facts", [first, flow.room[0] - first], rows)
 
@@ -126,10 +129,12 @@ def add_grid(  # noqa: PLR0913 - the table and its options
     texts: tuple[str, str] = ("", ""),
     is_figure: bool = False,
     whole_up_to: float = SHORT_TABLE,
+    kept: Sequence[bool] = (),
 ) -> None:
     """Add a table in a table style. ``texts`` are its title for screen readers and the note below it.
 
-    A table that ``is_figure`` stays on one page with the caption that follows it.
+    A table that ``is_figure`` stays on one page with the caption that follows it. ``kept`` tells which rows stay with
+    the next; without it, all rows count as items.
     """
     title, note = texts
     every = [head, *rows] if head else rows
@@ -149,10 +154,13 @@ def add_grid(  # noqa: PLR0913 - the table and its options
             f"<w:tblGrid>{grid}</w:tblGrid>"
         )
     ]
-    for number, (row, height) in enumerate(zip(every, heights, strict=True), start=1):
-        is_head, left = row is head, len(every) - number
-        is_at_an_end = left == 1 or number == 1 + bool(head)
-        keep = is_figure or ((is_short or is_at_an_end) and height < _HIGH_ROW if left else bool(note))
+    stays_with_next = [False] * bool(head) + list(kept or kept_for_items([True] * len(rows)))
+    for number, (row, height, stays) in enumerate(zip(every, heights, stays_with_next, strict=True), start=1):
+        is_head = row is head
+        if number == len(every):
+            keep = is_figure or bool(note)
+        else:
+            keep = is_figure or ((is_short or stays) and height < _HIGH_ROW)
         whole = "<w:cantSplit/>" if height < flow.room[1] * 0.6 else ""
         cells = _cells(flow, row, widths, KEEP_WITH_NEXT if keep else "")
         xml.append(f"<w:tr><w:trPr>{whole}{'<w:tblHeader/>' if is_head else ''}</w:trPr>{cells}</w:tr>")
@@ -240,7 +248,7 @@ def _font_allowance(flow: BodyWriter) -> float:
 
 def _extent(flow: BodyWriter, line: CellLine) -> tuple[float, float]:
     """Return the widths of the widest word and the widest line, with padding."""
-    size = (_MONO_SIZE if line.face is Face.MONO else _SIZE) * _font_allowance(flow)
+    size = (CODE_SIZE if line.face is Face.MONO else TABLE_SIZE) * _font_allowance(flow)
     word, whole = (
         max(flow.ruler.width(part, size, line.face) for part in parts)
         + _PADDING

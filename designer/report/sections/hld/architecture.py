@@ -15,7 +15,7 @@ from designer.report.content import Block, Paragraph, Section, Text
 from designer.report.evidence import AnalysedDesign
 from designer.report.row_grouping import name_ranges
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.sections.hld.conclusions.cloud_witness import cloud_witness_conclusion
+from designer.report.sections.hld.conclusions.cloud_witness import cloud_witness_conclusion, has_third_site
 from designer.report.sections.hld.open_findings import findings_tables
 from designer.report.sections.inventory.infrastructure import operating_settings
 from designer.report.sections.missing_copy import missing_copy_warning
@@ -45,7 +45,7 @@ def architecture_section(
             topics_table(msg("Part"), msg("Design"), topics, caption=msg("The design at a glance"), name="at-a-glance"),
         ]
         if cloud := cloud_witness_conclusion(design):
-            blocks.append(Paragraph(cloud, name="cloud-witness"))
+            blocks.append(Paragraph(cloud, name="cloud-witness", is_optional=not has_third_site(design)))
     return Section(msg("Architecture"), (*blocks, *findings_tables(variant.findings)))
 
 

@@ -10,9 +10,11 @@ from pypdfium2 import raw
 
 from designer.assets.translations import translator
 from designer.drawing.graphics.ruler import BundledRuler
+from designer.model.project_data.authoring import Template
 from designer.report.assemble import assemble
 from designer.report.content import Figure, Section, Storyboard, Table, walk
 from designer.report.evidence import evidence_for
+from designer.report.office.word.styles import catalogue
 from designer.report.paper import PORTRAIT
 from designer.report.profile import Profile
 from designer.report.typesetting.grid import Grid, GridRow
@@ -122,3 +124,10 @@ def has_reason_for_gap(regions, next_regions, room_left, blocks):
     block = blocks.get(first.name)
     is_unbreakable = isinstance(block, Figure | Storyboard) or (isinstance(block, Table) and block.whole)
     return is_unbreakable and first.rectangle.height > room_left - 30
+
+
+def test_word_has_the_same_sizes():
+    styles = catalogue(Template(), (475.0, 758.0))
+
+    assert (styles["Normal"].size, styles["Table Text"].size, styles["Table Head"].size) == (10, 9, 9)
+    assert min(style.size for style in styles.values() if style.size and style.name != "Table Gap") == 8

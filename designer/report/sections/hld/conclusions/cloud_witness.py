@@ -30,6 +30,10 @@ def cloud_witness_conclusion(design: Design) -> Message | None:
     return sentences(witness, _mediator(design))
 
 
+def has_third_site(design: Design) -> bool:
+    return witness_place(design) is WitnessPlace.THIRD or mediator_place(design) is MediatorPlace.THIRD
+
+
 def _mediator(design: Design) -> Message | None:
     if mediator_place(design) is not MediatorPlace.THIRD:
         return None

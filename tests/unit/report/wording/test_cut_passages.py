@@ -1,0 +1,38 @@
+"""A passage that the document no longer prints keeps its name, and is printed in the architect's words."""
+
+import pytest
+
+from designer.base.texts import ENGLISH
+from designer.drawing.graphics.ruler import BundledRuler
+from designer.report.assemble import assemble_chapters
+from designer.report.content import texts_in
+from designer.report.evidence import gather
+from designer.report.profile import Profile
+from designer.report.wording.edits import rewording
+from tests.support.shipped import sample_project
+
+
+def chapter_of(project, chapter):
+    document = assemble_chapters(gather(project, ENGLISH, BundledRuler()), Profile.HLD, "", [chapter], generated={})
+    return " ".join(map(ENGLISH.render, texts_in(document.tree.blocks))), document.passages
+
+
+@pytest.mark.slow
+@pytest.mark.every_case
+@pytest.mark.parametrize(
+    ("sample", "name", "words"),
+    [
+        ("article", "architecture/cloud-witness", "stand in for a third site"),
+        ("three-variants", "scenarios/introduction", "A scenario follows"),
+    ],
+)
+def test_it_is_printed_only_if_reworded(sample, name, words):
+    project, chapter = sample_project(sample), name.partition("/")[0]
+    generated, passages = chapter_of(project, chapter)
+    state = next(state for state in passages if state.name == name)
+
+    reworded, _ = chapter_of(rewording(state, "Our own words.").apply(project), chapter)
+
+    assert words in state.passage.generated
+    assert words not in generated
+    assert "Our own words." in reworded
