@@ -135,10 +135,6 @@ class TwoClustersAnalysis(OneSiteAnalysis):
         "Shorten the interval, add bandwidth, or change the target. Hyper-V Replica is always asynchronous."
     )
     rpo_reason = msg("One interval, and the time until its log arrives at the peak.")
-    partner_remedy = msg(
-        "Test the application's own failover, then accept this finding. SQL Server availability groups must not use "
-        "Hyper-V Replica."
-    )
 
     def roles_text(self, roles: Sequence[str]) -> Message:
         return msg("Hyper-V Replica copies only VMs, so it does not protect {roles}.", roles=named(self.design, roles))
@@ -175,7 +171,6 @@ class OtherProductAnalysis(TwoClustersAnalysis):
     foreign_rules = (*TwoClustersAnalysis.foreign_rules, "HR06", "HR09", "HR13", "HR15", "HR16", "HR17")
     rpo_remedy = msg("Shorten the interval, add bandwidth, or change the target.")
     rpo_reason = msg("One interval, and the time to send the changes of the busiest one.")
-    partner_remedy = msg("Test the application's own failover, then accept this finding.")
 
     def cited(self, finding: Finding) -> Finding:
         is_replicas = finding.rule.startswith("HR") and finding.references

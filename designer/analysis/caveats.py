@@ -15,6 +15,7 @@ from designer.model.link import Rdma
 from designer.model.policy import MigrationTransport
 from designer.model.products import mediator_of
 from designer.model.replica import ReplicaProduct
+from designer.model.services import services_of
 from designer.resilience.cluster.storage_affinity import storage_affinity_of
 from designer.resilience.failover.resync import full_copies
 from designer.resilience.network.migration_options import saving_percent, transport_of
@@ -77,6 +78,15 @@ CAVEATS: tuple[Caveat, ...] = (
         _FAILOVER,
         lambda design: bool(design.vms),
         msg("Recovery times end when the guest has booted; application start and database recovery come on top."),
+    ),
+    Caveat(
+        "services",
+        _FAILOVER,
+        lambda design: bool(services_of(design)),
+        msg(
+            "The times of a service's takeover are assumptions. The failure matrix, the simulations and the annual "
+            "downtime are about VMs, and do not count it."
+        ),
     ),
     Caveat(
         "vm-limits",

@@ -3,8 +3,12 @@
 from collections.abc import Callable, Iterable, Iterator
 
 from designer.analysis.renaming import memoize_across_names
+from designer.analysis.takeovers import with_takeovers
 from designer.base.record import record
+from designer.model.array import Array
 from designer.model.design import Design, Element
+from designer.model.policy import FailureCase
+from designer.model.site import Site, SiteRole
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, failing
 from designer.resilience.evaluation.matrix import Row, all_rows, remembered_rows
 from designer.resilience.evaluation.single_failures import failing_elements, worse_ending
@@ -16,6 +20,7 @@ from designer.topology.carriers import cable_routes
 class SingleFailure:
     """The failure of one element. ``verdict`` is never a race: where ``is_race``, it is the worse ending.
 
+    A member of a service counts as unaffected if its partner takes over.
     If a cable ``route`` is cut, ``element`` is its first link.
     """
 
@@ -42,12 +47,18 @@ def single_failures(design: Design, elements: Iterable[Element] | None = None) -
     """Evaluate the failure of each of ``elements``, by default of all :func:`failing_elements`."""
     verdict_of = verdicts_of(design)
     for element in failing_elements(design) if elements is None else elements:
-        verdict = verdict_of(failing((element,)))
+        verdict = with_takeovers(design, verdict_of(failing((element,))), failure_case(element))
         yield SingleFailure(element, worse_ending(verdict), is_race=bool(verdict.branches))
+
+
+def failure_case(element: Element) -> FailureCase:
+    """Return the case whose targets cover the element's failure."""
+    is_cluster_site = isinstance(element, Site) and element.role is not SiteRole.THIRD
+    return FailureCase.SITE if is_cluster_site or isinstance(element, Array) else FailureCase.COMPONENT
 
 
 def route_failures(design: Design) -> Iterator[SingleFailure]:
     """Evaluate the cut of each cable route that holds several links."""
     for name, link_ids in cable_routes(design).items():
-        verdict = verdicts_of(design)((Loss(LossKind.ROUTE, name),))
+        verdict = with_takeovers(design, verdicts_of(design)((Loss(LossKind.ROUTE, name),)), FailureCase.COMPONENT)
         yield SingleFailure(design.by_id[link_ids[0]], worse_ending(verdict), bool(verdict.branches), name)

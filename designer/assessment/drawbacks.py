@@ -147,7 +147,8 @@ def _harmful_failures(variant: Assessment, case: FailureCase) -> list[tuple[Fail
         if effect.case is not case:
             continue
         leaves_site = on_site is not None and effect == on_site.effect
-        if effect.is_harmful or effect.planned_off_count or leaves_site or exceeds_rto(variant.design, effect):
+        is_harmful = effect.is_harmful or not all(takeover.is_automatic for takeover in effect.takeovers)
+        if is_harmful or effect.planned_off_count or leaves_site or exceeds_rto(variant.design, effect):
             failures.append((kind, effect))
     return failures
 
@@ -173,8 +174,10 @@ def _recovery_harms(design: Design, worst: WorstCase) -> Iterator[_Harm]:
     recovery = worst.recovery
     if not recovery.is_automatic:
         gravity = 2 if recovery.means is Means.MANUAL else 3 + worst.off_count
-        yield _Harm(_HarmKind.RECOVERY, outage_clause(recovery, TierLine((), worst).vms(design)), gravity)
-    elif exceeds_rto(design, worst.slowest) and not worst.slowest.by_tier:
+        # A takeover is no drawback beside VMs that take longer.
+        told = recovery if recovery.time_s > recovery.of_vms.time_s or recovery.of_vms.is_automatic else recovery.of_vms
+        yield _Harm(_HarmKind.RECOVERY, outage_clause(told, TierLine((), worst).vms(design)), gravity)
+    elif exceeds_rto(design, worst.latest) and not worst.slowest.by_tier:
         text = msg("recovery takes longer than the RTO (about {time})", time=outage_cell(recovery))
         yield _Harm(_HarmKind.RECOVERY, text, gravity=1)
     if recovery.loss_s:

@@ -11,6 +11,7 @@ from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import duration_text, microseconds
 from designer.model.policy import FailureCase
+from designer.model.services import Takeover
 from designer.resilience.cluster.host_fit import Misfit
 from designer.resilience.cluster.outcome import RANK, Outcome
 from designer.storage.failover_table import DataLoss
@@ -30,6 +31,7 @@ _SUMS_OF_TIERS = (
     "not_started",
     "misfits",
     "left_out",
+    "takeovers",
 )
 
 
@@ -108,7 +110,9 @@ class Effect:
     """With a backup policy, the restore of those of ``left_off`` and ``left_out`` that have no copy left."""
     final_rto_s: float = 0.0
     final_rpo_s: float = 0.0
-    """``rto_s`` and ``rpo_s`` with the restore of ``left_off``. The targets judge these."""
+    """``rto_s`` and ``rpo_s`` with the restore of ``left_off``."""
+    takeovers: tuple[Takeover, ...] = ()
+    """The members of services whose partners take over. No other field counts these VMs."""
 
     def of_tier(self, name: str | None) -> "Effect":
         """None stands for all VMs."""
@@ -133,8 +137,27 @@ class Effect:
     @property
     def recovery_of_started(self) -> Recovery:
         """``recovery`` with the time of the VMs that find a node, for a table that counts the others apart."""
-        recovery = self.recovery
-        return recovery if recovery.needs_backup else evolve(recovery, time_s=self.outage_s)
+        recovery = self.recovery.of_vms
+        started = recovery if recovery.needs_backup else evolve(recovery, time_s=self.outage_s)
+        return started.with_takeovers(self.takeovers)
+
+    @property
+    def judged_takeovers(self) -> list[Takeover]:
+        return [takeover for takeover in self.takeovers if takeover.is_judged]
+
+    @property
+    def judged_rto_s(self) -> float:
+        """What the targets judge: the later of the last VM and the last takeover."""
+        return max((self.final_rto_s, *(takeover.time_s for takeover in self.judged_takeovers)))
+
+    @property
+    def judged_rpo_s(self) -> float:
+        return max((self.final_rpo_s, *(takeover.loss_s for takeover in self.judged_takeovers)))
+
+    @property
+    def takeover_gravity(self) -> tuple[float, ...]:
+        times = (takeover.time_s for takeover in self.takeovers)
+        return max(times, default=0), len(self.judged_takeovers), len(self.takeovers)
 
     @property
     def final_loss(self) -> LostData:
@@ -213,7 +236,7 @@ class Effect:
     @property
     def is_felt(self) -> bool:
         """Whether any VM stops or loses data, even one that the design does not cover."""
-        return bool(self.rto_s or self.rpo_s or self.left_out)
+        return bool(self.rto_s or self.rpo_s or self.left_out or self.takeovers)
 
     @property
     def outage_us(self) -> int | None:
@@ -239,7 +262,8 @@ class Effect:
         """Sort key; higher is worse. The kind of harm comes first, then the number of VMs, then the time."""
         harm = not self.is_automatic, self.rpo_s, self.rto_s == inf, self.response
         counts = len(self.left_off), len(self.not_started), self.stopped_count
-        return *harm, *counts, self.rto_s, RANK[self.outcome], self.io_pause_s, *self.restore_gravity
+        rest = *self.takeover_gravity, *self.restore_gravity
+        return *harm, *counts, self.rto_s, RANK[self.outcome], self.io_pause_s, *rest
 
 
 @record
@@ -272,6 +296,16 @@ class WorstCase:
         return max(self.effects, key=lambda effect: (effect.final_rpo_s, effect.gravity))
 
     @property
+    def latest(self) -> Effect:
+        """``slowest``, unless a service's takeover takes longer. It decides the RTO target."""
+        return max((self.slowest, *self.effects), key=lambda effect: effect.judged_rto_s)
+
+    @property
+    def oldest_data(self) -> Effect:
+        """``lossiest``, unless a service's takeover loses more. It decides the RPO target."""
+        return max((self.lossiest, *self.effects), key=lambda effect: effect.judged_rpo_s)
+
+    @property
     def restore(self) -> Restore | None:
         """The worst restore that any of the failures needs."""
         return max(self.effects, key=lambda effect: effect.restore_gravity).restore
@@ -283,8 +317,19 @@ class WorstCase:
         return self.restore if restores and all(restores) else None
 
     @property
+    def takeovers(self) -> tuple[Takeover, ...]:
+        """Those of one failure, since two may have the partners take over in opposite directions."""
+        with_any = (effect for effect in self.effects if effect.takeovers)
+        gravest = max(with_any, key=lambda effect: (effect.takeover_gravity, effect.gravity), default=None)
+        return gravest.takeovers if gravest else ()
+
+    @property
     def recovery(self) -> Recovery:
-        """What becomes of the worst hit among the VMs that the design covers."""
+        """What becomes of the worst hit among the VMs that the design covers, and of the services."""
+        return self._recovery_of_vms.with_takeovers(self.takeovers)
+
+    @property
+    def _recovery_of_vms(self) -> Recovery:
         loss, loss_s = self.lossiest.final_loss, self.lossiest.final_rpo_s
         if restore := self.deciding_restore:
             restored = recovery_by(restore)

@@ -5,31 +5,36 @@ from enum import StrEnum
 from math import inf
 
 from designer.analysis.design_cache import is_same_to_rules
-from designer.analysis.figures.restores import has_lost_disks, restore_after
+from designer.analysis.figures.restores import restore_after
+from designer.analysis.recovery_point import loses_only_copy, lost_time_s
 from designer.analysis.renaming import memoize_across_names
 from designer.analysis.single_verdicts import verdicts_of
+from designer.analysis.takeovers import takeovers_in, with_takeovers
 from designer.assessment.effect import Effect, WorstCase, worst_case
 from designer.assessment.outcome_words import (
+    Impact,
+    Judgement,
     impact_of,
     is_loss_assumed,
     is_path_pause,
     planned_off_count,
     protection_note,
-    replica_lag_s,
 )
 from designer.assessment.recovery import LostData, Means
+from designer.assessment.takeover_texts import takeovers_clause, takeovers_note
 from designer.backup.restore import Restore
+from designer.base.grouping import group_by
 from designer.base.memoize import memoize
 from designer.base.record import evolve, record
-from designer.base.texts import msg, sentences
+from designer.base.texts import Message, capitalised, msg, sentence_of, sentences
 from designer.base.units import seconds
-from designer.model.array import Array, ReplicationMode
+from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.mediator import Mediator
 from designer.model.node import Node
 from designer.model.policy import FailureCase
-from designer.model.reference import limits
+from designer.model.services import Takeover
 from designer.model.site import Site, SiteRole
 from designer.model.switch import Switch
 from designer.model.tiers import is_from_backup, tier_groups
@@ -87,6 +92,10 @@ class Evaluation:
     instants: tuple[Instant, ...]
     verdict: Verdict
     effect: Effect
+
+    def judged_verdict(self, design: Design) -> Verdict:
+        """Return it without the members whose partners take over."""
+        return with_takeovers(design, self.verdict, self.effect.case)
 
 
 @record
@@ -151,6 +160,7 @@ def evaluation_of(design: Design, instants: tuple[Instant, ...], verdict: Verdic
 
 def effect_of(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> Effect:
     """Describe any event from its verdict, which may be a race."""
+    verdict = with_takeovers(design, verdict, _case(design, instants))
     restore = restore_after(design, worse_ending(verdict))
     by_tier = tuple(
         (group.name, _with_restore(design, instants, only_of(verdict, {vm.id for vm in group.vms}), restore))
@@ -184,14 +194,15 @@ def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> 
     vms = _stopped_vms(design, worse)
     outage_s = max(inf if ending.rto_us is None else seconds(ending.rto_us) for ending in endings)
     rto_s = inf if any(map(_leaves_vm_without_node, endings)) else outage_s
-    rpo_s = recovery_point_s(design, instants, verdict)
+    rpo_s = recovery_point_s(design, verdict)
+    takeovers = _takeovers(design, endings)
     return Effect(
         # The failure and its outcome
         event=format_target(instants),
         title=describe(design, instants),
         case=_case(design, instants),
-        reason=sentences(worse.reason, worded_for(_RACE, design) if is_race else None),
-        impact=impact_of(design, worse),
+        reason=sentences(worse.reason, worded_for(_RACE, design) if is_race else None, _takeovers_text(takeovers)),
+        impact=_with_takeover_words(impact_of(design, worse), worse, takeovers),
         outcome=worse.outcome,
         response=_response(worse.outcome, moves=moves),
         changes_site=moves,
@@ -230,8 +241,30 @@ def _effect(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> 
         # The VMs that the design does not mean to recover
         left_out=worse.left_out,
         planned_off_count=planned_off_count(design, worse),
-        loses_only_copy=_loses_only_copy(design, instants, worse.left_out, worse.after),
+        loses_only_copy=loses_only_copy(design, worse.left_out, worse.after),
+        takeovers=takeovers,
     )
+
+
+def _takeovers(design: Design, endings: Iterable[Verdict]) -> tuple[Takeover, ...]:
+    """Return each member's slowest takeover in any ending of a race."""
+    found = [takeover for ending in endings for takeover in takeovers_in(design, ending)]
+    by_member = group_by(found, lambda takeover: takeover.member)
+    return tuple(max(own, key=lambda takeover: (takeover.time_s, takeover.loss_s)) for own in by_member.values())
+
+
+def _takeovers_text(takeovers: Sequence[Takeover]) -> Message | None:
+    return sentence_of(takeovers_clause(takeovers)) if takeovers else None
+
+
+def _with_takeover_words(impact: Impact, ending: Verdict, takeovers: Sequence[Takeover]) -> Impact:
+    note = takeovers_note(takeovers)
+    if note is None:
+        return impact
+    if ending.outcome is not Outcome.N or ending.left_out:
+        return evolve(impact, notes=(*impact.notes, note))
+    tone = Judgement.GOOD if all(takeover.is_automatic for takeover in takeovers) else Judgement.DOUBTFUL
+    return Impact(capitalised(note), tone, impact.notes)
 
 
 @record
@@ -278,9 +311,9 @@ def single_kind(design: Design, effect: Effect) -> FailureKind | None:
     return _single_losses(design).get(loss)
 
 
-def recovery_point_s(design: Design, instants: tuple[Instant, ...], verdict: Verdict) -> float:
+def recovery_point_s(design: Design, verdict: Verdict) -> float:
     """Return the age of the newest write that is sure to survive, in any ending of a race."""
-    return max(_recovery_point_s(design, instants, ending) for ending in _endings(verdict))
+    return max(lost_time_s(design, ending) for ending in _endings(verdict))
 
 
 @memoize(same=is_same_to_rules)
@@ -322,26 +355,6 @@ def _endings(verdict: Verdict) -> Iterator[Verdict]:
         yield verdict
     for _, branch in verdict.branches:
         yield from _endings(branch)
-
-
-def _recovery_point_s(design: Design, instants: tuple[Instant, ...], ending: Verdict) -> float:
-    """An asynchronous replica lags by its cycles. Lost storage that leaves a VM without any copy has no bound."""
-    if ending.data_loss is DataLoss.NONE:
-        stranded = (vm.vm for vm in left_down(ending) if vm.outcome is Outcome.O)
-        return inf if _loses_only_copy(design, instants, stranded, ending.after) else 0.0
-    if ending.data_loss is DataLoss.INTERVAL:
-        return replica_lag_s(design, ending)
-    luns = design.luns
-    if len(ending.vms) < len(design.vms):
-        luns = tuple(design.lun(key) for vm in ending.vms for key in design.vm(vm.vm).luns)
-    cycle_s = max((lun.cycle_s for lun in luns if lun.mode is ReplicationMode.ASYNC), default=0)
-    return limits.ASYNC_CYCLES.value * cycle_s if ending.data_loss is DataLoss.SECONDS and cycle_s else inf
-
-
-def _loses_only_copy(design: Design, instants: tuple[Instant, ...], vm_ids: Iterable[str], after: Condition) -> bool:
-    """Whether a site or an array is lost with the only current disks of one of these VMs."""
-    loses_storage = any(loss.kind in {LossKind.SITE, LossKind.ARRAY} for instant in instants for loss in instant)
-    return loses_storage and any(has_lost_disks(design, design.vm(vm_id), after) for vm_id in vm_ids)
 
 
 def _kind(element: Element) -> FailureKind:

@@ -11,6 +11,7 @@ from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined, l
 from designer.assessment.ransomware import Attack
 from designer.assessment.recovery import Certainty, Means
 from designer.assessment.recovery_texts import loss_note, outage_cell, outage_clause
+from designer.assessment.takeover_texts import takeovers_note
 from designer.assessment.targets import exceeds_rto
 from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, msg_in, msg_n, with_commas
@@ -72,7 +73,7 @@ def brief_answer(kind: FailureKind, worst: WorstCase) -> Message:
         how = msg_in("recovery", "from backup")
     elif recovery.means is Means.MANUAL:
         how = msg_in("recovery", "manual")
-    elif kind is FailureKind.NODE:
+    elif kind is FailureKind.NODE and not recovery.takeovers:
         how = msg_n("{n} VM", "{n} VMs", recovery.count)
     else:
         how = msg_in("recovery", "automatic")
@@ -101,13 +102,15 @@ def site_then_node_answer(design: Design, effect: Effect | None) -> OverviewAnsw
     if planned:
         note = joined(by_hand, todays_load_note(design))
         return OverviewAnswer(left_out_note(planned, planned), effect.explanation, note, None, effect.event)
-    note = joined(None if effect.is_automatic else msg("manual intervention"), todays_load_note(design))
-    return OverviewAnswer(msg("All VMs run again"), effect.explanation, note, None, effect.event)
+    by_hand = None if effect.is_automatic else msg("manual intervention")
+    note = joined(by_hand, takeovers_note(effect.takeovers), todays_load_note(design))
+    label = msg("The other VMs run again") if effect.takeovers else msg("All VMs run again")
+    return OverviewAnswer(label, effect.explanation, note, None, effect.event)
 
 
 def kept_data_note(effect: Effect) -> Message | None:
     """Say what an answer only implies; None if data is lost."""
-    if effect.rpo_s:
+    if effect.rpo_s or any(takeover.loss_s for takeover in effect.takeovers):
         return None
     return msg("no protected VM loses data") if effect.loses_only_copy else msg("no data lost")
 
@@ -134,12 +137,14 @@ def _recovery_answer(design: Design, kind: FailureKind, worst: WorstCase, *, wit
     loss = _loss_note(design, worst)
     data = loss or failure_words_of(design).exposure(failure.protection_note for failure in (effect, *worst.effects))
     left_out = None if _are_all_off(design, worst) else _left_out_note(worst, is_brief=bool(time and data))
+    is_told_by_label = effect.takeovers == worst.takeovers and not (effect.stopped_count or effect.left_out)
+    takeovers = None if is_told_by_label else takeovers_note(worst.takeovers)
     is_late = any(exceeds_rto(design, failure) for failure in worst.effects)
     rating = rate_worst(design, worst.effects)
     return OverviewAnswer(
         text=msg("No restart") if _only_pauses_io(worst) else counting_label or effect.impact.label,
         reason=effect.explanation,
-        note=joined(count, time, data, left_out, msg("misses the RTO") if is_late else None),
+        note=joined(count, time, data, takeovers, left_out, msg("misses the RTO") if is_late else None),
         tone=rating.tone,
         event=effect.event,
         loss=loss,
@@ -181,20 +186,22 @@ def _are_all_off(design: Design, worst: WorstCase) -> bool:
 
 
 def _only_pauses_io(worst: WorstCase) -> bool:
-    return worst.gravest.response is Means.UNAFFECTED and worst.io_pause_s > 0
+    return worst.gravest.response is Means.UNAFFECTED and worst.io_pause_s > 0 and not worst.takeovers
 
 
 def _time_note(worst: WorstCase, *, with_time: bool) -> Message | None:
     if _only_pauses_io(worst):
         return msg("I/O pauses for {time}", time=worst.io_pause_text)
-    if not with_time or worst.rto_s in {0, inf}:
+    if not with_time or worst.rto_s == inf or not worst.recovery.time_s:
         return None
     time = outage_cell(worst.recovery)
     return msg("{time} at worst", time=time) if worst.gravest.is_race else time
 
 
 def _loss_note(design: Design, worst: WorstCase) -> Message | None:
-    lossiest = worst.lossiest
+    lossiest, recovery = worst.lossiest, worst.recovery
+    if recovery.loss_s > recovery.of_vms.loss_s:
+        return loss_note(recovery)
     if lossiest.data_loss is DataLoss.INTERVAL:
         return lost_data_note(lossiest.rpo_s)
     if lossiest.is_loss_assumed:

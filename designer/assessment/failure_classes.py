@@ -173,7 +173,7 @@ def _cause(design: Design, evaluation: Evaluation, group: TierGroup | None = Non
 
     With a ``group``, only the harm to that tier's VMs counts.
     """
-    verdict = evaluation.verdict
+    verdict = evaluation.judged_verdict(design)
     if evaluation.effect.of_tier(group.name if group else None).data_loss is DataLoss.SINCE_SUSPEND:
         return Cause.STALE_COPY
     counted = verdict

@@ -52,13 +52,15 @@ class TierLine:
 
     def vms(self, design: Design) -> Message:
         """Name the VMs as a subject. They are counted unless they all run again by themselves."""
-        if not self.recovery.is_automatic:
+        if not self.recovery.of_vms.is_automatic:
             vms = self._counted(design)
             is_unplanned = self.is_left_out and not self.effect.planned_off_count
             return msg("{vms} without a replica", vms=vms) if is_unplanned else vms
         if any(self.tiers):
             return msg("the {tiers} VMs", tiers=self._names)
         if self.tiers and ranked_tiers(design)[0]:
+            return msg("the other VMs")
+        if self.recovery.takeovers:
             return msg("the other VMs")
         return msg("the protected VMs") if self.tiers or self.worst.left_out_note else msg("all VMs")
 
@@ -120,7 +122,7 @@ def _parts(worst: WorstCase) -> Iterator[bool]:
         yield False
         return
     is_planned = most_off.planned_off_count > 0
-    if worst.off_count > most_off.planned_off_count or (worst.rto_s and not is_planned):
+    if worst.off_count > most_off.planned_off_count or (worst.rto_s and not is_planned) or worst.takeovers:
         yield False
     yield True
 
@@ -133,7 +135,7 @@ def _result(design: Design, worst: WorstCase) -> object:
     is_late = any(exceeds_rto(design, effect) for effect in worst.effects)
     loses_too_much = any(exceeds_rpo(design, effect) for effect in worst.effects)
     # An outcome's words count these VMs, and so hold for one tier only.
-    counted = gravest.not_started, gravest.left_out
+    counted = gravest.not_started, gravest.left_out, worst.takeovers
     return recovery, loss, is_late, loses_too_much, counted
 
 

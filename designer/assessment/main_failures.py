@@ -24,7 +24,7 @@ def server_failure_text(variant: Assessment) -> Message | None:
     if worst is None:
         return None
     design, line = variant.design, TierLine((), worst)
-    vms = msg("its VMs") if line.recovery.is_automatic else line.vms(design)
+    vms = msg("its VMs") if line.recovery.of_vms.is_automatic else line.vms(design)
     return sentences(_if_it_happens(design, worst, recovery_clause(line.recovery, vms)), *provisos(design, line))
 
 
@@ -34,8 +34,8 @@ def worst_site_loss(variant: Assessment) -> WorstCase | None:
     losses = [effect for effect in variant.singles.of(FailureKind.SITE) if effect.is_felt]
     if not losses:
         return None
-    if any(effect.of_tier(leading).is_harmful for effect in losses):
-        losses = [effect for effect in losses if effect.is_harmful]
+    if any(_needs_telling(effect.of_tier(leading)) for effect in losses):
+        losses = list(filter(_needs_telling, losses))
     return WorstCase(tuple(losses))
 
 
@@ -77,6 +77,10 @@ def failure_clause(design: Design, effect: Effect) -> Message:
     """Say what one failure does to the VMs that the design covers, or to the others if it covers none."""
     covers_none = len(effect.left_out) == len(failure_words_of(design).production_vms(design))
     return TierLine((), WorstCase((effect,)), is_left_out=covers_none).clause(design)
+
+
+def _needs_telling(effect: Effect) -> bool:
+    return effect.is_harmful or bool(effect.judged_takeovers)
 
 
 def _harm(effect: Effect) -> tuple[float, ...]:

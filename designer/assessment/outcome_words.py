@@ -5,20 +5,19 @@ from enum import StrEnum
 from math import inf
 
 from designer.analysis.caveats import has_synchronous_replica
+from designer.analysis.recovery_point import replica_lag_s
 from designer.assessment.by_architecture import failure_words_of
-from designer.base.record import evolve, record
+from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in, msg_n, with_semicolons
 from designer.base.units import duration_text, microseconds
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.model.tiers import is_from_backup
-from designer.replica.clusters import clusters_of
-from designer.replica.sizing import replicated_vms, schedule_of
+from designer.replica.sizing import replicated_vms
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.single_failures import worse_ending
 from designer.resilience.evaluation.summary import changes_site, only_of
 from designer.resilience.evaluation.verdict import Verdict
-from designer.resilience.failover.replica_failover import load_after
 from designer.storage.failover_table import DataLoss
 from designer.storage.racks import SiteText, worded_for
 from designer.topology.down import Down
@@ -223,16 +222,6 @@ def stay_off_note(design: Design, count: int) -> Message:
 
 def planned_off_count(design: Design, verdict: Verdict) -> int:
     return sum(is_from_backup(design, design.vm(vm_id)) for vm_id in verdict.left_out)
-
-
-def replica_lag_s(design: Design, verdict: Verdict) -> float:
-    """Return what a failover to the replicas loses. With tiers, the intervals of the verdict's own VMs count."""
-    load = load_after(design, verdict.after)
-    losing = (design.vm(vm.vm) for vm in verdict.affected if vm.data_loss is DataLoss.INTERVAL)
-    if design.cluster.requirements.tiers:
-        intervals = (schedule_of(clusters_of(design).settings, vm).interval_s for vm in losing)
-        load = evolve(load, interval_s=max(intervals, default=load.interval_s))
-    return load.rpo_s
 
 
 def lost_data_note(rpo_s: float) -> Message:

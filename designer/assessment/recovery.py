@@ -8,7 +8,8 @@ from enum import Enum, IntEnum, auto
 from math import inf
 
 from designer.backup.restore import Restore
-from designer.base.record import record
+from designer.base.record import evolve, record
+from designer.model.services import Takeover
 
 
 class Means(IntEnum):
@@ -45,7 +46,11 @@ class Certainty(Enum):
 
 @record
 class Recovery:
-    """``time_s`` is the time until the last of the ``count`` VMs runs again; infinite where it has no bound."""
+    """``time_s`` is the time until the last of the ``count`` VMs runs again; infinite where it has no bound.
+
+    With ``takeovers``, the means, the time and the loss are the worst of the VMs and the services together. What a
+    directory can lose is said of the directory alone, and is no part of that loss.
+    """
 
     means: Means
     count: int
@@ -53,6 +58,24 @@ class Recovery:
     loss: LostData = LostData.NONE
     loss_s: float = 0.0
     certainty: Certainty = Certainty.ESTIMATE
+    takeovers: tuple[Takeover, ...] = ()
+    before_takeovers: "Recovery | None" = None
+
+    @property
+    def of_vms(self) -> "Recovery":
+        return self.before_takeovers or self
+
+    def with_takeovers(self, takeovers: tuple[Takeover, ...]) -> "Recovery":
+        if not takeovers:
+            return self
+        time_s = max(takeover.time_s for takeover in takeovers)
+        joined = evolve(self, time_s=max(self.time_s, time_s), takeovers=takeovers, before_takeovers=self)
+        if time_s:
+            is_automatic = all(takeover.is_automatic for takeover in takeovers)
+            joined = evolve(joined, means=max(self.means, Means.FAILOVER if is_automatic else Means.MANUAL))
+        loss_s = max((takeover.loss_s for takeover in takeovers if not takeover.is_of_directory), default=0)
+        loss = LostData.UNREPLICATED if loss_s == inf else LostData.TIMED
+        return evolve(joined, loss=loss, loss_s=loss_s) if loss_s > self.loss_s else joined
 
     @property
     def is_automatic(self) -> bool:

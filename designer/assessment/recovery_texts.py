@@ -7,8 +7,9 @@ data is lost". Clauses are in lower case and have no full stop. A target is word
 from math import inf
 
 from designer.assessment.recovery import Certainty, LostData, Means, Recovery, recovery_by
+from designer.assessment.takeover_texts import takeovers_clause
 from designer.backup.restore import Restore, estimate_text
-from designer.base.texts import Message, msg, msg_in, msg_n, sentence_of, sentences, with_commas
+from designer.base.texts import Message, msg, msg_in, msg_n, sentence_of, sentences, with_commas, with_semicolons
 from designer.base.units import exact_duration_text, microseconds
 from designer.model.policy import RecoveryTargets
 
@@ -62,12 +63,16 @@ def loss_note(recovery: Recovery) -> Message | None:
 
 
 def recovery_clause(recovery: Recovery, vms: Message | None = None) -> Message:
+    if recovery.takeovers:
+        return _with_takeovers(recovery, recovery_clause(recovery.of_vms, vms), with_loss=True)
     outage, loss = outage_clause(recovery, vms), loss_clause(recovery)
     return msg("{outage}, and {loss}", outage=outage, loss=loss) if loss else outage
 
 
 def outage_clause(recovery: Recovery, vms: Message | None = None) -> Message:
     """``vms`` is the subject. It is plural where the recovery is automatic, and otherwise counts the VMs."""
+    if recovery.takeovers:
+        return _with_takeovers(recovery, outage_clause(recovery.of_vms, vms), with_loss=False)
     n = recovery.count
     vms = vms or msg_n("{n} VM", "{n} VMs", n)
     if not n and not recovery.is_automatic:  # only VMs that did not run before are hit
@@ -85,6 +90,12 @@ def outage_clause(recovery: Recovery, vms: Message | None = None) -> Message:
         Means.LOST: msg_n("{vms} is lost with every backup", "{vms} are lost with every backup", n, vms=vms),
     }
     return clauses[recovery.means]
+
+
+def _with_takeovers(recovery: Recovery, of_vms: Message, *, with_loss: bool) -> Message:
+    """That all VMs keep running would not be true of the members."""
+    are_vms_hit = recovery.of_vms.means is not Means.UNAFFECTED
+    return with_semicolons(of_vms if are_vms_hit else None, takeovers_clause(recovery.takeovers, with_loss=with_loss))
 
 
 def _restore_clause(recovery: Recovery, vms: Message, time: Message) -> Message:

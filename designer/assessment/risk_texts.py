@@ -11,6 +11,7 @@ from designer.assessment.failure_names import event_clause
 from designer.assessment.outcome_words import left_out_note, stay_off_note
 from designer.assessment.recovery import Certainty, Means, Recovery
 from designer.assessment.stopped_replication import lone_replicators_text
+from designer.assessment.takeover_texts import takeovers_explanation
 from designer.assessment.targets import rto_text
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences, without_full_stop
 from designer.model.design import Design
@@ -35,6 +36,14 @@ def line_explanation(design: Design, failure: FailureClass, line: TierLine, line
 
 def what_happens(design: Design, failure: FailureClass) -> Message:
     """Say in a sentence or two what a class does to the VMs that the design covers, without time and loss of data."""
+    takeovers = failure.worst.takeovers
+    if not takeovers:
+        return _what_happens_to_vms(design, failure)
+    are_vms_hit = failure.worst.recovery.of_vms.means is not Means.UNAFFECTED
+    return sentences(_what_happens_to_vms(design, failure) if are_vms_hit else None, takeovers_explanation(takeovers))
+
+
+def _what_happens_to_vms(design: Design, failure: FailureClass) -> Message:
     worst = failure.worst
     effect = worst.gravest
     if effect.is_harmful:

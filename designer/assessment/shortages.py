@@ -23,6 +23,7 @@ from designer.base.units import rate_text
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, SizedPart
 from designer.model.design import Design
 from designer.model.policy import FailureCase
+from designer.model.services import partnered_ids
 from designer.model.tiers import is_from_backup
 from designer.model.workload import VirtualMachine
 from designer.planning.sizing.links import is_wan_short, wan_need_mbit
@@ -140,8 +141,10 @@ def shortage_checks(
 
 
 def vms_without_copy(design: Design) -> list[VirtualMachine]:
-    """Return the VMs that are not restored from backup, but lack a place at the second site."""
-    return [vm for vm in structure_of(design).left_out_vms(design) if not is_from_backup(design, vm)]
+    """Return the VMs that are not restored from backup, and have neither a place nor a partner at the second site."""
+    partnered = partnered_ids(design)
+    left_out = structure_of(design).left_out_vms(design)
+    return [vm for vm in left_out if not is_from_backup(design, vm) and vm.id not in partnered]
 
 
 def _usual_remedy(*, is_assumed: bool) -> Message:

@@ -122,8 +122,8 @@ def _case_checks(
     if targets.is_automatic and case is FailureCase.SITE and (not design.is_stretched or worst.rto_s == inf):
         # Not to recover at all is a second miss, and worse than needing an administrator.
         yield _recovery(design, case, worst, targets, must_be_automatic=False)
-    yield _recovery_time(design, case, worst.slowest, targets.rto_s)
-    yield _recovery_point(design, case, worst.lossiest, targets.rpo_s)
+    yield _recovery_time(design, case, worst.latest, targets.rto_s)
+    yield _recovery_point(design, case, worst.oldest_data, targets.rpo_s)
 
 
 def _of_tier(check: TargetCheck, name: str) -> TargetCheck:
@@ -147,7 +147,7 @@ def capacity_checks(design: Design) -> tuple[TargetCheck, ...]:
 
 def exceeds_rto(design: Design, effect: Effect) -> bool:
     return any(
-        targets.rto_s is not None and own.final_rto_s > targets.rto_s for own, targets in _targeted(design, effect)
+        targets.rto_s is not None and own.judged_rto_s > targets.rto_s for own, targets in _targeted(design, effect)
     )
 
 
@@ -163,7 +163,7 @@ def lacks_only_wait(design: Design, effect: Effect) -> bool:
 
 def exceeds_rpo(design: Design, effect: Effect) -> bool:
     return any(
-        targets.rpo_s is not None and own.final_rpo_s > targets.rpo_s for own, targets in _targeted(design, effect)
+        targets.rpo_s is not None and own.judged_rpo_s > targets.rpo_s for own, targets in _targeted(design, effect)
     )
 
 
@@ -188,13 +188,17 @@ def _targeted(design: Design, effect: Effect) -> Iterator[tuple[Effect, Recovery
 
 def rto_text(effect: Effect) -> Message:
     if effect.final_rto_s < inf:
-        return estimate_text(effect.final_rto_s)
+        return estimate_text(effect.judged_rto_s)
     restore = effect.deciding_restore
     return outage_cell(recovery_by(restore)) if restore and restore.last.rto_s == inf else msg("until repair")
 
 
 def rpo_text(effect: Effect) -> Message:
-    return BACKUPS_LOST if effect.final_loss is LostData.ALL else estimate_text(effect.final_rpo_s)
+    if effect.final_loss is LostData.ALL:
+        return BACKUPS_LOST
+    time = estimate_text(effect.judged_rpo_s)
+    is_of_directory = effect.judged_rpo_s > max(effect.final_rpo_s, effect.recovery.loss_s)
+    return msg("{time} of directory changes", time=time) if is_of_directory else time
 
 
 def _covered(design: Design, case: FailureCase) -> Message:
@@ -212,11 +216,14 @@ def _recovery(
 ) -> TargetCheck:
     """Where manual recovery is accepted, an administrator must still be able to start or restore every VM."""
     effect = worst.gravest if must_be_automatic or worst.rto_s < inf else worst.slowest
+    by_hand = (failure for failure in worst.effects if not _is_automatic(failure))
+    if must_be_automatic and _is_automatic(effect):
+        effect = next(by_hand, effect)
     is_partial = any(each.left_out for each in worst.effects)
     recovery = msg("Recovery of the replicated VMs") if is_partial else msg("Recovery of all VMs")
     can_recover = all(_recovers(failure, targets) for failure in worst.effects)
-    is_met = effect.is_automatic if must_be_automatic else can_recover
-    result = msg("no administrator needed") if effect.is_automatic else effect.impact.text
+    is_met = _is_automatic(effect) if must_be_automatic else can_recover
+    result = msg("no administrator needed") if _is_automatic(effect) else effect.impact.text
     if effect.recovery.needs_backup:
         result = recovery_clause(effect.recovery)
     return TargetCheck(
@@ -229,6 +236,10 @@ def _recovery(
         effect,
         case=case,
     )
+
+
+def _is_automatic(effect: Effect) -> bool:
+    return effect.is_automatic and all(takeover.is_automatic for takeover in effect.judged_takeovers)
 
 
 def _restart_on_site(design: Design, nodes: tuple[Effect, ...]) -> Iterator[TargetCheck]:
@@ -253,7 +264,7 @@ def _recovery_time(design: Design, case: FailureCase, slowest: Effect, target: i
         msg("Recovery time (RTO)"),
         None if target is None else exact_duration_text(microseconds(target)),
         rto_text(slowest),
-        None if target is None else slowest.final_rto_s <= target,
+        None if target is None else slowest.judged_rto_s <= target,
         _covered(design, case),
         slowest,
         case=case,
@@ -266,7 +277,7 @@ def _recovery_point(design: Design, case: FailureCase, lossiest: Effect, target:
         msg("Data loss (RPO)"),
         None if target is None else exact_duration_text(microseconds(target)),
         rpo_text(lossiest),
-        None if target is None else lossiest.final_rpo_s <= target,
+        None if target is None else lossiest.judged_rpo_s <= target,
         _covered(design, case),
         lossiest,
         case=case,

@@ -4,10 +4,11 @@ from designer.assessment.assess import Assessment
 from designer.assessment.effect import WorstCase, worst_case
 from designer.assessment.recovery import Means
 from designer.assessment.recovery_texts import recovery_clause, recovery_phrase
+from designer.assessment.takeover_texts import takeovers_note
 from designer.assessment.target_texts import required_text
 from designer.assessment.targets import rpo_text, rto_text
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, with_semicolons
 from designer.model.policy import FailureCase
 from designer.model.tiers import TierGroup, tier_groups
 
@@ -74,6 +75,8 @@ def _achieved(worst: WorstCase | None) -> Message:
         return recovery_clause(worst.recovery)
     if worst and worst.left_out_result:
         return recovery_clause(worst.left_out_recovery) if worst.restore else worst.left_out_result
-    if worst is None or not (worst.rto_s or worst.rpo_s):
+    if worst is None or not (worst.rto_s or worst.rpo_s or worst.takeovers):
         return msg("no impact")
-    return recovery_phrase(rto_text(worst.slowest), rpo_text(worst.lossiest), is_automatic=worst.gravest.is_automatic)
+    is_automatic = worst.gravest.is_automatic and worst.recovery.is_automatic
+    phrase = recovery_phrase(rto_text(worst.latest), rpo_text(worst.oldest_data), is_automatic=is_automatic)
+    return with_semicolons(phrase, takeovers_note(worst.takeovers))

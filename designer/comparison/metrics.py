@@ -63,6 +63,8 @@ def worst_recovery(variant: Assessment, kind: FailureKind, coverage: Message) ->
         return NOT_APPLICABLE
     slowest = max(effects, key=lambda effect: (effect.outage_s, effect.gravity))
     cell = CriterionValue(None if slowest.outage_s == inf else slowest.outage_s, slowest.explanation)
+    if (takeover_s := max(effect.takeover_gravity[0] for effect in effects)) > slowest.outage_s:
+        cell = CriterionValue(takeover_s, WorstCase(effects).latest.explanation)
     if slowest.recovery.needs_backup:
         time_s = max(effect.final_rto_s for effect in effects)
         cell = replace(cell, value=None if time_s == inf else time_s, told=rto_text(WorstCase(effects).slowest))

@@ -29,6 +29,7 @@ from designer.comparison.ranking.order import (
     standing,
 )
 from designer.comparison.suggestion import Suggestion
+from designer.comparison.unmarked_services import unmarked_at_both_sites
 from designer.costs.older_prices.converting import with_kept_quotations
 from designer.editing.commands.reshape import AddDerivedDesign
 from designer.editing.support.naming import free_id
@@ -112,6 +113,9 @@ def _without_set_values(assessor: Assessor, order: Sequence[Assessment], step: C
 def _released(assessor: Assessor, variant: Assessment, kinds: Collection[ValueKind]) -> _Release | None:
     """None if no set value of these kinds would change. An array's entered capacity is a quoted one, and stays."""
     design = assessor.project.design(variant.design.id)
+    # Automatic placement would replicate a VM whose partner runs at the standby. Compare offers the mark instead.
+    if ValueKind.SECOND_COPY in kinds and design.replica is not None and unmarked_at_both_sites(design):
+        return None
     released = with_automatic(design, kinds).evolve(arrays=design.arrays)
     if released == design or not can_be_sized(design):
         return None

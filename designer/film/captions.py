@@ -21,7 +21,7 @@ from designer.engine.kernel.state import (
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.narration.by_architecture import simulation_warnings
-from designer.engine.narration.results import headline
+from designer.engine.narration.results import headline, partner_texts
 from designer.engine.operations.volume_move import volume_moves
 from designer.film.planned_captions import PLANNED_TELLERS
 from designer.film.replica_captions import REPLICA_TELLERS, failover_ending, protection_texts
@@ -59,8 +59,11 @@ def opening_caption(design: Design, timeline: Timeline) -> Caption:
 
 def closing_caption(design: Design, timeline: Timeline, notes: Sequence[Message] = ()) -> Caption:
     """Tell the outcome, whether it was only one ending of a race, and the notes of a generated scenario."""
-    tell = _headline_caption if needs_headline(timeline) else _outcome_caption
-    title, detail = tell(design, timeline)
+    if needs_headline(timeline):
+        title, detail = _headline_caption(design, timeline)
+    else:
+        title, detail = _outcome_caption(design, timeline)
+        notes = (*partner_texts(design, timeline), *notes)
     race = _race_text(design, timeline)
     return title, sentences(detail, race, *notes) if race or notes else detail
 

@@ -39,7 +39,15 @@ from designer.model.surroundings import ArrowHeads, BoxIcon
 from designer.model.switch import NetworkLayout, Teaming
 from designer.model.view import View
 from designer.model.witness import WitnessKind
-from designer.model.workload import FurtherKind, MemoryKind, RestartAction, ServiceRole, StartPriority, WorkloadKind
+from designer.model.workload import (
+    FurtherKind,
+    MemoryKind,
+    RestartAction,
+    ServiceKind,
+    ServiceRole,
+    StartPriority,
+    WorkloadKind,
+)
 
 _NAMES: tuple[tuple[Enum, Message | str], ...] = (
     (SiteRole.PRIMARY, msg_in("role of a site", "Primary")),
@@ -97,6 +105,9 @@ _NAMES: tuple[tuple[Enum, Message | str], ...] = (
     (ServiceRole.DOMAIN_CONTROLLER, msg("Domain controller")),
     (ServiceRole.DNS, "DNS"),
     (ServiceRole.DOMAIN_CONTROLLER_AND_DNS, msg("Domain controller and DNS")),
+    (ServiceKind.CONTROLLERS, msg("Domain controllers")),
+    (ServiceKind.SYNC_GROUP, msg("Synchronous availability group")),
+    (ServiceKind.ASYNC_GROUP, msg("Asynchronous availability group")),
     (WorkloadKind.VIRTUAL_MACHINE, msg("Virtual machine")),
     (WorkloadKind.FILE_SERVER, msg("File server")),
     (WorkloadKind.SQL_SERVER, "SQL Server"),

@@ -349,6 +349,10 @@ ELEMENT_MEANINGS: dict[str, Meaning] = {
             "should not share a node."
         )
     ),
+    "VirtualMachine.service_kind": Meaning(
+        msg("If the VM stays off or misses its targets, a running VM of the same service and kind takes over."),
+        standing=JUDGEMENT,
+    ),
     "VirtualMachine.service_role": Meaning(
         msg("Whether the cluster depends on this VM to start, as a domain controller or DNS server."),
         standing=JUDGEMENT,

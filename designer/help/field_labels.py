@@ -465,6 +465,7 @@ _LABELS: dict[str, Message] = {
     "schema": msg("Schema version"),
     "sequence": msg("Actions"),
     "service": msg("Service"),
+    "service_kind": msg("Protects itself as"),
     "service_name": msg("Service or instance name"),
     "service_role": msg("Service role"),
     "start_ms": msg("Service start time"),

@@ -87,6 +87,15 @@ class ServiceRole(StrEnum):
     DOMAIN_CONTROLLER_AND_DNS = "domain-controller-and-dns"
 
 
+class ServiceKind(StrEnum):
+    """How the VMs of one service take over from each other (docs/services.md)."""
+
+    CONTROLLERS = "controllers"
+    SYNC_GROUP = "sync-group"
+    ASYNC_GROUP = "async-group"
+
+
+SERVICE_NAME_LENGTH = 80
 _CONTROLLER_NAME = re.compile(r"([a-z]+[-_])?(ad)?dc[-_]?\d+(\..*)?", re.IGNORECASE)
 
 
@@ -134,7 +143,8 @@ class VirtualMachine(Frozen):
     guest_os: str = Field(default="Windows Server 2008 R2 SP1", max_length=80)
     address: AddressText = ""
     priority: StartPriority = StartPriority.MEDIUM
-    service: str = Field(default="", max_length=80)
+    service: str = Field(default="", max_length=SERVICE_NAME_LENGTH)
+    service_kind: ServiceKind | None = None
     service_role: ServiceRole = ServiceRole.OTHER
     time_sensitive: bool = False
     kind: Annotated[WorkloadKind, INDIVIDUAL] = WorkloadKind.VIRTUAL_MACHINE
@@ -161,7 +171,7 @@ class VirtualMachine(Frozen):
     tier: str = Field(default="", max_length=TIER_NAME_LENGTH)
     """The name of its tier. Without one, it has the design's targets."""
     kept_local: bool = False
-    """Whether sizing has confined it to one site for its tier's sake, and undoes that when the tier changes."""
+    """Whether sizing has confined it to one site for its tier's or its service's sake, and may undo that."""
     generation: int | None = Field(default=None, ge=1, le=2)
     """1 boots by BIOS and 2 by UEFI; None follows the guest."""
     networks: NetworksText = ""
@@ -209,7 +219,7 @@ class VirtualMachine(Frozen):
         """Equivalence key that ignores names, LUNs, size, load and guest settings."""
         load = {"disk_gib", "vcpus", "memory", "dirty_mib_s", "hot_set_mib", "measured_millicores", "used_disk_gib"}
         load |= {"write_mib_s", "peak_write_mib_s", "measured_write_mib_s", "measured_peak_mib_s"}
-        guest = {"guest_os", "address", "service", "service_role", "time_sensitive", "home_site"}
+        guest = {"guest_os", "address", "service", "service_kind", "service_role", "time_sensitive", "home_site"}
         guest |= {"generation", "networks", "disconnected_adapters", "shared_disks", "has_raw_disk"}
         names = {"id", "name", "sort_name", "network_name", "service_name"}
         addresses = "" if self.is_vm else str(len(self.addresses))

@@ -13,6 +13,7 @@ from designer.base.units import MIB_PER_GIB
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.policy import ClusterSettings
+from designer.model.services import services_of
 from designer.model.workload import USUAL_DISK_GIB, VOLUME_FILL_PERCENT, VirtualMachine
 
 USUAL_CHANGE_PERCENT = 5.0
@@ -181,6 +182,21 @@ def _highest_vm_peak_mib_s(streams: Iterable[Stream]) -> float:
 @memoize(same=lambda a, b: a.vms is b.vms and a.luns is b.luns and a.cluster is b.cluster)
 def write_load(design: Design) -> WriteLoad:
     return WriteLoad(design.vms, design.luns, entered_change_percent(design), design.cluster.host_peak_mib_s)
+
+
+def group_senders(design: Design) -> list[str]:
+    """Return an availability group's active member once for each copy of its writes that crosses between the sites.
+
+    In a stretched cluster, any other member may run at the other site.
+    """
+    senders = []
+    for group in (service for service in services_of(design) if service.is_group):
+        home = design.node(group.active.node).site
+        for member in group.members:
+            may_be_away = design.is_stretched or design.node(member.node).site != home
+            if may_be_away and member is not group.active:
+                senders.append(group.active.id)
+    return senders
 
 
 def with_change_percent(cluster: ClusterSettings, percent: float | None) -> ClusterSettings:

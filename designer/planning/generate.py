@@ -25,6 +25,11 @@ from designer.model.set_values import (
 from designer.model.site import SiteRole
 from designer.model.tiers import tier_groups
 from designer.model.value_kind import ValueKind
+from designer.planning.availability_groups import (
+    members_for_standby,
+    with_members_at_standby,
+    without_replicas_of_groups,
+)
 from designer.planning.network.switching import with_fitting_switches
 from designer.planning.repository_boxes import with_repository_boxes
 from designer.planning.sizing.capacity import with_sized_arrays, with_sized_drives, with_sized_volumes
@@ -65,7 +70,9 @@ def generate(design: Design) -> Design:
     start = design
     # Votes decide whether VMs can be kept at one site, so they come before the placement.
     design = with_votes(design)
-    design = _with_second_copies(design)
+    moved_ids = members_for_standby(design)
+    design = _with_second_copies(with_members_at_standby(design, moved_ids))
+    design = without_replicas_of_groups(design, moved_ids)
     design = _with_placed_vms(design)
     design = with_generated_values(with_packed_volumes(design))
     if design.listed_sizes.switches:  # the usual sizes already follow each change of the network

@@ -11,6 +11,7 @@ from math import ceil, inf
 from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import msg
+from designer.base.units import MIB_PER_GIB
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.policy import FailureCase
@@ -19,7 +20,7 @@ from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.model.site import SiteRole
 from designer.model.tiers import tier_of, tier_targets
 from designer.model.workload import VirtualMachine
-from designer.model.write_load import DAY_S, USUAL_CHANGE_PERCENT, WriteRate, changed_mib_s, write_load
+from designer.model.write_load import DAY_S, USUAL_CHANGE_PERCENT, WriteRate, changed_mib_s, group_senders, write_load
 from designer.replica.links import replica_mbit
 
 PEAK_FACTOR = 3
@@ -51,6 +52,8 @@ class ReplicaLoad:
     growth_percent: int = 0
     log_limit_percent: int = LOG_LIMIT_PERCENT
     """0 for a product of whose logs nothing is known."""
+    group_mbit: float = 0
+    """What availability groups send over the same link in the busiest hour."""
 
     @property
     def mean_mbit(self) -> float:
@@ -65,7 +68,7 @@ class ReplicaLoad:
     @property
     def needed_mbit(self) -> int:
         """The link that carries the peak after growth."""
-        return ceil(self.peak_mbit * (100 + self.growth_percent) / USABLE_PERCENT)
+        return ceil((self.peak_mbit + self.group_mbit) * (100 + self.growth_percent) / USABLE_PERCENT)
 
     @property
     def usable_mbit(self) -> float:
@@ -125,6 +128,7 @@ def replica_load(design: Design, vm_ids: Collection[str] | None = None) -> Repli
 
     Its interval, and so its RPO, is the longest among the replicated VMs. ``vm_ids`` selects some of those.
     """
+    group_mbit = group_peak_mbit(design) if vm_ids is None else 0
     vm_ids = [vm.id for vm in replicated_vms(design)] if vm_ids is None else vm_ids
     load = write_load(design)
     writes = load.of_vms(vm_ids, PEAK_FACTOR, sustained=True)
@@ -138,7 +142,15 @@ def replica_load(design: Design, vm_ids: Collection[str] | None = None) -> Repli
         max(round(writes.peak_mib_s / average, 12), 1) if gib else PEAK_FACTOR,
         design.cluster.requirements.planned_growth_percent,
         LOG_LIMIT_PERCENT if _settings(design).product is ReplicaProduct.HYPER_V else 0,
+        group_mbit,
     )
+
+
+def group_peak_mbit(design: Design) -> float:
+    """Return what the availability groups send between the sites in the busiest hour, before growth."""
+    senders = group_senders(design)
+    peak_mib_s = write_load(design).of_vms(senders, PEAK_FACTOR, sustained=True).peak_mib_s if senders else 0
+    return peak_mib_s / MIB_PER_GIB * GB_PER_GIB * _MBIT_PER_GB
 
 
 def replica_writes(design: Design) -> WriteRate:

@@ -11,6 +11,7 @@ from designer.backup.restore import Restore
 from designer.base.texts import Message, msg, msg_in, msg_n, sentences
 from designer.model.design import Design
 from designer.model.workload import VirtualMachine
+from designer.runbook.services import takeovers_after_loss
 from designer.runbook.steps import RunbookStep, StaffRole
 from designer.runbook.tiers import backup_names, tier_count
 
@@ -39,7 +40,8 @@ def restore_facts(design: Design) -> Iterator[tuple[Message, Message]]:
 
 def restore_step(design: Design, site_id: str, stopped: Iterable[VirtualMachine]) -> Iterator[RunbookStep]:
     """End the procedure for a lost site, if it leaves VMs of a backup tier off or others without a copy."""
-    planned = backup_names(design, stopped)
+    taken_over = {takeover.member for takeover in takeovers_after_loss(design, site_id)}
+    planned = backup_names(design, (vm for vm in stopped if vm.id not in taken_over))
     restore = _restore_after_loss(design, site_id)
     if restore and recovery_by(restore).means is Means.LOST:
         warning = msg("If the site is destroyed, {harm}.", harm=recovery_clause(recovery_by(restore)))

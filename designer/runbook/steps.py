@@ -20,6 +20,7 @@ class StaffRole(StrEnum):
     STORAGE = "storage"
     NETWORK = "network"
     USERS = "users"
+    APPLICATION = "application"
 
     @property
     def label(self) -> Message:
@@ -32,6 +33,7 @@ _ROLES = {
     StaffRole.STORAGE: msg("Storage administrator"),
     StaffRole.NETWORK: msg("Network administrator"),
     StaffRole.USERS: msg("User liaison"),
+    StaffRole.APPLICATION: msg("Application owner"),
 }
 
 

@@ -17,7 +17,7 @@ DOCS = ROOT / "docs"
 PAGES = sorted([*ROOT.glob("*.md"), *DOCS.rglob("*.md"), *(ROOT / "packaging").glob("*.md")])
 CODE = sorted(path for folder in ("designer", "tests", "packaging") for path in (ROOT / folder).rglob("*.py"))
 
-CITATION = re.compile(r"(?<![\w/])docs/[\w/-]+\.md(?:#[\w-]+)?")
+CITATION = re.compile(r"(?<![\w/-])docs/[\w/-]+\.md(?:#[\w-]+)?")
 LINK = re.compile(r"\]\((?!https?:)([^)\s]+)\)")
 QUOTED_PATH = re.compile(r"`((?:designer|tests|packaging|resources)/[\w./-]+)`")
 

@@ -9,23 +9,20 @@ from math import inf
 
 from designer.analysis.figures.free_space import free_space_gib
 from designer.analysis.lookups import cluster_sites, ids
-from designer.backup.mirrors import is_mirrored
+from designer.analysis.recovery_point import has_lost_disks
 from designer.backup.plan import BackupPlan, backup_plan
 from designer.backup.restore import Restore, RestorePath, TierRestore, estimate_text, restore_of, restore_order
 from designer.base.texts import Message, msg, msg_n
-from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.policy import FailureCase
 from designer.model.site import SiteRole
 from designer.model.tiers import tier_of, tier_targets
-from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.packing import memory_need_mib
 from designer.replica.sizing import replicated_vms
 from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.single_failures import left_down
 from designer.resilience.evaluation.verdict import Verdict
-from designer.storage.pool_repair import lost_stores
 
 
 def restore_after(design: Design, ending: Verdict) -> Restore | None:
@@ -80,14 +77,6 @@ def restore_advice(restore: Restore | None) -> Message:
     return msg("Test the restore twice a year.")
 
 
-def has_lost_disks(design: Design, vm: VirtualMachine, after: Condition) -> bool:
-    """Whether no current copy of one of the VM's disks is left. A VM without a LUN has them on its node."""
-    if not vm.luns:
-        return design.node(vm.node).site in after.down.sites
-    lost = lost_stores(design, after.down)
-    return not all(_has_current_copy(lun, lost) for lun in map(design.lun, vm.luns))
-
-
 def _missed_target_count(design: Design, restore: Restore) -> int:
     count = 0
     for tier in restore.tiers:
@@ -106,11 +95,6 @@ def _with_intact_replica(design: Design, after: Condition) -> set[str]:
     if any(array.id in after.down.arrays for array in design.arrays_in(standby.id)):
         return set()
     return set(ids(replicated_vms(design)))
-
-
-def _has_current_copy(lun: LunPair, lost: frozenset[str]) -> bool:
-    left = lun.arrays - lost
-    return bool(left) if is_mirrored(lun) else lun.writable_array in left
 
 
 def _without_room(design: Design, plan: BackupPlan, ending: Verdict, site_id: str, *, lost: Container[str]) -> set[str]:

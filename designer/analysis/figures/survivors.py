@@ -146,6 +146,7 @@ PLACEMENT_NEUTRAL_FIELDS = (
     "guest_os",
     "address",
     "service",
+    "service_kind",
     "service_role",
     "time_sensitive",
     "edition",

@@ -14,6 +14,7 @@ from designer.model.design import Design
 from designer.model.policy import EnablerProduct
 from designer.model.reference import limits
 from designer.model.reference.limits import Standing
+from designer.model.services import partnered_ids
 from designer.model.tiers import is_from_backup
 from designer.model.workload import ResourceGroup, VirtualMachine
 from designer.resilience.cluster.admission import Loads, needed_mib
@@ -65,10 +66,12 @@ def storage_not_switched(design: Design) -> Iterator[Observation]:
 
 @across_sites
 def no_peer_owner(design: Design) -> Iterator[Observation]:
-    """CL10: a group whose possible owners are all at one site cannot leave it."""
-    held = [
-        group for group, vm in groups_with_vm(design) if not (_crosses(design, group) or is_from_backup(design, vm))
-    ]
+    """CL10: a group whose possible owners are all at one site cannot leave it. Its service may not need that."""
+    partnered = partnered_ids(design)
+    held = []
+    for group, vm in groups_with_vm(design):
+        if not (_crosses(design, group) or is_from_backup(design, vm) or vm.id in partnered):
+            held.append(group)
     if held:
         yield Observation(
             ids(held),

@@ -22,10 +22,12 @@ from designer.model.era import Era, facts
 from designer.model.policy import EnablerProduct, FailureCase
 from designer.model.reference.limits import REPLICA_HISTORY_2012, Standing
 from designer.model.replica import USUAL_INTERVAL_S, ReplicaAuthentication
+from designer.model.services import partnered_ids
 from designer.model.site import SiteRole
 from designer.model.tiers import is_from_backup, tier_groups
 from designer.model.workload import VirtualMachine
 from designer.model.write_load import DAY_S
+from designer.planning.availability_groups import groups_under_replica
 from designer.planning.network.routing import carried_roles
 from designer.planning.sizing.links import is_wan_short, wan_need_mbit
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
@@ -184,13 +186,13 @@ def little_log_space(design: Design, _clusters: Clusters) -> Iterator[Observatio
 def without_replica(design: Design, clusters: Clusters) -> Iterator[Observation]:
     """HR07: what has no replica must be restored from backup after a site loss. Only VMs can have one."""
     production = [vm for vm in production_vms(design) if not is_from_backup(design, vm)]
-    bare = {vm.id for vm in production if vm.is_vm and not vm.replicated}
+    bare = {vm.id for vm in production if vm.is_vm and not vm.replicated} - partnered_ids(design)
     partnered = {vm.id for vm in production if vm.id in bare and clusters.standby_partners(vm)}
     bare -= partnered
     for group in judged_groups(design):
         if relying := [vm for vm in group.vms if vm.id in partnered]:
             text = of_group(design, group, _partners_text(clusters, relying))
-            yield Observation(ids(relying), text, replication_analysis_of(design).partner_remedy)
+            yield Observation(ids(relying), text, msg("Mark the service in the VM table, as one that protects itself."))
         if vms := ids(vm for vm in group.vms if vm.id in bare):
             text = msg_n(
                 "{vms} is not replicated, and cannot start at the standby site.",
@@ -216,14 +218,28 @@ def without_replica(design: Design, clusters: Clusters) -> Iterator[Observation]
 def _partners_text(clusters: Clusters, vms: list[VirtualMachine]) -> Message:
     partners = dict.fromkeys(partner.id for vm in vms for partner in clusters.standby_partners(vm))
     return msg_n(
-        "{vms} is not replicated, but its service also runs at the standby site, on {partners}. That takeover is not "
-        "modelled: the results show the VM as down.",
-        "{vms} are not replicated, but their services also run at the standby site, on {partners}. That takeover is "
-        "not modelled: the results show the VMs as down.",
+        "{vms} is not replicated, but its service also runs at the standby site, on {partners}. That takeover does not "
+        "count until the service is marked.",
+        "{vms} are not replicated, but their services also run at the standby site, on {partners}. Those takeovers do "
+        "not count until the services are marked.",
         len(vms),
         vms=named(clusters.design, ids(vms)),
         partners=named(clusters.design, partners),
     )
+
+
+@_with_clusters
+def replicated_availability_group(design: Design, clusters: Clusters) -> Iterator[Observation]:
+    """HR19: Microsoft does not support SQL Server availability groups on Hyper-V Replica."""
+    replicated = set(ids(clusters.replicated))
+    for group in groups_under_replica(design):
+        if vms := ids(vm for vm in group.members if vm.id in replicated):
+            text = msg(
+                "Hyper-V Replica copies {vms} of the availability group {service}. Microsoft does not support that.",
+                vms=named(design, vms),
+                service=group.name,
+            )
+            yield Observation(vms, text, msg("Do not replicate its members, and run one of them at the standby site."))
 
 
 @_with_clusters
@@ -460,4 +476,5 @@ RULES: tuple[Rule, ...] = (
     Rule("HR16", _W, msg("Replication network not used"), unused_replication_network, (), _OURS),
     Rule("HR17", _W, msg("Replication port blocked"), port_closed, ("S272",)),
     Rule("HR18", _W, msg("Disaster-recovery rights with another product"), rights_without_hyper_v, (), _UNCONFIRMED),
+    Rule("HR19", _E, msg("Availability group under Hyper-V Replica"), replicated_availability_group, ("S269",)),
 )

@@ -26,18 +26,18 @@ from designer.analysis.rules import (
     products,
     quorum,
 )
-from designer.analysis.single_verdicts import SingleFailure, route_failures, single_failures
+from designer.analysis.single_verdicts import SingleFailure, failure_case, route_failures, single_failures
+from designer.analysis.takeovers import takeovers_in
 from designer.analysis.tier_findings import judged_groups, of_group
 from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
-from designer.model.array import Array
 from designer.model.design import Design, Element
 from designer.model.link import NetworkLink, WitnessPath
 from designer.model.node import Node
-from designer.model.policy import FailureCase, RecoveryTargets
+from designer.model.policy import RecoveryTargets
 from designer.model.reference.limits import Standing
-from designer.model.site import Site
+from designer.model.services import services_of
 from designer.model.tiers import tier_groups, tier_targets
 from designer.planning.storage_choice import is_unstretched
 from designer.replica.clusters import each_cluster
@@ -142,8 +142,7 @@ def _missed_recovery(design: Design, elements: Iterable[Element], severity: Seve
     for group in judged_groups(design):
         own, failed, stopped = set(ids(group.vms)), list[str](), set[str]()
         for failure in failures:
-            case = FailureCase.SITE if isinstance(failure.element, Site | Array) else FailureCase.COMPONENT
-            targets = tier_targets(design, group.tier, case)
+            targets = tier_targets(design, group.tier, failure_case(failure.element))
             if targets and (vms := own & analysis.late_vms(targets, _not_restored(design, failure, targets))):
                 failed.append(failure.element.id)
                 stopped |= vms
@@ -222,10 +221,13 @@ def _harms(
 
 def _spared(design: Design, failure: SingleFailure) -> set[str]:
     """Return the VMs that need not survive the failure. Of two clusters, only the verdict of both knows them."""
-    if failure.route or not (does_harm(failure.verdict) and tier_groups(design)):
+    if failure.route or not (does_harm(failure.verdict) and (tier_groups(design) or services_of(design))):
         return set()
     verdict = next(single_failures(design, (design.by_id[failure.element.id],))).verdict
-    return off_as_planned(design, verdict.after.down, ids(design.vms)).union(verdict.left_out)
+    spared = {takeover.member for takeover in takeovers_in(design, verdict)}
+    if tier_groups(design):
+        spared.update(off_as_planned(design, verdict.after.down, ids(design.vms)), verdict.left_out)
+    return spared
 
 
 def _reported_subjects(design: Design, cause: Cause, severity: Severity) -> frozenset[str]:

@@ -31,6 +31,7 @@ from designer.comparison.recommend import architects_choice
 from designer.comparison.saving import with_saving
 from designer.comparison.summary.answers import link_need
 from designer.comparison.summary.key_rows import KeyRow, OverviewAnswer, key_caveats, key_rows
+from designer.comparison.unmarked_services import unmarked_services
 from designer.costs.categories import cost_by_category
 from designer.model.defaults.names import default_names_in
 from designer.model.design import Design
@@ -319,6 +320,9 @@ def _print_recommendation(project: Project, comparison: Comparison | Ranking, co
         _print_section(step.title, step.text, (), console)
     if recommendation.gives_up:
         _print_section(msg("{title}:", title=msg("What you give up")), sentences(*recommendation.gives_up), (), console)
+    if unmarked := unmarked_services(comparison.assessments):
+        option = msg("Mark a service with update --service.")
+        _print_section(msg("Does it protect itself?"), option, tuple(service.text for service in unmarked), console)
     if comparison.suggestion is not None:
         _print_section(msg("Possible improvement:"), comparison.suggestion.paragraph, (), console)
     elif recommendation.takeover is not None:

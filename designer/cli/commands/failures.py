@@ -14,7 +14,6 @@ from designer.cli.projects import add_project_options, open_design
 from designer.cli.usage import Options
 from designer.model.design import Design
 from designer.replica.clusters import each_cluster
-from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.cluster.outcome import RANK
 from designer.resilience.cluster.votes import initial_quorum, initial_votes, reachable_witness_vote, uses_dynamic_votes
 from designer.resilience.evaluation.matrix import Row, matrix
@@ -63,10 +62,10 @@ def _vote_facts(cluster: Design) -> dict[str, object]:
 
 
 def _event(design: Design, row: Row, console: Console) -> dict[str, object]:
-    verdict, instants = row.verdict, parse_target(row.event, design)
+    verdict = row.verdict
 
     def facts_of(ending: Verdict) -> dict[str, object]:
-        return _facts(ending, recovery_point_s(design, instants, ending), console)
+        return _facts(ending, recovery_point_s(design, ending), console)
 
     facts = facts_of(verdict)
     reason = facts.pop("reason")

@@ -18,7 +18,7 @@ from designer.engine.kernel.state import REPLICA, VmCondition
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.narration.by_architecture import simulation_warnings
-from designer.engine.narration.results import headline, result_text
+from designer.engine.narration.results import headline, partner_texts, result_text
 from designer.engine.serialize import actions_json, run_json, trace_lines
 from designer.film.replica_captions import protection_texts
 from designer.model.design import Design
@@ -110,7 +110,7 @@ def _ending_of_one_action(design: Design, timeline: Timeline) -> list[Message]:
     texts += (*protection_texts(timeline.end), *_notes(design, timeline))
     if timeline.planned_off:
         texts.append(planned_off_text(len(timeline.planned_off)))
-    return texts
+    return [*texts, *partner_texts(design, timeline)]
 
 
 def _involves_roles(design: Design, timeline: Timeline) -> bool:

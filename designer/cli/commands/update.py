@@ -22,6 +22,7 @@ from designer.cli.out_of_date import print_out_of_date
 from designer.cli.passages import add_text_options, with_own_texts
 from designer.cli.price_options import add_price_options, read_price_options
 from designer.cli.projects import PreparedOutput, add_project_options, refuse_onto_input
+from designer.cli.service_option import add_service_option, service_commands, service_lines
 from designer.cli.stationery_options import add_stationery_options, update_stationery
 from designer.cli.usage import Options, UsageError, needs, shortened, whole
 from designer.comparison.proposal.cheaper_counts import cheaper_counts
@@ -117,6 +118,7 @@ def add_options(options: Options) -> None:
     options.repeatable(
         "--in-tier", metavar="PATTERN=NAME", read=_assignment, about=msg("put the VMs whose names match into a tier")
     )
+    add_service_option(options)
     about_backup = msg("a setting of the backup policy; the keys are {keys}", keys=BACKUP_KEYS)
     options.repeatable("--backup", metavar="KEY=VALUE|none", read=read_backup_setting, about=about_backup)
     options.flag("--follow", about=msg("let the automatic values follow, as in the window; set ones stay"))
@@ -140,22 +142,15 @@ def run(arguments: Namespace, console: Console) -> int:
     # An answer's keys are those of the stored parts, so it is loaded before any other change.
     updated = _edited(prices.loaded_into(before, follows=False), update, stated, arguments, own=own)
     updated, swap_text = _with_swapped_sites(updated) if arguments.swap_sites else (updated, None)
-    unmatched = [
-        msg("No VM matches “{pattern}”.", pattern=shortened(pattern))
-        for pattern, _ in arguments.in_tier
-        if not any(matching_vms(design, pattern) for design in updated.designs)
-    ]
     resized = _regenerated(updated, arguments)
-    words = default_names_in(own)
-    progress = partial(console.progress, msg("{title}:", title=msg("Proposing variants")))
-    proposal = propose(resized, words=words, progress=progress, today=local_date()) if arguments.propose else ()
+    proposal = _proposal(resized, console) if arguments.propose else ()
     project = revise(resized, proposal_command(proposal)).project if proposal else resized
     project, text_lines = with_own_texts(_with_text_bases(before, project), arguments, own)
-    wants_hints = (arguments.resize or arguments.follow) and not arguments.propose
-    hints = cheaper_counts(project, words, today=local_date()) if wants_hints else {}
+    hints = _cheaper_count_hints(project, arguments, own)
     stationery = update_stationery(project, arguments)
     note_missing_exchange_rate(project, console)
     console.put_after_answer(PreparedOutput(encode(stationery.project), arguments.output, keep_backup=True))
+    unmatched = _unmatched_patterns(updated, arguments)
     lost = _lost_prices(before, project, proposal)
     variants = [
         _reported(design, updated, hints.get(design.id), lost.get(design.id, ())) for design in upgrade(project).designs
@@ -171,7 +166,8 @@ def run(arguments: Namespace, console: Console) -> int:
         console.json({"format": FORMAT, "file": arguments.output, **changes})
         return 0
     _print_update(update, console)
-    for line in filter(None, (*_fact_lines(project, stated), swap_text, *price_lines, *text_lines, *stationery.report)):
+    fact_lines = (*_fact_lines(project, stated), *service_lines(project, arguments.service), swap_text)
+    for line in filter(None, (*fact_lines, *price_lines, *text_lines, *stationery.report)):
         console.say(line)
     print_backup(project, arguments.backup, console)
     for line in (*_tier_lines(project), *unmatched) if arguments.tier or arguments.in_tier else ():
@@ -183,6 +179,24 @@ def run(arguments: Namespace, console: Console) -> int:
         _print_variant(variant, console, is_stale=variant.design in out_of_date)
     console.say(msg("Project written to {file}.", file=arguments.output))
     return 0
+
+
+def _unmatched_patterns(project: Project, arguments: Namespace) -> list[Message]:
+    return [
+        msg("No VM matches “{pattern}”.", pattern=shortened(pattern))
+        for pattern, _ in arguments.in_tier
+        if not any(matching_vms(design, pattern) for design in project.designs)
+    ]
+
+
+def _cheaper_count_hints(project: Project, arguments: Namespace, own: Translator) -> Mapping[str, Message]:
+    wants_hints = (arguments.resize or arguments.follow) and not arguments.propose
+    return cheaper_counts(project, default_names_in(own), today=local_date()) if wants_hints else {}
+
+
+def _proposal(project: Project, console: Console) -> Sequence[ProposedVariant]:
+    progress = partial(console.progress, msg("{title}:", title=msg("Proposing variants")))
+    return propose(project, words=default_names_in(console.translator), progress=progress, today=local_date())
 
 
 def _with_text_bases(before: Project, after: Project) -> Project:
@@ -203,7 +217,8 @@ def _edited(
     commands += (SetFact(key, fact_id, value) for fact_id, value in stated.items() for key in ids)
     commands += backup_commands(before, arguments.backup)
     updated = revise(before, MacroCommand(tuple(commands), msg("Update from inventory")), follows=False).project
-    return revise(updated, MacroCommand(tuple(_tier_commands(updated, arguments)), msg("Tiers")), follows=False).project
+    of_vms = (*_tier_commands(updated, arguments), *service_commands(updated, arguments.service))
+    return revise(updated, MacroCommand(of_vms, msg("Tiers")), follows=False).project
 
 
 def _regenerated(project: Project, arguments: Namespace) -> Project:

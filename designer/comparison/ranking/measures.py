@@ -155,7 +155,7 @@ class _FailureRow:
 
     def recovery_time(self) -> Measure:
         return self._measure(
-            lambda worst: rounded_s(worst.slowest.final_rto_s),
+            lambda worst: rounded_s(worst.latest.judged_rto_s),
             lambda when, _: msg("recovers sooner {when}", when=when),
             time_text,
             is_noticeably_shorter,

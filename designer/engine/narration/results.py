@@ -23,6 +23,7 @@ from designer.help.role_texts import counted
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.scenario import ActionKind
+from designer.model.services import services_of
 from designer.model.workload import VirtualMachine
 from designer.resilience.failover.planned_off import planned_off_text
 from designer.storage.capacity.logs import log_volumes
@@ -53,6 +54,7 @@ def headline(design: Design, timeline: Timeline) -> tuple[Message, Message | Non
     """Return a title without a full stop, and the detail in sentences, or None if there is nothing to add."""
     details = (
         *_lasting_outage(design, timeline),
+        *partner_texts(design, timeline),
         *_worst_interruptions(design, timeline),
         *_data_loss(timeline.end),
         *_unfinished_actions(design, timeline.actions),
@@ -61,6 +63,21 @@ def headline(design: Design, timeline: Timeline) -> tuple[Message, Message | Non
         *_missing_protection(design, timeline.end),
     )
     return _final_state(design, timeline), sentences(*details) if details else None
+
+
+def partner_texts(design: Design, timeline: Timeline) -> Iterator[Message]:
+    """The engine plays only VMs, so say where a service outlives a member that ends down."""
+    down = set(timeline.still_down)
+    for service in services_of(design):
+        members = [timeline.end.vm(vm.id) for vm in service.members]
+        running = [vm.id for vm in members if vm.condition is VmCondition.RUNNING and vm.id not in down]
+        if not running or all(vm.id not in down for vm in members):
+            continue
+        if service.is_group and service.active.id in running:
+            yield msg("{vm} carries on with {service}.", vm=service.active.name, service=service.name)
+        else:
+            partner = design.name_of(running[0])
+            yield msg("{vm} takes over {service}, which is not simulated.", vm=partner, service=service.name)
 
 
 def _time_taken(result: ActionResult) -> Message | None:

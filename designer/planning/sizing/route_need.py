@@ -9,6 +9,7 @@ high-level design both read this sum.
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from math import ceil
 from operator import is_
 
 from designer.backup.plan import inter_site_backup_mbit
@@ -31,6 +32,7 @@ from designer.planning.sizing.far_paths import far_bandwidth
 from designer.planning.sizing.link_need import BandwidthNeed, bandwidth_need, megabits
 from designer.planning.storage_plans import plan_of
 from designer.replica.links import site_links
+from designer.replica.sizing import group_peak_mbit
 from designer.storage.racks import copies_across_racks, rack_links
 from designer.topology.carriers import carriers_of
 
@@ -43,7 +45,8 @@ class RouteNeed:
 
     ``memory_mib`` is that of the fuller site, and ``efficiency`` a migration's goodput as a share of the rate.
     ``array_lost_mbit`` and ``vendor_mbit`` are this route's shares of what all routes must have together: for the host
-    I/O after an array failure, and by the vendor's rule. ``vm_mbit`` is the own traffic of all VMs.
+    I/O after an array failure, and by the vendor's rule. ``vm_mbit`` is the own traffic of all VMs, and
+    ``group_mbit`` what availability groups send besides.
 
     ``least_mbit`` holds whatever the sum: the servers' port speed on own fibre, and otherwise what live migration
     needs to pass its checks. If those raise the rate, ``busy_vm`` names the VM that fails them at the rate below (the
@@ -62,6 +65,7 @@ class RouteNeed:
     least_mbit: int
     busy_vm: str | None = None
     slow_node: str | None = None
+    group_mbit: int = 0
 
     @property
     def wanted_migration_mbit(self) -> float:
@@ -75,7 +79,7 @@ class RouteNeed:
     @property
     def traffic_mbit(self) -> float:
         """What the route carries beside a migration."""
-        return self.storage_mbit + self.backup_mbit + self.vm_mbit
+        return self.storage_mbit + self.backup_mbit + self.vm_mbit + self.group_mbit
 
     @property
     def sum_mbit(self) -> float:
@@ -143,6 +147,7 @@ def route_sums(design: Design) -> dict[str, RouteNeed]:
             vendor_mbit=vendor_mbit / len(rack_links(design) or routes),
             backup_mbit=inter_site_backup_mbit(design),
             vm_mbit=vm_mbit,
+            group_mbit=_group_traffic_mbit(design),
             least_mbit=port_mbit if is_own_fibre(design) else limits.MIGRATION_MBIT.value,
         )
         for route in routes
@@ -216,6 +221,13 @@ def _vm_traffic_mbit(design: Design) -> int:
     if not networking_of(design).cluster_routes(design):
         return 0
     return sum(vm.is_vm for vm in design.vms) * design.cluster.requirements.planned_vm_traffic_mbit
+
+
+def _group_traffic_mbit(design: Design) -> int:
+    """Between two clusters, the replication's own need has it."""
+    if not networking_of(design).cluster_routes(design):
+        return 0
+    return ceil(group_peak_mbit(design) * (1 + design.cluster.requirements.planned_growth_percent / 100))
 
 
 def _port_mbit(design: Design) -> int:

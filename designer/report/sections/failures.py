@@ -261,7 +261,9 @@ def _results(design: Design, row: FailureRow, effect: Effect) -> Iterator[_Resul
     A row may stand for several servers with different tiers, so it does not claim that a tier is spared.
     """
     lines = failure_lines(design, WorstCase((effect,)))
-    stopped = [line for line in lines if line.is_left_out or line.worst.rto_s or line.worst.rpo_s]
+    stopped = [
+        line for line in lines if line.is_left_out or line.worst.rto_s or line.worst.rpo_s or line.worst.takeovers
+    ]
     for line in stopped or lines:
         if line.is_left_out:
             yield _left_out_result(line)

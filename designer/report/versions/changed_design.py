@@ -13,6 +13,7 @@ from designer.help.field_labels import field_label
 from designer.model.design import Design
 from designer.model.drives import drive_size_text
 from designer.model.link import ReplicationLink
+from designer.model.services import partnered_ids
 from designer.model.set_values import automatic_paths
 from designer.model.stored_prices import STORED_PRICE_FIELDS
 from designer.model.tiers import is_from_backup
@@ -106,7 +107,9 @@ def _choices(design: Design) -> dict[Message | str, tuple[Message | str, ...]]:
     for link in sorted((link for link in inter_site_links(design) if link not in carried), key=circuit_mbit):
         rates[circuit_mbit(link)] += link.paths if isinstance(link, ReplicationLink) else 1
     drives = sorted({(node.drives, node.drive_gib) for node in design.nodes if node.drives})
-    uncopied = sum((vm.kept_local or not vm.replicated) and not is_from_backup(design, vm) for vm in design.vms)
+    partnered = partnered_ids(design)
+    needing_copy = (vm for vm in design.vms if not is_from_backup(design, vm) and vm.id not in partnered)
+    uncopied = sum(vm.kept_local or not vm.replicated for vm in needing_copy)
     return equipment_of(design) | {
         _CPUS: tuple(sorted({node.cpu_family for node in design.nodes} - {""})),
         _ARRAY_CAPACITY: tuple(dict.fromkeys(gib_text(ordered_gib(design, array)) for array in design.arrays)),

@@ -7,6 +7,7 @@ from operator import attrgetter
 from typing import Self
 
 from designer.base.record import record
+from designer.model.services import Takeover
 from designer.resilience.cluster.host_fit import Misfit
 from designer.storage.failover_table import DataLoss
 
@@ -62,6 +63,8 @@ class VmVerdict:
 
     ``displaced`` means that the cluster saves it to make room for a VM of higher priority. It is ``started`` if it is
     restored on another node.
+
+    The evaluator never sets ``takeover``; ``designer.analysis.takeovers`` does.
     """
 
     vm: str
@@ -87,6 +90,7 @@ class VmVerdict:
     misfit: Misfit | None = None
     path_pause_us: int = 0
     displaced: bool = False
+    takeover: Takeover | None = None
 
     @property
     def has_no_room(self) -> bool:

@@ -317,12 +317,15 @@ def _limit(design: Design, of_all: Effect, group: TierGroup | None, others: Sequ
     outage_s = _outage_limit_s(effect, estimate_s, targets)
     loss_s = _loss_limit_s(effect, targets)
     off = effect.left_out
-    interrupted = [vm_id for vm_id in others if vm_id not in off]
+    members = [takeover.member for takeover in effect.takeovers]
+    interrupted = [vm_id for vm_id in others if vm_id not in off and vm_id not in members]
+    has_exceptions = off or others or members
     return sentences(
-        _replicated_outage_limit(outage_s) if off or others else _outage_limit(outage_s),
-        _replicated_loss_limit(loss_s) if off or others else _loss_limit(loss_s),
+        _replicated_outage_limit(outage_s) if has_exceptions else _outage_limit(outage_s),
+        _replicated_loss_limit(loss_s) if has_exceptions else _loss_limit(loss_s),
         msg("Off until the repair: {vms}.", vms=named(design, off)) if off else None,
         msg("May be interrupted: {vms}.", vms=named(design, interrupted)) if interrupted else None,
+        msg("A partner serves in place of {vms}.", vms=named(design, members)) if members else None,
     )
 
 

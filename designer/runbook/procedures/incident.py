@@ -28,6 +28,7 @@ from designer.runbook.products import storage
 from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.replica import shared_volumes
 from designer.runbook.restores import restore_step
+from designer.runbook.services import return_step, takeover_step
 from designer.runbook.steps import FORCE_QUORUM, FORCE_STORAGE, RunbookCommand, RunbookProcedure, RunbookStep, StaffRole
 from designer.runbook.tiers import in_tier_order, order_note
 from designer.runbook.timing.rehearsal import RehearsedFailure, Return, SitePair, copies_at, copy_check_ms, promotion_of
@@ -53,6 +54,7 @@ def take_over(design: Design, ends: SitePair, dialect: Dialect, loss: RehearsedF
         (loss.verdict.reason, *((_IF_STOPPED_EVERYWHERE,) if loss.verdict.quorum.living else ())),
         (
             *steps,
+            *takeover_step(design, ends.home.id),
             *_stale_copies(design, ends, dialect, loss),
             *_storage_checks(design, loss),
             _verify_running(design, loss),
@@ -70,6 +72,7 @@ def secondary_loss_procedure(design: Design, ends: SitePair, dialect: Dialect, b
     returning = (
         *repair_steps(design, ends, dialect, back),
         *remove_votes_again(design, ends.home),
+        *return_step(design, ends.home.id),
         *(step for kind in kinds for step in kind.before_return(design, moved, ends.home)),
         *(step for kind in kinds for step in kind.change_preference(design, dialect, ends.home, ends.home)),
         *return_steps(design, dialect, ends.home, back),

@@ -26,6 +26,7 @@ from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.replica import reverse_manually
 from designer.runbook.products.storage import Mirrors
 from designer.runbook.provisioning.groups import failback_text
+from designer.runbook.services import return_step
 from designer.runbook.step_actions import FAILBACK, promote, repair_site, resynchronize, together
 from designer.runbook.steps import RunbookProcedure, RunbookStep, StaffRole
 from designer.runbook.tiers import backup_names, originals_note, restart_step, staying_note
@@ -217,7 +218,7 @@ def failback_procedure(design: Design, ends: SitePair, dialect: Dialect, back: R
         follows_failure=True,
     )
     planned, moving_us = steps_after_outage(design, ends, dialect, back)
-    steps = (*repair, *planned)
+    steps = (*repair, *planned, *return_step(design, ends.home.id))
     about = failback_text(design, ends.home)
     about = sentences(about, saving_note(design) if back.moves.time_us else None)
     is_unknown = (

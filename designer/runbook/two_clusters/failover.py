@@ -12,12 +12,14 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_H, US_PER_MS, duration_text, microseconds
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
+from designer.model.services import partnered_ids
 from designer.replica.clusters import Clusters, is_single_host
 from designer.replica.sizing import replica_load
 from designer.resilience.cluster.host_fit import misfit
 from designer.resilience.cluster.misfit_texts import replicas_off_text
 from designer.resilience.failover.replica_failover import network_change_us
 from designer.runbook.restores import restore_step
+from designer.runbook.services import hand_over_step, return_step, takeover_step
 from designer.runbook.step_actions import repair_site
 from designer.runbook.steps import (
     FORCE_QUORUM,
@@ -64,13 +66,16 @@ def planned(clusters: Clusters, target: Design, checking: RunbookStep, moving: R
     agreed = msg("The users have agreed to the downtime, and no test failover is running.")
     design, staying = clusters.design, staying_note(clusters.design, source.vms if source is clusters.primary else ())
     notes = *order_note(design, clusters.recovered), *((switch.reason,) if switch else ()), *moving.notes
+    home_id = clusters.primary.sites[0].id
     steps = (
         replace(checking, points=(agreed, *checking.points, *staying), is_condition=True),
+        *(hand_over_step(design, home_id) if source is clusters.primary else ()),
         replace(
             moving, time_us=time_us and time_us - network_change_us(clusters), notes=notes, actions=(_PLANNED_FAILOVER,)
         ),
         *address_step(clusters, source, target),
         *restart_step(design, target.vms if target is clusters.primary else ()),
+        *(return_step(design, home_id) if target is clusters.primary else ()),
     )
     if source is clusters.primary:
         about = msg("Before planned maintenance at {site}.", site=source.sites[0].name)
@@ -85,7 +90,10 @@ def unplanned(clusters: Clusters, steps: tuple[RunbookStep, ...]) -> RunbookProc
     some = msg("If some VMs can still run there, use “{procedure}” instead.", procedure=PARTIAL)
     if clusters.moves_subnet:
         some = sentences(msg("The VMs share a subnet, so fail over all of them or none."), *spared_note(clusters))
-    steps = *steps, *restore_step(clusters.design, site.id, clusters.primary.vms)
+    # The services come first after the decision, since the other VMs need logons and their databases.
+    decision, *others = steps
+    services = takeover_step(clusters.design, site.id)
+    steps = decision, *services, *others, *restore_step(clusters.design, site.id, clusters.primary.vms)
     return RunbookProcedure("Loss", UNPLANNED, (about, some), steps, _site_loss(clusters).outage_us or None)
 
 
@@ -210,7 +218,9 @@ def left_off(clusters: Clusters) -> Iterator[Message]:
     yield from (*order_note(design, clusters.recovered), *spared_note(clusters))
     if (text := replicas_off_text(_site_loss(clusters).misfits)) is not None:
         yield text
-    if bare := len(vms) - len(clusters.recovered) - len(backup_names(design, vms)):
+    provided_for = partnered_ids(design).union(vm.id for vm in clusters.recovered)
+    others = [vm for vm in vms if vm.id not in provided_for]
+    if bare := len(others) - len(backup_names(design, others)):
         yield msg_n(
             "{n} VM has no replica; restore it from a backup.",
             "{n} VMs have no replica; restore them from a backup.",

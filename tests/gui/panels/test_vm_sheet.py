@@ -7,10 +7,13 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from designer.app.document.document_controller import Mode
+from designer.app.panels.tables.service_dialog import ServiceDialog
 from designer.app.panels.tables.vm_sheet import VmSheet
 from designer.app.services.notices import Notice
 from designer.base.texts import msg
 from designer.model.project import Project
+from designer.model.services import services_of
+from designer.model.workload import ServiceKind
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
 
@@ -138,3 +141,21 @@ def test_a_long_notice_stays_below_the_table(sheet, window, controller):
     table = sheet.editor.table
     assert window.strip.height() > window.status.height()
     assert table.mapTo(window, QPoint(0, table.height())).y() <= window.strip.y()
+
+
+@pytest.mark.slow
+def test_selected_vms_become_one_service_in_every_variant(sheet, window, controller):
+    sheet.editor.table.choose(0)
+    QTest.keyClick(sheet.editor.table, Qt.Key.Key_Down, Qt.KeyboardModifier.ShiftModifier)
+    before = controller.project
+
+    sheet.mark_service.click()
+    dialog = window.findChild(ServiceDialog)
+    dialog.name.setText("Orders")
+    dialog.kinds[ServiceKind.SYNC_GROUP].click()
+    dialog.buttons.main.click()
+
+    marks = [[(it.name, len(it.members)) for it in services_of(design)] for design in controller.project.designs]
+    assert marks == [[("Orders", 2)]] * 2
+    controller.undo()
+    assert controller.project == before

@@ -14,6 +14,7 @@ from designer.app.modes.compare.decision_dialog import DecisionDialog
 from designer.app.modes.compare.question_card import TEXT_POINTS, QuestionCard
 from designer.app.modes.compare.recommendation_details import RecommendationDetails
 from designer.app.modes.unequal_box import UnequalBox
+from designer.app.panels.tables.service_dialog import ServiceDialog
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.parts import (
@@ -33,6 +34,7 @@ from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.decision import options_of, takeover_label, translations_of
 from designer.comparison.questions.question import QUESTIONS_TITLE
 from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice, overruling_choice
+from designer.comparison.unmarked_services import UnmarkedService, unmarked_services
 from designer.drawing.graphics.ink import Face, Role
 from designer.editing.commands.automatic import MakeAutomatic
 from designer.editing.commands.reshape import AddDerivedDesign, AddShape
@@ -171,6 +173,7 @@ class RecommendationCard(QWidget):
         self._add(recommendation.deciding)
         self._show_left_out()
         self._show_unequal()
+        self._show_unmarked_services(comparison)
         if recommendation.price_warning is not None:
             self._add(recommendation.price_warning, Role.PENDING)
         self._show_questions(recommendation)
@@ -186,6 +189,18 @@ class RecommendationCard(QWidget):
             box = UnequalBox(self._controller, self._context)
             self._add_widget(box)
             box.show_unequal(found)
+
+    def _show_unmarked_services(self, comparison: Comparison | Ranking) -> None:
+        for service in unmarked_services(comparison.assessments):
+            button = push_button(self._context, msg("Mark the service…"), partial(self._ask_service, service))
+            button.setObjectName("markService")
+            self._add_box(msg("Does it protect itself?"), service.text, button)
+
+    def _ask_service(self, service: UnmarkedService) -> None:
+        """The card may be older than the last edit."""
+        design = next((design for design in self._controller.project.designs if design.id == service.design_id), None)
+        if design is not None and all(vm_id in design.by_id for vm_id in service.vm_ids):
+            ServiceDialog(self._controller, self._context, design.id, service.vm_ids, parent=self.window()).open_once()
 
     def _unequal_equipment(self) -> tuple[UnequalEquipment, ...]:
         """Every variant that is ranked counts, even one without a column."""
@@ -234,15 +249,20 @@ class RecommendationCard(QWidget):
             self._add_offer(msg("Automatic failover"), takeover.sentence, label, partial(self._add_variant, command))
 
     def _add_offer(self, title: Message, sentence: Message, label: Message | str, add: Callable[[], None]) -> None:
-        """Add the dashed box, which offers a variant that the project does not have yet."""
+        """Offer a variant that the project does not have yet."""
+        button = push_button(self._context, msg("Add as a variant"))
+        button.setObjectName("addVariant")
+        button.setToolTip(self._context.text(msg("Adds “{label}” to the project", label=label)))
+        button.clicked.connect(lambda _checked: add())
+        self._add_box(title, sentence, button)
+
+    def _add_box(self, title: Message, sentence: Message, button: QWidget) -> None:
+        """Add a dashed box."""
         context, box = self._context, QFrame()
         box.setObjectName("offer")
         box.setStyleSheet(f"#offer {{ border: 1px dashed #{context.ink[Role.PRIMARY]}; border-radius: {RADIUS}px; }}")
-        head, button = section_head(context, title), push_button(context, msg("Add as a variant"))
+        head = section_head(context, title)
         head.setWordWrap(True)
-        button.setObjectName("addVariant")
-        button.setToolTip(context.text(msg("Adds “{label}” to the project", label=label)))
-        button.clicked.connect(lambda _checked: add())
         box.setLayout(column(head, self._paragraph(sentence), aligned(button, LEFT), margins=(PADDING, 6)))
         self._texts.addSpacing(UNIT)
         self._add_widget(box)

@@ -1,4 +1,4 @@
-"""The page that Edit VMs opens: the table of VMs, with a filter, totals and one tier for several rows."""
+"""The page that Edit VMs opens: the table of VMs, with a filter, totals, and one tier or service for several rows."""
 
 from functools import partial
 
@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QMenu, QWidget
 from designer.app.document.document_controller import DocumentController
 from designer.app.formatting.vm_totals import vm_totals
 from designer.app.layouts import STRETCH, column, container, gap, grows, row
+from designer.app.panels.tables.service_dialog import ServiceDialog
 from designer.app.panels.tables.table_cells import Rows
 from designer.app.panels.tables.table_editor import PASTE_HINT, TableEditor
 from designer.app.services.context import AppContext
@@ -43,6 +44,8 @@ class VmSheet(QWidget):
         self.set_tier = push_button(context, msg("Set tier"), tip=msg("Puts the VMs of the selected rows in one tier"))
         self.tier_menu = QMenu(self.set_tier)
         self.set_tier.setMenu(self.tier_menu)
+        tip = msg("Marks the VMs of the selected rows as one service that protects itself")
+        self.mark_service = push_button(context, msg("Service…"), self._ask_service, tip=tip)
         self.add = push_button(context, msg("Add row"), self.editor.add_row)
         self._lay_out()
 
@@ -77,7 +80,7 @@ class VmSheet(QWidget):
 
     def _lay_out(self) -> None:
         context = self._context
-        tools = (self.filter, self.set_tier, self.add)
+        tools = (self.filter, self.set_tier, self.mark_service, self.add)
         head = row(self.back, gap(UNIT), grows(self.totals), *tools, margins=(PADDING, 2 * UNIT), spacing=2 * UNIT)
         hint = ElidedLabel(context.text(PASTE_HINT), role="faint")
         foot = container(column(hint, STRETCH, margins=(PADDING, UNIT)))
@@ -90,7 +93,7 @@ class VmSheet(QWidget):
     def _show_totals(self) -> None:
         design = self._controller.design
         self.totals.setText(vm_totals(design, self._context.translator, without=self.editor.model.hidden))
-        for button in (self.set_tier, self.add):
+        for button in (self.set_tier, self.mark_service, self.add):
             button.setEnabled(design is not None)
 
     def _list_tiers(self) -> None:
@@ -120,6 +123,11 @@ class VmSheet(QWidget):
         changes = tuple((vm_id, "tier", name) for vm_id in self.editor.selected_ids())
         self.focus_default()
         self._controller.run(SetProperties(self._controller.design_id, changes))
+
+    def _ask_service(self) -> None:
+        if self._require_selection():
+            design_id, vm_ids = self._controller.design_id, self.editor.selected_ids()
+            ServiceDialog(self._controller, self._context, design_id, vm_ids, parent=self.window()).open_once()
 
     def _require_selection(self) -> bool:
         """Return whether rows are selected; if none is, say how to select them."""

@@ -5,9 +5,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
+from designer.assessment.takeover_texts import services_text
 from designer.base.texts import Message, msg, msg_n, sentences, site_text
 from designer.base.units import exact_duration_text, rate_text
 from designer.model.design import Design
+from designer.model.services import partnered_ids
 from designer.model.site import SiteRole
 from designer.replica.clusters import clusters_of, each_cluster, is_single_host
 from designer.replica.sizing import production_vms, replica_load
@@ -236,7 +238,8 @@ def _extent(design: Design) -> Message:
 
 def _protection(design: Design) -> Message:
     clusters = clusters_of(design)
-    bare = len(production_vms(design)) - len(clusters.replicated)
+    provided_for = partnered_ids(design).union(vm.id for vm in clusters.replicated)
+    bare = sum(vm.id not in provided_for for vm in production_vms(design))
     return sentences(
         msg(
             "{product} copies the VMs to the standby, where they stay off until an administrator fails them over.",
@@ -246,6 +249,7 @@ def _protection(design: Design) -> Message:
         if any(map(is_single_host, (clusters.primary, clusters.standby)))
         else msg("Each cluster has its own quorum and storage, so neither needs the other to keep running."),
         msg_n("{n} VM has no replica.", "{n} VMs have no replica.", bare) if bare else None,
+        services_text(design),
     )
 
 

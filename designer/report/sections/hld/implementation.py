@@ -7,6 +7,7 @@ from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import gib_text, rate_text
 from designer.comparison.ranking.measures import time_text
 from designer.model.design import Design
+from designer.model.services import partnered_ids
 from designer.report.chapter import Chapter
 from designer.report.content import Align, Block, Cell, Column, FigureOrigin, Paragraph, Row, Section, Table
 from designer.report.evidence import AnalysedDesign, Evidence
@@ -105,8 +106,7 @@ def _too_large(moves: Sequence[VmMove]) -> Message | None:
 
 def _protection(design: Design, moves: Sequence[VmMove]) -> Iterator[Message]:
     """Say when the data has its second copy, and what that does to the speed."""
-    single_copy_count = sum(not move.mirrored_gib and not move.replicated_gib for move in moves)
-    if single_copy_count == len(moves):
+    if not any(move.mirrored_gib or move.replicated_gib for move in moves):
         return
     rate_mbit = replication_mbit(design)
     rate = rate_text(round(rate_mbit))
@@ -120,6 +120,8 @@ def _protection(design: Design, moves: Sequence[VmMove]) -> Iterator[Message]:
             "fail over until then, so let it finish before the next batch.",
             rate=rate,
         )
+    partnered = partnered_ids(design)
+    single_copy_count = sum(not (move.mirrored_gib or move.replicated_gib or move.vm.id in partnered) for move in moves)
     if single_copy_count:
         yield msg_n(
             "{n} VM relies on backup alone, so its disks are not copied to the other site.",

@@ -3,9 +3,11 @@
 from collections.abc import Callable, Iterable, Iterator
 
 from designer.assessment.sizing_table import SizingRow, replica_sizes
+from designer.assessment.takeover_texts import services_text
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences, with_commas
 from designer.base.units import US_PER_S, exact_duration_text, rate_text
 from designer.model.design import Design
+from designer.model.services import partnered_ids
 from designer.model.tiers import is_from_backup
 from designer.model.write_load import change_text
 from designer.replica.clusters import clusters_of
@@ -29,10 +31,13 @@ def replication_tables(design: Design, history: Message, own: Iterable[Topic]) -
 
 def unreplicated_table(design: Design) -> Table:
     replicated = {vm.id for vm in clusters_of(design).replicated}
+    partnered = partnered_ids(design)
     bare: dict[tuple[Text, ...], list[str]] = {}
     for vm in production_vms(design):
         if vm.id not in replicated:
             reason = msg("restored from backup") if is_from_backup(design, vm) else msg("switched off in the design")
+            if vm.id in partnered:
+                reason = msg("its service runs at both sites")
             bare.setdefault((reason if vm.is_vm else msg("not a VM"),), []).append(vm.name)
     return Table(
         msg("Without a replica"),
@@ -73,15 +78,16 @@ def addresses_text(design: Design) -> Message:
 def _topics(design: Design, history: Message, own: Iterable[Topic]) -> Iterator[Topic]:
     clusters, load = clusters_of(design), replica_load(design)
     replicated = {vm.id for vm in clusters.replicated}
-    bare = [vm.id for vm in production_vms(design) if vm.id not in replicated]
+    provided_for = replicated | partnered_ids(design)
+    bare = [vm.id for vm in production_vms(design) if vm.id not in provided_for]
     count = msg(
         "{n} of {total}, with {size} of disks.",
         n=len(replicated),
-        total=len(replicated) + len(bare),
+        total=len(production_vms(design)),
         size=msg("{size}\u00a0GB", size=Decimal(load.data_gb, 0)),
     )
     restored = msg("After a site loss, these must be restored from a backup: {vms}.", vms=named(design, bare))
-    yield msg("VMs replicated"), sentences(count, restored if bare else None)
+    yield msg("VMs replicated"), sentences(count, services_text(design), restored if bare else None)
     yield msg("Interval"), _interval_text(vms_by_interval(design))
     yield msg("History"), history
     yield msg("Change rate"), change_rate_text(design)

@@ -10,7 +10,7 @@ from math import inf
 
 from designer.assessment.assess import Assessment
 from designer.assessment.by_architecture import failure_words_of
-from designer.assessment.effect import WorstCase
+from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_lines import TierLine, failure_lines
 from designer.assessment.failure_names import happening
@@ -23,9 +23,10 @@ from designer.assessment.main_failures import (
 from designer.assessment.recovery import Certainty, LostData, Means, Recovery
 from designer.assessment.recovery_texts import loss_cell, loss_clause, outage_cell, outage_clause
 from designer.assessment.risk_texts import provisos
+from designer.assessment.takeover_texts import takeovers_clause, takeovers_note
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
 from designer.base.record import record
-from designer.base.texts import Message, capitalised, msg, msg_in, msg_n, sentence_of, sentences
+from designer.base.texts import Message, capitalised, msg, msg_in, msg_n, sentence_of, sentences, with_semicolons
 from designer.costs.bill import money_text
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
@@ -81,7 +82,10 @@ def cost_figure(cost: StatedCost) -> HeadlineFigure:
 
 def servers_figure(design: Design) -> HeadlineFigure:
     servers = msg_n("{n} server", "{n} servers", len(design.nodes))
-    vms = role_counts(failure_words_of(design).production_vms(design), spelled_out=True)
+    production = failure_words_of(design).production_vms(design)
+    vms = role_counts(production, spelled_out=True)
+    if standby_count := len(design.vms) - len(production):
+        return HeadlineFigure(servers, msg("to run {vms}, and {n} more at the standby", vms=vms, n=standby_count))
     return HeadlineFigure(servers, msg("to run {vms}", vms=vms))
 
 
@@ -94,12 +98,13 @@ def downtime_figure(chosen: Assessment) -> HeadlineFigure | None:
     design, line = chosen.design, told.leading
     recovery = line.recovery
     cause = _cause(design, told.worst)
-    are_of_one_server = told.kind is FailureKind.NODE and recovery.is_automatic and not told.others
+    are_of_one_server = told.kind is FailureKind.NODE and recovery.of_vms.is_automatic and not told.others
     vms = msg("its VMs") if are_of_one_server else line.vms(design)
 
     if _has_known_time(recovery):
         figure = capitalised(outage_cell(recovery))
-        how = _with_leading_time(design, line, _how(recovery, vms))
+        of_vms = None if recovery.of_vms.means is Means.UNAFFECTED else _how(recovery.of_vms, vms)
+        how = _with_leading_time(design, line, with_semicolons(of_vms, takeovers_note(recovery.takeovers)))
         meaning = msg("of downtime if {cause}; {how}", cause=cause, how=how)
     else:
         figure = _without_time(recovery)
@@ -121,11 +126,8 @@ def data_loss_figure(chosen: Assessment) -> HeadlineFigure | None:
             leading += filter(_loses_data, (told.leading,))
             lesser += filter(_loses_data, told.others)
 
-    if not leading and not lesser:
-        return HeadlineFigure(msg("No data lost"), msg("in any single failure"))
     if not leading:
-        meaning = msg("in any single failure, except for {vms}", vms=_exceptions(design, lesser))
-        return HeadlineFigure(msg("No data lost"), meaning)
+        return HeadlineFigure(msg("No data lost"), _limits_of_no_loss(chosen, lesser))
 
     line = max(leading, key=_amount_lost)
     loss = _loss_figure(design, line)
@@ -227,6 +229,16 @@ def _amount_lost(line: TierLine) -> tuple[bool, bool, float]:
     return recovery.loss is LostData.ALL, is_more_than_seconds, recovery.loss_s
 
 
+def _limits_of_no_loss(chosen: Assessment, lesser: Sequence[TierLine]) -> Message:
+    meaning = msg("in any single failure")
+    if lesser:
+        meaning = msg("in any single failure, except for {vms}", vms=_exceptions(chosen.design, lesser))
+    takeovers = (takeover for effect in chosen.singles.of() for takeover in effect.takeovers)
+    if any(takeover.is_of_directory and takeover.loss_s for takeover in takeovers):
+        return msg("{loss}; the directory can lose its latest changes", loss=meaning)
+    return meaning
+
+
 def _exceptions(design: Design, lines: Sequence[TierLine]) -> Message:
     """Name the VMs of these lines, by their tiers if they are not the same in each."""
     if len({(line.tiers, line.is_left_out) for line in lines}) == 1:
@@ -236,9 +248,13 @@ def _exceptions(design: Design, lines: Sequence[TierLine]) -> Message:
     return msg("some VMs")
 
 
+def _risks_data(effect: Effect) -> bool:
+    return effect.risks_data or any(each.loss_s and not each.is_of_directory for each in effect.takeovers)
+
+
 def _loss_figure(design: Design, line: TierLine) -> HeadlineFigure:
     recovery = line.recovery
-    lossy = tuple(effect for effect in line.worst.effects if effect.risks_data)
+    lossy = tuple(filter(_risks_data, line.worst.effects))
     cause = _cause(design, WorstCase(lossy) if lossy else line.worst)
     can_be_lost = msg("of data can be lost if {cause}", cause=cause)
     if recovery.loss is LostData.TIMED:
@@ -254,9 +270,13 @@ def _beside_figure(design: Design, told: _ToldFailure) -> Iterator[Message | Non
     cause = _cause(design, told.worst)
     own_provisos = tuple(filter(None, provisos(design, told.leading)))
     lines = (told.leading, *told.others) if own_provisos else told.others
+    takeovers = () if own_provisos else told.leading.recovery.takeovers
+    if takeovers:
+        yield msg("If {cause}, {what}.", cause=cause, what=takeovers_clause(takeovers))
     for line in lines:
         clause = line.clause(design)
-        yield msg("If {cause}, {what}.", cause=cause, what=clause) if line is lines[0] else sentence_of(clause)
+        is_first = line is lines[0] and not takeovers
+        yield msg("If {cause}, {what}.", cause=cause, what=clause) if is_first else sentence_of(clause)
         yield from provisos(design, line)
     yield from backup_provisos(told.worst, (told.leading, *told.others))
 

@@ -132,7 +132,7 @@ def targets_cell(variant: Assessment) -> Cell:
 def outcome_cell(variant: Assessment, kind: FailureKind) -> Cell:
     """The colour is Compare's, where only what is doubtful or bad has one."""
     worst = variant.singles.worst_case(kind)
-    if worst is None or not worst.rto_s:
+    if worst is None or not worst.recovery.time_s:
         return Cell("–")
     tone = JUDGEMENT[rate_worst(variant.design, worst.effects).tone]
     return Cell(brief_answer(kind, worst), Tone.PLAIN if tone is Tone.GOOD else tone)

@@ -68,6 +68,8 @@ def _sum_texts(design: Design, need: RouteNeed) -> Iterator[Message]:
         yield msg("A server's port allows only {rate}.", rate=rate_text(need.port_mbit))
     if need.vm_mbit:
         yield _vm_traffic_text(design, need)
+    if need.group_mbit:
+        yield msg("The availability groups' writes add {rate}.", rate=needed_rate_text(need.group_mbit))
     total = needed_rate_text(ceil(need.traffic_mbit) + ceil(need.migration_mbit))
     if need.backup_mbit and need.storage_mbit:
         yield msg(

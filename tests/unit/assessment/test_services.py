@@ -1,0 +1,154 @@
+"""Services that protect themselves: a surviving partner counts, and every output says so."""
+
+import re
+from functools import cache
+from math import inf
+
+import pytest
+
+from designer.assessment.assess import Assessment
+from designer.assessment.effects import evaluated
+from designer.assessment.main_failures import site_loss_text
+from designer.assessment.recovery import LostData, Means
+from designer.comparison.unmarked_services import unmarked_services
+from designer.model.project import Project
+from designer.model.requirements import Tier, TierTargets
+from designer.model.set_values import as_set
+from designer.model.value_kind import ValueKind
+from designer.model.workload import ServiceKind
+from designer.planning.generate import generate
+from designer.planning.sizing.route_need import route_sums
+from designer.replica.sizing import replica_load, replicated_vms
+from designer.requirements.service_marks import MarkService
+from designer.resilience.cluster.fault_syntax import parse_target
+from designer.revision.revise import revise
+from tests.support.estates import estate
+from tests.support.findings import found
+from tests.support.services import marked, paired, with_vm
+
+DECISION_S = 30 * 60
+SYNC, ASYNC, CONTROLLERS = ServiceKind.SYNC_GROUP, ServiceKind.ASYNC_GROUP, ServiceKind.CONTROLLERS
+pytestmark = pytest.mark.every_case
+
+
+def after(design, event):
+    return evaluated(design, parse_target(event, design))
+
+
+def takeover(design, event="site:site-p"):
+    (only,) = after(design, event).takeovers
+    return str(only.partner), only.time_s, only.loss_s, only.is_automatic
+
+
+@cache
+def stretched():
+    return generate(estate("activecluster", (2, 2), 8))
+
+
+def test_unmarked_members_are_judged_as_vms_and_the_mark_is_offered():
+    variant = Assessment(paired())
+
+    assert {check.id for check in variant.missed_targets} == {"recovery", "rto", "rpo"}
+    assert [service.name for service in unmarked_services([variant])] == ["S"]
+    assert len(found(variant.design, "HR07")) == 1
+
+
+@pytest.mark.parametrize(
+    ("kind", "expected"),
+    [(CONTROLLERS, (0, 900, True)), (SYNC, (60, 0, True)), (ASYNC, (DECISION_S + 60, 60, False))],
+)
+def test_the_partner_takes_over_as_its_kind_says(kind, expected):
+    variant = Assessment(marked(paired(), kind))
+
+    assert takeover(variant.design) == ("VM-02", *expected)
+    assert (variant.missed_targets, variant.errors, found(variant.design, "HR07")) == ((), (), [])
+    assert unmarked_services([variant]) == []
+    assert re.search(r"VM-02 takes? over", str(site_loss_text(variant)))
+
+
+def test_a_member_that_restarts_in_time_needs_no_partner():
+    design = marked(paired(), ASYNC)
+    assert after(design, f"node:{design.vms[0].node}").takeovers == ()
+
+
+def test_a_member_that_restarts_too_late_is_cured_by_its_partner():
+    quick = TierTargets(rto_s=70, is_automatic=True)
+    design = paired(Tier(name="Core", site=TierTargets(rto_s=3600), component=quick))
+    event = f"node:{design.vms[0].node}"
+
+    assert takeover(marked(design, SYNC), event) == ("VM-02", 60, 0, True)
+    assert after(marked(design, ASYNC), event).takeovers == ()
+
+
+def test_a_takeover_cures_what_it_can_and_the_rest_is_missed():
+    variant = Assessment(marked(paired(Tier(name="Core", site=TierTargets(rto_s=600, rpo_s=300))), CONTROLLERS))
+
+    [missed] = variant.missed_targets
+    assert (missed.id, str(missed.result)) == ("rpo", "15\u00a0min of directory changes")
+
+
+def test_the_directorys_loss_is_not_the_designs():
+    recovery = after(marked(paired(), CONTROLLERS), "site:site-p").of_tier("Core").recovery
+    assert (recovery.loss, recovery.time_s) == (LostData.NONE, 0)
+
+
+def test_losing_the_standbys_member_interrupts_nothing():
+    effect = after(marked(paired(), ASYNC), "site:site-s")
+
+    assert (effect.left_out, effect.recovery.means) == ((), Means.UNAFFECTED)
+    assert "VM-01 carries on" in str(effect.reason)
+
+
+def test_a_group_that_was_cut_off_has_fallen_behind():
+    design = marked(paired(), SYNC)
+    event = f"link:{design.network_links[0].id}>site:site-p"
+
+    assert takeover(design, event) == ("VM-02", DECISION_S + 60, inf, False)
+
+
+def test_a_service_without_a_survivor_is_not_taken_over():
+    assert after(marked(paired(), SYNC), "site:site-p+site:site-s").takeovers == ()
+
+
+def test_a_group_leaves_hyper_v_replica_and_gets_a_member_at_the_standby():
+    design = marked(generate(estate("hyper-v-replica", (2, 2), 8)), ASYNC)
+    first, second = design.vms[:2]
+
+    assert (design.node(first.node).site, design.node(second.node).site) == ("site-p", "site-s")
+    assert len(replicated_vms(design)) == 6
+    assert Assessment(design).errors == ()
+    assert generate(design) is design
+
+
+def test_a_replica_that_was_set_stays_and_is_an_error():
+    design = generate(estate("hyper-v-replica", (2, 2), 8))
+    design = marked(with_vm(design, as_set(design.vms[0], ValueKind.SECOND_COPY)), SYNC)
+
+    assert [finding.subjects for finding in found(design, "HR19")] == [(design.vms[0].id,)]
+    assert found(marked(design, CONTROLLERS), "HR19") == []
+
+
+@pytest.mark.parametrize(("kind", "mbit"), [(CONTROLLERS, 0), (ASYNC, 10 * 3 * 8.388608)])
+def test_a_groups_writes_count_on_the_link(kind, mbit):
+    """The busiest hour has three times the average, and 1 MiB/s is 8.39 Mbit/s."""
+
+    def busy(design):
+        return with_vm(design, design.vms[0].evolve(write_mib_s=10))
+
+    growth = 1 + paired().cluster.requirements.planned_growth_percent / 100
+    before, later = (replica_load(design).needed_mbit for design in (busy(paired()), marked(busy(paired()), kind)))
+    [route, *_] = route_sums(marked(busy(stretched()), kind)).values()
+
+    assert later - before == pytest.approx(mbit * growth / 0.8, abs=1)
+    assert route.group_mbit == pytest.approx(mbit * growth, abs=1)
+
+
+def test_the_mark_reaches_every_variant():
+    first, second = stretched(), generate(estate("hyper-v-replica", (2, 2), 8)).evolve(id="replica")
+    command = MarkService(first.id, "AD", CONTROLLERS, ("vm-01", "vm-02"))
+
+    project = revise(Project(designs=(first, second)), command).project
+
+    assert [[vm.service_kind for vm in design.vms[:3]] for design in project.designs] == [
+        [CONTROLLERS] * 2 + [None]
+    ] * 2
