@@ -19,6 +19,7 @@ from designer.model.workload import ServiceKind
 from designer.planning.generate import generate
 from designer.planning.sizing.route_need import route_sums
 from designer.replica.sizing import replica_load, replicated_vms
+from designer.report.sections.story.key_figures import data_loss_figure, downtime_figure, outcomes_text
 from designer.requirements.service_marks import MarkService
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.revision.revise import revise
@@ -152,3 +153,20 @@ def test_the_mark_reaches_every_variant():
     assert [[vm.service_kind for vm in design.vms[:3]] for design in project.designs] == [
         [CONTROLLERS] * 2 + [None]
     ] * 2
+
+
+def test_the_summary_tells_the_takeover_and_restarts_no_member():
+    variant = Assessment(marked(paired(), ASYNC))
+    downtime, loss = downtime_figure(variant), data_loss_figure(variant)
+
+    assert str(downtime.meaning).endswith("VM-02 takes over")
+    assert "restarts" not in str(downtime.meaning)
+    assert "if the primary site is lost" in str(loss.meaning)
+    assert "an administrator lets VM-02 take over" in str(outcomes_text(variant, with_improvements=False))
+
+
+def test_the_summary_does_not_hide_what_the_directory_loses_behind_no_data_lost():
+    loss = data_loss_figure(Assessment(marked(paired(), CONTROLLERS)))
+
+    assert str(loss.figure) == "No data lost"
+    assert str(loss.meaning).endswith("the directory can lose its latest changes")
