@@ -272,9 +272,13 @@ class Assessment:
         return tuple(rule.title for rule in RULES if rule.id in broken)
 
     @property
-    def vendor_conditions(self) -> tuple[Message, ...]:
+    def unconfirmed_support(self) -> tuple[Finding, ...]:
         """What a vendor has yet to confirm. The architect records a confirmation by accepting the finding."""
-        return tuple(finding.remedy for finding in self._open_findings if finding.rule in _VENDOR_RULES)
+        return tuple(finding for finding in self._open_findings if finding.rule in _VENDOR_RULES)
+
+    @property
+    def vendor_conditions(self) -> tuple[Message, ...]:
+        return tuple(finding.remedy for finding in self.unconfirmed_support)
 
     @property
     def slower_writes(self) -> Message | None:

@@ -134,7 +134,10 @@ def _risks(advice: ClientAdvice) -> Iterator[Paragraph]:
 
 
 def _to_confirm(advice: ClientAdvice) -> Iterator[Paragraph]:
-    if advice.to_confirm:
+    doubt = advice.vendor_doubt
+    if advice.to_confirm or doubt:
         yield Paragraph("", Look.LEAD, label=TO_CONFIRM_TITLE, name="to-confirm")
+    if doubt:
+        yield Paragraph(doubt, label=msg("Will the vendor support it?"), name="vendor-support")
     for question in advice.to_confirm:
         yield Paragraph(question.client_text, label=question.title, name=f"question-{question.name}")

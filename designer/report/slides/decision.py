@@ -97,6 +97,7 @@ def _decision_paragraphs(
     order = [
         *wording.lines("decision/equipment"),
         *wording.lines("decision/conditions"),
+        *wording.lines("decision/vendor-support"),
         *wording.as_in_document("summary/price", price_sentence(advice.evidence)),
         *wording.lines("decision/left-out"),
         *wording.lines("decision/to-confirm"),

@@ -46,7 +46,8 @@ def options_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
 
     # Long labels make the table taller, but it must leave room for the deciding sentence.
     remarks = [typesetter.body(line, _TEXT_SIZE) for line in wording.lines("options/reasons")]
-    remarks += [typesetter.aside(line, _NOTE_SIZE) for line in wording.lines("options/caveats")]
+    asides = (*wording.lines("options/caveats"), *wording.lines("options/omitted"))
+    remarks += [typesetter.aside(line, _NOTE_SIZE) for line in asides]
     reserved_height = ceil(typesetter.least_height(remarks, body.width)) + _GAP
     reserved_height = min(reserved_height, _MOST_RESERVED_HEIGHT)
     table = typesetter.table(

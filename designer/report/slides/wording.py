@@ -159,6 +159,9 @@ def _of_options(advice: ClientAdvice) -> Iterator[_ShortForm]:
     yield _ShortForm("options/reasons", "summary/reasons", (sentences(deciding, *advice.ranking_caveats),))
     if caveats := VariantFigures(advice).caveats:
         yield _ShortForm("options/caveats", "summary/variants/note", (sentences(*caveats),))
+    if omitted := VariantFigures(advice).omitted:
+        also = msg("The document also compares {labels}.", labels=omitted)
+        yield _ShortForm("options/omitted", "", (also,))
 
 
 def _of_scenarios(advice: ClientAdvice) -> Iterator[_ShortForm]:
@@ -175,6 +178,8 @@ def _of_decision(advice: ClientAdvice, document: Sequence[PassageState]) -> Iter
     if advice.ranking is not None and not advice.is_overruled and advice.ranking.client_conditions is not None:
         yield _ShortForm("decision/conditions", "summary/reasons", (advice.ranking.client_conditions,))
     yield _ShortForm("decision/left-out", "materials/conclusion", left_out_texts(advice.chosen), PassageKind.LIST)
+    if doubt := advice.vendor_doubt:
+        yield _ShortForm("decision/vendor-support", "summary/vendor-support", (doubt,))
     hidden = {state.name for state in document if state.is_hidden}
     questions = [question for question in advice.to_confirm if f"summary/question-{question.name}" not in hidden]
     if questions:

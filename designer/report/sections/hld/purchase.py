@@ -10,7 +10,7 @@ from designer.report.content import Figure, Paragraph, Section
 from designer.report.left_out import has_own_items, left_out_text
 from designer.report.sections.bill.table import bill_table
 from designer.report.sections.budget import budget_table, cost_sentence
-from designer.report.sections.hld.core_network import client_topics, prerequisites_table
+from designer.report.sections.hld.core_network import Prerequisites, client_topics, prerequisites_table
 from designer.report.stated_cost import StatedCost
 
 
@@ -29,8 +29,16 @@ def purchase_section(
     tables = (bill, budget_table(stated)) if stated and stated.is_budget else (bill,)
     amount = cost_sentence(stated) if stated and stated.total.estimated else _total_text(cost)
     opener = sentences(_equipment_text(design), amount, left_out_text(design, cost))
-    provided = prerequisites_table(client_topics(design), may_be_billed=has_own_items(cost))
+    provided = prerequisites_table(_prerequisites(assessment), may_be_billed=has_own_items(cost))
     return Section(HLD_TITLES[Chapter.MATERIALS], (Paragraph(opener, name="conclusion"), *tables, *chart, provided))
+
+
+def _prerequisites(assessment: Assessment) -> Prerequisites:
+    needs = client_topics(assessment.design)
+    support = [
+        (msg("Vendor's support"), sentences(each.message, each.remedy)) for each in assessment.unconfirmed_support
+    ]
+    return Prerequisites((*support, *needs.billed), needs.provided)
 
 
 def _equipment_text(design: Design) -> Message:

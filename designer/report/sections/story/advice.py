@@ -16,6 +16,7 @@ from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences, without_full_stop
 from designer.comparison.questions.question import OpenQuestion
+from designer.comparison.ranking.order import can_be_ranked, ranked
 from designer.comparison.ranking.steps import CostStep
 from designer.comparison.recommend import Recommendation
 from designer.comparison.suggestion import Suggestion, suggestion_for
@@ -187,6 +188,19 @@ class ClientAdvice:
         if self.ranking is None or self.is_overruled:
             return ()
         return self.ranking.questions
+
+    @property
+    def vendor_doubt(self) -> Message | None:
+        """Why a vendor must confirm its support, and which variant is left if it does not."""
+        causes = [finding.message for finding in self.chosen.unconfirmed_support]
+        if not causes:
+            return None
+        variants = [variant.assessment for variant in self.evidence.designs] if self.evidence.is_comparison else []
+        sound = [each for each in variants if can_be_ranked(each) and each.meets_targets and not each.errors]
+        supported = ranked([variant for variant in sound if not variant.unconfirmed_support])
+        if not supported:
+            return sentences(*causes, msg("If the vendor declines, the design must change."))
+        return sentences(*causes, msg("If the vendor declines, {label} is next.", label=supported[0].design.label))
 
     @property
     def ranking_caveats(self) -> tuple[Message, ...]:

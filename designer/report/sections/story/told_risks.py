@@ -128,7 +128,7 @@ def votes_risk(assessment: Assessment) -> OfferedRisk | None:
     has_equal_sites = design.node_count(SiteRole.PRIMARY) == design.node_count(SiteRole.SECONDARY)
     consequence = msg("Microsoft advises against that.")
     if is_automatic and not has_equal_sites:
-        consequence = msg("Automatic failover needs that, although Microsoft advises equal sites instead.")
+        consequence = msg("This keeps failover automatic, but Microsoft advises equal sites instead.")
     return OfferedRisk(VOTES_KEY, title, consequence, sentence_of(title), consequence)
 
 

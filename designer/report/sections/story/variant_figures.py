@@ -46,6 +46,7 @@ class VariantFigures:
         steps_first = sorted(rivals, key=lambda rival: rival.design.id not in step_ids)
         shown_ids = {rival.design.id for rival in steps_first[: _MOST_VARIANTS - 1]}
         self.variants: Sequence[Assessment] = (chosen, *(rival for rival in rivals if rival.design.id in shown_ids))
+        self.omitted = tuple(rival.design.label for rival in rivals if rival.design.id not in shown_ids)
         self._chosen = chosen
         self.costs = ComparedCosts(evidence, self.variants)
         self._names_amount = self.costs.stated(chosen) is not None
