@@ -91,6 +91,12 @@ def _pool_or_arrays() -> Project:
     return Project(designs=designs, recommended="s2d-campus", document=DocumentDetails(indicative_budget=True))
 
 
+def _unconfirmed_support() -> Project:
+    """The chosen variant awaits its vendor, and there are more variants than a slide compares."""
+    products = ("s2d-stretch", "storage-replica", "activecluster", "powerstore-metro")
+    return Project(designs=tuple(variant_on(product, vms=4) for product in products), recommended=products[0])
+
+
 def _two_products() -> Project:
     design = estate("activecluster", (2, 2), 4, spread=True)
     return Project(designs=(with_two_kinds(design, ReplicationTechnology.POWERSTORE_METRO),))
@@ -113,6 +119,7 @@ GUARDED: dict[str, Callable[[], Project]] = {
     "roles": project_with_roles,
     "iscsi": partial(on_product, "powerstore-metro", san=SanProtocol.ISCSI),
     "pool-or-arrays": _pool_or_arrays,
+    "unconfirmed-support": _unconfirmed_support,
     "pool-at-one-site": lambda: Project(designs=(on_site_pools(3),)),
     "single-hosts": lambda: Project(designs=(replicated(1, 1, vms=2),)),
 }

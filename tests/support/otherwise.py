@@ -4,7 +4,7 @@ from designer.model.array import DiskType
 from designer.model.design import COLLECTIONS, Design
 from designer.model.link import PortUse
 from designer.model.node import CpuVendor, Edition
-from designer.model.workload import ServiceRole
+from designer.model.workload import ServiceKind, ServiceRole
 
 _VALUES: dict[str, object] = {
     "sort_name": "first",
@@ -20,6 +20,7 @@ _VALUES: dict[str, object] = {
     "guest_os": "Other",
     "address": "192.0.2.1",
     "service": "Mail",
+    "service_kind": ServiceKind.CONTROLLERS,
     "service_role": ServiceRole.DNS,
     "time_sensitive": True,
     "edition": Edition.STANDARD,

@@ -3,7 +3,7 @@
 from designer.model.era import Era
 from designer.model.link import Network, NetworkRole, PortUse
 from designer.model.replica import ReplicaAuthentication, ReplicaProduct, ReplicaSettings
-from designer.model.workload import ServiceRole, VirtualMachine
+from designer.model.workload import ServiceKind, ServiceRole, VirtualMachine
 from tests.support.designs import changed, changed_all, with_settings
 from tests.support.unstretched import replicated
 from tests.support.write_loads import growing
@@ -24,6 +24,12 @@ def with_second_link(design, rate_mbit, **fields):
 def with_own_vm(design, **fields):
     """Add a VM that runs on the first standby node, from its own disks."""
     return design.evolve(vms=(*design.vms, VirtualMachine(id="own", name="DC2", node="s1", **fields)))
+
+
+def _service(kind):
+    """Two replicated VMs are one service."""
+    first = changed(replicated(), "vms", "vm-01", service="S", service_kind=kind)
+    return changed(first, "vms", "vm-02", service="S", service_kind=kind)
 
 
 def standby_memory(gib):
@@ -105,4 +111,5 @@ REPLICA_CASES = {
         lambda: replicated(settings=ReplicaSettings(product=ReplicaProduct.OTHER, has_recovery_rights=True)),
         _rights,
     ),
+    "HR19": (lambda: _service(ServiceKind.ASYNC_GROUP), lambda: _service(ServiceKind.CONTROLLERS)),
 }

@@ -28,7 +28,7 @@ def other(design, **settings):
 def test_only_the_shared_rules_apply_and_none_speaks_of_replica(rule):
     findings = found(other(REPLICA_CASES[rule][0]()), rule)
 
-    assert bool(findings) == (rule not in {"HR06", "HR09", "HR13", "HR15", "HR16", "HR17"})
+    assert bool(findings) == (rule not in {"HR06", "HR09", "HR13", "HR15", "HR16", "HR17", "HR19"})
     assert not any(OF_REPLICA.search(f"{finding.message} {finding.remedy} {finding.source}") for finding in findings)
 
 

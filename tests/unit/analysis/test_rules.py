@@ -609,7 +609,7 @@ def test_every_rule_of_the_rule_book_is_kept():
     further |= {"ST58", "CL25", "CL30", "CL31", "CL32", "CL33", "CL34", "CL35"}
     further |= {"CL40", "CL41", "CL42", "CL43", "CL44", "CL45", "CL46", "CL47", "NE29", "NE30"}
 
-    assert {rule.id for rule in RULES} == book - {"CL09"} | further | {f"HR{number:02}" for number in range(1, 19)}
+    assert {rule.id for rule in RULES} == book - {"CL09"} | further | {f"HR{number:02}" for number in range(1, 20)}
 
 
 def test_sound_design_has_no_error():
@@ -982,7 +982,7 @@ def test_rules_have_the_severity_of_the_rule_book():
     errors = (
         "ST01 ST02 ST03 ST04 ST05 ST06 ST07 ST09 ST10 ST12 ST13 ST20 ST21 ST23 ST30 ST31 ST33 ST35 "
         "ST36 ST37 ST38 ST42 ST44 ST45 ST46 ST48 SD01 SD02 SD03 SD04 SD05 SD06 SD07 SD08 SD09 SD12 SD13 SD14 SD15 "
-        "SD16 SD17 SD18 SD20 SD23 HR01 HR02 HR04 HR05 HR08 HR09 "
+        "SD16 SD17 SD18 SD20 SD23 HR01 HR02 HR04 HR05 HR08 HR09 HR19 "
         "CL01 CL02 CL03 CL04 "
         "CL07 CL08 CL21 CL30 CL31 CL34 CL35 CL43 CL44 CL45 "
         "QU01 QU02 QU03 QU07 QU08 QU10 QU20 QU21 ME01 ME05 ME06 ME09 ME12 MG01 MG03 "

@@ -48,7 +48,7 @@ def crowded(node_id):
 @pytest.mark.parametrize(("over_us", "is_missed"), [(-1, False), (0, False), (1, True)])
 def test_an_rto_exactly_at_its_target_meets_it(over_us, is_missed):
     design = with_settings(crowded("p2"), "targets", recovery_s=120)
-    effect = SimpleNamespace(case=FailureCase.COMPONENT, final_rto_s=seconds(120_000_000 + over_us), by_tier=())
+    effect = SimpleNamespace(case=FailureCase.COMPONENT, judged_rto_s=seconds(120_000_000 + over_us), by_tier=())
 
     assert exceeds_rto(design, effect) is is_missed
 

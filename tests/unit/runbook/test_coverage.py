@@ -256,6 +256,7 @@ NO_SETTING: dict[str, str] = {
     "WitnessPath.name VirtualMachine.service VirtualMachine.service_role Node.preset Array.preset "
     "Requirements.confirmed ReplicaSettings.product_name",
     "is set in the backup product, not in the cluster": "Requirements.backup",
+    "is set up inside the guests, not in the cluster": "VirtualMachine.service_kind",
     "arranges the diagram": "Design.layout",
     "decides what is drawn next": "Design.platform Design.network_layout",
     "says what is ordered": "*.owned Site.fabrics_owned Requirements.unused_equipment Requirements.planned_equipment",

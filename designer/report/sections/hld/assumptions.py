@@ -48,8 +48,6 @@ def assumptions_section(assessment: Assessment) -> Section | None:
 
 
 def _is_relevant(writer: ArchitectureWriter, caveat: Caveat) -> bool:
-    if caveat.id == "other-causes":  # the note on the expected downtime names them
-        return False
     return all(caveat.affects != (result,) for result in writer.unprinted_results)
 
 

@@ -3,6 +3,7 @@
 import base64
 import io
 import zipfile
+from dataclasses import replace
 from functools import cache
 
 import pptx
@@ -129,11 +130,19 @@ def test_a_dark_cover_of_a_light_master_stays_dark():
 
 @pytest.mark.every_case
 def test_a_wider_font_is_set_smaller_and_diagrams_do_without_it():
-    def size_of_risks(file):
-        return int(slides_on(file)[-1].element.xpath(".//a:p[a:pPr/a:buChar]/a:r/a:rPr/@sz")[0])
+    evidence = shipped.gathered("three-variants")
+    long_request = "Approve the design, and order the servers and the circuits before the end of the quarter. " * 2
+    details = evidence.project.document.evolve(decision_asked=long_request)
+    crowded = replace(evidence, project=evidence.project.evolve(document=details))
+
+    def size_of_decision(file):
+        master = firm_master(file)
+        deck = without_films(build_deck(crowded, frame=master.frame))
+        *_, decision = pptx.Presentation(io.BytesIO(powerpoint(deck, ENGLISH, master=master))).slides
+        return int(decision.element.xpath(".//a:p[a:pPr/a:buChar]/a:r/a:rPr/@sz")[0])
 
     narrow = edited(dark(), "ppt/theme/theme1.xml", '<a:latin typeface="Verdana"/>', '<a:latin typeface="Arial"/>')
-    assert size_of_risks(dark()) < size_of_risks(narrow)
+    assert size_of_decision(dark()) < size_of_decision(narrow)
     assert set(slides_on(dark())[3].element.xpath(".//p:grpSp//a:latin/@typeface")) == {"Arial"}
 
 
