@@ -36,7 +36,7 @@ def left_out_text(design: Design, cost: CostFigure | None) -> Message:
     needs = further_needs(design)
     if has_own_items(cost):
         return msg(
-            "The price covers only the items of the bill. Whoever supplies them, the project needs {items}.",
+            "The project also needs the following, which is extra unless the bill lists it: {items}.",
             items=needs,
         )
     return msg("The bill leaves out {items}.", items=needs)

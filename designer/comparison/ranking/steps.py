@@ -11,7 +11,7 @@ from designer.assessment.target_texts import the_targets_text
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
 from designer.comparison.ranking.cost_wording import explained_difference
-from designer.comparison.ranking.measures import FAILURE_OUTCOMES, OverviewTopic
+from designer.comparison.ranking.measures import FAILURE_OUTCOMES, OverviewTopic, is_noticeably_shorter, time_text
 from designer.comparison.ranking.order import (
     better_outcomes,
     difference_of,
@@ -93,6 +93,19 @@ def _protection_gains(rival: Assessment, first: Assessment) -> Iterator[Message]
         yield msg("keeps replicating while any one server is down")
 
 
+def _array_gain(rival: Assessment, first: Assessment) -> Message | None:
+    """The overview has no row for a failed array, although to ride through one is what some storage costs more for."""
+    theirs = rival.singles.worst_case(FailureKind.ARRAY)
+    ours = first.singles.worst_case(FailureKind.ARRAY)
+    if theirs is None or ours is None:
+        return None
+    their_s, our_s = (max(worst.rto_s, worst.io_pause_s) for worst in (theirs, ours))
+    if not is_noticeably_shorter(their_s, our_s):
+        return None
+    claim = msg("interrupts the VMs less when an array fails")
+    return msg("{claim} ({mine} against {theirs})", claim=claim, mine=time_text(their_s), theirs=time_text(our_s))
+
+
 def runner_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
     """Describe the second in rank if it is as sound and dearer, but no step up. The rivals must be ranked."""
     if not _dearer_equals(first, rivals[:1]) or _is_step_up(rivals[0], first):
@@ -102,7 +115,12 @@ def runner_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | Non
     if recovers_better(rival, first):
         return CostStep(rival.design.id, title, _gains_text(rival, first))
     cost = _cost_clause(rival, first)
-    if lead := first_lead(first, rival):
+    lead = first_lead(first, rival)
+    if gain := _array_gain(rival, first):
+        gained = msg("It {cost}. In return, it {gain}.", cost=cost, gain=gain)
+        lost = lead and msg("But the cheaper variant {claim}.", claim=lead.advantage(first, rival))
+        return CostStep(rival.design.id, title, sentences(gained, lost))
+    if lead:
         advantage = msg("The cheaper variant also {claim}.", claim=lead.advantage(first, rival))
         return CostStep(rival.design.id, title, sentences(msg("It {cost}.", cost=cost), advantage))
     return CostStep(rival.design.id, title, msg("It {cost}, yet does not recover noticeably better.", cost=cost))

@@ -76,7 +76,10 @@ def needed_capacity_gib(design: Design) -> dict[str, int]:
 
 
 def with_sized_arrays(design: Design) -> Design:
-    """Plan each automatic array for the volumes of any placement of the VMs: as listed, or else in whole TiB."""
+    """Plan each automatic array: as listed for its volumes, or else in whole TiB for any placement of the VMs.
+
+    A price list's next size can cost far more, so the reserve for other placements never asks for it.
+    """
     if not design.orders_by_need:
         return design
     volumes_gib = needed_capacity_gib(design)
@@ -98,8 +101,9 @@ def with_sized_arrays(design: Design) -> Design:
             arrays.append(array)
         else:
             model_ids = _of_one_model(design, array.id) & needed_gib.keys()
-            model_gib = max(max(needed_gib[key], volumes_gib.get(key, 0)) for key in model_ids)
-            listed_gib = listed_array_gib(design, array, model_gib)
+            least_gib = max(volumes_gib.get(key, 0) for key in model_ids)
+            with_reserve_gib = max(least_gib, *(needed_gib[key] for key in model_ids))
+            listed_gib = listed_array_gib(design, array, least_gib) or listed_array_gib(design, array, with_reserve_gib)
             if listed_gib is None:
                 unlisted_ids.add(array.id)
             arrays.append(array.evolve(planned_gib=listed_gib or whole_tib_in_gib(needed_gib[array.id])))

@@ -2,6 +2,7 @@
 
 import pytest
 
+from designer.model.product_size import ListedArray
 from designer.model.set_values import as_set
 from designer.model.value_kind import ValueKind
 from designer.planning.generate import generate
@@ -58,3 +59,16 @@ def test_vms_that_stay_at_one_site_shrink_the_second_array_only_if_they_are_many
     primary_tib, secondary_tib = planned_tib(generate(tiered(design, (TEST, slice(from_backup)))))
 
     assert (primary_tib == secondary_tib) == are_equal
+
+
+@pytest.mark.parametrize(("spare_gib", "is_larger"), [(0, False), (-1, True)])
+def test_the_reserve_for_other_placements_does_not_buy_the_next_listed_array(spare_gib, is_larger):
+    design = generate(between_sites("activecluster"))
+    volumes_gib = sum(lun.r1.size_gib for lun in design.luns)
+    sizes = (volumes_gib + spare_gib, 2 * volumes_gib)
+    family = design.arrays[0].family
+    arrays = tuple(ListedArray(capacity_gib=gib, includes_mirroring=True, family=family) for gib in sizes)
+    listed = design.evolve(listed_sizes=design.listed_sizes.evolve(arrays=arrays))
+
+    assert min(planned_tib(design)) * TIB > volumes_gib
+    assert planned_tib(listed) == [sizes[is_larger] / TIB] * 2

@@ -95,7 +95,7 @@ def test_a_bill_with_own_items_says_what_is_needed_and_not_that_it_is_left_out(n
     chapters = (purchase_section(Assessment(SMALL, prices=prices)), backup_section(SMALL, prices))
     text = " | ".join(map(plain, texts_in(chapters)))
 
-    assert "Whoever supplies them, the project needs backup, the migration of the VMs" in text
+    assert "extra unless the bill lists it: backup, the migration of the VMs" in text
     assert not re.search(r"leaves out|[Nn]ot included, |not in the bill|are extra|You provide \|", text)
 
 

@@ -107,7 +107,7 @@ def _backup_in_bill(design: Design, prices: PriceList) -> Message:
     if items := tuple(msg("“{title}”", title=name) for name in backup_item_names(design, cost)):
         return msg("For backup, the bill has {items}.", items=items)
     if has_own_items(cost):
-        return msg("Whoever supplies them, backup needs software, storage, and an off-site or immutable copy.")
+        return msg("Backup needs software, storage, and an off-site or immutable copy.")
     return msg("Backup software and storage, including any off-site or immutable copy, are not in the bill.")
 
 
