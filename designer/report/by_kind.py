@@ -171,7 +171,7 @@ class _PoolTexts(StorageTexts):
         )
 
     def pooling(self, label: str) -> Message:
-        return msg("Variant {label} needs no array: the drives of all its servers form one pool.", label=label)
+        return msg("In variant {label}, the drives of all servers form one pool.", label=label)
 
     def facts(self, design: Design, product: StorageProduct, luns: list[LunPair]) -> Iterator[Fact]:
         yield msg("Arbitration"), msg("the cluster's quorum, then the pool's")
@@ -201,7 +201,7 @@ class _StretchedPoolTexts(_ReplicaTexts):
 
     def pooling(self, label: str) -> Message:
         return msg(
-            "Variant {label} needs no array: the servers' drives form a pool at each site, and Storage Replica "
+            "In variant {label}, the servers' drives form a pool at each site, and Storage Replica "
             "replicates between the two.",
             label=label,
         )

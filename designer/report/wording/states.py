@@ -43,7 +43,8 @@ class PassageState:
 
     ``own`` is the architect's text: None if there is none, and empty if it hides the passage. It was written in place
     of the generated text ``replaced``. ``long_text`` is the architect's wording of a slide's long form, if any.
-    ``facts`` are the basis that a text gets if it is written or confirmed now.
+    ``facts`` are the basis that a text gets if it is written or confirmed now. ``has_outdated_facts`` holds even where
+    another reason to check it comes first.
     """
 
     passage: GeneratedPassage
@@ -56,6 +57,7 @@ class PassageState:
     long_text: str = ""
     is_hidden_with_long: bool = False
     facts: DesignFacts = NO_FACTS
+    has_outdated_facts: bool = False
 
     @property
     def name(self) -> str:
@@ -108,7 +110,7 @@ class OwnWording:
         if stored is None or stored.text is None:
             return generated
         worded = replace(generated, own=stored.text, replaced=stored.generated)
-        return replace(worded, check_reason=self._why(stored, passage))
+        return replace(worded, check_reason=self._why(stored, passage), has_outdated_facts=self._is_outdated(stored))
 
     def _why(self, stored: OwnPassage, passage: GeneratedPassage) -> CheckReason | None:
         is_same_generated = stored.generated in {passage.generated, passage.former}
@@ -117,9 +119,11 @@ class OwnWording:
             return None if is_same_generated and not stored.text else CheckReason.OTHER_LANGUAGE
         if not is_same_generated:
             return CheckReason.CHANGED if stored.design == self._design_id else CheckReason.OTHER_VARIANT
+        return CheckReason.FACTS_CHANGED if self._is_outdated(stored) else None
+
+    def _is_outdated(self, stored: OwnPassage) -> bool:
         basis = self._bases.get(passage_text_key(stored))
-        is_outdated = basis not in {None, self._facts.fingerprint} or self._facts.contradict(stored.facts)
-        return CheckReason.FACTS_CHANGED if is_outdated else None
+        return basis not in {None, self._facts.fingerprint} or self._facts.contradict(stored.facts)
 
     def _as_short_form(self, state: PassageState, long_form: PassageState) -> PassageState:
         if long_form.is_hidden:

@@ -114,7 +114,7 @@ def test_storage_without_an_alternative_is_called_a_choice(single, dearer_first)
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("product", "expected"),
-    [("s2d-stretch", "a pool at each site, and Storage Replica"), ("s2d-campus", "all its servers form one pool")],
+    [("s2d-stretch", "a pool at each site, and Storage Replica"), ("s2d-campus", "all servers form one pool")],
 )
 def test_a_pool_is_explained_rather_than_named_twice(product, expected):
     assert expected in str(storage_reason(evidence_of(product)))

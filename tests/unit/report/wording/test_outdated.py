@@ -275,3 +275,12 @@ class TestPassages:
 
         assert "summary/diagram" in to_check(outdated) & to_check(noted(outdated))
         assert flagged(noted(outdated), "one-plus-one") == []
+
+
+def test_outdated_figures_are_known_also_where_the_generated_text_has_changed():
+    project = noted(reworded(variants(), {"capacity/conclusion": "There is room for 20 % growth."}))
+
+    state = states_of(grown(project))["capacity/conclusion"]
+
+    assert not states_of(project)["capacity/conclusion"].has_outdated_facts
+    assert (state.check_reason, state.has_outdated_facts) == (CheckReason.CHANGED, True)

@@ -9,7 +9,7 @@ from designer.app.layouts import column, row
 from designer.app.modes.document.wording.word_difference import difference_html
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, compact_label, push_button
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, sentences
 from designer.drawing.graphics.ink import Face
 from designer.report.wording.notices import CHECK_REASONS
 from designer.report.wording.states import CheckReason, PassageState
@@ -79,4 +79,7 @@ def _reason(state: PassageState) -> Message:
     assert state.check_reason is not None
     if state.own == "" and not state.is_hidden:
         return msg("You hid this passage for another variant or language, so it is printed here.")
+    if state.check_reason is CheckReason.CHANGED and state.has_outdated_facts:
+        now = msg("Now: {facts}", facts=state.facts.text)
+        return sentences(CHECK_REASONS[CheckReason.CHANGED], CHECK_REASONS[CheckReason.FACTS_CHANGED], now)
     return CHECK_REASONS[state.check_reason]
