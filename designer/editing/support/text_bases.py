@@ -23,11 +23,12 @@ def has_digit(text: str) -> bool:
 
 
 def can_become_outdated(text: str, project: Project) -> bool:
-    """Whether the text holds a digit, or the name of a variant or a product."""
+    """Whether the text holds a digit, or the name of a variant, a tier or a product."""
     if has_digit(text):
         return True
     names = {design.label for design in project.designs} | _STORAGE_NAMES
     names.update(name for design in project.designs for name in typed_product_names(design))
+    names.update(tier.name for design in project.designs for tier in design.cluster.requirements.tiers)
     if project.prices.product_list is not None:
         names.update(product.name for product in project.prices.product_list.products)
     # Services have ordinary names, such as "Training", so only the chosen ones count.

@@ -1,7 +1,7 @@
 """The one rule that finds outdated figures in the architect's texts (docs/own-wording.md).
 
-A text that holds a digit, or the name of a variant or a product, is to check once the client's facts or the documented
-variant's bill have changed since it was written or confirmed. Nothing here tries to understand the text.
+A text that holds a digit, or the name of a variant, a tier or a product, is to check once the client's facts or the
+documented variant's bill have changed since it was written or confirmed. Nothing here tries to understand the text.
 
 The project keeps each such text's ``basis``. Finding the documented variant can take a ranking, which is too slow for
 typing, so a new text has no basis at first and counts as current. It gets one just before the next edit that could

@@ -31,6 +31,7 @@ from tests.support.designs import changed
 from tests.support.estates import estate
 from tests.support.own_wording import reworded, states_of, to_check
 from tests.support.price_lists import server, with_list
+from tests.support.tiers import TEST, tiered
 
 PRICE = "We deliver the cluster for 132,936 EUR."
 RELEASED = Path(__file__).parents[3] / "released"
@@ -284,3 +285,11 @@ def test_outdated_figures_are_known_also_where_the_generated_text_has_changed():
 
     assert not states_of(project)["capacity/conclusion"].has_outdated_facts
     assert (state.check_reason, state.has_outdated_facts) == (CheckReason.CHANGED, True)
+
+
+def test_the_name_of_a_tier_can_become_outdated():
+    text = "The Test tier fails over too."
+    with_tier = variants().evolve(designs=tuple(tiered(design, (TEST, slice(1))) for design in variants().designs))
+
+    assert flagged(grown(noted(with_scope(text)))) == []
+    assert flagged(grown(noted(with_scope(text, with_tier)))) == [text]
