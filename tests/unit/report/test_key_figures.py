@@ -105,7 +105,7 @@ def test_without_a_price_the_servers_lead_and_the_votes_are_a_risk():
         "No data lost in any single failure",
     ]
     assert "We recommend 2 servers in Praha and 1 in Kolín" in words(summary)
-    assert "although Microsoft advises" in words(summary)
+    assert "but Microsoft advises equal sites" in words(summary)
     assert "quorum" not in words(summary)
     assert "100 %" not in words(summary)
     assert sum(block.name.startswith("summary/risk-") for block in summary.blocks) == 3
