@@ -118,7 +118,7 @@ def runner_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | Non
     lead = first_lead(first, rival)
     if gain := _array_gain(rival, first):
         gained = msg("It {cost}. In return, it {gain}.", cost=cost, gain=gain)
-        lost = lead and msg("But the cheaper variant {claim}.", claim=lead.advantage(first, rival))
+        lost = msg("But the cheaper variant {claim}.", claim=lead.advantage(first, rival)) if lead else None
         return CostStep(rival.design.id, title, sentences(gained, lost))
     if lead:
         advantage = msg("The cheaper variant also {claim}.", claim=lead.advantage(first, rival))

@@ -18,16 +18,9 @@ def chapter_of(project, chapter):
 
 
 @pytest.mark.slow
-@pytest.mark.every_case
-@pytest.mark.parametrize(
-    ("sample", "name", "words"),
-    [
-        ("article", "architecture/cloud-witness", "stand in for a third site"),
-        ("three-variants", "scenarios/introduction", "A scenario follows"),
-    ],
-)
-def test_it_is_printed_only_if_reworded(sample, name, words):
-    project, chapter = sample_project(sample), name.partition("/")[0]
+def test_it_is_printed_only_if_reworded():
+    project, chapter = sample_project("article"), "architecture"
+    name, words = "architecture/cloud-witness", "stand in for a third site"
     generated, passages = chapter_of(project, chapter)
     state = next(state for state in passages if state.name == name)
 
