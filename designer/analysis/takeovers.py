@@ -22,7 +22,7 @@ from designer.model.services import (
     ASYNC_GROUP_LOSS_S,
     DIRECTORY_LOSS_S,
     GROUP_TAKEOVER_S,
-    Service,
+    MarkedService,
     Takeover,
     services_of,
 )
@@ -70,7 +70,7 @@ class _Failure:
     ending: Verdict
     case: FailureCase | None
 
-    def takeovers(self, service: Service, members: Sequence[VmVerdict]) -> Iterator[Takeover]:
+    def takeovers(self, service: MarkedService, members: Sequence[VmVerdict]) -> Iterator[Takeover]:
         """The member that is back first is the partner of all others, and a group's active one wins a tie."""
         serving = [vm for vm in members if _can_serve(vm)]
         if not serving:
@@ -85,7 +85,7 @@ class _Failure:
             if misses < self._own_misses(member, targets):
                 yield takeover
 
-    def _takeover(self, service: Service, member: VmVerdict, partner: VmVerdict) -> Takeover:
+    def _takeover(self, service: MarkedService, member: VmVerdict, partner: VmVerdict) -> Takeover:
         design, after = self.design, self.ending.after
         takeover = Takeover(
             member.vm,

@@ -21,7 +21,7 @@ DIRECTORY_LOSS_S = 15 * 60
 
 
 @record
-class Service:
+class MarkedService:
     """It has at least two ``members``. In a group, the ``active`` one takes the writes."""
 
     name: str
@@ -57,13 +57,13 @@ class Takeover:
 
 
 @memoize(same=is_)
-def services_of(design: Design) -> tuple[Service, ...]:
+def services_of(design: Design) -> tuple[MarkedService, ...]:
     marked = (vm for vm in design.vms if vm.service_kind and vm.is_vm and vm.service.strip())
     services = []
     for (name, kind), members in group_by(marked, lambda vm: (vm.service.strip(), vm.service_kind)).items():
         if kind is not None and len(members) > 1:
             at_primary = (vm for vm in members if site_role_of(design, vm) is SiteRole.PRIMARY)
-            services.append(Service(name, kind, tuple(members), next(at_primary, members[0])))
+            services.append(MarkedService(name, kind, tuple(members), next(at_primary, members[0])))
     return tuple(services)
 
 

@@ -10,7 +10,7 @@ from designer.base.ids import next_id, replace_by_id
 from designer.model.array import LunCopy, LunPair
 from designer.model.design import Design
 from designer.model.replica import ReplicaProduct
-from designer.model.services import Service, services_of, site_role_of
+from designer.model.services import MarkedService, services_of, site_role_of
 from designer.model.set_values import is_fixed
 from designer.model.site import SiteRole
 from designer.model.value_kind import ValueKind
@@ -21,7 +21,7 @@ from designer.planning.sizing.csv_packing import interchangeable_csvs
 _STANDBY_CSV_PREFIX = "lun-standby-"
 
 
-def groups_under_replica(design: Design) -> list[Service]:
+def groups_under_replica(design: Design) -> list[MarkedService]:
     if design.replica is None or design.replica.product is not ReplicaProduct.HYPER_V:
         return []
     return [service for service in services_of(design) if service.is_group]
