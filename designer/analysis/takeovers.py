@@ -57,7 +57,14 @@ def with_takeovers(design: Design, verdict: Verdict, case: FailureCase | None) -
         by_id[own.vm] = VmVerdict(own.vm, Outcome.N, own.node, DataLoss.NONE, 0, own.started, takeover=takeover)
     vms = tuple(by_id.values())
     rest = summed_up(vms, verdict.quorum, verdict.after, reason=verdict.reason, unprotected=verdict.unprotected)
-    return replace(rest, arbitration=verdict.arbitration, pool=verdict.pool, resync_due=verdict.resync_due)
+    return replace(
+        verdict,
+        vms=vms,
+        outcome=rest.outcome,
+        data_loss=rest.data_loss,
+        rto_us=rest.rto_us,
+        not_started=rest.not_started,
+    )
 
 
 def takeovers_in(design: Design, ending: Verdict) -> tuple[Takeover, ...]:

@@ -99,8 +99,7 @@ def _moved(design: Design, vm: VirtualMachine, role: SiteRole) -> Design:
 
 def _csv_at(design: Design, site_id: str) -> LunPair | None:
     """Return a CSV of the site, or a new one that has yet to be sized; None for a host with only its own disks."""
-    stores = [pool.id for pool in design.pools if pool.site == site_id]
-    stores += [array.id for array in design.arrays if array.site == site_id]
+    stores = [store.id for store in design.stores if store.site == site_id]
     for lun in (*interchangeable_csvs(design), *design.luns):
         if lun.csv and lun.r1.array in stores:
             return lun
