@@ -41,6 +41,7 @@ from designer.model.value_kind import ValueKind
 from designer.planning.carried_layout import carried_layout
 from designer.planning.kept_values import changed_values
 from designer.planning.labels import label_beside
+from designer.replica.sizing import replicated_vms
 from designer.requirements.out_of_date import brought_up_to_date, can_be_sized, out_of_date_designs
 from designer.requirements.upgrade import upgrade
 
@@ -114,7 +115,7 @@ def _released(assessor: Assessor, variant: Assessment, kinds: Collection[ValueKi
     """None if no set value of these kinds would change. An array's entered capacity is a quoted one, and stays."""
     design = assessor.project.design(variant.design.id)
     # Automatic placement would replicate a VM whose partner runs at the standby. Compare offers the mark instead.
-    if ValueKind.SECOND_COPY in kinds and design.replica is not None and unmarked_at_both_sites(design):
+    if ValueKind.SECOND_COPY in kinds and replicated_vms(design) and unmarked_at_both_sites(design):
         return None
     released = with_automatic(design, kinds).evolve(arrays=design.arrays)
     if released == design or not can_be_sized(design):

@@ -741,8 +741,6 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
         "outage_text": "compat.outcome_tables:outage_text",
     },
     "report.typesetting.flowables": {"led_by": "keep_with_next", "press_contents": "tighten_contents"},
-    "report.typesetting.marks": {"register_fonts": "report.fonts.embedding:register_fonts"},
-    "report.typesetting.pages": {"draw_cover": "report.typesetting.cover:draw_cover"},
     "report.typesetting.tables": {"WholeRows": "compat.pdf_tables:WholeRows"},
     "report.typesetting.text": {"Setter": "Typesetter"},
     "report.typesetting.typography": {"bound": "with_no_break_spaces"},

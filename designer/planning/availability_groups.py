@@ -9,22 +9,17 @@ from collections.abc import Collection
 from designer.base.ids import next_id, replace_by_id
 from designer.model.array import LunCopy, LunPair
 from designer.model.design import Design
-from designer.model.replica import ReplicaProduct
-from designer.model.services import MarkedService, services_of, site_role_of
+from designer.model.services import site_role_of
 from designer.model.set_values import is_fixed
 from designer.model.site import SiteRole
 from designer.model.value_kind import ValueKind
 from designer.model.workload import VirtualMachine
 from designer.planning.replaced_parts import with_parts
 from designer.planning.sizing.csv_packing import interchangeable_csvs
+from designer.replica.clusters import each_cluster
+from designer.replica.sizing import groups_under_replica
 
 _STANDBY_CSV_PREFIX = "lun-standby-"
-
-
-def groups_under_replica(design: Design) -> list[MarkedService]:
-    if design.replica is None or design.replica.product is not ReplicaProduct.HYPER_V:
-        return []
-    return [service for service in services_of(design) if service.is_group]
 
 
 def members_for_standby(design: Design) -> set[str]:
@@ -43,7 +38,8 @@ def members_for_standby(design: Design) -> set[str]:
 
 def with_members_at_standby(design: Design, vm_ids: Collection[str]) -> Design:
     """Move these there, and bring home those that were moved for a group that no longer needs it."""
-    if design.replica is None:
+    standby_ids = design.node_ids - each_cluster(design)[0].node_ids
+    if not standby_ids:
         return design
     for vm in design.vms:
         if vm.id in vm_ids and site_role_of(design, vm) is not SiteRole.SECONDARY:

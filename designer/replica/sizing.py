@@ -17,6 +17,7 @@ from designer.model.era import Era
 from designer.model.policy import FailureCase
 from designer.model.reference.limits import REPLICA_HISTORY_2012
 from designer.model.replica import ReplicaProduct, ReplicaSettings
+from designer.model.services import MarkedService, services_of
 from designer.model.site import SiteRole
 from designer.model.tiers import tier_of, tier_targets
 from designer.model.workload import VirtualMachine
@@ -226,6 +227,12 @@ def production_vms(design: Design) -> tuple[VirtualMachine, ...]:
 def replicated_vms(design: Design) -> tuple[VirtualMachine, ...]:
     """Return the VMs that have a replica. A role that is no VM cannot have one."""
     return tuple(vm for vm in production_vms(design) if vm.replicated and vm.is_vm) if design.replica else ()
+
+
+def groups_under_replica(design: Design) -> list[MarkedService]:
+    if design.replica is None or design.replica.product is not ReplicaProduct.HYPER_V:
+        return []
+    return [service for service in services_of(design) if service.is_group]
 
 
 def rpo_targets(design: Design) -> list[tuple[int, list[VirtualMachine]]]:

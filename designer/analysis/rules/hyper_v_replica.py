@@ -27,12 +27,12 @@ from designer.model.site import SiteRole
 from designer.model.tiers import is_from_backup, tier_groups
 from designer.model.workload import VirtualMachine
 from designer.model.write_load import DAY_S
-from designer.planning.availability_groups import groups_under_replica
 from designer.planning.network.routing import carried_roles
 from designer.planning.sizing.links import is_wan_short, wan_need_mbit
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
 from designer.replica.links import replica_links, site_links
 from designer.replica.sizing import (
+    groups_under_replica,
     production_vms,
     replica_load,
     schedule_of,
