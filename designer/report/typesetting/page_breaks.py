@@ -27,6 +27,8 @@ _ROOM_FROM_HEADING = {1: 150.0, 2: 110.0, 3: 65.0}
 _TALLEST_UNBROKEN_SECTION = {1: 340.0, 2: 340.0, 3: 110.0}
 _MOST_FOR_OPENING = 0.3
 """The share of a page that a chapter's opening may ask for, and so leave empty."""
+_TALLEST_LEAD_IN = 75.0
+"""More text than these five lines may end a page without the table that follows it."""
 _FEW_FLOWABLES = 6
 """A section of so few parts may be shorter than the room that its heading asks for."""
 
@@ -98,9 +100,11 @@ def _keep_introduction(body: list[Flowable], sheet: Sheet) -> list[Flowable]:
 
 
 def _keep_opening_table(section: Section, body: list[Flowable], sheet: Sheet) -> list[Flowable]:
-    """Ask for room for the paragraphs that open a chapter and for the start of the table after them."""
+    """Ask for room for a few lines that open a chapter and for the start of the table after them."""
     count = len(list(takewhile(is_paragraph, section.blocks)))
     if not 0 < count < len(section.blocks) or not isinstance(section.blocks[count], Table):
+        return body
+    if stacked_height(body[:count], sheet) > _TALLEST_LEAD_IN:
         return body
     table_start = body[count]
     room = stacked_height(body[: count + 1], sheet)
@@ -131,7 +135,10 @@ def _keep_heading(
     # The body asks for room itself. Asked below the heading, that could break the page between the two.
     if isinstance(first, CondPageBreak):
         room = max(room, HEADING_HEIGHT[level] + first.height)
-        return [CondPageBreak(room), heading, *body[1:]]
+        start, *rest = body[1:]
+        if isinstance(start, Kept):  # it may be taller than the room asked for
+            return [CondPageBreak(room), keep_with_next(heading, start), *rest]
+        return [CondPageBreak(room), heading, start, *rest]
 
     # The lines of the contents are found and fitted to their page later, so none may be inside a group.
     if section.blocks and isinstance(section.blocks[0], TableOfContents):

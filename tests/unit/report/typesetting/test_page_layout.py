@@ -29,6 +29,7 @@ CASES = [
     *((case, Profile.HLD, ("en", "cs")[place % 2]) for place, case in enumerate(PROJECTS)),
     ("article", Profile.LLD, "cs"),
     ("iscsi", Profile.LLD, "en"),
+    ("s2d-campus", Profile.LLD, "en"),
     ("second-offer-replica", Profile.AS_BUILT, "en"),
 ]
 
