@@ -92,11 +92,20 @@ def stated_budget(variant: Assessment, *, with_budget: bool) -> StatedCost | Non
 
 
 def budget_range(amount: float, estimated_amount: float) -> tuple[int, int]:
-    """Vary the estimated part of a positive amount, and round both ends outwards to two significant digits."""
+    """Vary the estimated part of a positive amount, and round both ends outwards to two significant digits.
+
+    More digits are kept where two would put the lower end below the priced part.
+    """
     error = estimated_amount * ESTIMATE_ERROR
     low = round(amount - error)
     high = round(amount + error)
-    return floor(low / _step(low)) * _step(low), ceil(high / _step(high)) * _step(high)
+    priced = round(amount - estimated_amount)
+    low_step = _step(low)
+    high_step = _step(high)
+    while low - low % low_step < priced and low_step > 1:
+        low_step //= 10
+        high_step = low_step
+    return low - low % low_step, ceil(high / high_step) * high_step
 
 
 def _budget(variant: Assessment) -> StatedCost:

@@ -66,7 +66,8 @@ def last_slide_text(evidence):
     [
         (300_000, 300_000, (200_000, 400_000)),
         (410_000, 310_000, (300_000, 520_000)),  # 306,667 and 513,333
-        (1_000_000, 3_000, (990_000, 1_100_000)),  # 999,000 and 1,001,000
+        (1_000_000, 3_000, (999_000, 1_001_000)),  # 990,000 would be below the 997,000 that are priced
+        (258_000, 4_000, (256_000, 260_000)),  # 256,667 and 259,333, with 254,000 priced
     ],
 )
 def test_the_budget_varies_only_the_estimates_by_a_third_and_rounds_outwards(amount, estimated, expected):
