@@ -170,6 +170,7 @@ def billed_costs(design: Design, prices: PriceList) -> CostFigure | None:
     half_priced = [cost for cost in estimated if cost.price.is_entered]
     excluded = [*_parts_outside_bill(design, prices), *_costs_without_row_price(design, prices)]
     priced_groups = {part_name(item.part) for item in priced}
+    estimated_amount = sum(cost.estimated_amount for cost in estimated)
     return CostFigure(
         currency,
         years,
@@ -179,7 +180,7 @@ def billed_costs(design: Design, prices: PriceList) -> CostFigure | None:
         is_example=prices.is_example,
         omitted=(*_omitted(design, missing, priced_groups), *_empty_cells(half_priced)),
         excluded=tuple(_omitted(design, excluded, priced_groups)),
-        estimated=None if lacks_exchange_rate(design, prices) else sum(cost.estimated_amount for cost in estimated),
+        estimated=None if lacks_exchange_rate(design, prices) else estimated_amount,
     )
 
 

@@ -62,6 +62,13 @@ def mixed(over: str, under: str, opacity: float) -> str:
 
 def luminance(colour: str) -> float:
     """Return the relative luminance, from 0 for black to 1 for white."""
-    shares = (part / 255 for part in bytes.fromhex(colour))
-    red, green, blue = (share / 12.92 if share <= 0.04045 else ((share + 0.055) / 1.055) ** 2.4 for share in shares)
-    return float(0.2126 * red + 0.7152 * green + 0.0722 * blue)
+    red, green, blue = map(_linear, bytes.fromhex(colour))
+    return 0.2126 * red + 0.7152 * green + 0.0722 * blue
+
+
+def _linear(channel: int) -> float:
+    """Undo the gamma of an sRGB channel from 0 to 255."""
+    share = channel / 255
+    if share <= 0.04045:
+        return share / 12.92
+    return float(((share + 0.055) / 1.055) ** 2.4)

@@ -84,7 +84,10 @@ class ListReading:
 
     def confirmed(self) -> ListCorrections:
         """Return what to keep for the next edition: with all proposals, and without rows that the file has lost."""
-        rows = {row.correction.key: row.confirmed() if row.is_taken else row.correction for row in self.rows}
+        rows = {}
+        for row in self.rows:
+            correction = row.confirmed() if row.is_taken else row.correction
+            rows[row.correction.key] = correction
         return self.corrections.evolve(rows=()).with_rows(rows.values())
 
 

@@ -51,7 +51,9 @@ class FillPainter:
         return image
 
     def _picture(self, fill: Element) -> Image.Image | None:
-        keys = [key for blip in fill.iter("{*}blip") for name, key in blip.items() if name.endswith("}embed")]
+        keys = []
+        for blip in fill.iter("{*}blip"):
+            keys += [key for name, key in blip.items() if name.endswith("}embed")]
         try:
             with Image.open(io.BytesIO(self._part.rels[keys[0]].target_part.blob), formats=_FORMATS) as file:
                 if file.width * file.height > MAX_PIXELS:

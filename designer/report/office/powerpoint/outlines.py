@@ -86,8 +86,10 @@ def _freeform(path: Element) -> tuple[Polygon, ...]:
     is_plain = verbs.startswith("M") and "?" not in verbs and all(value.lstrip("-").isdigit() for value in values)
     if not (is_plain and width and height):
         return (_UNIT_SQUARE,)
-    numbers = tuple(int(value) / (height if index % 2 else width) for index, value in enumerate(values))
-    return Curve(verbs, numbers).flattened()
+    shares: list[float] = []
+    for x, y in zip(values[::2], values[1::2], strict=True):
+        shares += (int(x) / width, int(y) / height)
+    return Curve(verbs, tuple(shares)).flattened()
 
 
 def _pair(element: Element | None, first: str, second: str) -> tuple[int, int]:

@@ -120,7 +120,8 @@ def data_loss_figure(chosen: Assessment) -> HeadlineFigure | None:
     design = chosen.design
     leading: list[TierLine] = []
     lesser: list[TierLine] = []
-    for kind in (FailureKind.SITE, *(kind for kind in FailureKind if kind is not FailureKind.SITE)):
+    other_kinds = [kind for kind in FailureKind if kind is not FailureKind.SITE]
+    for kind in (FailureKind.SITE, *other_kinds):
         if worst := chosen.singles.worst_case(kind):
             told = _split(design, kind, worst)
             leading += filter(_loses_data, (told.leading,))
