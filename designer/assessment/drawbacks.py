@@ -92,7 +92,7 @@ def tier_miss(variant: Assessment) -> Message | None:
     # The other tiers that stay down must not seem spared, whether they have a target or not.
     down = (name for name, own in worst.slowest.by_tier if own.recovery.means > Means.MANUAL or own.left_out)
     others = tuple(tier_text(name) for name in down if name not in first.tiers)
-    return sentences(sentence_of(clause), msg("It also hits {tiers}.", tiers=others) if others else None)
+    return sentences(sentence_of(clause), msg("This also affects {tiers}.", tiers=others) if others else None)
 
 
 def case_clause(variant: Assessment, case: FailureCase, rivals: Sequence[Assessment] | None = None) -> Message | None:

@@ -161,7 +161,7 @@ def _other_tiers_text(of_all: WorstCase, other_tiers: Sequence[str | None]) -> M
             if on_tier.is_harmful or on_tier.left_out:
                 harmed.add(name)
     names = tuple(tier_text(name) for name in other_tiers if name in harmed)
-    return msg("It also hits {tiers}.", tiers=names) if names else None
+    return msg("This also affects {tiers}.", tiers=names) if names else None
 
 
 def _outage_s(effect: Effect) -> float:

@@ -420,6 +420,7 @@ _PRICES = {
     "switch/24/": Price(once=7500),
     "replication-link/2/16000/": Price(yearly=20_000),
     "network-link/5000/": Price(yearly=9000),
+    "network-link/2000/": Price(yearly=7500),
     "network-link/500/": Price(yearly=6000),
     "licence/": Price(once=800),
     "fabric/8": Price(once=8000),

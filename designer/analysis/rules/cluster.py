@@ -280,7 +280,7 @@ def _start_without(design: Design, dependent: set[WitnessKind]) -> Message:
     witness = design.witness
     if witness is not None and witness.kind in dependent and witness_vote_configured(design):
         return msg(
-            "After a full power failure {witness} may be unreachable until they run, so the cluster starts only if "
+            "After a full power failure, {witness} may be unreachable until they run, so the cluster starts only if "
             "enough nodes return to have quorum without the witness.",
             witness=witness.name,
         )

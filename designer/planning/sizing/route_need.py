@@ -19,6 +19,8 @@ from designer.base.record import record
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.reference import limits
+from designer.model.services import site_role_of
+from designer.model.site import SiteRole
 from designer.model.tiers import is_from_backup
 from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.hardware import hardware_of
@@ -45,7 +47,7 @@ class RouteNeed:
 
     ``memory_mib`` is that of the fuller site, and ``efficiency`` a migration's goodput as a share of the rate.
     ``array_lost_mbit`` and ``vendor_mbit`` are this route's shares of what all routes must have together: for the host
-    I/O after an array failure, and by the vendor's rule. ``vm_mbit`` is the own traffic of all VMs, and
+    I/O after an array failure, and by the vendor's rule. ``vm_mbit`` is the VMs' own traffic, and
     ``group_mbit`` what availability groups send besides.
 
     ``least_mbit`` holds whatever the sum: the servers' port speed on own fibre, and otherwise what live migration
@@ -134,7 +136,7 @@ def route_sums(design: Design) -> dict[str, RouteNeed]:
 
     port_mbit = _port_mbit(design)
     memory_mib = max(_memory_to_move_mib(design, design.vms), default=0)
-    vm_mbit = _vm_traffic_mbit(design)
+    vm_mbit = _vm_traffic_mbit(design, vms_that_cross(design))
     vendor_mbit = plan_of(design).least_total_mbit(max((1, *node_counts(design))), port_mbit)
     return {
         route.id: RouteNeed(
@@ -166,14 +168,28 @@ def least_route_mbit(design: Design) -> int | None:
         return None
     at_home = [vm for vm in design.vms if _is_at_home_site(design, vm) and not is_from_backup(design, vm)]
     least_mib = max([even_mib, *_memory_to_move_mib(design, at_home)])
+    always_crossing = [vm for vm in vms_that_cross(design) if not is_from_backup(design, vm)]
+    vm_mbit = _vm_traffic_mbit(design, always_crossing)
     rates = []
     for need in route_sums(design).values():
-        best_case = replace(need, memory_mib=least_mib, backup_mbit=0, array_lost_mbit=0, vendor_mbit=0)
+        best_case = replace(
+            need, memory_mib=least_mib, vm_mbit=vm_mbit, backup_mbit=0, array_lost_mbit=0, vendor_mbit=0
+        )
         rates.append(usual_mbit(best_case.mbit))
     # A busy VM is as busy on any node, unless it is restored from backup and may then stay at one site.
     if not any(is_from_backup(design, vm) for vm in design.vms):
         rates += [need.least_mbit for need in route_needs(design).values() if need.busy_vm is not None]
     return max(rates, default=None)
+
+
+def vms_that_cross(design: Design) -> list[VirtualMachine]:
+    """Return the VMs whose own traffic may take a route: all but those that never leave the primary site."""
+    crossing = []
+    for vm in design.vms:
+        stays_at_primary = vm.kept_local and site_role_of(design, vm) is SiteRole.PRIMARY
+        if vm.is_vm and not stays_at_primary:
+            crossing.append(vm)
+    return crossing
 
 
 def mirror_needs(design: Design) -> Iterator[tuple[Sequence[ReplicationLink], BandwidthNeed]]:
@@ -216,11 +232,11 @@ def _memory_to_move_mib(design: Design, vms: Sequence[VirtualMachine]) -> list[f
     return [memory_mib * growth for memory_mib in by_site.values()]
 
 
-def _vm_traffic_mbit(design: Design) -> int:
+def _vm_traffic_mbit(design: Design, vms: Sequence[VirtualMachine]) -> int:
     """Only a stretched cluster has its VMs' networks at both sites."""
     if not networking_of(design).cluster_routes(design):
         return 0
-    return sum(vm.is_vm for vm in design.vms) * design.cluster.requirements.planned_vm_traffic_mbit
+    return len(vms) * design.cluster.requirements.planned_vm_traffic_mbit
 
 
 def _group_traffic_mbit(design: Design) -> int:

@@ -33,7 +33,8 @@ def migration_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Sli
     if timeline is None or timeline.outcome is not RunOutcome.COMPLETED:
         return None
     film = _film(variant.design, timeline, typesetter)
-    return _film_slide(SlideTopic.MIGRATION, headline, film, typesetter, explanation=switch.reason)
+    explanation = sentences(_example_text(variant.design, timeline) if switch.is_live else None, switch.reason)
+    return _film_slide(SlideTopic.MIGRATION, headline, film, typesetter, explanation=explanation)
 
 
 def failure_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTypesetter) -> Slide | None:
@@ -49,6 +50,16 @@ def failure_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
     explanation = sentences(effect.reason, writer_of(design).phrases(design).times_note)
     film = _film(design, timeline, typesetter)
     return _film_slide(SlideTopic.FAILURE, headline, film, typesetter, explanation=explanation)
+
+
+def _example_text(design: Design, timeline: Timeline) -> Message:
+    """The film shows a typical move, while the headline gives the longest pause of any VM."""
+    move = timeline.actions[0].action
+    return msg(
+        "As an example, the film moves {vm} to {node}.",
+        vm=design.name_of(move.target or ""),
+        node=design.name_of(move.to or ""),
+    )
 
 
 def _film(design: Design, timeline: Timeline, typesetter: SlideTypesetter) -> Film:

@@ -76,6 +76,24 @@ def test_the_document_calls_the_vms_traffic_our_assumption_until_it_is_confirmed
     assert "adds 600 Mbit/s, at 10 Mbit/s for each." in explanation(confirmed)
 
 
+def test_vms_that_never_leave_the_primary_site_add_no_traffic():
+    design = estate(vms=60)
+    at_primary = {node.id for node in design.nodes_in(design.sites[0].id)}
+    staying = [vm.id for vm in design.vms if vm.node in at_primary][:10]
+    design = design.evolve(vms=tuple(vm.evolve(kept_local=vm.id in staying) for vm in design.vms))
+
+    assert need_of(design).vm_mbit == 50 * 10
+    assert "adds 500 Mbit/s; we assume 10 Mbit/s for each. 10 VMs stay at the primary site" in explanation(design)
+
+
+def test_the_document_gives_the_shorter_estimate_beside_the_time_of_the_sum():
+    """A site's 30 VMs of 4 GiB take 46 minutes at the 400 Mbit/s that the VMs' traffic leaves, at 94 % goodput."""
+    text = explanation(estate(vms=60))
+
+    assert "the copy takes 46 min." in text
+    assert "That is the worst case; for today's VMs we estimate" in text
+
+
 def test_the_document_says_when_the_vms_traffic_fills_the_lower_rate():
     design = with_vm_traffic(estate(vms=60), 20)
 

@@ -95,7 +95,7 @@ def test_an_outage_of_all_tiers_is_not_told_of_the_first():
     told = str(tier_miss(three_tiers_at_one_site()))
 
     assert "the 4 ERP and Standard VMs stay off until the repair" in told
-    assert told.endswith("It also hits Test.")
+    assert told.endswith("This also affects Test.")
 
 
 @pytest.mark.every_case

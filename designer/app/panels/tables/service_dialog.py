@@ -97,7 +97,7 @@ def _meanings() -> dict[ServiceKind | None, Message]:
             time=takeover,
             loss=duration_text(microseconds(ASYNC_GROUP_LOSS_S)),
         ),
-        None: msg("Each VM is judged by itself."),
+        None: msg("No VM takes over from another."),
     }
 
 

@@ -58,15 +58,12 @@ def total_title(cost: CostFigure | None) -> Message:
 
 def bill_note(design: Design, cost: CostFigure | None) -> Message | None:
     has_carrier = any(link.switches for link in design.network_links) and not is_own_fibre(design)
-    accessories = msg(
-        "The prices of servers and switches do not cover transceivers, patch panels, boot drives or out-of-band "
-        "management."
-    )
+    accessories = msg("The bill lists no transceivers, patch panels, boot drives or out-of-band management.")
     remarks = (
         recovery_rights_text(design),
         pool_hardware_text(design),
         accessories if design.switches else None,
-        msg("Nor do they cover the leads from the switches to the carrier's equipment.") if has_carrier else None,
+        msg("Nor does it list the leads from the switches to the carrier's equipment.") if has_carrier else None,
         None if cost is None else missing_prices(design, cost),
         unchecked_prices(cost),
     )

@@ -154,6 +154,7 @@ def _latency(design: Design) -> Iterator[_Row]:
 def _gateways(design: Design) -> Iterator[_Row]:
     moved = [network for network in design.networks if network.is_for_vms and clusters_of(design).moves_subnet]
     by_core = [network for network in routed_by(design, Router.CORE) if network not in moved]
+    gateways = []
     for networks, holder in (
         (moved, msg("the core router of the site that runs the VMs; the other's interface is shut down")),
         (
@@ -171,10 +172,9 @@ def _gateways(design: Design) -> Iterator[_Row]:
     ):
         if networks:
             held_by = msg("the core routers") if design.is_single_site else holder
-            yield (
-                msg("Gateway"),
-                msg("{networks}: {holder}.", networks=networks_text(design, networks), holder=held_by),
-            )
+            gateways.append(msg("{networks}: {holder}.", networks=networks_text(design, networks), holder=held_by))
+    if gateways:
+        yield msg("Gateway"), sentences(*gateways)
 
 
 def _loop_prevention(design: Design) -> Iterator[Message]:

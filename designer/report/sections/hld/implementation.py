@@ -61,11 +61,14 @@ def _conclusion(phase_count: int, all_waves: Sequence[MoveWave]) -> Message:
     after_pilot = all_waves[1:]
     in_batches = msg_n(
         "After a small pilot, the VMs move in {n} batch.",
-        "After a small pilot, the VMs move in {n} batches, the least critical first.",
+        "After a small pilot, the VMs move in {n} batches.",
         sum(len(wave.batches) for wave in after_pilot),
     )
     return sentences(
-        in_phases, in_batches if after_pilot else None, msg("Dates and effort are left to the project plan.")
+        in_phases,
+        in_batches if after_pilot else None,
+        msg("The least critical go first.") if len(after_pilot) > 1 else None,
+        msg("Dates and effort are left to the project plan."),
     )
 
 

@@ -152,7 +152,7 @@ def _keys_with_passage(project: Project, assessment: Assessment) -> list[str]:
 
 def _other_tiers_remark(told: Sequence[Risk]) -> Message | None:
     if any(risk.other_tiers for risk in told):
-        return msg("Where one tier is named, the others can be down for longer.")
+        return msg("The other tiers can be down for longer than stated here.")
     return None
 
 

@@ -126,7 +126,7 @@ def test_each_title_opens_its_chapter_of_the_document(name):
 
 @pytest.mark.slow
 def test_the_risk_slide_says_once_that_the_other_tiers_are_not_spared():
-    assert body(slides_of("stretch-or-replicate")[SlideTopic.RISKS]).count("others can be down for longer") == 1
+    assert body(slides_of("stretch-or-replicate")[SlideTopic.RISKS]).count("other tiers can be down for longer") == 1
     assert "tier" not in body(slides_of("three-variants")[SlideTopic.RISKS])
 
 
@@ -263,3 +263,14 @@ def test_bill_compare_and_slides_give_one_sum(data):
     assert plain(in_compare[project.designs.index(design)].text) == expected
     assert expected in columns(slides[SlideTopic.OPTIONS])[design.label]
     assert expected in body(slides[SlideTopic.DECISION])
+
+
+def test_the_notes_of_the_migration_tell_the_films_move_from_the_longest_one():
+    chosen = gathered("three-variants").chosen
+    move = chosen.migration.actions[0].action
+    vm, node = chosen.design.name_of(move.target), chosen.design.name_of(move.to)
+
+    notes = slides_of("three-variants")[SlideTopic.MIGRATION].notes[0]
+
+    assert notes.startswith(f"As an example, the film moves {vm} to {node}.")
+    assert "the VM with the longest blackout" in notes

@@ -5,7 +5,7 @@ from math import ceil
 
 from designer.analysis.figures.replication_link import needed_rate_text
 from designer.assessment.site_link import longest_evacuation_s, route_priority_text
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import (
     MIB_PER_GIB,
     duration_text,
@@ -21,11 +21,13 @@ from designer.model.requirements import FactOrigin
 from designer.planning.network.circuit_speeds import bandwidth_text, next_lower_mbit
 from designer.planning.sizing.distance import is_own_fibre
 from designer.planning.sizing.links import ethernet_speeds
-from designer.planning.sizing.route_need import RouteNeed, route_needs
+from designer.planning.sizing.route_need import RouteNeed, route_needs, vms_that_cross
 from designer.replica.links import site_links
 from designer.report.content import Block, Paragraph
 from designer.requirements.table import EVACUATION, VM_TRAFFIC
 from designer.storage.racks import SiteText
+
+_CLEARLY_SHORTER = 2 / 3
 
 
 def route_rate_blocks(design: Design) -> tuple[Block, ...]:
@@ -36,16 +38,15 @@ def route_rate_blocks(design: Design) -> tuple[Block, ...]:
     need = route_needs(design)[route.id]
     if not need.memory_mib:
         return ()
-    parts = [*_sum_texts(design, need), _outcome(need, route.rate_mbit, bandwidth_text(design, route))]
+    parts = [
+        *_sum_texts(design, need),
+        _outcome(need, route.rate_mbit, bandwidth_text(design, route)),
+        _estimated_moves(design, need, route.rate_mbit),
+    ]
     lower_mbit = next_lower_mbit(route.rate_mbit, ethernet_speeds(design))
     if lower_mbit is not None and route.rate_mbit >= need.sum_mbit and not route.owned:
         parts += _lower_rate_texts(design, need, lower_mbit)
-    return (
-        Paragraph(
-            sentences(*parts, _slow_moves(design, need, route.rate_mbit), route_priority_text(design)),
-            name="route-rate",
-        ),
-    )
+    return (Paragraph(sentences(*parts, route_priority_text(design)), name="route-rate"),)
 
 
 def _sum_texts(design: Design, need: RouteNeed) -> Iterator[Message]:
@@ -67,7 +68,7 @@ def _sum_texts(design: Design, need: RouteNeed) -> Iterator[Message]:
     if need.migration_mbit < need.wanted_migration_mbit:
         yield msg("A server's port allows only {rate}.", rate=rate_text(need.port_mbit))
     if need.vm_mbit:
-        yield _vm_traffic_text(design, need)
+        yield sentences(_vm_traffic_text(design, need), _staying_text(design))
     if need.group_mbit:
         yield msg("The availability groups' writes add {rate}.", rate=needed_rate_text(need.group_mbit))
     total = needed_rate_text(ceil(need.traffic_mbit) + ceil(need.migration_mbit))
@@ -100,6 +101,17 @@ def _vm_traffic_text(design: Design, need: RouteNeed) -> Message:
     if VM_TRAFFIC.origin(design) is FactOrigin.DEFAULT:
         return msg("The VMs' own traffic adds {rate}; we assume {each} for each.", **values)
     return msg("The VMs' own traffic adds {rate}, at {each} for each.", **values)
+
+
+def _staying_text(design: Design) -> Message | None:
+    count = sum(vm.is_vm for vm in design.vms) - len(vms_that_cross(design))
+    if not count:
+        return None
+    return msg_n(
+        "{n} VM stays at the primary site and is not counted.",
+        "{n} VMs stay at the primary site and are not counted.",
+        count,
+    )
 
 
 def _outcome(need: RouteNeed, rate_mbit: int, rate: Message) -> Message:
@@ -173,12 +185,18 @@ def _slow_drain_text(node_name: str, rate: Message) -> Message:
     )
 
 
-def _slow_moves(design: Design, need: RouteNeed, rate_mbit: int) -> Message | None:
-    """The sum knows neither the latency nor the time that each migration takes to start."""
-    time_s = longest_evacuation_s(design)
-    if time_s <= need.time_s or rate_mbit < need.sum_mbit:
+def _estimated_moves(design: Design, need: RouteNeed, rate_mbit: int) -> Message | None:
+    """Give the estimate of the moves themselves where it is far from the sum's time.
+
+    The sum counts no compression, no latency and no time for a migration to start.
+    """
+    copy_s = need.copy_s(rate_mbit)
+    if copy_s is None or rate_mbit < need.sum_mbit:
         return None
-    return msg(
-        "Moved one after another, the VMs take {time}, so several must move at once.",
-        time=duration_text(microseconds(time_s)),
-    )
+    time_s = longest_evacuation_s(design)
+    time = duration_text(microseconds(time_s))
+    if time_s > need.time_s:
+        return msg("Moved one after another, the VMs take {time}, so several must move at once.", time=time)
+    if 0 < time_s < _CLEARLY_SHORTER * copy_s:
+        return msg("That is the worst case; for today's VMs we estimate {time}.", time=time)
+    return None
