@@ -20,6 +20,7 @@ from designer.editing.commands.properties import SetProperty
 from designer.editing.layout import bounds
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
+from tests.support.shipped import sample_project
 
 pytestmark = pytest.mark.slow
 
@@ -240,3 +241,18 @@ def test_a_row_that_is_added_is_what_is_selected(vms, controller) -> None:
     vms.add.click()
 
     assert controller.selection == ("vm-07",)
+
+
+def test_deleting_the_last_route_says_that_the_replication_went_with_it(open_window, workspace) -> None:
+    window = open_window(sample_project("three-variants"))
+    controller, notices = workspace.controller, []
+    controller.noticed.connect(notices.append)
+
+    told = []
+    for route in controller.design.routes:
+        controller.select((route.id,))
+        window.actions_set.trigger("edit.delete")
+        told.append(any("replication ran over this link" in str(notice.message) for notice in notices))
+
+    assert told == [False, True]
+    assert not controller.design.replication_links

@@ -245,7 +245,9 @@ class ExportDialog(Dialog):
         room = available_geometry(self)
         most = min(160, max(48, (room.height() - _HEIGHT_WITHOUT_LISTS) // 2))
         self.changes.setFixedHeight(most)
-        self.open_list.setFixedHeight(min(most, max(0, self._open_rows.heightForWidth(self._fields.width() - 16))))
+        most_for_open_items = 2 * most if self.changes.isHidden() else most
+        wanted = self._open_rows.heightForWidth(self._fields.width() - 16)
+        self.open_list.setFixedHeight(min(most_for_open_items, max(0, wanted)))
         self._fields.updateGeometry()
         self.setFixedHeight(self.heightForWidth(self.width()))
         if (below := self.frameGeometry().bottom() - room.bottom()) > 0:
