@@ -223,7 +223,7 @@ _COMPROMISE = (
     Waiver(
         rule="SF02",
         subjects=(PRIMARY,),
-        reason="A lost site may be recovered by hand; only the failure of a server must be handled automatically.",
+        reason="Recovery by hand is acceptable, and the failure of a server needs none.",
         owner="Infrastructure architecture",
     ),
     Waiver(

@@ -10,8 +10,8 @@ CZECH: dict[str, tuple[tuple[str, str], ...]] = {
         ("First draft", "První koncept"),
         ("For review", "K revizi"),
         (
-            "A lost site may be recovered by hand; only the failure of a server must be handled automatically.",
-            "Po ztrátě lokality stačí ruční obnova; automaticky se musí vyřešit jen porucha serveru.",
+            "Recovery by hand is acceptable, and the failure of a server needs none.",
+            "Ruční obnova je přijatelná a porucha serveru ji nevyžaduje.",
         ),
         (
             "One LAN link joins the sites. If it fails, the primary site keeps quorum and the VMs keep running.",
