@@ -1,0 +1,126 @@
+"""The steps of each tutorial in docs/tutorials, with its screenshots."""
+
+from PySide6.QtCore import Qt
+
+from designer.assets.samples import INVENTORY, PRICE_LIST
+from pictures.user import User
+
+
+def drawing(user: User) -> None:
+    user.click("Draw a cluster")
+    for label, across in (("Site", 0.2), ("Site", 0.8), ("Node", 0.1), ("Node", 0.3), ("Node", 0.7), ("VM", 0.1)):
+        user.place(label, across, 0.4)
+    user.confirm()
+    user.click("Next steps")
+    user.shoot("drawing-steps")
+    user.place("Array", 0.2, 0.6)
+    user.place("Array", 0.8, 0.6)
+    user.place("Witness", 0.4, 0.15)
+    user.click("Tidy")
+    user.click("Next steps")
+    user.shoot("drawing-design")
+    user.click("Play")
+    user.click("Design")
+    user.with_file("drawn.geocluster", user.menu, "Save")
+
+
+def article(user: User) -> None:
+    user.click("New cluster wizard…")
+    user.click("Classic 2008 R2 cluster")
+    user.click("Configure the Cluster Enabler later")
+    user.shoot("article-wizard")
+    user.click("Create")
+    user.click("problem-counter")
+    user.shoot("article-design")
+    user.menu("Configure Cluster Enabler…")
+    for _ in range(5):
+        user.click("Next")
+    user.shoot("article-enabler")
+    user.click("Finish")
+    user.tab("Vote table")
+    user.shoot("article-votes")
+    user.menu("New variant…")
+    user.type("Nodes per site", "1+1, 2+2")
+    user.choose("Witness", "File share at a third site")
+    user.click("Create")
+    user.click("Compare")
+    user.shoot("article-compare")
+    user.click("Recommend 2+2")
+    user.click("Simulate")
+    user.tab("2+1")
+    for _ in range(7):
+        user.menu("Step forward")
+    user.shoot("article-migration")
+    user.menu("Export…")
+    user.with_file("migration.html", user.click, "Export")
+    user.click("Document")
+    user.menu("Export…")
+    user.click("One file")
+    user.click("High-level design")
+    user.with_file("cluster.pdf", user.click, "Export")
+    user.with_file("cluster.geocluster", user.menu, "Save")
+    user.click("Present")
+    for _ in range(3):
+        user.press(Qt.Key.Key_PageDown)
+    user.shoot("article-slide")
+    user.press(Qt.Key.Key_Escape)
+
+
+def inventory(user: User) -> None:
+    (user.folder / INVENTORY.file_name).write_bytes(INVENTORY.content)
+    user.with_file(INVENTORY.file_name, user.click, "Import an inventory…")
+    user.shoot("inventory-columns")
+    user.click("Next")
+    user.shoot("inventory-vms")
+    user.click("Next")
+    user.row("3+3", toggle=True)
+    user.row("4+4", toggle=True)
+    user.shoot("inventory-target")
+    user.click("Create")
+    user.click("+ Add a tier")
+    user.type("Name", "ERP")
+    user.type("Add VMs", "erp*, sql*")
+    user.type("RTO for a lost site", "15 min")
+    user.type("RPO for a lost site", "0")
+    user.click("OK")
+    user.click("+ Add a tier")
+    user.type("Name", "Build")
+    user.click("Restored from backup")
+    user.click("OK")
+    user.shoot("inventory-tiers")
+    user.click("Propose variants")
+    user.shoot("inventory-compare")
+    user.click("Recommend 2+2 S2D stretch")
+    (user.folder / PRICE_LIST.file_name).write_bytes(PRICE_LIST.content)
+    user.click("Enter prices…")
+    user.with_file(PRICE_LIST.file_name, user.click, "Load price list…")
+    user.click("Load")
+    user.shoot("inventory-prices")
+    user.click("Document")
+    user.type("Title", "Production cluster")
+    user.type("Customer", "Example Ltd")
+    user.shoot("inventory-document")
+    user.click("Export")
+    user.click("Low-level design")
+    user.type("Folder", str(user.folder / "plan"))
+    user.with_file("plan/hld.docx", user.click, "Export")
+
+
+def change(user: User) -> None:
+    user.click("sample:active-active")
+    user.click("Export")
+    user.click("Low-level design")
+    user.click("Issue as version")
+    user.type("Folder", "Client/1.0")
+    user.with_file("Client/1.0/hld.pdf", user.click, "Export")
+    user.click("Requirements")
+    user.type("Growth", "60\r")
+    for label in ("Compare", "Enter prices…"):
+        user.click(label)
+    user.enter("95000\t9000")
+    for label in ("Export", "Issue as version"):
+        user.click(label)
+    user.type("Folder", "Client/1.1")
+    user.shoot("change-export")
+    user.with_file("Client/1.1/hld.pdf", user.click, "Export")
+    user.with_file("changed.geocluster", user.menu, "Save")
