@@ -8,7 +8,7 @@ A tool's export has fixed columns. A *plain list*, which somebody typed or scrip
 correct. It has no entry of its own in ``FORMATS``: it is tried under the last one, that of Hyper-V.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from designer.base.record import record
@@ -89,33 +89,59 @@ def read(
     if len(contents.data) > MOST_BYTES:
         raise errors.too_large(contents.name)
     contents.refuse_closed()
+
     wanted = tuple(candidate for candidate in FORMATS if kind in {None, candidate.kind})
     for part in (contents, *contents.documents()):
         for candidate in wanted:
             reading = _read_as(candidate, part, choices, is_named=kind is not None)
+            if reading is None:
+                continue
             if isinstance(reading, EstateReading):
-                answers = reading.answers.evolve(kind=str(kind or ""), encoding=contents.chosen_encoding or "")
-                estate, mapping = scoped(reading.estate, reading.mapping, choices)
-                rows = _cells(reading)
-                where = tuple((it.heading, it.values) for it in choices.where if heading_in(rows, it.heading))
-                tier_column = mapping.tier_heading or choices.last_tier_column
-                answers = answers.evolve(where=where, tier_column=tier_column)
-                reading = EstateReading(reading.name, estate, mapping, answers)
-            elif reading is not None and any(it.is_strict for it in choices.where):
-                raise errors.fixed_columns(part.name, candidate.product)
-            if reading is not None:
-                is_list = mapping_of(reading).is_adjustable
-                return (replace(candidate, product=_list_source(part)) if is_list else candidate), reading
-    products = tuple(dict.fromkeys(candidate.product for candidate in wanted))
+                reading = _in_scope(reading, choices, kind, contents.chosen_encoding)
+            elif any(condition.is_strict for condition in choices.where):
+                raise errors.fixed_columns(part.name, candidate.product)  # a drawing has no columns
+            if mapping_of(reading).is_adjustable:
+                return replace(candidate, product=_list_source(part)), reading
+            return candidate, reading
+
     if kind in {None, InventoryKind.HYPER_V}:
-        sheets = (sheet for sheet in preview(contents, choices).sheets if sheet.rows and len(sheet.columns) > 1)
-        if (sheet := max(sheets, key=lambda sheet: sheet.rows, default=None)) is not None:
-            names = next((column.heading for column in sheet.columns if column.field is Field.NAME), None)
-            others = tuple(column.heading for column in sheet.columns if column.field is not Field.NAME)
-            if names is not None:
-                raise errors.no_sizes(contents.name, names, others, _example(others))
-            raise errors.unknown_headings(contents.name, others, products)
-    raise errors.unknown(contents.name, products) if kind is None else errors.wrong_format(contents.name, products[0])
+        _refuse_as_list(contents, choices, wanted)
+    if kind is None:
+        raise errors.unknown(contents.name, _products(wanted))
+    raise errors.wrong_format(contents.name, wanted[0].product)
+
+
+def _in_scope(
+    reading: EstateReading, choices: ColumnChoices, kind: InventoryKind | None, encoding: str | None
+) -> EstateReading:
+    """Narrow the reading, and add to its answers what an update needs to read the next file in the same way."""
+    estate, mapping = scoped(reading.estate, reading.mapping, choices)
+    rows = _cells(reading)
+    applied = [condition for condition in choices.where if heading_in(rows, condition.heading)]
+    answers = reading.answers.evolve(
+        kind=str(kind or ""),
+        encoding=encoding or "",
+        where=tuple((condition.heading, condition.values) for condition in applied),
+        tier_column=mapping.tier_heading or choices.last_tier_column,
+    )
+    return EstateReading(reading.name, estate, mapping, answers)
+
+
+def _refuse_as_list(contents: Contents, choices: ColumnChoices, tried: Sequence[Format]) -> None:
+    """If the file holds a table at all, say what its longest one lacks."""
+    tables = [sheet for sheet in preview(contents, choices).sheets if sheet.rows and len(sheet.columns) > 1]
+    if not tables:
+        return
+    columns = max(tables, key=lambda sheet: sheet.rows).columns
+    name_headings = [column.heading for column in columns if column.field is Field.NAME]
+    other_headings = tuple(column.heading for column in columns if column.field is not Field.NAME)
+    if name_headings:
+        raise errors.no_sizes(contents.name, name_headings[0], other_headings, _example(other_headings))
+    raise errors.unknown_headings(contents.name, other_headings, _products(tried))
+
+
+def _products(formats: Sequence[Format]) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(candidate.product for candidate in formats))
 
 
 def _example(headings: tuple[str, ...]) -> str:
@@ -131,39 +157,53 @@ def _list_source(contents: Contents) -> str:
 
 
 def _read_as(candidate: Format, part: Contents, choices: ColumnChoices, *, is_named: bool) -> Reading | None:
-    corrections = ColumnChoices(choices.columns, choices.units, choices.sheets, choices.rows, choices.states)
-    if (
-        candidate.kind is InventoryKind.HYPER_V
-        and part.sheet_names
-        and (corrections != NO_CHOICES or not hyperv.is_cmdlet_output(part))
-    ):
-        listing = PlainList(part, choices)
-        listing.check_choices()
-        if not listing.is_recognised:
-            return None
-        estate = with_matched_hosts(listing.inventory(_list_source(part)))
-        return EstateReading(part.name, estate, listing.mapping, listing.answers())
-    check = candidate.accepts if is_named and candidate.accepts else candidate.recognises
-    if not check(part):
+    """Return None if the file is not of this format. A format that the user has named may ask less of it."""
+    is_corrected = _corrections(choices) != NO_CHOICES
+    may_be_list = candidate.kind is InventoryKind.HYPER_V and bool(part.sheet_names)
+    if may_be_list and (is_corrected or not hyperv.is_cmdlet_output(part)):
+        return _read_as_list(part, choices)
+
+    is_of_format = candidate.accepts if is_named and candidate.accepts else candidate.recognises
+    if not is_of_format(part):
         return None
     reading = candidate.read(part)
-    if corrections == NO_CHOICES:
+    if not is_corrected:
         return reading
-    if not isinstance(reading, EstateReading) or corrections != ColumnChoices(export_columns(reading, choices)):
-        rows = _cells(reading)
-        for heading in (it for it, field in choices.columns if field is Field.TIER and not heading_in(rows, it)):
+
+    if isinstance(reading, EstateReading) and _corrections(choices) == ColumnChoices(export_columns(reading, choices)):
+        columns = tuple((heading, str(field or "")) for heading, field in choices.columns)
+        return replace(reading, answers=ImportAnswers(columns=columns))
+    _refuse_missing_tier_column(_cells(reading), choices)
+    raise errors.fixed_columns(part.name, candidate.product)
+
+
+def _corrections(choices: ColumnChoices) -> ColumnChoices:
+    """Return the choices that say how the file is read, without those of the scope."""
+    return ColumnChoices(choices.columns, choices.units, choices.sheets, choices.rows, choices.states)
+
+
+def _read_as_list(part: Contents, choices: ColumnChoices) -> EstateReading | None:
+    listing = PlainList(part, choices)
+    listing.check_choices()
+    if not listing.is_recognised:
+        return None
+    estate = with_matched_hosts(listing.inventory(_list_source(part)))
+    return EstateReading(part.name, estate, listing.mapping, listing.answers())
+
+
+def _refuse_missing_tier_column(rows: CellRows, choices: ColumnChoices) -> None:
+    for heading, field in choices.columns:
+        if field is Field.TIER and not heading_in(rows, heading):
             raise errors.no_such_heading(heading, headings_of(rows))
-        raise errors.fixed_columns(part.name, candidate.product)
-    return replace(
-        reading, answers=ImportAnswers(columns=tuple((it, str(field or "")) for it, field in choices.columns))
-    )
 
 
 def export_columns(reading: Reading, choices: ColumnChoices) -> tuple[tuple[str, Field | None], ...]:
     """Return the choices that an export allows: a column of its VMs gives tiers, or an unread one is ignored."""
     rows = _cells(reading)
     allowed = {Field.TIER: headings_of(rows), None: mapping_of(reading).unused_columns}
-    return tuple((it, field) for it, field in choices.columns if heading_in(rows, it) in allowed.get(field, ()))
+    return tuple(
+        (heading, field) for heading, field in choices.columns if heading_in(rows, heading) in allowed.get(field, ())
+    )
 
 
 def _cells(reading: Reading) -> CellRows:

@@ -1,4 +1,11 @@
-"""Reader for lists of VMs and hosts that people type or script, as delimited text or on the sheets of a workbook."""
+"""Reader for lists of VMs and hosts that people type or script, as delimited text or on the sheets of a workbook.
+
+A file is cut into *parts*, one for each table on each sheet. A part's columns are mapped to fields, and its rows are
+checked, which leaves out totals and raises questions. The parts that list VMs or hosts then make one inventory.
+
+A file may have more rows than a design can have VMs. Its columns are then mapped from the first rows alone, and
+``LongList`` narrows the tables to the chosen scope before the rest is read.
+"""
 
 import re
 from collections import Counter
@@ -60,14 +67,13 @@ class PlainList:
     """The tables of a file, read with the user's choices."""
 
     def __init__(self, contents: Contents, choices: ColumnChoices = NO_CHOICES) -> None:
-        self._contents, self._choices = contents, choices
+        self._contents = contents
+        self._choices = choices
         is_long = sum(len(contents.sheet(name).rows) for name in contents.sheet_names) > MAX_VMS
         parts = [part for name in contents.sheet_names for part in self._parts_of(name, is_sampled=is_long)]
-        lists = [
-            (it.whole, it.mapped) for it in parts if it.whole and it.mapped and it.mapped.has_vms and not it.reason
-        ]
-        self._long = LongList(lists, choices) if sum(len(table.rows) for table, _ in lists) > MAX_VMS else None
-        self._parts = list(map(self._checked, _without_unrelated(list(map(self._completed, parts)))))
+        self._long = _long_list(parts, choices)
+        parts = _without_unrelated([self._completed(part) for part in parts])
+        self._parts = [self._checked(part) for part in parts]
         self._read = [part.mapped for part in self._parts if part.mapped is not None and part.reason is None]
 
     @property
@@ -156,32 +162,58 @@ class PlainList:
 
     def inventory(self, product: str) -> Inventory:
         """Read the hosts and VMs. Raises ``InventoryUnreadable`` if there are none or a unit is unclear."""
-        if self._long and (self._long.is_too_long or self._long.is_empty):
-            raise errors.nothing_in_scope() if self._long.is_empty else errors.too_many_vms(self._long.count, MAX_VMS)
-        for mapped in self._read:
-            for place in mapped.mixed:
-                raise errors.mixed_units(self._contents.name, mapped.table.heads[place])
-        counted = [mapped for mapped in self._read if Field.QUANTITY in mapped.columns or mapped.expanded]
-        if sum(_copies(mapped, row) for mapped in counted for row in mapped.table) > errors.MOST_COPIES:
-            column = counted[0].heading(Field.NAME if counted[0].expanded else Field.QUANTITY)
-            raise errors.too_many_copies(self._contents.name, column)
-        hosts, skipped = _hosts(self._read)
+        self._check_length()
+        self._check_units()
+        self._check_copies()
+        hosts, skipped_hosts = _hosts(self._read)
         guests = merge_vms([mapped for mapped in self._read if mapped.has_vms])
         if not hosts and not guests.machines:
             raise errors.empty(self._contents.name)
-        for mapped in self._read:
-            skipped += skipped_rows(mapped.table, Subject.HOST if mapped.has_hosts else Subject.VM)
-        skipped += (Skipped(Subject.VM, name, OUT_OF_SCOPE) for name in (self._long.left_out if self._long else ()))
-        sheets = [(part.sheet, part.mapped) for part in self._parts if part.mapped is not None and part.reason is None]
-        questions = (question for part in self._parts for question in part.questions)
         return Inventory(
             Origin(product),
             hosts,
             tuple(guests.machines.values()),
-            skipped=(*guests.skipped, *skipped),
+            skipped=(*guests.skipped, *skipped_hosts, *self._unread_rows()),
             assumptions=assumptions_of(self._read),
-            questions=tuple(dict.fromkeys((*sheet_questions(sheets, self._choices), *questions))),
+            questions=self._questions(),
         )
+
+    def _check_length(self) -> None:
+        if self._long is None:
+            return
+        if self._long.is_empty:
+            raise errors.nothing_in_scope()
+        if self._long.is_too_long:
+            raise errors.too_many_vms(self._long.count, MAX_VMS)
+
+    def _check_units(self) -> None:
+        for mapped in self._read:
+            for place in mapped.mixed:
+                raise errors.mixed_units(self._contents.name, mapped.table.heads[place])
+
+    def _check_copies(self) -> None:
+        """A row stands for several VMs by its quantity, or by a name such as “web01-04”."""
+        with_copies = [mapped for mapped in self._read if Field.QUANTITY in mapped.columns or mapped.expanded]
+        copies = sum(_copies(mapped, row) for mapped in with_copies for row in mapped.table)
+        if copies > errors.MOST_COPIES:
+            first_table = with_copies[0]
+            column = first_table.heading(Field.NAME if first_table.expanded else Field.QUANTITY)
+            raise errors.too_many_copies(self._contents.name, column)
+
+    def _unread_rows(self) -> Iterator[Skipped]:
+        """Yield the rows that are no entries, and those by which a long list was narrowed."""
+        for mapped in self._read:
+            yield from skipped_rows(mapped.table, Subject.HOST if mapped.has_hosts else Subject.VM)
+        if self._long:
+            for name in self._long.left_out:
+                yield Skipped(Subject.VM, name, OUT_OF_SCOPE)
+
+    def _questions(self) -> tuple[Question, ...]:
+        sheets = [(part.sheet, part.mapped) for part in self._parts if part.mapped is not None and part.reason is None]
+        questions = list(sheet_questions(sheets, self._choices))
+        for part in self._parts:
+            questions += part.questions
+        return tuple(dict.fromkeys(questions))
 
     def _completed(self, part: _Part) -> _Part:
         if part.whole is None or part.mapped is None or (self._long and self._long.is_too_long):
@@ -195,14 +227,22 @@ class PlainList:
             return part
         lines = self._contents.sheet(part.sheet)
         place = TableLocation(part.sheet, lines.hidden, lines.struck)
-        mapped, questions = checked_rows(part.mapped, place, self._choices, partial(self._mapped, part.sheet))
-        rows = list(filter(mapped.name, mapped.table)) if self._choices.where and mapped.has_vms else []
-        passed = in_scope(list(map(mapped.cells, rows)), (replace(it, is_strict=False) for it in self._choices.where))
-        out = {row.number for row, is_taken in zip(rows, passed, strict=True) if not is_taken}
-        asked = (*column_questions(mapped, part.sheet, self._choices), *questions)
-        return replace(
-            part, mapped=mapped, questions=tuple(it for it in asked if not (it.rows and out.issuperset(it.rows)))
-        )
+        mapped, row_questions = checked_rows(part.mapped, place, self._choices, partial(self._mapped, part.sheet))
+        questions = [*column_questions(mapped, part.sheet, self._choices), *row_questions]
+        out_of_scope = self._rows_out_of_scope(mapped)
+        relevant = [
+            question for question in questions if not question.rows or not out_of_scope.issuperset(question.rows)
+        ]
+        return replace(part, mapped=mapped, questions=tuple(relevant))
+
+    def _rows_out_of_scope(self, mapped: MappedTable) -> set[int]:
+        if not self._choices.where or not mapped.has_vms:
+            return set()
+        rows = [row for row in mapped.table if mapped.name(row)]
+        # Another table may have the column or the value that a condition names.
+        conditions = [replace(condition, is_strict=False) for condition in self._choices.where]
+        passed = in_scope([mapped.cells(row) for row in rows], conditions)
+        return {row.number for row, is_in_scope in zip(rows, passed, strict=True) if not is_in_scope}
 
     def _mapped(self, sheet: str, table: InventoryTable) -> MappedTable:
         return map_table(table, self._choices, sheet or PurePath(self._contents.name).stem)
@@ -228,6 +268,14 @@ class PlainList:
             )
 
 
+def _long_list(parts: Sequence[_Part], choices: ColumnChoices) -> LongList | None:
+    """Return None unless the lists of VMs alone have too many rows."""
+    sampled = [(part.whole, part.mapped) for part in parts if part.whole and part.mapped and not part.reason]
+    vm_lists = [(table, mapped) for table, mapped in sampled if mapped.has_vms]
+    row_count = sum(len(table.rows) for table, _ in vm_lists)
+    return LongList(vm_lists, choices) if row_count > MAX_VMS else None
+
+
 def _copies(mapped: MappedTable, row: InventoryRow) -> int:
     several = vms_named(mapped.name(row)) if row.number in mapped.expanded else None
     return (mapped.count(row, Field.QUANTITY) or 0) if several is None else several.count
@@ -245,20 +293,23 @@ def _is_list(mapped: MappedTable) -> bool:
 
 def _without_unrelated(parts: Sequence[_Part]) -> list[_Part]:
     """Beside proper lists of VMs, read a table of only names and disks if it is about those VMs, not about volumes."""
+    vm_names = {name for part in parts for name in _names_in(part, with_sizes=True)}
+    if not vm_names:
+        return list(parts)
+    judged = []
+    for part in parts:
+        names = _names_in(part, with_sizes=False)
+        is_unrelated = bool(names) and names.isdisjoint(vm_names)
+        judged.append(replace(part, reason=msg("no list of VMs or hosts")) if is_unrelated else part)
+    return judged
 
-    def names(part: _Part, *, sized: bool) -> set[str]:
-        mapped = part.mapped
-        if mapped is None or part.reason is not None or not mapped.has_vms or mapped.has_sizes is not sized:
-            return set()
-        return {mapped.text(row, Field.NAME).casefold() for row in mapped.table}
 
-    known = {name for part in parts for name in names(part, sized=True)}
-    return [
-        replace(part, reason=msg("no list of VMs or hosts"))
-        if known and (own := names(part, sized=False)) and own.isdisjoint(known)
-        else part
-        for part in parts
-    ]
+def _names_in(part: _Part, *, with_sizes: bool) -> set[str]:
+    """Return the names in lower case, if the part is read as a list of VMs with sizes, or as one without."""
+    mapped = part.mapped
+    if mapped is None or part.reason is not None or not mapped.has_vms or mapped.has_sizes is not with_sizes:
+        return set()
+    return {mapped.text(row, Field.NAME).casefold() for row in mapped.table}
 
 
 def _described(part: _Part) -> SheetMapping:

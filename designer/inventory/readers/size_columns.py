@@ -1,4 +1,8 @@
-"""Tell a list's sizes from its usage figures and counts, and find all columns that hold a VM's disks."""
+"""Tell a list's sizes from its usage figures and counts, and find all columns that hold a VM's disks.
+
+A heading alone does not tell. "CPU" over 2, 4, 8 gives vCPUs, but over 0.3, 12.5 their load. "Disks" over 80, 500 gives
+sizes, but over 1, 2, 1 their number. So a sample of the cells is judged too.
+"""
 
 import re
 from collections.abc import Collection, Mapping, Sequence
@@ -21,7 +25,9 @@ from designer.inventory.parsing.table import (
 )
 
 RESOURCES = {Field.VCPUS: ColumnResource.CPU, Field.MEMORY: ColumnResource.MEMORY, Field.DISK: ColumnResource.DISK}
-_MOST_USUAL_VCPUS, _MOST_USUAL_DISKS = 256, 8
+_MOST_USUAL_VCPUS = 256
+_MOST_USUAL_DISKS = 8
+_IMPLAUSIBLE_DISKS = 100
 _SAMPLE = 200
 _UNIT = re.compile(r"[KMGT]i?B|[GT]|bytes", re.IGNORECASE)
 _COUNT = re.compile(r"(\d{1,4})\s*(?:[x×]\s*(\d{1,3}))?\s*(?![mg]hz)[^\W\d]*", re.IGNORECASE)
@@ -68,23 +74,43 @@ def disks_in(cell: object, unit: str, *, decimal_comma: bool = False) -> float |
 
 def holds_amounts(table: InventoryTable, rows: Sequence[InventoryRow], place: int, field: Field) -> bool:
     """Return whether the column may hold this size or count, judging by its heading and the sample ``rows``."""
-    words, cells = words_of(table.labels[place]), _cells(rows, place)
-    if is_usage(table, place) and field not in {Field.DEMAND, Field.USED_DISK}:
+    if not _heading_allows(table, place, field):
         return False
-    if field is Field.USED_DISK and "%" in (*words.words, table.below_heading(place)):
-        return False
+    cells = _cells(rows, place)
+    if not cells:
+        return True
     numbers = [amount for cell in cells if (amount := number(cell, decimal_comma=table.decimal_comma)) is not None]
+
     if not field.is_size:
-        is_load = any(figure % 1 for figure in numbers) or median_low(numbers or [0]) > _MOST_USUAL_VCPUS
-        return not cells or (
-            any(count_in(cell) is not None for cell in cells) and not (is_load and field is Field.VCPUS)
-        )
-    if cells and len(numbers) == len(cells) and table.unit_at(place) is None:
-        is_share = 0 < max(numbers) < 1
-        is_few = field is Field.DISK and not words.is_one_disk and median_low(numbers) <= _MOST_USUAL_DISKS
-        if words.is_count or is_share or (is_few and max(numbers) < 100):
+        if field is Field.VCPUS and _look_like_cpu_load(numbers):
             return False
-    return not cells or any(amount_in(cell, field) is not None for cell in cells)
+        return any(count_in(cell) is not None for cell in cells)
+
+    has_no_unit = len(numbers) == len(cells) and table.unit_at(place) is None
+    if has_no_unit and _look_like_counts_or_shares(numbers, table.labels[place], field):
+        return False
+    return any(amount_in(cell, field) is not None for cell in cells)
+
+
+def _heading_allows(table: InventoryTable, place: int, field: Field) -> bool:
+    """A usage figure suits only the fields for usage, and the used space must not be a percentage."""
+    if field is Field.USED_DISK:
+        return "%" not in (*words_of(table.labels[place]).words, table.below_heading(place))
+    return field is Field.DEMAND or not is_usage(table, place)
+
+
+def _look_like_cpu_load(numbers: Sequence[float]) -> bool:
+    """Fractions are a load in cores or per cent, and large numbers one in MHz."""
+    has_fractions = any(figure % 1 for figure in numbers)
+    return has_fractions or median_low(numbers or [0]) > _MOST_USUAL_VCPUS
+
+
+def _look_like_counts_or_shares(numbers: Sequence[float], heading: str, field: Field) -> bool:
+    words = words_of(heading)
+    are_shares = 0 < max(numbers) < 1
+    may_count_disks = field is Field.DISK and not words.is_one_disk
+    are_few = median_low(numbers) <= _MOST_USUAL_DISKS and max(numbers) < _IMPLAUSIBLE_DISKS
+    return words.is_count or are_shares or (may_count_disks and are_few)
 
 
 def disk_columns(
@@ -137,9 +163,8 @@ def with_cell_units(table: InventoryTable, chosen: Mapping[int, Field | None]) -
     sizes: dict[int, int] = {}
     for place in range(len(cells)):
         if chosen.get(place, Field.UNIT) is Field.UNIT and holds_units(rows, place):
-            field = field_named_by(table.labels[place])
-            owners = [other for other in numeric if field and field_named_by(table.labels[other]) is field]
-            if (size := place - 1 if place - 1 in (owners or numeric) else next(iter(owners), None)) is not None:
+            size = _column_with_unit_at(table, place, numeric)
+            if size is not None:
                 sizes[size] = place
 
     def joined(own: Cells) -> Cells:
@@ -150,6 +175,16 @@ def with_cell_units(table: InventoryTable, chosen: Mapping[int, Field | None]) -
         ]
 
     return (replace(table, rows=tuple(map(joined, table.rows))) if sizes else table), list(sizes.values())
+
+
+def _column_with_unit_at(table: InventoryTable, unit_place: int, numeric: Sequence[int]) -> int | None:
+    """Prefer the columns about the same size as the unit's heading, and of those its left neighbour."""
+    field = field_named_by(table.labels[unit_place])
+    same_size = [place for place in numeric if field and field_named_by(table.labels[place]) is field]
+    left_neighbour = unit_place - 1
+    if left_neighbour in (same_size or numeric):
+        return left_neighbour
+    return same_size[0] if same_size else None
 
 
 def holds_units(rows: Sequence[InventoryRow], place: int) -> bool:

@@ -1,4 +1,9 @@
-"""Question the rows of a list that may be misread, and apply the user's choices of rows."""
+"""Question the rows of a list that may be misread, and apply the user's choices of rows.
+
+Each check yields *doubts*: a row, and a concern such as "hidden" or "total". The user answers for one row, as in
+``--row 5=skip``, or for all rows with a concern, as in ``--row hidden=skip``; the answer for the row wins. A doubt
+without an answer becomes a question. Its row is read meanwhile, unless it is certainly a total.
+"""
 
 import re
 from collections import Counter, defaultdict
@@ -59,40 +64,64 @@ def checked_rows(
     map_again: Callable[[InventoryTable], MappedTable],
 ) -> tuple[MappedTable, list[Question]]:
     """Leave out the totals and the rows that the user skips, and return the questions about the others."""
-    chosen = {key.casefold(): choice for key, choice in choices.rows}
+    answers = _RowAnswers(mapped, place.sheet, choices)
 
-    def choice_for(number: int, *concerns: Concern) -> RowChoice | None:
-        return next((chosen[key] for key in (*row_keys(place.sheet, number), *concerns) if key in chosen), None)
+    def without_skipped(latest: MappedTable, doubts: Sequence[_Doubt]) -> MappedTable:
+        totals = {doubt.row.number for doubt in doubts if doubt.concern is Concern.TOTAL}
+        verdicts = _verdicts(mapped, answers.decisions(doubts), totals)
+        if verdicts == latest.table.verdicts:
+            return latest
+        return map_again(replace(mapped.table, verdicts=verdicts))
 
-    def decided(doubts: Sequence[_Doubt]) -> dict[int, RowChoice]:
-        decisions = {row.number: choice for row, _ in table.judged_rows if (choice := choice_for(row.number))}
+    # 1. The totals go first, because they distort the guess of a column's unit.
+    rows = {row.number: row for row in mapped.table}
+    doubts = [_total(rows[total.number], total) for total in totals_in(mapped)]
+    without_totals = without_skipped(mapped, doubts)
+
+    # 2. Check the remaining rows. None is questioned as a total twice.
+    raised = {(doubt.row.number, doubt.concern) for doubt in doubts}
+    doubts += [doubt for doubt in _doubts(without_totals, place) if (doubt.row.number, doubt.concern) not in raised]
+    checked = without_skipped(without_totals, doubts)
+
+    # 3. Ask what the user has not answered.
+    decisions = answers.decisions(doubts)
+    open_doubts = [doubt for doubt in doubts if answers.is_open(doubt, decisions)]
+    questions = list(_questions(open_doubts, checked, place.sheet))
+    expanded = frozenset(number for number, choice in decisions.items() if choice is RowChoice.EXPAND)
+    return replace(checked, expanded=expanded), questions
+
+
+class _RowAnswers:
+    """The user's choices for the rows of one table."""
+
+    def __init__(self, mapped: MappedTable, sheet: str, choices: ColumnChoices) -> None:
+        self._by_key = {key.casefold(): choice for key, choice in choices.rows}
+        self._by_row: dict[int, RowChoice] = {}
+        for row, _ in mapped.table.judged_rows:
+            for key in row_keys(sheet, row.number):
+                if key in self._by_key:
+                    self._by_row.setdefault(row.number, self._by_key[key])
+
+    def decisions(self, doubts: Sequence[_Doubt]) -> dict[int, RowChoice]:
+        """Return what is done with each row that has an answer or is certainly no entry."""
+        decisions = dict(self._by_row)
         for doubt in doubts:
             number = doubt.row.number
-            choice = choice_for(number) or RowChoice.SKIP if doubt.is_skipped else choice_for(number, doubt.concern)
+            if number in self._by_row:
+                continue
+            choice = RowChoice.SKIP if doubt.is_skipped else self._by_key.get(doubt.concern)
+            # Of a row's several doubts, the first that does more than take the row decides.
             if choice is not None and decisions.get(number, RowChoice.TAKE) is RowChoice.TAKE:
                 decisions[number] = choice
         return decisions
 
-    def applied(doubts: Sequence[_Doubt]) -> MappedTable:
-        totals = {doubt.row.number for doubt in doubts if doubt.concern is Concern.TOTAL}
-        verdicts = _verdicts(whole, decided(doubts), totals)
-        return mapped if verdicts == mapped.table.verdicts else map_again(replace(table, verdicts=verdicts))
-
-    whole, table = mapped, mapped.table
-    rows = {row.number: row for row in table}
-    doubts = [_total(rows[total.number], total) for total in totals_in(mapped)]
-    mapped = applied(doubts)  # a total distorts the guess of a column's unit
-    summing = {(doubt.row.number, doubt.concern) for doubt in doubts}
-    doubts += (doubt for doubt in _doubts(mapped, place) if (doubt.row.number, doubt.concern) not in summing)
-    mapped, decisions = applied(doubts), decided(doubts)
-    expanded = frozenset(number for number, choice in decisions.items() if choice is RowChoice.EXPAND)
-    unsettled = [
-        doubt
-        for doubt in doubts
-        if not choice_for(doubt.row.number)
-        and (doubt.is_skipped or not (doubt.concern in chosen or decisions.get(doubt.row.number) is RowChoice.SKIP))
-    ]
-    return replace(mapped, expanded=expanded), list(_questions(unsettled, mapped, place.sheet))
+    def is_open(self, doubt: _Doubt, decisions: Mapping[int, RowChoice]) -> bool:
+        if doubt.row.number in self._by_row:
+            return False
+        if doubt.is_skipped:  # nobody asked to leave it out, so the user is told
+            return True
+        is_left_out = decisions.get(doubt.row.number) is RowChoice.SKIP
+        return doubt.concern not in self._by_key and not is_left_out
 
 
 def _verdicts(mapped: MappedTable, decisions: Mapping[int, RowChoice], totals: set[int]) -> dict[int, Message | None]:
@@ -100,12 +129,18 @@ def _verdicts(mapped: MappedTable, decisions: Mapping[int, RowChoice], totals: s
     verdicts: dict[int, Message | None] = {}
     is_owner_skipped = False
     for row, reason in mapped.table.judged_rows:
-        choice, is_named = decisions.get(row.number), bool(mapped.name(row))
-        is_skipped = choice is RowChoice.SKIP or (is_owner_skipped and not is_named and choice is None)
+        choice = decisions.get(row.number)
+        is_named = bool(mapped.name(row))
+        goes_with_owner = is_owner_skipped and not is_named and choice is None
+        is_skipped = choice is RowChoice.SKIP or goes_with_owner
         if is_named:
             is_owner_skipped = is_skipped
-        if is_skipped != (reason is not None) and (is_skipped or choice is not None):
-            verdicts[row.number] = (TOTAL_ROW if row.number in totals else _LEFT_OUT) if is_skipped else None
+
+        # A verdict overrules the table's own judgement of the row.
+        if is_skipped and reason is None:
+            verdicts[row.number] = TOTAL_ROW if row.number in totals else _LEFT_OUT
+        elif not is_skipped and reason is not None and choice is not None:
+            verdicts[row.number] = None
     return verdicts
 
 

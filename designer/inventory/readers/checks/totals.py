@@ -1,8 +1,15 @@
 """Find the rows of a list whose figures are the sums of a run of other rows, whatever they are called.
 
+    web01        2 vCPUs    8 GiB
+    web02        2 vCPUs    8 GiB
+    sql01        6 vCPUs   64 GiB
+    Head office 10 vCPUs   80 GiB    the total of the three rows above
+
 Sums match by chance too: in a list of standard sizes, a medium VM equals two small ones. So a match counts as a total
-only with further evidence, and a row that is like the other VMs in name and size raises no question. Runs are found by
-binary search in prefix sums.
+only with further evidence, and a row that is like the other VMs in name and size raises no question.
+
+``_Sums`` finds the runs that a row adds up, by binary search in prefix sums. ``_Peers`` knows what the list's VMs are
+like. ``_evidence`` gives a match points: with enough, the row is *certainly* a total, and otherwise it is *doubtful*.
 """
 
 import re
@@ -21,8 +28,12 @@ _FIELDS = (Field.MEMORY, Field.ASSIGNED, Field.VCPUS, Field.SOCKETS, Field.CORES
            Field.QUANTITY)  # fmt: skip
 _CERTAIN = 4
 """The points of evidence from which a match is a total."""
-_ROUNDING, _USUAL_GROWTH, _MOST_GROWTH = 0.06, 1.55, 2.05
 _EQUAL = 0.005
+_ROUNDING = 0.06
+"""The shares by which a figure may differ from a sum, and still equal it or be it rounded."""
+_USUAL_GROWTH = 1.55
+_MOST_GROWTH = 2.05
+"""The factors by which an allowance for growth raises a total."""
 _SEARCHED = 64
 """The most rows of a run that are compared one by one."""
 _Figures = tuple[float, ...]
@@ -41,7 +52,11 @@ class Total:
 
 @record
 class _Entry:
-    """A row's figures in GiB or as counts, 0 where it has none. ``weighted`` are those times its quantity."""
+    """A row's figures in GiB or as counts, 0 where it has none. ``weighted`` are those times its quantity.
+
+    ``size`` is its vCPUs and memory, ``filled`` the places of its cells that are not blank, and ``stem`` its name with
+    every number as 0.
+    """
 
     number: int
     name: str
@@ -69,31 +84,29 @@ def totals_in(mapped: MappedTable) -> list[Total]:
     fields = [field for field in _FIELDS if field in mapped.columns]
     entries = list(_entries(mapped, fields))
     peers = _Peers(entries)
-    totals = _below_their_rows(entries, peers)
-    rest = [entry for entry in entries if not (entry.number in totals and totals[entry.number].is_certain)]
-    above = _below_their_rows(rest[::-1], peers)
-    # A row that could well be a VM is questioned only where totals divide the whole list.
-    is_closed = bool(entries) and entries[-1].number in totals
-    is_headed = bool(rest) and rest[0].number in above and any(own.last == rest[-1].number for own in above.values())
-    kept = {}
-    for at, entry in enumerate(entries):
-        lower, upper = totals.get(entry.number), above.get(entry.number)
-        is_odd = (lower or upper) and (peers.stands_out(entry) or peers.has_unusual_size(entry))
-        run = entries[max(at - (lower.last - lower.first + 1), 0) : at] if lower else []
-        is_multiple = len({other.size for other in run}) == 1 and run[0].shape == entry.shape
-        if lower and (lower.is_certain or is_closed or is_odd or not (peers.has_common_size(entry) or is_multiple)):
-            kept[entry.number] = lower
-        if upper and (upper.is_certain or (entry.number not in kept and (is_headed or is_odd))):
-            kept[entry.number] = upper
-    # A grand total above subtotals that stand below their rows matches only without them.
-    if kept and (top := entries[0].number) not in kept:
-        others = [entry for entry in reversed(entries) if entry.number not in kept]
-        if (total := _below_their_rows(others, peers).get(top)) is not None:
-            kept[top] = total
-    for earlier, row in pairwise(mapped.table):  # a total that is repeated has passed for a further disk
-        if earlier.number in kept and row.cells == earlier.cells:
-            kept.setdefault(row.number, evolve(kept[earlier.number], number=row.number))
-    return sorted(kept.values(), key=lambda total: total.number)
+
+    # 1. Most totals stand below their rows.
+    totals = {total.number: total for total in _totals_below(entries, peers)}
+
+    # 2. Others head their rows. A row that may be either is taken as the first kind, unless it is certainly this one.
+    certain = {total.number for total in totals.values() if total.is_certain}
+    remaining = [entry for entry in entries if entry.number not in certain]
+    for total in _totals_above(remaining, peers):
+        if total.is_certain or total.number not in totals:
+            totals[total.number] = total
+
+    # 3. A grand total above subtotals that stand below their rows matches only without them.
+    if totals and entries[0].number not in totals:
+        top = entries[0].number
+        without_totals = [entry for entry in entries if entry.number not in totals]
+        if grand_total := _matches_in_order(without_totals[::-1], peers).get(top):
+            totals[top] = grand_total
+
+    # 4. A total that is repeated in the next row has passed for a further disk.
+    for earlier, row in pairwise(mapped.table):
+        if earlier.number in totals and row.cells == earlier.cells:
+            totals.setdefault(row.number, evolve(totals[earlier.number], number=row.number))
+    return sorted(totals.values(), key=lambda total: total.number)
 
 
 def name_shape(name: str) -> tuple[bool, ...]:
@@ -103,17 +116,27 @@ def name_shape(name: str) -> tuple[bool, ...]:
 
 def _entries(mapped: MappedTable, fields: Sequence[Field]) -> Iterator[_Entry]:
     """Yield the rows with figures. A further disk, under the same name or none, has only that figure and no name."""
+    has_quantities = Field.QUANTITY in fields
     owner = None
-    for entry in (_entry(mapped, row, fields) for row in mapped.table):
-        has_size = any(entry.size)
-        is_same_vm = owner is not None and entry.name == owner.name and Field.QUANTITY not in fields
-        if (not entry.name and not has_size) or (owner and is_same_vm and (not has_size or entry.size == owner.size)):
+    for row in mapped.table:
+        entry = _entry(mapped, row, fields)
+        if _is_further_disk(entry, None if has_quantities else owner):
             disk = tuple(figure * (field is Field.DISK) for field, figure in zip(fields, entry.figures, strict=True))
             if any(disk):
                 yield evolve(entry, name="", figures=disk, weighted=disk)
         elif entry.name and any(entry.figures):
             owner = entry
             yield entry
+
+
+def _is_further_disk(entry: _Entry, owner: _Entry | None) -> bool:
+    """Return whether the row leaves out name and size, or repeats those of the VM above it."""
+    has_size = any(entry.size)
+    if not entry.name:
+        return not has_size
+    if owner is None or entry.name != owner.name:
+        return False
+    return not has_size or entry.size == owner.size
 
 
 def _entry(mapped: MappedTable, row: InventoryRow, fields: Sequence[Field]) -> _Entry:
@@ -229,6 +252,9 @@ class _Peers:
     def stands_out(self, entry: _Entry) -> bool:
         return self.has_odd_name(entry) or self.has_gaps(entry) or names_total(entry.name)
 
+    def is_unlike_vms(self, entry: _Entry) -> bool:
+        return self.stands_out(entry) or self.has_unusual_size(entry)
+
     def has_unusual_size(self, entry: _Entry) -> bool:
         """Return whether no other VM has its vCPUs and memory, and they are not 2ⁿ or 3 × 2ⁿ as is usual."""
         vcpus, _ = entry.size
@@ -239,29 +265,85 @@ class _Peers:
         return entry.number in self._numbers
 
 
-def _below_their_rows(entries: Sequence[_Entry], peers: _Peers) -> dict[int, Total]:
-    """Find the totals that follow their rows. Sums are kept with and without the rows that may be totals."""
-    weightings = (False, True) if any(entry.weighted != entry.figures for entry in entries) else (False,)
-    lean, full = ([_Sums(is_weighted=is_weighted) for is_weighted in weightings] for _ in range(2))
-    steps = [abs(later.number - earlier.number) for earlier, later in pairwise(entries)]
-    least_step = min(steps, default=1)
+def _totals_below(entries: Sequence[_Entry], peers: _Peers) -> Iterator[Total]:
+    """A row that could well be a VM is questioned only if the list ends in a total."""
+    matches = _matches_in_order(entries, peers)
+    ends_in_total = bool(entries) and entries[-1].number in matches
+    for place, entry in enumerate(entries):
+        total = matches.get(entry.number)
+        if total is None:
+            continue
+        if total.is_certain or ends_in_total or peers.is_unlike_vms(entry):
+            yield total
+            continue
+        run_length = total.last - total.first + 1
+        run = entries[max(place - run_length, 0) : place]
+        if not peers.has_common_size(entry) and not _is_larger_model(entry, run):
+            yield total
+
+
+def _is_larger_model(entry: _Entry, run: Sequence[_Entry]) -> bool:
+    """Return whether it follows VMs of one size and is named like them, as a large VM after two small ones is."""
+    return len({vm.size for vm in run}) == 1 and run[0].shape == entry.shape
+
+
+def _totals_above(entries: Sequence[_Entry], peers: _Peers) -> Iterator[Total]:
+    """A row that could well be a VM is questioned only if totals head the list from its first row to its last."""
+    matches = _matches_in_order(entries[::-1], peers)
+    if not matches:
+        return
+    starts_with_total = entries[0].number in matches
+    reaches_last_row = any(total.last == entries[-1].number for total in matches.values())
+    is_headed_throughout = starts_with_total and reaches_last_row
+    for entry in entries:
+        total = matches.get(entry.number)
+        if total and (total.is_certain or is_headed_throughout or peers.is_unlike_vms(entry)):
+            yield total
+
+
+def _matches_in_order(entries: Sequence[_Entry], peers: _Peers) -> dict[int, Total]:
+    """Find the entries that sum those before them, by row number. Reversed entries give the totals above their rows.
+
+    A doubtful row may be a VM, which later totals count, or a subtotal, which they do not. So sums are kept both ways.
+    """
+    has_quantities = any(entry.weighted != entry.figures for entry in entries)
+    weightings = (False, True) if has_quantities else (False,)
+    without_doubtful = [_Sums(is_weighted=is_weighted) for is_weighted in weightings]
+    with_doubtful = [_Sums(is_weighted=is_weighted) for is_weighted in weightings]
+    all_sums = without_doubtful + with_doubtful
+    before_gap = _rows_before_gaps(entries)
+
     totals: dict[int, Total] = {}
     doubtful: list[tuple[_Entry, int]] = []
-    for entry, step in zip(entries, (*steps, least_step), strict=False):
-        match, points = _best_match(entry, (*lean, *full) if totals else lean, peers)
-        if match is not None:
-            first, last = sorted((match.run[0].number, match.run[-1].number))
-            totals[entry.number] = Total(entry.number, first, last, points >= _CERTAIN, not match.ratios)
-            if points < _CERTAIN:
-                doubtful.append((entry, points))
-        for sums in (*lean, *full) if match is None else full if points < _CERTAIN else ():
-            sums.add(entry)
-        if match is not None or step > least_step:
-            for sums in (*lean, *full):
-                sums.end_section()
-        if match is not None and points >= _CERTAIN and not match.ratios:
-            _settle_within(match, doubtful, totals, peers, is_summed=not _is_in(match, lean))
+    for entry in entries:
+        # The two ways agree until a row matches.
+        match, points = _best_match(entry, all_sums if totals else without_doubtful, peers)
+        if match is None:
+            for sums in all_sums:
+                sums.add(entry)
+                if entry.number in before_gap:
+                    sums.end_section()
+            continue
+
+        first, last = sorted((match.run[0].number, match.run[-1].number))
+        total = Total(entry.number, first, last, is_certain=points >= _CERTAIN, is_exact=not match.ratios)
+        totals[entry.number] = total
+        if not total.is_certain:
+            doubtful.append((entry, points))
+            for sums in with_doubtful:
+                sums.add(entry)
+        for sums in all_sums:
+            sums.end_section()
+        if total.is_certain and total.is_exact:
+            _settle_within(match, doubtful, totals, peers, is_summed=not _is_in(match, without_doubtful))
     return totals
+
+
+def _rows_before_gaps(entries: Sequence[_Entry]) -> set[int]:
+    """Return the rows that are further from the next than the list's rows usually are, as before a blank line."""
+    steps = {earlier.number: abs(later.number - earlier.number) for earlier, later in pairwise(entries)}
+    least_step = min(steps.values(), default=1)
+    return {number for number, step in steps.items() if step > least_step}
 
 
 def _is_in(match: _Match, ledgers: Sequence[_Sums]) -> bool:
@@ -293,31 +375,61 @@ def _best_match(entry: _Entry, ledgers: Sequence[_Sums], peers: _Peers) -> tuple
 def _is_suspect(match: _Match, peers: _Peers) -> bool:
     """Return whether an exact match is more than a VM of a standard size."""
     entry = match.entry
-    if len(match.run) == 1:
-        return match.is_section and (
-            peers.has_odd_name(entry) or (peers.stands_out(entry) and entry.size == match.run[0].size)
-        )
-    likenesses = peers.has_sibling(entry), peers.has_common_size(entry)
-    is_one_figure = sum(map(bool, entry.figures)) == 1
-    is_ordinary = all(likenesses) if match.is_section else any(likenesses) or is_one_figure
+    if len(match.run) == 1:  # it may be the subtotal of a group of one
+        if not match.is_section:
+            return False
+        return peers.has_odd_name(entry) or (peers.stands_out(entry) and entry.size == match.run[0].size)
+
+    if match.is_section:
+        is_ordinary = peers.has_sibling(entry) and peers.has_common_size(entry)
+    else:
+        is_one_figure = sum(map(bool, entry.figures)) == 1
+        is_ordinary = peers.has_sibling(entry) or peers.has_common_size(entry) or is_one_figure
     return not is_ordinary or peers.stands_out(entry)
 
 
 def _is_near(match: _Match, peers: _Peers) -> bool:
-    """Return whether the entry may be a total that is rounded, out of date, or raised by a growth allowance."""
-    entry, least, most = match.entry, min(match.ratios), max(match.ratios)
-    if peers.has_common_size(entry) and not peers.has_gaps(entry) and not names_total(entry.name):
+    """Return whether the entry may be a total that is rounded, out of date, or raised by a growth allowance.
+
+    The worse its figures fit the sums, the more it must differ from the VMs.
+    """
+    entry = match.entry
+    is_ordinary_vm = peers.has_common_size(entry) and not peers.has_gaps(entry) and not names_total(entry.name)
+    if is_ordinary_vm:
         return False
-    is_odd, is_unusual = peers.stands_out(entry), peers.has_unusual_size(entry)
-    if _has_two_sums(match.ratios) and (is_odd or is_unusual):
+    if _has_two_sums(match.ratios) and peers.is_unlike_vms(entry):
         return True
-    if _is_rounded(match) or (len(match.ratios) > 1 and least > 1 and most / least < 1 + 2 * _ROUNDING):
-        return is_unusual or (most < _MOST_GROWTH and is_odd) or (most < _USUAL_GROWTH and not peers.has_sibling(entry))
-    pairs = (pair for other in match.run for pair in zip(entry.figures, other.figures, strict=True))
-    is_largest = all(own >= other for own, other in pairs if own)
-    if most > _MOST_GROWTH or not is_largest:
+
+    highest_ratio = max(match.ratios)
+    if _is_rounded(match) or _is_evenly_raised(match):
+        if peers.has_unusual_size(entry):
+            return True
+        if highest_ratio < _MOST_GROWTH and peers.stands_out(entry):
+            return True
+        return highest_ratio < _USUAL_GROWTH and not peers.has_sibling(entry)
+
+    # What remains is a total that was not updated when rows were added or removed.
+    if highest_ratio > _MOST_GROWTH or not _is_largest_of_run(match):
         return False
-    return (is_odd and is_unusual) or (least > 1 - _ROUNDING and (is_odd or is_unusual))
+    reaches_every_sum = min(match.ratios) > 1 - _ROUNDING
+    if reaches_every_sum:
+        return peers.is_unlike_vms(entry)
+    return peers.stands_out(entry) and peers.has_unusual_size(entry)
+
+
+def _is_evenly_raised(match: _Match) -> bool:
+    """Return whether several figures exceed their sums by about the same factor."""
+    lowest = min(match.ratios)
+    return len(match.ratios) > 1 and lowest > 1 and max(match.ratios) / lowest < 1 + 2 * _ROUNDING
+
+
+def _is_largest_of_run(match: _Match) -> bool:
+    """Return whether no row of the run exceeds any figure that the entry has."""
+    for summed in match.run:
+        for figure, summed_figure in zip(match.entry.figures, summed.figures, strict=True):
+            if figure and figure < summed_figure:
+                return False
+    return True
 
 
 def _has_two_sums(ratios: _Figures) -> bool:
@@ -336,7 +448,8 @@ def _proportions(entry: _Entry) -> _Figures:
 
 def _evidence(match: _Match, peers: _Peers) -> int:
     """Count the points for a total. Without a word for it, one that is not about equal to the sums stays in doubt."""
-    entry, is_labelled = match.entry, names_total(match.entry.name)
+    entry = match.entry
+    is_labelled = names_total(entry.name)
     is_mixed = len(match.run) > 2 and len(set(map(_proportions, match.run))) > 1
     signs = (
         match.is_section,
@@ -349,9 +462,12 @@ def _evidence(match: _Match, peers: _Peers) -> int:
     )
     objections = (bool(match.ratios) and not is_labelled, peers.has_sibling(entry), len(entry.figures) == 1)
     points = sum(signs) - sum(objections)
+
+    # However many points it has, a row stays in doubt if it may be a VM, or if it does not fit a whole section.
     is_proven = is_mixed and sum(map(bool, entry.figures)) > 2 and not peers.has_common_size(entry)
-    is_vm_like = not (peers.has_unusual_size(entry) or peers.has_gaps(entry) or is_labelled or is_proven)
-    is_open = (
-        is_vm_like or peers.is_numbered_vm(entry) or not match.is_section or not (is_labelled or _is_rounded(match))
-    )
-    return min(points, _CERTAIN - 1) if is_open else points
+    differs_from_vms = peers.has_unusual_size(entry) or peers.has_gaps(entry) or is_labelled or is_proven
+    may_be_vm = not differs_from_vms or peers.is_numbered_vm(entry)
+    fits_section = match.is_section and (is_labelled or _is_rounded(match))
+    if may_be_vm or not fits_section:
+        return min(points, _CERTAIN - 1)
+    return points
