@@ -1,6 +1,10 @@
-"""Load a company's template into a project."""
+"""Load a company's template into a project.
 
-from collections.abc import Iterator
+Two things of a template may get another name on the way, because the project uses theirs for something else: an own
+chapter gets a free number, and an image a prefix, as in ``2-logo.png``. Outlines and texts follow the new names.
+"""
+
+from collections.abc import Iterable
 from itertools import count
 
 from designer.base.record import record
@@ -10,19 +14,32 @@ from designer.editing.support.text_bases import keys_with_figures
 from designer.editing.undo.command import BaseCommand
 from designer.model.prices import PriceList
 from designer.model.project import Project
-from designer.model.project_data.authoring import OWN_PREFIX, ChapterText, Outline, StoredImage
-from designer.model.project_data.company_template import IMAGE_NAME, PRICE_LIST_KEY, CompanyTemplate, passage_key
+from designer.model.project_data.authoring import OWN_PREFIX, ChapterText, Outline, StoredImage, Template
+from designer.model.project_data.company_template import (
+    IMAGE_NAME,
+    LINE_KEYS,
+    OUTLINES_KEY,
+    PRICE_LIST_KEY,
+    CompanyTemplate,
+    chapter_key,
+    passage_key,
+    price_key,
+    rate_key,
+)
 from designer.model.project_data.currency import RATES_CURRENCY, is_same_currency
 from designer.model.project_data.register import DocumentDetails
 from designer.model.project_data.text_basis import OTHER_PROJECT
+
+_FILE_FIELDS = ("logo", "word_styles", "slide_master")
+_Images = dict[str, StoredImage]
+"""The template's images as the project will store them, by their names in the template."""
 
 
 @record
 class LoadTemplate(BaseCommand):
     """Add what the project lacks. Its own texts, prices, rates and order stay, unless ``replaced`` names them.
 
-    The keys are ``company``, ``footer``, ``outlines``, ``price-list``, ``text:`` with a chapter, ``price:`` with a
-    kind, ``rate:`` with a rate, and those of ``passage_key``. A text with a digit that it brings is to check.
+    ``replaced`` holds the keys of ``company_template``. A text with a digit that the template brings is to check.
     """
 
     template: CompanyTemplate
@@ -32,44 +49,9 @@ class LoadTemplate(BaseCommand):
         return msg("Load template")
 
     def apply(self, project: Project) -> Project:
-        details, new = project.document, self.template.branding
-        texts, own = self._texts(details), details.template
-        kept = [name for name in ("company", "footer") if getattr(own, name) and name not in self.replaced]
-        kept += (name for name in ("logo", "word_styles", "slide_master") if not getattr(new, name))
-        look = new.with_fields_of(own, kept).evolve(stationery=own.stationery.with_files_of(new.stationery))
-        after = details.evolve(template=look, outlines=tuple(self._outlines(details, texts)))
-        for text in texts.values():
-            old = details.text_of(text.chapter)
-            first, second = (text, old) if f"text:{text.chapter}" in self.replaced else (old, text)
-            after = after.with_text(
-                text.evolve(title=first.title or second.title, markdown=first.markdown or second.markdown)
-            )
-        images = self._images(details)
-        kept_passages = {passage_key(passage) for passage in details.passages} - self.replaced
-        for passage in self.template.passages:
-            if passage_key(passage) not in kept_passages:
-                brought = passage.evolve(text=passage.text and _showing(passage.text, images))
-                after = after.with_passage(passage.name, passage.language, brought)
-        after = after.with_used_images(images.values()).with_new_translations(
-            entry.evolve(text=_showing(entry.text, images), said=_showing(entry.said, images))
-            for entry in self.template.translations
-        )
-        brought_figures = keys_with_figures(after) - keys_with_figures(details)
-        after = after.with_bases(dict.fromkeys(brought_figures, OTHER_PROJECT))
-        return self._with_price_list(project.evolve(document=after, prices=self._with_rates(self._prices(project))))
-
-    def _texts(self, details: DocumentDetails) -> dict[str, ChapterText]:
-        """Return the texts as the project would store them, by the template's key. Own chapters match by title."""
-        unmatched, images, texts = [text for text in details.chapters if text.is_own], self._images(details), {}
-        taken = {text.chapter for text in unmatched}
-        free = (key for number in count(1) if (key := f"{OWN_PREFIX}{number}") not in taken)
-        for text in self.template.chapters:
-            chapter = text.chapter
-            if text.is_own:
-                chapter = next((own.chapter for own in unmatched if own.title == text.title), "") or next(free)
-                unmatched = [own for own in unmatched if own.chapter != chapter]
-            texts[text.chapter] = text.evolve(chapter=chapter, markdown=_showing(text.markdown, images))
-        return texts
+        document = self._merged_document(project.document)
+        prices = self._with_rates(self._merged_prices(project))
+        return self._with_price_list(project.evolve(document=document, prices=prices))
 
     def has_other_currency(self, project: Project) -> bool:
         """Whether the prices are left out, because nothing is converted."""
@@ -83,44 +65,84 @@ class LoadTemplate(BaseCommand):
             currency=self.template.currency or RATES_CURRENCY,
         )
 
-    def _images(self, details: DocumentDetails) -> dict[str, StoredImage]:
-        """Number an image whose name the project uses for another."""
-        known, images = {image.name: image.data for image in (*self.template.images, *details.images)}, {}
-        for image in self.template.images:
-            names = (f"{number}-{image.name[-70:]}" if number > 1 else image.name for number in count(1))
-            name = next(name for name in names if known.setdefault(name, image.data) == image.data)
-            images[image.name] = image.evolve(name=name)
-        return images
+    def _merged_document(self, before: DocumentDetails) -> DocumentDetails:
+        images = _renamed_images(self.template, before)
+        texts = _renumbered_texts(self.template, before, images)
 
-    def _outlines(self, details: DocumentDetails, texts: dict[str, ChapterText]) -> Iterator[Outline]:
+        details = before.evolve(
+            template=self._merged_branding(before.template), outlines=self._merged_outlines(before, texts)
+        )
+        for text in texts.values():
+            details = details.with_text(self._merged_text(before.text_of(text.chapter), text))
+        details = self._with_passages(details, images)
+        details = details.with_used_images(images.values())
+        details = details.with_new_translations(
+            translation.evolve(text=_showing(translation.text, images), said=_showing(translation.said, images))
+            for translation in self.template.translations
+        )
+
+        # The figures in the new texts were written for another client.
+        brought_figures = keys_with_figures(details) - keys_with_figures(before)
+        return details.with_bases(dict.fromkeys(brought_figures, OTHER_PROJECT))
+
+    def _merged_branding(self, own: Template) -> Template:
+        """The project keeps the lines that it has filled in, and the files that the template lacks."""
+        brought = self.template.branding
+        kept_lines = [name for name in LINE_KEYS if getattr(own, name) and name not in self.replaced]
+        kept_files = [name for name in _FILE_FIELDS if not getattr(brought, name)]
+        branding = brought.with_fields_of(own, kept_lines + kept_files)
+        return branding.evolve(stationery=own.stationery.with_files_of(brought.stationery))
+
+    def _merged_text(self, own: ChapterText, brought: ChapterText) -> ChapterText:
+        """Whichever text wins, the other fills in a title or a body that it lacks."""
+        if chapter_key(brought) in self.replaced:
+            return brought.evolve(title=brought.title or own.title, markdown=brought.markdown or own.markdown)
+        return brought.evolve(title=own.title or brought.title, markdown=own.markdown or brought.markdown)
+
+    def _with_passages(self, details: DocumentDetails, images: _Images) -> DocumentDetails:
+        kept_keys = {passage_key(passage) for passage in details.passages} - self.replaced
+        for passage in self.template.passages:
+            if passage_key(passage) not in kept_keys:
+                brought = passage.evolve(text=passage.text and _showing(passage.text, images))
+                details = details.with_passage(passage.name, passage.language, brought)
+        return details
+
+    def _merged_outlines(self, details: DocumentDetails, texts: dict[str, ChapterText]) -> tuple[Outline, ...]:
         """A chapter that the project has written in stays printed or omitted, whichever order applies."""
-        stored = {outline.profile: outline for outline in details.outlines}
+        own_outlines = {outline.profile: outline for outline in details.outlines}
         written = {text.chapter for text in details.chapters}
-        keys = {key: text.chapter for key, text in texts.items()}
-        for outline in self.template.outlines:
-            own = stored.pop(outline.profile, None)
-            omitted = {keys.get(key, key) for key in outline.omitted} - written
-            if own and "outlines" not in self.replaced:
-                order, omitted = own.order, {*own.omitted, *(key for key in omitted if key.startswith(OWN_PREFIX))}
-            else:
-                order = tuple(keys.get(key, key) for key in outline.order)
-                omitted |= written.intersection(own.omitted if own else ())
-            yield outline.evolve(order=order, omitted=tuple(sorted(omitted)))
-        yield from stored.values()
+        merged = []
+        for brought in self.template.outlines:
+            own = own_outlines.pop(brought.profile, None)
+            order = _renumbered(brought.order, texts)
+            omitted = set(_renumbered(brought.omitted, texts)) - written
+            if own and OUTLINES_KEY not in self.replaced:
+                # The template decides only about the chapters that it adds.
+                order = own.order
+                omitted = {chapter for chapter in omitted if chapter.startswith(OWN_PREFIX)}
+                omitted.update(own.omitted)
+            elif own:
+                omitted |= written.intersection(own.omitted)
+            merged.append(brought.evolve(order=order, omitted=tuple(sorted(omitted))))
+        return (*merged, *own_outlines.values())
 
-    def _prices(self, project: Project) -> PriceList:
-        prices, listed = project.prices, {item.kind: item for item in project.prices.items}
-        kept = {kind for kind in listed if f"price:{kind}" not in self.replaced}
-        brought = (item.evolve(is_from_template=True) for item in self.template.prices)
-        taken = {item.kind: item for item in brought if item.kind not in kept}
-        if not taken or self.has_other_currency(project):
+    def _merged_prices(self, project: Project) -> PriceList:
+        prices = project.prices
+        own_items = {item.kind: item for item in prices.items}
+        brought_items = {}
+        for item in self.template.prices:
+            if item.kind not in own_items or price_key(item.kind) in self.replaced:
+                brought_items[item.kind] = item.evolve(is_from_template=True)
+        if not brought_items or self.has_other_currency(project):
             return prices
+
+        items = own_items | brought_items
         currency = prices.currency
         if self.template.currency and not currency:
             currency = self.template.currency
         own_exchange_rate = prices.exchange_rate if currencies_in_use(project) else None
         return prices.evolve(
-            items=tuple(item for _, item in sorted((listed | taken).items())),
+            items=tuple(items[kind] for kind in sorted(items)),
             currency=currency,
             exchange_rate=own_exchange_rate or self.template.exchange_rate,
             is_example=prices.is_example or self.template.has_example_prices,
@@ -141,12 +163,55 @@ class LoadTemplate(BaseCommand):
 
     def _with_rates(self, prices: PriceList) -> PriceList:
         """Rates are always in euros, so they suit a project in any currency."""
-        kept = {edited.rate for edited in prices.rates if f"rate:{edited.rate}" not in self.replaced}
+        kept = {edited.rate for edited in prices.rates if rate_key(edited) not in self.replaced}
         for edited in self.template.rates:
             if edited.rate not in kept:
                 prices = prices.with_rate(edited.rate, edited.amount)
         return prices
 
 
-def _showing(markdown: str, images: dict[str, StoredImage]) -> str:
+def _renamed_images(template: CompanyTemplate, details: DocumentDetails) -> _Images:
+    """Number an image whose name the project uses for another."""
+    data_by_name = {image.name: image.data for image in (*template.images, *details.images)}
+    images = {}
+    for image in template.images:
+        name = image.name
+        number = 1
+        while data_by_name.get(name, image.data) != image.data:
+            number += 1
+            name = f"{number}-{image.name[-70:]}"
+        data_by_name[name] = image.data
+        images[image.name] = image.evolve(name=name)
+    return images
+
+
+def _renumbered_texts(template: CompanyTemplate, details: DocumentDetails, images: _Images) -> dict[str, ChapterText]:
+    """Return the texts as the project will store them, by their chapters in the template.
+
+    An own chapter takes the number of the project's chapter with the same title, or else a free one.
+    """
+    unmatched = [text for text in details.chapters if text.is_own]
+    taken = {text.chapter for text in unmatched}
+    numbered = (f"{OWN_PREFIX}{number}" for number in count(1))
+    free_chapters = (chapter for chapter in numbered if chapter not in taken)
+
+    texts = {}
+    for text in template.chapters:
+        if not text.is_own:
+            chapter = text.chapter
+        elif namesake := next((own for own in unmatched if own.title == text.title), None):
+            chapter = namesake.chapter
+            unmatched.remove(namesake)
+        else:
+            chapter = next(free_chapters)
+        texts[text.chapter] = text.evolve(chapter=chapter, markdown=_showing(text.markdown, images))
+    return texts
+
+
+def _renumbered(chapters: Iterable[str], texts: dict[str, ChapterText]) -> tuple[str, ...]:
+    return tuple(texts[chapter].chapter if chapter in texts else chapter for chapter in chapters)
+
+
+def _showing(markdown: str, images: _Images) -> str:
+    """Return the text with the images' new names."""
     return IMAGE_NAME.sub(lambda word: images[word[0]].name if word[0] in images else word[0], markdown)

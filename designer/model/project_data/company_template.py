@@ -1,4 +1,8 @@
-"""A company's own material, which a template file carries from one project to the next."""
+"""A company's own material, which a template file carries from one project to the next.
+
+When a template is saved or loaded, the architect ticks what is to be taken. Each such thing has a *key*, such as
+``price:fabric/24``. The keys are spelled here, except those of the branding, which are the names of its fields.
+"""
 
 import re
 from typing import Self
@@ -10,12 +14,25 @@ from designer.model.project_data.authoring import ChapterText, Outline, OwnPassa
 from designer.model.project_data.register import DocumentDetails, Translation
 
 PRICE_LIST_KEY = "price-list"
-"""The price list among the things that can be ticked when a template is saved or loaded."""
+OUTLINES_KEY = "outlines"
+LINE_KEYS = ("company", "footer")
+"""The two lines of text in the branding."""
 IMAGE_NAME = re.compile(r"[\w.-]+")
 
 
+def chapter_key(text: ChapterText) -> str:
+    return f"text:{text.chapter}"
+
+
+def price_key(part_kind: str) -> str:
+    return f"price:{part_kind}"
+
+
+def rate_key(edited: EditedRate) -> str:
+    return f"rate:{edited.rate}"
+
+
 def passage_key(passage: OwnPassage) -> str:
-    """Return its key among the things that can be ticked."""
     return f"passage:{passage.language}:{passage.name}"
 
 

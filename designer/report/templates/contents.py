@@ -27,8 +27,18 @@ from designer.editing.support.text_bases import has_digit
 from designer.help.field_labels import field_label
 from designer.model.prices import Price, ProductList, TypedPrice
 from designer.model.project import Project
-from designer.model.project_data.authoring import OWN_PREFIX, OwnPassage, Template
-from designer.model.project_data.company_template import IMAGE_NAME, PRICE_LIST_KEY, CompanyTemplate, passage_key
+from designer.model.project_data.authoring import OWN_PREFIX, ChapterText, Outline, OwnPassage, Template
+from designer.model.project_data.company_template import (
+    IMAGE_NAME,
+    LINE_KEYS,
+    OUTLINES_KEY,
+    PRICE_LIST_KEY,
+    CompanyTemplate,
+    chapter_key,
+    passage_key,
+    price_key,
+    rate_key,
+)
 from designer.model.project_data.currency import RATES_CURRENCY
 from designer.model.project_data.register import DocumentDetails
 from designer.model.project_data.stationery import Stationery
@@ -48,7 +58,7 @@ _QUOTED_LENGTH = 60
 
 @record
 class TemplateEntry:
-    """Something that can be ticked, with a key as in ``LoadTemplate``. With a ``doubt`` it starts unticked."""
+    """Something that can be ticked, with a key from ``company_template``. With a ``doubt`` it starts unticked."""
 
     key: str
     title: Message | str
@@ -59,7 +69,8 @@ class TemplateEntry:
 def template_entries(project: Project) -> Iterator[TemplateEntry]:
     """Yield all that a template can take from the project, each text followed by its translations."""
     project = upgrade(project)
-    details, names = project.document, ClientNames(project)
+    details = project.document
+    names = ClientNames(project)
     currency = _currency(project)
 
     def entry(key: str, title: Message | str, *texts: str) -> TemplateEntry:
@@ -67,7 +78,7 @@ def template_entries(project: Project) -> Iterator[TemplateEntry]:
         content = "\n\n".join(text for text in texts if text and text != title)
         return TemplateEntry(key, title, content, names.found_in(*texts))
 
-    for name in ("company", "footer"):
+    for name in LINE_KEYS:
         if line := getattr(details.template, name):
             yield entry(name, field_label(name), line)
     yield from _office_entries(details.template, names)
@@ -77,7 +88,7 @@ def template_entries(project: Project) -> Iterator[TemplateEntry]:
     for text in details.chapters:
         if text.is_own or text.chapter in tuple(Chapter):
             title = listed_title(project, Profile.HLD, text.chapter)
-            chapter = entry(f"text:{text.chapter}", title, text.title, text.markdown)
+            chapter = entry(chapter_key(text), title, text.title, text.markdown)
             yield evolve(chapter, doubt=chapter.doubt or _figure_doubt(f"{text.title}\n\n{chapter.content}"))
     yield from (_passage_entry(passage, names) for passage in _general_passages(details))
     names_in_products = ClientNames(project, with_tiers=False)
@@ -86,47 +97,19 @@ def template_entries(project: Project) -> Iterator[TemplateEntry]:
     for kind, price in _unit_prices(project).items():
         title = kind_text(kind)
         doubt = names_in_products.found_in(size_words(kind)) or _price_doubt(project, kind, price)
-        yield TemplateEntry(f"price:{kind}", title, price_text(price, currency), doubt)
+        yield TemplateEntry(price_key(kind), title, price_text(price, currency), doubt)
     for edited in project.prices.rates:
         title = msg("Rate for estimates: {title}", title=rate_title(edited.rate))
         amount = sentences(money_text(edited.amount, None), rate_unit(edited.rate))
-        yield TemplateEntry(f"rate:{edited.rate}", title, amount)
+        yield TemplateEntry(rate_key(edited), title, amount)
 
 
 def template_of(project: Project, ticked: Collection[str]) -> CompanyTemplate:
     """Return the look, the order of chapters and the ticked entries. Nothing else of the project is read."""
     project = upgrade(project)
-    details, own = project.document, project.document.template
-    chapters = tuple(text for text in details.chapters if f"text:{text.chapter}" in ticked)
-    lines = {name: getattr(own, name) for name in ("company", "footer") if name in ticked}
-    texts = {*lines.values(), *(part for text in chapters for part in (text.title, text.markdown))}
-    passages = [passage for passage in _general_passages(details) if passage_key(passage) in ticked]
-    words = set(IMAGE_NAME.findall(" ".join((*texts, *(passage.text or "" for passage in passages)))))
-    keys = {text.chapter for text in chapters}
-    prices = {kind: price for kind, price in _unit_prices(project).items() if f"price:{kind}" in ticked}
-    stationery = {part.value: file for part, file in own.stationery.files.items() if part in ticked}
-    product_list = _carried_list(project) if PRICE_LIST_KEY in ticked else None
-
-    def held(order: tuple[str, ...]) -> tuple[str, ...]:
-        return tuple(key for key in order if key in keys or not key.startswith(OWN_PREFIX))
-
-    return CompanyTemplate(
-        **lines | {name: getattr(own, name) for name in _LOOK},
-        word_styles=_carried_word_file(own, ticked),
-        slide_master=own.slide_master if "slide_master" in ticked else "",
-        stationery=Stationery.model_validate(stationery),
-        chapters=chapters,
-        passages=tuple(passage.evolve(design="", facts="") for passage in passages),
-        outlines=tuple(old.evolve(order=held(old.order), omitted=held(old.omitted)) for old in details.outlines),
-        images=tuple(image for image in details.images if image.name in words),
-        translations=tuple(known for known in details.translations if known.text in texts),
-        prices=tuple(TypedPrice(kind=kind, price=price) for kind, price in prices.items()),
-        rates=tuple(edited for edited in project.prices.rates if f"rate:{edited.rate}" in ticked),
-        currency=_currency(project),
-        exchange_rate=project.prices.exchange_rate if prices or product_list else None,
-        product_list=product_list,
-        has_example_prices=bool(prices) and project.prices.is_example,
-    )
+    template = _carried_branding(project.document.template, ticked)
+    template = _with_ticked_texts(template, project.document, ticked)
+    return _with_ticked_prices(template, project, ticked)
 
 
 def template_conflicts(project: Project, template: CompanyTemplate) -> Iterator[TemplateEntry]:
@@ -134,7 +117,7 @@ def template_conflicts(project: Project, template: CompanyTemplate) -> Iterator[
     project = upgrade(project)
     own = {entry.key: entry for entry in template_entries(project)}
     kept = LoadTemplate(template).apply(project)
-    replaced = LoadTemplate(template, frozenset({*own, "outlines"})).apply(project)
+    replaced = LoadTemplate(template, frozenset({*own, OUTLINES_KEY})).apply(project)
     staying = {entry.key: (entry.title, entry.content) for entry in template_entries(kept)}
     for new in template_entries(replaced):
         # Next month's price list may have the same name and length as this month's.
@@ -143,7 +126,64 @@ def template_conflicts(project: Project, template: CompanyTemplate) -> Iterator[
             now = msg("The project has: {text}", text=own[new.key].content or own[new.key].title)
             yield TemplateEntry(new.key, new.title, new.content, now)
     if kept.document.outlines != replaced.document.outlines:
-        yield TemplateEntry("outlines", msg("Order and choice of chapters"), "", msg("The project has its own"))
+        yield TemplateEntry(OUTLINES_KEY, msg("Order and choice of chapters"), "", msg("The project has its own"))
+
+
+def _carried_branding(branding: Template, ticked: Collection[str]) -> CompanyTemplate:
+    look = {name: getattr(branding, name) for name in _LOOK}
+    lines = {name: getattr(branding, name) for name in LINE_KEYS if name in ticked}
+    stationery = {part.value: file for part, file in branding.stationery.files.items() if part in ticked}
+    return CompanyTemplate(
+        **look,
+        **lines,
+        word_styles=_carried_word_file(branding, ticked),
+        slide_master=branding.slide_master if "slide_master" in ticked else "",
+        stationery=Stationery.model_validate(stationery),
+    )
+
+
+def _with_ticked_texts(template: CompanyTemplate, details: DocumentDetails, ticked: Collection[str]) -> CompanyTemplate:
+    """Add the chapters and passages, with the images that they show and their translations."""
+    chapters = tuple(text for text in details.chapters if chapter_key(text) in ticked)
+    passages = [passage for passage in _general_passages(details) if passage_key(passage) in ticked]
+
+    translatable = {getattr(template, name) for name in LINE_KEYS if name in ticked}
+    for chapter in chapters:
+        translatable |= {chapter.title, chapter.markdown}
+    passage_texts = [passage.text or "" for passage in passages]
+    words = set(IMAGE_NAME.findall(" ".join((*translatable, *passage_texts))))
+
+    return template.evolve(
+        chapters=chapters,
+        passages=tuple(passage.evolve(design="", facts="") for passage in passages),
+        outlines=tuple(_carried_outline(outline, chapters) for outline in details.outlines),
+        images=tuple(image for image in details.images if image.name in words),
+        translations=tuple(known for known in details.translations if known.text in translatable),
+    )
+
+
+def _carried_outline(outline: Outline, carried: Collection[ChapterText]) -> Outline:
+    """Leave out the own chapters that the template does not carry."""
+    carried_chapters = {text.chapter for text in carried}
+
+    def exists(chapter: str) -> bool:
+        return chapter in carried_chapters or not chapter.startswith(OWN_PREFIX)
+
+    return outline.evolve(order=tuple(filter(exists, outline.order)), omitted=tuple(filter(exists, outline.omitted)))
+
+
+def _with_ticked_prices(template: CompanyTemplate, project: Project, ticked: Collection[str]) -> CompanyTemplate:
+    unit_prices = _unit_prices(project).items()
+    prices = tuple(TypedPrice(kind=kind, price=price) for kind, price in unit_prices if price_key(kind) in ticked)
+    product_list = _carried_list(project) if PRICE_LIST_KEY in ticked else None
+    return template.evolve(
+        prices=prices,
+        rates=tuple(edited for edited in project.prices.rates if rate_key(edited) in ticked),
+        currency=_currency(project),
+        exchange_rate=project.prices.exchange_rate if prices or product_list else None,
+        product_list=product_list,
+        has_example_prices=bool(prices) and project.prices.is_example,
+    )
 
 
 def _office_entries(template: Template, names: ClientNames) -> Iterator[TemplateEntry]:
