@@ -22,13 +22,14 @@ from designer.cli.console import Console, rounded
 from designer.cli.out_of_date import print_out_of_date
 from designer.cli.projects import add_project_options, find_design
 from designer.cli.usage import Options
-from designer.comparison.compare import Comparison, Ranking, compare, rank
+from designer.comparison.compare import Comparison, FailureLine, Ranking, compare, rank
 from designer.comparison.criterion import Criterion, CriterionValue, Value, with_its_unit
 from designer.comparison.questions.question import QUESTIONS_TITLE
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.steps import CostStep
-from designer.comparison.recommend import architects_choice
+from designer.comparison.recommend import ArchitectsChoice, Recommendation, architects_choice
 from designer.comparison.saving import with_saving
+from designer.comparison.suggestion import Suggestion
 from designer.comparison.summary.answers import link_need
 from designer.comparison.summary.key_rows import KeyRow, OverviewAnswer, key_caveats, key_rows
 from designer.comparison.unmarked_services import unmarked_services
@@ -111,89 +112,112 @@ def _prepare_rows(variants: Sequence[Assessment], progress: Callable[[float], No
 def _document(
     project: Project, comparison: Comparison, out_of_date: Sequence[Design], console: Console
 ) -> dict[str, object]:
-    ids = [column.design.id for column in comparison.columns]
-    recommended, choice = comparison.recommendation, architects_choice(project, comparison)
+    designs = [column.design for column in comparison.columns]
+    ids = [design.id for design in designs]
     return {
         "format": FORMAT,
-        "designs": [
-            {
-                "id": column.design.id,
-                "label": column.design.label,
-                "nodes": len(column.design.nodes),
-                "vms": len(column.design.vms),
-                "witness": None if column.design.witness is None else column.design.witness.kind.value,
-            }
-            for column in comparison.columns
-        ],
+        "designs": [_design(design) for design in designs],
         "out_of_date": [design.id for design in out_of_date],
         "also_considered": considered_document(project),
-        "differences": [
-            {
-                "fact": difference.fact,
-                "title": console.text(difference.title),
-                "values": {design_id: console.text(value) for design_id, value in difference.values.items()},
-            }
-            for difference in differences([column.design for column in comparison.columns])
-        ],
-        "unequal": [
-            {"designs": list(unequal.design_ids), "text": console.text(unequal.text)}
-            for unequal in unequal_equipment([column.design for column in comparison.columns])
-        ],
+        "differences": _differences(designs, console),
+        "unequal": _unequal_equipment(designs, console),
         "overview": _overview(comparison, ids, console),
         "criteria": [_criterion(criterion, ids, console) for criterion in comparison.criteria],
         "cost_by_category": {variant.design.id: _categories(variant) for variant in comparison.assessments},
         "backup": _by_design(ids, [_backup(variant) for variant in comparison.assessments]),
-        "failures": {
-            line.event: {
-                design_id: None if verdict is None else verdict.outcome.value
-                for design_id, verdict in zip(ids, line.verdicts, strict=True)
-            }
-            for line in comparison.failures
-        },
-        "recommendation": None
-        if recommended is None
-        else {
-            "design": recommended.design,
-            "deciding": console.text(recommended.deciding),
-            "reasons": [console.text(reason) for reason in recommended.reasons],
-            "price": [console.text(price) for price in recommended.price],
-            "gives_up": [console.text(sentence) for sentence in recommended.gives_up],
-            "instead": {
-                reason.question.value: reason.instead for reason in recommended.grounds if reason.instead is not None
-            },
-            "not_accepted": [question.value for question in recommended.dismissed],
-            "paragraph": console.text(recommended.paragraph),
-            "price_request": recommended.price_request and console.text(recommended.price_request),
-            "price_warning": recommended.price_warning and console.text(recommended.price_warning),
-            "close_call": list(recommended.close_call),
-            "tied_with": list(recommended.tied_with),
-            "step_down": _step(recommended.step_down, console),
-            "step_up": _step(recommended.step_up, console),
-            "runner_up": _step(recommended.runner_up, console),
-            "depends_on": recommended.depends_on and console.text(recommended.depends_on),
-            "open_questions": [
-                {"id": question.topic.value, "text": console.text(question.paragraph)}
-                for question in recommended.questions
-            ],
-            "slower_routes": None,  # a released key
-            "risks": [console.text(risk.sentence) for risk in recommended.risks],
-        },
-        "suggestion": None
-        if (suggestion := comparison.suggestion) is None
-        else {
-            "based_on": suggestion.based_on,
-            "label": console.text(suggestion.label),
-            "changes": [console.text(change) for change in suggestion.changes],
-        },
-        "architects_choice": None
-        if choice is None
-        else {
-            "design": choice.design,
-            "reason": choice.reason,
-            "better": [console.text(text) for text in choice.better],
-            "worse": [console.text(text) for text in choice.worse],
-        },
+        "failures": {line.event: _outcomes(line, ids) for line in comparison.failures},
+        "recommendation": _recommendation(comparison.recommendation, console),
+        "suggestion": _suggestion(comparison.suggestion, console),
+        "architects_choice": _choice(architects_choice(project, comparison), console),
     }
+
+
+def _design(design: Design) -> dict[str, object]:
+    return {
+        "id": design.id,
+        "label": design.label,
+        "nodes": len(design.nodes),
+        "vms": len(design.vms),
+        "witness": None if design.witness is None else design.witness.kind.value,
+    }
+
+
+def _differences(designs: Sequence[Design], console: Console) -> list[dict[str, object]]:
+    return [
+        {
+            "fact": difference.fact,
+            "title": console.text(difference.title),
+            "values": {design_id: console.text(value) for design_id, value in difference.values.items()},
+        }
+        for difference in differences(designs)
+    ]
+
+
+def _unequal_equipment(designs: Sequence[Design], console: Console) -> list[dict[str, object]]:
+    return [
+        {"designs": list(unequal.design_ids), "text": console.text(unequal.text)}
+        for unequal in unequal_equipment(designs)
+    ]
+
+
+def _outcomes(line: FailureLine, ids: list[str]) -> dict[str, str | None]:
+    outcomes = [None if verdict is None else verdict.outcome.value for verdict in line.verdicts]
+    return dict(zip(ids, outcomes, strict=True))
+
+
+def _recommendation(recommended: Recommendation | None, console: Console) -> dict[str, object] | None:
+    if recommended is None:
+        return None
+    instead = {reason.question.value: reason.instead for reason in recommended.grounds if reason.instead is not None}
+    questions = [
+        {"id": question.topic.value, "text": console.text(question.paragraph)} for question in recommended.questions
+    ]
+    return {
+        "design": recommended.design,
+        "deciding": console.text(recommended.deciding),
+        "reasons": _texts(recommended.reasons, console),
+        "price": _texts(recommended.price, console),
+        "gives_up": _texts(recommended.gives_up, console),
+        "instead": instead,
+        "not_accepted": [question.value for question in recommended.dismissed],
+        "paragraph": console.text(recommended.paragraph),
+        "price_request": recommended.price_request and console.text(recommended.price_request),
+        "price_warning": recommended.price_warning and console.text(recommended.price_warning),
+        "close_call": list(recommended.close_call),
+        "tied_with": list(recommended.tied_with),
+        "step_down": _step(recommended.step_down, console),
+        "step_up": _step(recommended.step_up, console),
+        "runner_up": _step(recommended.runner_up, console),
+        "depends_on": recommended.depends_on and console.text(recommended.depends_on),
+        "open_questions": questions,
+        "slower_routes": None,  # a released key
+        "risks": [console.text(risk.sentence) for risk in recommended.risks],
+    }
+
+
+def _suggestion(suggestion: Suggestion | None, console: Console) -> dict[str, object] | None:
+    if suggestion is None:
+        return None
+    return {
+        "based_on": suggestion.based_on,
+        "label": console.text(suggestion.label),
+        "changes": _texts(suggestion.changes, console),
+    }
+
+
+def _choice(choice: ArchitectsChoice | None, console: Console) -> dict[str, object] | None:
+    if choice is None:
+        return None
+    return {
+        "design": choice.design,
+        "reason": choice.reason,
+        "better": _texts(choice.better, console),
+        "worse": _texts(choice.worse, console),
+    }
+
+
+def _texts(messages: Sequence[Message], console: Console) -> list[str]:
+    return [console.text(message) for message in messages]
 
 
 def _categories(variant: Assessment) -> dict[str, float]:

@@ -1,6 +1,7 @@
 """The options of ``geocluster import`` that choose VMs and size new clusters for them, and the sizing's output."""
 
 from argparse import Namespace
+from collections.abc import Sequence
 from dataclasses import replace
 
 from designer.base.texts import Decimal, msg
@@ -34,9 +35,10 @@ from designer.model.storage.product import StorageProduct
 from designer.model.switch import NetworkLayout
 from designer.planning.advice import products_for, usual_era
 from designer.planning.blueprint import WitnessPlace
-from designer.planning.storage_choice import MAX_VOLUMES, runs_on
+from designer.planning.storage_choice import MAX_VOLUMES, Variant, runs_on
 
 _ANY = "any"
+_NEWEST_ERA = list(Era)[-1]
 _MIN_NODE_MIB = 512
 _ONLY_OF_NEW = ("paths", "mediator", "copies", "link_mbit", "policy", "unconfigured", "spread")
 _SIZING = (
@@ -101,47 +103,95 @@ def add_target_options(options: Options) -> None:
 def target_of(arguments: Namespace) -> Target | None:
     """Return the requested target, or None to take the hosts as they are; refuse options that would be ignored."""
     if arguments.nodes is None:
-        if stray := next((name for name in _SIZING if getattr(arguments, name) is not None), None):
-            option = f"--{stray.replace('_', '-')}"
-            raise UsageError("usage-sizing", msg("{option} needs --nodes, such as --nodes auto.", option=option))
+        _refuse_sizing_options(arguments)
         return None
     if arguments.primary or arguments.secondary:
         message = msg("--primary and --secondary place the existing hosts; with --nodes, choose VMs with --cluster.")
         raise UsageError("usage-sizing", message)
     if arguments.storage == _ANY:
         return _target_of_any_storage(arguments)
-    is_implied = arguments.site_storage and not any(secondary for _, secondary in arguments.nodes)
-    named = arguments.storage or ((without_replication(None),) if is_implied else ())
-    products, usual = on_site_storage(named, arguments.site_storage) or (), Target()
-    nodes, product = variants_of(arguments.nodes, products) if arguments.nodes else (), next(iter(products), None)
-    distinct = tuple(dict.fromkeys(products))
-    proposed = tuple(sizing_for(each).smallest(1)._replace(product=each) for each in distinct or (None,))
-    if product or arguments.replica_interval or arguments.product_name:
-        shared = Namespace(**vars(arguments) | dict.fromkeys(_ONLY_OF_NEW))
-        refuse_misplaced(shared, nodes or proposed)
-    given = {"growth": arguments.growth, "headroom": arguments.headroom, "vcpu-ratio": arguments.vcpu_ratio}
+
+    products = _named_products(arguments)
     era = Era(arguments.era) if arguments.era else usual_era(products)
-    # With a given memory nothing is searched, and one product gets its three smallest node counts to choose from.
-    is_proposed = not nodes and (len(distinct) > 1 or not arguments.node_memory_mib)
-    searched = distinct or products_for(era or list(Era)[-1])[:1]
-    default_san = SanProtocol.FC if nodes else None
-    return Target(
-        nodes=nodes,
+    target = Target(
+        nodes=_variants(arguments, products),
         era=era,
-        storage=product,
-        products=searched if is_proposed else (),
+        storage=products[0] if products else None,
+        products=_products_to_propose(arguments, products, era),
         witness=arguments.witness and WitnessPlace(arguments.witness),
         node_memory_mib=arguments.node_memory_mib,
-        growth_percent=usual.growth_percent if arguments.growth is None else arguments.growth,
-        vcpus_per_core=arguments.vcpu_ratio or usual.vcpus_per_core,
-        headroom_percent=usual.headroom_percent if arguments.headroom is None else arguments.headroom,
         volumes=arguments.volumes,
-        network=arguments.network and NetworkLayout(arguments.network),
-        automatic_network=not nodes and not arguments.network,
-        san=SanProtocol(arguments.san) if arguments.san else default_san,
-        has_chosen_fibre_channel=arguments.san == SanProtocol.FC,
         interval_s=arguments.replica_interval,
         product_name=arguments.product_name or "",
+    )
+    return _with_margins(_with_networks(target, arguments), arguments)
+
+
+def _refuse_sizing_options(arguments: Namespace) -> None:
+    for name in _SIZING:
+        if getattr(arguments, name) is not None:
+            option = f"--{name.replace('_', '-')}"
+            raise UsageError("usage-sizing", msg("{option} needs --nodes, such as --nodes auto.", option=option))
+
+
+def _named_products(arguments: Namespace) -> Sequence[StorageProduct]:
+    """Return the products of ``--storage``. At one site, ``--site-storage`` alone implies one without replication."""
+    products = arguments.storage or ()
+    has_second_site = any(secondary for _, secondary in arguments.nodes)
+    if not products and arguments.site_storage and not has_second_site:
+        products = (without_replication(None),)
+    return on_site_storage(products, arguments.site_storage) or ()
+
+
+def _variants(arguments: Namespace, products: Sequence[StorageProduct]) -> tuple[Variant, ...]:
+    """Return the variants of ``--nodes``, or none for ``auto``. Refuse a storage option that applies to none."""
+    variants = variants_of(arguments.nodes, products) if arguments.nodes else ()
+    if products or arguments.replica_interval or arguments.product_name:
+        # The check is that of ``geocluster new``, which has further options.
+        as_for_new = Namespace(**vars(arguments) | dict.fromkeys(_ONLY_OF_NEW))
+        refuse_misplaced(as_for_new, variants or _smallest_variants(products))
+    return variants
+
+
+def _smallest_variants(products: Sequence[StorageProduct]) -> list[Variant]:
+    """These stand in for the variants that are yet to be proposed."""
+    return [sizing_for(product).smallest(1)._replace(product=product) for product in products or (None,)]
+
+
+def _products_to_propose(
+    arguments: Namespace, named: Sequence[StorageProduct], era: Era | None
+) -> tuple[StorageProduct, ...]:
+    """Return the products for which the cheapest node counts are searched."""
+    if arguments.nodes:
+        return ()
+    distinct = tuple(dict.fromkeys(named))
+    # With a given memory nothing is searched, and one product gets its three smallest node counts to choose from.
+    if arguments.node_memory_mib and len(distinct) <= 1:
+        return ()
+    return distinct or products_for(era or _NEWEST_ERA)[:1]
+
+
+def _with_networks(target: Target, arguments: Namespace) -> Target:
+    """Unless they are given, a proposed variant gets the network and the SAN that suit its product."""
+    is_proposed = not target.nodes
+    default_san = None if is_proposed else SanProtocol.FC
+    return replace(
+        target,
+        network=arguments.network and NetworkLayout(arguments.network),
+        automatic_network=is_proposed and not arguments.network,
+        san=SanProtocol(arguments.san) if arguments.san else default_san,
+        has_chosen_fibre_channel=arguments.san == SanProtocol.FC,
+    )
+
+
+def _with_margins(target: Target, arguments: Namespace) -> Target:
+    """A margin that is given replaces the default, and counts as the client's fact."""
+    given = {"growth": arguments.growth, "headroom": arguments.headroom, "vcpu-ratio": arguments.vcpu_ratio}
+    return replace(
+        target,
+        growth_percent=target.growth_percent if arguments.growth is None else arguments.growth,
+        vcpus_per_core=arguments.vcpu_ratio or target.vcpus_per_core,
+        headroom_percent=target.headroom_percent if arguments.headroom is None else arguments.headroom,
         confirmed=tuple(fact for fact, value in given.items() if value is not None),
     )
 
@@ -151,7 +201,7 @@ def _target_of_any_storage(arguments: Namespace) -> Target | None:
     if arguments.nodes or arguments.site_storage or arguments.node_memory_mib:
         message = msg("--storage any needs --nodes auto, without --site-storage and --node-memory-mib.")
         raise UsageError("usage-storage", message)
-    era = Era(arguments.era or list(Era)[-1])
+    era = Era(arguments.era or _NEWEST_ERA)
     products = tuple(product for product in one_product_each((), era) if runs_on(product, era))
     target = target_of(Namespace(**vars(arguments) | {"storage": products}))
     return target and replace(target, tries_storage=True)

@@ -1,5 +1,11 @@
-"""The node counts that an architect would quote, each with the smallest server that sizing can give it."""
+"""The node counts that an architect would quote, each with the smallest server that sizing can give it.
 
+Building and assessing a design is slow, so the search starts from arithmetic: the load of each site, divided by the
+nodes that survive there. For 3+3 nodes of a stretched cluster, each server must hold a third of all VMs.
+Whatever comes in pairs here is for the primary and the secondary site, in that order.
+"""
+
+from collections.abc import Callable
 from functools import cache, partial
 
 from designer.base.record import record
@@ -22,6 +28,7 @@ from designer.planning.sizing.nodes import NodeNeed, least_listed_size, margins_
 from designer.planning.storage_plans import Drives, plan_for
 
 _NO_NEED = NodeNeed(0, 0, 0)
+_Counts = tuple[int, int]
 
 
 @record
@@ -46,58 +53,98 @@ def count_candidates(design: Design, product: StorageProduct) -> list[CountCandi
 
     Node counts whose drives or owned servers cannot hold the VMs are left out, unless none can.
     """
-    era, plan, contender = oldest_era(design), plan_for(product), contender_of(design)
-    margins, owned_mib = margins_of(design), _owned_memory_mib(design)
-    owned = len(owned_mib[0]), len(owned_mib[1])
-    model = design.nodes_in(main_sites(design)[0].id)[-1]
-    loads = design.vms, _secondary_vms(design)
-    totals = [totals_of(vms) for vms in loads]
-    loads_mib = [sum(total.needs_mib) for total in totals]
-    has_local_vms = len(loads[1]) < len(loads[0])
+    sizing = _CountSizing(design, product)
+    node_counts = sizing.quotable_counts()
+    if design.cluster.targets.restart_on_site:
+        node_counts = _preferring(node_counts, _has_second_primary_node)
+    node_counts = _preferring(node_counts, sizing.has_room_for_disks)
+    node_counts = _preferring(node_counts, sizing.has_memory)
+    return _without_huge_servers([sizing.candidate(counts) for counts in node_counts], sizing.model.hardware_era)
 
-    disks = disk_demand_of(design)
-    most_nodes = 1 if is_for_own_disks(product, design) else MAX_NODES_PER_SITE
-    allowed = [count for count in plan.site_nodes(era) if count <= most_nodes]
-    quotable = contender.quotable_counts(allowed, owned, has_local_vms=has_local_vms)
-    without_tiers = set(contender.quotable_counts(allowed, owned, has_local_vms=False))
 
-    @cache
-    def need_at(site: int, survivors: int) -> NodeNeed:
-        return margins.share(totals[site], survivors)
+class _CountSizing:
+    """Sizes the servers for any node counts, from what is the same for all of them."""
 
-    listed_size_for = cache(partial(least_listed_size, listed_servers(design), model))
+    def __init__(self, design: Design, product: StorageProduct) -> None:
+        self.model = design.nodes_in(main_sites(design)[0].id)[-1]
+        """The node after which the bought ones are modelled."""
+        self._product = product
+        self._plan = plan_for(product)
+        self._era = oldest_era(design)
+        self._contender = contender_of(design)
+        self._owned_mib = _owned_memory_mib(design)
+        self._owned = len(self._owned_mib[0]), len(self._owned_mib[1])
 
-    @cache
-    def drives_for(role: SiteRole, count: int) -> Drives | None:
-        """The nodes of a pool are equal, so beside owned servers they get whatever drives those have."""
-        return disks.least_drives(product, role, count) if count and not any(owned) else None
+        secondary_vms = _secondary_vms(design)
+        self._has_local_vms = len(secondary_vms) < len(design.vms)
+        self._loads = totals_of(design.vms), totals_of(secondary_vms)
+        self._loads_mib = [sum(load.needs_mib) for load in self._loads]
+        self._margins = margins_of(design)
+        self._disks = disk_demand_of(design)
 
-    def has_memory(counts: tuple[int, int]) -> bool:
+        most_nodes = 1 if is_for_own_disks(product, design) else MAX_NODES_PER_SITE
+        self._allowed = [count for count in self._plan.site_nodes(self._era) if count <= most_nodes]
+        self._without_tiers = set(self._contender.quotable_counts(self._allowed, self._owned, has_local_vms=False))
+
+        # Many pairs of counts agree at one site.
+        self._need_at = cache(self._find_need)
+        self._drives_at = cache(self._find_drives)
+        self._listed_size_for = cache(partial(least_listed_size, listed_servers(design), self.model))
+
+    def quotable_counts(self) -> list[_Counts]:
+        """Return the fewest nodes first, and of equally many those with the smaller secondary site."""
+        quotable = self._contender.quotable_counts(self._allowed, self._owned, has_local_vms=self._has_local_vms)
+        supported = [counts for counts in quotable if self._plan.allows(*counts)]
+        return sorted(supported, key=lambda counts: (sum(counts), counts[1]))
+
+    def has_room_for_disks(self, counts: _Counts) -> bool:
+        return self._disks.fits(self._product, *counts, self._era)
+
+    def has_memory(self, counts: _Counts) -> bool:
         """Sizing cannot enlarge a site that consists of owned servers."""
-        for site, left in enumerate(contender.survivors(*counts, has_local_vms=has_local_vms)):
-            if counts[site] <= owned[site] and left * max(owned_mib[site]) < loads_mib[site]:
+        for site, survivors in enumerate(self._survivors(counts)):
+            is_all_owned = counts[site] <= self._owned[site]
+            if is_all_owned and survivors * max(self._owned_mib[site]) < self._loads_mib[site]:
                 return False
         return True
 
-    def candidate(counts: tuple[int, int]) -> CountCandidate:
-        bought = max(counts[0] - owned[0], 0), max(counts[1] - owned[1], 0)
-        survivors = contender.survivors(*counts, has_local_vms=has_local_vms)
+    def candidate(self, counts: _Counts) -> CountCandidate:
+        primary, secondary = counts
+        bought = max(primary - self._owned[0], 0), max(secondary - self._owned[1], 0)
         need = _NO_NEED
-        for site, left in enumerate(survivors):
+        for site, survivors in enumerate(self._survivors(counts)):
             if bought[site]:
-                need = need.joined(need_at(site, left))
-        listed_size = listed_size_for(need)
-        drives = drives_for(SiteRole.PRIMARY, counts[0]), drives_for(SiteRole.SECONDARY, counts[1])
-        needs_tiers = counts not in without_tiers
-        size = listed_size or need.size(model.hardware_era, model.reserve_mib)
-        return CountCandidate(counts, bought, size, drives, needs_tiers, is_listed=listed_size is not None)
+                need = need.joined(self._need_at(site, survivors))
+        listed_size = self._listed_size_for(need)
+        return CountCandidate(
+            counts,
+            bought,
+            size=listed_size or need.size(self.model.hardware_era, self.model.reserve_mib),
+            drives=(self._drives_at(SiteRole.PRIMARY, primary), self._drives_at(SiteRole.SECONDARY, secondary)),
+            needs_tiers=counts not in self._without_tiers,
+            is_listed=listed_size is not None,
+        )
 
-    pairs = sorted((counts for counts in quotable if plan.allows(*counts)), key=lambda counts: (sum(counts), counts[1]))
-    if design.cluster.targets.restart_on_site:
-        pairs = [counts for counts in pairs if counts[0] > 1] or pairs
-    pairs = [counts for counts in pairs if disks.fits(product, *counts, era)] or pairs
-    pairs = [counts for counts in pairs if has_memory(counts)] or pairs
-    return _without_huge_servers([candidate(counts) for counts in pairs], model.hardware_era)
+    def _survivors(self, counts: _Counts) -> tuple[int, ...]:
+        return self._contender.survivors(*counts, has_local_vms=self._has_local_vms)
+
+    def _find_need(self, site: int, survivors: int) -> NodeNeed:
+        return self._margins.share(self._loads[site], survivors)
+
+    def _find_drives(self, role: SiteRole, node_count: int) -> Drives | None:
+        """The nodes of a pool are equal, so beside owned servers they get whatever drives those have."""
+        if not node_count or any(self._owned):
+            return None
+        return self._disks.least_drives(self._product, role, node_count)
+
+
+def _preferring(node_counts: list[_Counts], is_preferred: Callable[[_Counts], bool]) -> list[_Counts]:
+    """Keep the preferred counts, or all if none is."""
+    return list(filter(is_preferred, node_counts)) or node_counts
+
+
+def _has_second_primary_node(counts: _Counts) -> bool:
+    return counts[0] > 1
 
 
 def _without_huge_servers(candidates: list[CountCandidate], hardware_era: Era) -> list[CountCandidate]:

@@ -105,13 +105,7 @@ def propose(
     terms = SearchTerms(
         Assessor(project, today), agreeing_designs(designs), words, scope.witness, meter.step, scope.copies
     )
-    results = {}
-    for product in products:
-        rejection = None if scope.products else obstacle(product, designs[0])
-        results[product] = _Refusal(rejection) if rejection else _searched(terms, product)
-        meter.end_part()
-    if not scope.products and _campus_suffices(results):
-        results[STRETCH_PRODUCT] = _Refusal(Rejection.CAMPUS_IS_SIMPLER)
+    results = _search_each(products, terms, designs[0], meter, are_named=bool(scope.products))
     searches = [result for result in results.values() if isinstance(result, CountSearch)]
 
     # 2. Let Compare's order choose, and fit the result into the project.
@@ -131,10 +125,8 @@ def propose(
     # 4. Say what it costs to keep to the firm's price list.
     if chosen and project.prices.product_list is not None:
         winner = first_ranked(list(chosen.values()))
-        proposed = proposal[_product(winner)]
-        if proposed.design and (cheaper := best_unlisted(searches, winner)):
-            option = unlisted_option(project, _product(cheaper), cheaper, winner, rival=proposed.design)
-            proposal[proposed.product] = replace(proposed, unlisted=option)
+        winning_product = _product(winner)
+        proposal[winning_product] = _with_unlisted_option(project, proposal[winning_product], winner, searches)
     progress(1.0)
     return tuple(proposal[product] for product in scope.products or proposal)
 
@@ -186,6 +178,20 @@ def _usual_products(project: Project, designs: Sequence[Design]) -> list[Storage
     """What lost on the same facts and prices is tried again, so that proposing twice gives the same table."""
     present = [*filter(None, map(product_of, designs)), *products_in(current_options(project))]
     return products_to_try(designs[0], present, products_in(project.also_considered))
+
+
+def _search_each(
+    products: Sequence[StorageProduct], terms: SearchTerms, design: Design, meter: _Meter, *, are_named: bool
+) -> dict[StorageProduct, CountSearch | _Refusal]:
+    """A product that the architect has named is searched even if the facts of the ``design`` speak against it."""
+    results: dict[StorageProduct, CountSearch | _Refusal] = {}
+    for product in products:
+        rejection = None if are_named else obstacle(product, design)
+        results[product] = _Refusal(rejection) if rejection else _searched(terms, product)
+        meter.end_part()
+    if not are_named and _campus_suffices(results):
+        results[STRETCH_PRODUCT] = _Refusal(Rejection.CAMPUS_IS_SIMPLER)
+    return results
 
 
 def _searched(terms: SearchTerms, product: StorageProduct) -> CountSearch | _Refusal:
@@ -285,3 +291,16 @@ def _not_proposed(
     if not rivals:
         return refused
     return replace(refused, considered=ruled_out_option(project, product, result.rejection, rivals[0]))
+
+
+def _with_unlisted_option(
+    project: Project, proposed: ProposedVariant, winner: Assessment, searches: Sequence[CountSearch]
+) -> ProposedVariant:
+    """Add the variant that would be cheaper than the winner on servers that the price list lacks."""
+    if proposed.design is None:
+        return proposed
+    cheaper = best_unlisted(searches, winner)
+    if cheaper is None:
+        return proposed
+    option = unlisted_option(project, _product(cheaper), cheaper, winner, rival=proposed.design)
+    return replace(proposed, unlisted=option)
