@@ -1,11 +1,17 @@
-"""The assumptions that a document states: today's facts with their origins, and the stored entries that still hold."""
+"""The assumptions that a document states: today's facts with their origins, and the stored entries that still hold.
+
+Imports up to 0.4.0 stored their sizing as sentences, such as "Memory, vCPUs and disks are sized for 20 % growth."
+Where the design has that fact today, the fact is printed instead. Where the sentence is its *only record*, the figure
+is read from it, and the sentence is printed for as long as the design is large enough for that figure.
+"""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 
 from designer.assessment.targets import capacity_checks
 from designer.base.errors import EditRefused
+from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.model.backup import SOUND_POLICY
 from designer.model.design import Design
@@ -18,6 +24,7 @@ from designer.report.wording.notices import outdated_text
 from designer.report.wording.outdated import outdated_texts
 from designer.requirements.backup_texts import setting_text
 from designer.requirements.equipment_texts import equipment_text, owned_items
+from designer.requirements.fact import ClientFact
 from designer.requirements.stored_texts import (
     is_source,
     left_out_text,
@@ -43,6 +50,15 @@ _POOL_RESERVE = "Storage Spaces Direct is assumed to take "
 _SIZED_BY = {"growth": GROWTH, "ratio": VCPU_RATIO}
 
 
+@record
+class _Claim:
+    """The value that a stored sentence gives a fact."""
+
+    entry_id: str
+    fact: ClientFact
+    value: object
+
+
 def stated_facts(project: Project, design: Design) -> Iterator[tuple[Message, Text, Message]]:
     """Yield the title, value and origin of each fact that the sizes rest on."""
     if not design.vms:
@@ -64,25 +80,24 @@ def stated_facts(project: Project, design: Design) -> Iterator[tuple[Message, Te
         yield msg("Backup and restore rate"), setting_text(policy, "restore_mb_s"), _ORIGINS[origin]
     if not design.is_single_site:
         writes = write_load(design).whole
-        first, *others = dict.fromkeys(_ORIGINS[_OF_WRITES.get(origin, FactOrigin.STATED)] for origin in writes.origins)
-        mixed = msg("partly {first}, otherwise {others}", first=first, others=tuple(others))
-        yield msg("Average writes of all VMs"), throughput_text(writes.average_mib_s), mixed if others else first
+        yield msg("Average writes of all VMs"), throughput_text(writes.average_mib_s), _origin_text(writes.origins)
 
 
 def printed_entries(project: Project, design: Design) -> tuple[RegisterEntry, ...]:
     """Leave out the sizing sentences that the facts replace, and an import's repetitions and name."""
-    hidden = sizing_entries(project).keys() - {key for key, holds in _only_records(project, design).items() if holds}
-    printed: dict[object, RegisterEntry] = {}
+    still_true = {entry_id for entry_id, holds in _only_records(project, design).items() if holds}
+    hidden = sizing_entries(project).keys() - still_true
     english = project.document.own_words("en")
+    printed: dict[object, RegisterEntry] = {}
     for entry in project.registers:
-        text = english.get(entry.text, entry.text)
+        if entry.id in hidden:
+            continue
         is_imported = entry.reason and is_source(entry.reason)
-        is_question = is_imported and _QUESTION.match(text)
-        is_usual = is_imported and text == _USUAL_DIRTY_RATE and not (entry.owner or entry.status)
-        is_of_other_variant = is_imported and text.startswith(_POOL_RESERVE) and not design.pool_by_node
-        if entry.id not in hidden and not (is_question or is_usual or is_of_other_variant):
-            key = (entry.text, entry.owner, entry.status) if is_imported else entry.id
-            printed.setdefault(key, entry.evolve(reason="") if is_imported else entry)
+        if not is_imported:
+            printed.setdefault(entry.id, entry)
+        elif _is_worth_printing(entry, english.get(entry.text, entry.text), design):
+            # Two imports store the same sentences.
+            printed.setdefault((entry.text, entry.owner, entry.status), entry.evolve(reason=""))
     return tuple(printed.values())
 
 
@@ -92,19 +107,59 @@ def text_warnings(project: Project, design: Design) -> Iterator[Message]:
 
 
 def left_out_warnings(project: Project, design: Design) -> Iterator[Message]:
-    if count := len(removals(project)) + sum(not holds for holds in _only_records(project, design).values()):
+    no_longer_true = [entry_id for entry_id, holds in _only_records(project, design).items() if not holds]
+    if count := len(removals(project)) + len(no_longer_true):
         yield left_out_text(count)
+
+
+def _origin_text(origins: Iterable[WriteOrigin]) -> Message:
+    first, *others = dict.fromkeys(_ORIGINS[_OF_WRITES.get(origin, FactOrigin.STATED)] for origin in origins)
+    if not others:
+        return first
+    return msg("partly {first}, otherwise {others}", first=first, others=tuple(others))
+
+
+def _is_worth_printing(imported: RegisterEntry, english_text: str, design: Design) -> bool:
+    is_question = _QUESTION.match(english_text)
+    is_usual = english_text == _USUAL_DIRTY_RATE and not (imported.owner or imported.status)
+    is_of_other_variant = english_text.startswith(_POOL_RESERVE) and not design.pool_by_node
+    return not (is_question or is_usual or is_of_other_variant)
 
 
 def _only_records(project: Project, design: Design) -> dict[str, bool]:
     """Return the entries with a growth or vCPU ratio that the design does not store, and whether it meets them."""
-    outdated, stating, claimed = outdated_entries(project), {}, design
-    for key, stated in sizing_entries(project).items():
-        is_for_it = "ratio" not in stated or ("headroom" in stated) != design.is_stretched
+    claims = list(_unstored_claims(project, design))
+    if not claims:
+        return {}
+
+    # Give the design the claimed figures, and see which of its capacity checks then fail.
+    as_claimed = design
+    for claim in claims:
+        with suppress(EditRefused):
+            as_claimed = claim.fact.write(as_claimed, {"": claim.value})
+    missed = {check.id for check in capacity_checks(as_claimed) if check.is_met is False}
+
+    holds = {}
+    for claim in claims:
+        # Growth enters every check, and the ratio only its own.
+        is_missed = bool(missed) if claim.fact is GROWTH else claim.fact.id in missed
+        holds[claim.entry_id] = not is_missed
+    return holds
+
+
+def _unstored_claims(project: Project, design: Design) -> Iterator[_Claim]:
+    outdated = outdated_entries(project)
+    for entry_id, stated in sizing_entries(project).items():
+        if entry_id in outdated or not _is_about(design, stated):
+            continue
         for name, fact in _SIZED_BY.items():
-            if is_for_it and key not in outdated and name in stated and fact.read(design)[""] is None:
-                with suppress(EditRefused):
-                    claimed = fact.write(claimed, {"": stated[name]})
-                stating[key] = fact
-    missed = {check.id for check in capacity_checks(claimed) if check.is_met is False} if stating else set()
-    return {key: not missed if fact is GROWTH else fact.id not in missed for key, fact in stating.items()}
+            if name in stated and fact.read(design)[""] is None:
+                yield _Claim(entry_id, fact, stated[name])
+
+
+def _is_about(design: Design, stated: Mapping[str, object]) -> bool:
+    """The ratio has two sentences: one for stretched clusters, and one with the headroom for those at one site."""
+    if "ratio" not in stated:
+        return True
+    is_about_stretched = "headroom" not in stated
+    return is_about_stretched == design.is_stretched

@@ -1,6 +1,6 @@
 """Write the ticked files from one assessment, all or nothing."""
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
 from functools import partial
 from os.path import realpath
@@ -29,7 +29,9 @@ from designer.report.wording.states import PassageState
 
 _EFFORTS = {".pdf": 6, ".docx": 4, ".pptx": 12, ".html": 4, ".mp4": 30}
 """Rough times for the progress bar; any other file counts as 1."""
-_ASSESSED, _GENERATED = 0.15, 0.98
+_ASSESSED = 0.15
+_GENERATED = 0.98
+"""Where the progress bar stands after these steps."""
 
 
 def export_handover(
@@ -42,48 +44,39 @@ def export_handover(
     issued version's export also moves the files of a draft that it does not replace. No version is issued while a
     passage is to check.
     """
-    today, words = printed_today(reproducible=order.reproducible), translator(order.language)
+    # 1. Assess the design, and issue the version in memory.
+    today = printed_today(reproducible=order.reproducible)
     compares = order.design_id is None and len(project.designs) > 1
     assessing = scaled_progress(progress, 0, _ASSESSED)
     subject = find_subject(project, order.design_id, assessing, with_comparison=compares, today=today)
-    command, saved = None, {}
+    command = None
+    saved = {}
     if order.version is not None:
         _refuse_passages_to_check(subject, order)
         changes = change_lines(subject) if order.changes is None else order.changes
         command = issue_command(subject, order.version, max(today, project.document.date), changes)
         subject = replace(subject, project=command.apply(project))
-        saved = {project_file: encode(subject.project)} if project_file else {}
+        if project_file:
+            saved[project_file] = encode(subject.project)
+
+    # 2. Plan the files, and refuse before the slow part if they cannot be written.
     documents = _writer(subject, order)
-    files = planned_files(subject.project, order, documents, words)
+    files = planned_files(subject.project, order, documents, translator(order.language))
     planned = {order.folder / name: generate for name, generate in files}
-    if project_file and realpath(project_file) in map(realpath, planned):
-        text = msg(
-            "{output} is the input file or its backup and would be overwritten. Choose another name.",
-            output=project_file.name,
-        )
-        raise ProjectUnwritable("output-is-input", text)
+    _refuse_overwriting(project_file, planned)
     check_writable(order.folder, [*planned, *saved], backed_up=project_file)
-    contents, done = {}, _ASSESSED
-    step = (_GENERATED - _ASSESSED) / (sum(_EFFORTS.get(path.suffix, 1) for path in planned) or 1)
-    for path, generate in planned.items():
-        progress(done)
-        start, done = done, done + step * _EFFORTS.get(path.suffix, 1)
-        contents[path] = generate(scaled_progress(progress, start, done))
-    # A scenario that is left out is among the open items.
-    warnings = tuple(warning for warning in documents.warnings() if warning not in subject.scenarios.warnings)
-    if order.ticks.get(Deliverable.ANIMATIONS) and not any(path.stem == "failover" for path in planned):
-        warnings += (msg("The animation of {label} is left out: it cannot be played.", label=subject.design.label),)
-    has_pdf = any(path.name in DOCUMENTS and path.suffix == ".pdf" for path in planned)
-    # The open items tell the same of the project's own Word template.
-    if has_pdf and (notice := missing_pages_notice(order.word_template, project.document.template.stationery)):
-        warnings += (notice,)
-    has_cover = any(path.name in DOCUMENTS for path in planned)
+
+    # 3. Generate them in memory. Without a document, whose cover names the version, a note does.
+    contents = _generated(planned, progress)
+    warnings = _content_warnings(subject, documents, order, planned)
     version = documents.version if planned else None
+    has_cover = any(path.name in DOCUMENTS for path in planned)
     if version and not has_cover:
         contents[order.folder / VERSION_NOTE] = version.name.encode()
-    written = ExportRecord(order.folder, contents)
     still_open = open_items(subject, today, handed_over_passages(documents))
-    handover = Handover(tuple(planned), command, subject.design.id, still_open, warnings)
+
+    # 4. Write all or nothing.
+    written = ExportRecord(order.folder, contents)
     kept = write_together(
         order.folder,
         contents | saved,
@@ -94,7 +87,8 @@ def export_handover(
     )
     if version:
         warnings += _other_files_warnings(order.folder, contents, version.name)
-    return replace(handover, warnings=warnings, moved=_kept_text(kept, written, order.folder))
+    moved = _kept_text(kept, written, order.folder)
+    return Handover(tuple(planned), command, subject.design.id, still_open, warnings, moved=moved)
 
 
 def handed_over_passages(documents: DocumentWriter) -> list[PassageState]:
@@ -116,6 +110,47 @@ def _writer(subject: DocumentSubject, order: HandoverOrder) -> DocumentWriter:
     return DocumentWriter(
         subject, words, reproducible=order.reproducible, word_template=order.word_template, without=order.without
     )
+
+
+def _refuse_overwriting(project_file: Path | None, planned: Collection[Path]) -> None:
+    if project_file and realpath(project_file) in map(realpath, planned):
+        text = msg(
+            "{output} is the input file or its backup and would be overwritten. Choose another name.",
+            output=project_file.name,
+        )
+        raise ProjectUnwritable("output-is-input", text)
+
+
+def _generated(planned: Mapping[Path, Callable[[Progress], bytes]], progress: Progress) -> dict[Path, bytes]:
+    """Each file gets a part of the progress bar by its effort."""
+    efforts = {path: _EFFORTS.get(path.suffix, 1) for path in planned}
+    share_per_effort = (_GENERATED - _ASSESSED) / (sum(efforts.values()) or 1)
+    contents = {}
+    start = _ASSESSED
+    for path, generate in planned.items():
+        progress(start)
+        end = start + share_per_effort * efforts[path]
+        contents[path] = generate(scaled_progress(progress, start, end))
+        start = end
+    return contents
+
+
+def _content_warnings(
+    subject: DocumentSubject, documents: DocumentWriter, order: HandoverOrder, planned: Collection[Path]
+) -> tuple[Message, ...]:
+    """Say what the generated files lack."""
+    # A scenario that is left out is among the open items.
+    warnings = [warning for warning in documents.warnings() if warning not in subject.scenarios.warnings]
+
+    has_animation = any(path.stem == "failover" for path in planned)
+    if order.ticks.get(Deliverable.ANIMATIONS) and not has_animation:
+        warnings.append(msg("The animation of {label} is left out: it cannot be played.", label=subject.design.label))
+
+    # The open items tell the same of the project's own Word template.
+    has_pdf = any(path.name in DOCUMENTS and path.suffix == ".pdf" for path in planned)
+    if has_pdf and (notice := missing_pages_notice(order.word_template, subject.project.document.template.stationery)):
+        warnings.append(notice)
+    return tuple(warnings)
 
 
 def _files_to_move(folder: Path, project: Project, written: ExportRecord, *, is_issued: bool) -> FilesToKeep | None:

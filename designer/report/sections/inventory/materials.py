@@ -1,7 +1,7 @@
 """The bill of materials (BOM) of the chosen variant, as a chapter of the low-level design and as a worksheet."""
 
 from designer.base.texts import Message, msg, msg_n, sentences, with_commas
-from designer.costs.bill import EACH_YEAR, PURCHASE, billed_costs, money_text
+from designer.costs.bill import EACH_YEAR, PURCHASE, CostFigure, billed_costs, money_text
 from designer.costs.pricing import cost_terms
 from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
@@ -32,43 +32,68 @@ def materials_section(
 def bill_list(design: Design, prices: PriceList, stated: StatedCost | None = None) -> Table:
     """The bill with unit costs, whose amounts and total a workbook calculates. A missing price is left to fill in."""
     cost = billed_costs(design, prices)
-    entered = None if cost is None else cost.currency or RATES_CURRENCY
-    fits_number_format = entered is None or entered.isalpha() or is_currency_sign(entered)
-    currency = entered if fits_number_format else None
-    cost_heading = msg("Cost")
-    if entered and not fits_number_format:
-        cost_heading = msg("{value} ({origin})", value=cost_heading, origin=entered)
-
+    currency, cost_heading = _currency_and_heading(cost)
     _, years = cost_terms(design, prices)
     groups = bill_lines(design, prices, in_detail=True) if design.nodes or design.arrays else {}
-    is_listed = any(any(_product_cells(line)) for lines in groups.values() for line in lines)
-    product_titles = (msg("Name"), msg("Part number")) if is_listed else ()
+    names_products = any(_names_product(line) for lines in groups.values() for line in lines)
+    product_titles = (msg("Name"), msg("Part number")) if names_products else ()
+
     rows: list[Row] = []
     for heading, lines in groups.items():
         for line in lines:
             item = msg("{product}. {why}", product=line.title, why=line.remark) if line.remark else line.title
-            product = _product_cells(line) if is_listed else ()
+            product = _product_cells(line) if names_products else ()
             rows.append((heading, item, line.where, *_figures(line, currency, years), *product))
     if rows:
-        sums = (cost.total, cost.purchase, cost.yearly) if cost else (0, 0, 0)
-        total, *parts = (Cell(money_text(amount, currency), strong=True, formula=Formula.SUM) for amount in sums)
         blanks = ("",) * len(product_titles)
-        rows.append(("", Cell(total_title(cost), strong=True), "", "", "", total, "", *parts, "", *blanks))
+        rows.append((*_total_cells(cost, currency), *blanks))
 
-    columns = (
-        *map(Column, (msg("Category"), msg("Item"), msg("Location"))),
-        *(Column(title, Align.RIGHT) for title in (msg("Quantity"), msg("Unit cost"), cost_heading)),
-        *(Column(title, Align.RIGHT) for title in (msg("Unit cost per year"), PURCHASE, EACH_YEAR, msg("Years"))),
-        *map(Column, product_titles),
+    columns = (*_columns(cost_heading), *map(Column, product_titles))
+    return Table("", columns, tuple(rows), _list_note(design, cost, years, stated))
+
+
+def _currency_and_heading(cost: CostFigure | None) -> tuple[str | None, Message]:
+    """A currency that a workbook's number format cannot hold goes into the heading instead of the cells."""
+    heading = msg("Cost")
+    if cost is None:
+        return None, heading
+    currency = cost.currency or RATES_CURRENCY
+    if currency.isalpha() or is_currency_sign(currency):
+        return currency, heading
+    return None, msg("{value} ({origin})", value=heading, origin=currency)
+
+
+def _columns(cost_heading: Message) -> tuple[Column, ...]:
+    return (
+        Column(msg("Category")),
+        Column(msg("Item")),
+        Column(msg("Location")),
+        Column(msg("Quantity"), Align.RIGHT),
+        Column(msg("Unit cost"), Align.RIGHT),
+        Column(cost_heading, Align.RIGHT),
+        Column(msg("Unit cost per year"), Align.RIGHT),
+        Column(PURCHASE, Align.RIGHT),
+        Column(EACH_YEAR, Align.RIGHT),
+        Column(msg("Years"), Align.RIGHT),
     )
-    note = sentences(
+
+
+def _total_cells(cost: CostFigure | None, currency: str | None) -> tuple[Cell | Text, ...]:
+    amounts = (cost.total, cost.purchase, cost.yearly) if cost else (0, 0, 0)
+    total, purchase, yearly = (
+        Cell(money_text(amount, currency), strong=True, formula=Formula.SUM) for amount in amounts
+    )
+    return "", Cell(total_title(cost), strong=True), "", "", "", total, "", purchase, yearly, ""
+
+
+def _list_note(design: Design, cost: CostFigure | None, years: int, stated: StatedCost | None) -> Message:
+    return sentences(
         msg("{title}: {values}.", title=msg("Variant"), values=design.label),
         left_out_text(design, cost),
         bill_note(design, cost),
         msg_n("Annual costs cover {n} year.", "Annual costs cover {n} years.", years) if cost else None,
         cost_sentence(stated) if stated and stated.total.estimated else None,
     )
-    return Table("", columns, tuple(rows), note)
 
 
 def _figures(line: BillLine, currency: str | None, years: int) -> tuple[Cell | Text, ...]:
@@ -83,6 +108,10 @@ def _figures(line: BillLine, currency: str | None, years: int) -> tuple[Cell | T
         Cell(money_text(line.yearly, currency), formula=Formula.YEARLY),
         str(years),
     )
+
+
+def _names_product(line: BillLine) -> bool:
+    return any(_product_cells(line))
 
 
 def _product_cells(line: BillLine) -> tuple[Message | str, str]:
