@@ -14,7 +14,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from pictures import manual, tutorials
+from pictures import manual, readme, tutorials
 from pictures.user import User
 from PySide6.QtWidgets import QApplication
 
@@ -25,10 +25,13 @@ _WALKS = {
     "article": tutorials.article,
     "inventory": tutorials.inventory,
     "change": tutorials.change,
+    "patch-night": tutorials.patch_night,
     "modes": manual.modes,
     "scenario": manual.scenario,
     "tiers": manual.tiers,
     "firm": manual.firm,
+    "jobs": readme.jobs,
+    "film": readme.film,
 }
 
 

@@ -57,7 +57,7 @@ def scenario(user: User) -> None:
         user.enter(action)
     for _ in range(3):
         user.click("nextAction")
-    user.line(1)
+    user.line("Failure: Praha")
     user.shoot("simulate", MANUAL_IMAGES)
 
 
@@ -74,7 +74,7 @@ def tiers(user: User) -> None:
     user.type("Add VMs", "wiki, logs, print")
     user.click("Restored from backup")
     user.click("OK")
-    user.click("Close message")
+    user.dismiss()
     user.click("Edit VMs")
     user.shoot("vms", MANUAL_IMAGES)
 
@@ -87,7 +87,7 @@ def firm(user: User) -> None:
     user.with_file("distributor.csv", user.click, "Load price list…")
     user.shoot("price-list", MANUAL_IMAGES)
     user.click("Load")
-    user.click("Close message")
+    user.dismiss()
     user.shoot("cost", MANUAL_IMAGES)
     user.click("Document")
     user.click("Template…")
@@ -101,14 +101,19 @@ def firm(user: User) -> None:
 
 def open_sample(user: User) -> None:
     user.click("sample:three-variants")
-    user.click("Close message")
+    user.dismiss()
 
 
-def _reword(user: User, passage: str, text: str) -> None:
+def scroll_to(user: User, passage: str) -> None:
     preview = user.one(PassagePreview)
     scroll_bar = preview.verticalScrollBar()
     scroll_bar.setValue(scroll_bar.value() + round(preview.boxes_of(passage)[0].top()) - _ROOM_ABOVE)
     user.settle()
+
+
+def _reword(user: User, passage: str, text: str) -> None:
+    scroll_to(user, passage)
+    preview = user.one(PassagePreview)
     middle = preview.boxes_of(passage)[0].center().toPoint()
     QTest.mouseClick(preview.viewport(), Qt.MouseButton.LeftButton, pos=middle)
     user.settle()

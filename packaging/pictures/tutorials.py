@@ -2,6 +2,7 @@
 
 from PySide6.QtCore import Qt
 
+from designer.app.modes.compare.joint_player import JointPlayer
 from designer.assets.samples import INVENTORY, PRICE_LIST
 from pictures.user import User
 
@@ -124,3 +125,28 @@ def change(user: User) -> None:
     user.shoot("change-export")
     user.with_file("Client/1.1/hld.pdf", user.click, "Export")
     user.with_file("changed.geocluster", user.menu, "Save")
+
+
+def patch_night(user: User) -> None:
+    user.click("sample:three-variants")
+    user.dismiss()
+    user.click("Simulate")
+    user.click("Scenario")
+    user.pick("Patch night")
+    user.line("Drain S1")
+    user.click("Then…")
+    user.enter("fail Praha")
+    user.line("Failure: Praha")
+    user.shoot("patch-night-failure")
+    user.click("Show in document and slides")
+    user.type("Name", "Praha fails on a patch night")
+    user.click("Save")
+    user.dismiss()
+    user.click("Document")
+    user.row("Scenarios")
+    user.click("Simulate")
+    user.click("Play in all variants")
+    user.one(JointPlayer).to_end()
+    user.shoot("patch-night-variants")
+    user.click("Close")
+    user.with_file("rehearsed.geocluster", user.menu, "Save")

@@ -1,11 +1,12 @@
 """A user who works in the real window, finds its controls by their labels, and takes pictures of it."""
 
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from pathlib import Path
 from typing import TypeVar
 
 from PIL import Image
-from PySide6.QtCore import QPoint, QSettings, Qt, QTimer
+from PySide6.QtCore import QPoint, QRect, QSettings, Qt, QTimer
 from PySide6.QtGui import QAction, QColor, QKeySequence, QPainter
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import (
@@ -28,13 +29,13 @@ from designer.app.runtime.background import TaskRunner
 from designer.app.services.preferences import Preferences, Theme
 from designer.app.window.workspace import Workspace
 from designer.report.slides.deck import SLIDE
-from pictures.palette import with_palette
+from pictures.palette import Palette
 from tests.support.immediate import ImmediateExecutor
 
 ROOT = Path(__file__).resolve().parents[2]
 MANUAL_IMAGES = ROOT / "docs" / "images"
 TUTORIAL_IMAGES = ROOT / "docs" / "tutorials" / "images"
-_SIZE = (1366, 768)
+WINDOW_SIZE = (1366, 768)
 _MAX_BYTES = 120_000
 _SETTLE_MS = 700
 _Found = TypeVar("_Found")
@@ -52,7 +53,7 @@ class User:
         self._tasks = TaskRunner(ImmediateExecutor(), ImmediateExecutor())
         self._workspace = Workspace(application, preferences, self._tasks, recovery_folder=folder / "recovery")
         self.window = self._workspace.window
-        self.window.resize(*_SIZE)
+        self.window.resize(*WINDOW_SIZE)
         self.window.show()
         self.settle()
 
@@ -67,6 +68,11 @@ class User:
     def button(self, label: str) -> QAbstractButton:
         buttons = (button for button in self.visible(QAbstractButton) if button.isEnabled())
         return _first((button for button in buttons if label in _names(button)), label)
+
+    def dismiss(self) -> None:
+        """Close the message at the bottom of the window, unless it has gone by itself."""
+        with suppress(LookupError):
+            self.click("Close message")
 
     def place(self, label: str, across: float, down: float) -> None:
         """Click the palette entry, then the canvas at these fractions of its width and height."""
@@ -150,13 +156,12 @@ class User:
             QTest.keyClick(view, Qt.Key.Key_Space)
         self.settle()
 
-    def line(self, place: int) -> None:
-        """Click a line of the scenario, counted from 0."""
+    def line(self, title: str) -> None:
+        """Click the first line of the scenario that has this title."""
         lines = self.one(LineList)
-        lines.scrollToItem(lines.item(place))
-        QTest.mouseClick(
-            lines.viewport(), Qt.MouseButton.LeftButton, pos=lines.visualItemRect(lines.item(place)).center()
-        )
+        item = _first(lines.findItems(f"{title}\n", Qt.MatchFlag.MatchStartsWith), title)
+        lines.scrollToItem(item, QAbstractItemView.ScrollHint.PositionAtCenter)
+        QTest.mouseClick(lines.viewport(), Qt.MouseButton.LeftButton, pos=lines.visualItemRect(item).center())
         self.settle()
 
     def with_file(self, name: str, action: Callable[[str], None], label: str) -> None:
@@ -178,11 +183,14 @@ class User:
         if not path.exists():
             raise LookupError(f"{label} did not write {name}")
 
-    def shoot(self, name: str, folder: Path = TUTORIAL_IMAGES) -> None:
-        """Save what the user sees as a PNG with a palette."""
+    def shoot(self, name: str, folder: Path = TUTORIAL_IMAGES, part: QRect | None = None) -> None:
+        """Save what the user sees, or a part of it, as a PNG with a palette."""
         self.settle()
         target = folder / f"{name}.png"
-        with_palette(self.sight()).save(target, optimize=True)
+        picture = self.sight()
+        if part is not None:
+            picture = picture.crop((part.x(), part.y(), part.x() + part.width(), part.y() + part.height()))
+        Palette(picture).reduce(picture).save(target, optimize=True)
         report_size(target, _MAX_BYTES)
 
     def sight(self) -> Image.Image:
