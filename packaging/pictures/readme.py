@@ -9,13 +9,13 @@ from pictures.user import ROOT, WINDOW_SIZE, User
 _IMAGES = ROOT / "packaging" / "readme"
 _SIZE = (1080, 680)
 """Smaller than the manual's window, so that the texts stay legible at the width of the README."""
-_ASPECT = 1.57
+_ASPECT = 1.6
 
 
 def jobs(user: User) -> None:
     user.window.resize(*_SIZE)
     open_sample(user)
-    _shoot_part(user, "draw", left=72, top=150, width=740)
+    _shoot_part(user, "draw", left=70, top=150, width=736)
     user.click("Compare")
     _shoot_part(user, "compare", left=0, top=78, width=740)
     user.click("Simulate")

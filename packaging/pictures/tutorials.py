@@ -119,7 +119,7 @@ def change(user: User) -> None:
     for label in ("Compare", "Enter prices…"):
         user.click(label)
     user.enter("95000\t9000")
-    for label in ("Export", "Issue as version"):
+    for label in ("Export", "Check", "Confirm all", "Issue as version"):
         user.click(label)
     user.type("Folder", "Client/1.1")
     user.shoot("change-export")
@@ -128,7 +128,7 @@ def change(user: User) -> None:
 
 
 def patch_night(user: User) -> None:
-    user.click("sample:three-variants")
+    user.menu("Three variants: 1+1, 2+1 or 2+2")
     user.dismiss()
     user.click("Simulate")
     user.click("Scenario")

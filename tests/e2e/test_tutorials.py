@@ -31,7 +31,7 @@ def test_the_commands_give_what_the_tutorial_shows(tmp_path: Path, name: str) ->
         assert (tmp_path / file).read_bytes().lower().startswith(start)
 
 
-@pytest.mark.parametrize("name", ["drawing", *_WRITTEN])
+@pytest.mark.parametrize("name", ["drawing", "patch-night", *_WRITTEN])
 def test_every_label_is_a_text_of_the_program(name: str) -> None:
     catalogue = (ROOT / "resources" / "locale" / "cs" / "geocluster.po").read_text(encoding="utf-8")
     texts = set(re.findall(r'^msgid "(.+)"$', catalogue.replace('"\n"', "").replace("&", ""), re.MULTILINE))
@@ -42,8 +42,9 @@ def test_every_label_is_a_text_of_the_program(name: str) -> None:
     assert labels - texts == set()
 
 
-def test_every_screenshot_is_shown() -> None:
-    folder = ROOT / "docs" / "tutorials"
+@pytest.mark.parametrize("name", ["docs", "docs/tutorials"])
+def test_every_screenshot_is_shown(name: str) -> None:
+    folder = ROOT / name
     pages = "".join(page.read_text(encoding="utf-8") for page in folder.glob("*.md"))
 
     assert set(re.findall(r"\(images/(.+?)\)", pages)) == {image.name for image in (folder / "images").iterdir()}
