@@ -107,44 +107,56 @@ class StoragePainter:
         return len(sites) > 1 and sites == {site.id for site in self._layout.sites}
 
     def _array_items(self, site: SiteBox, state: ClusterState) -> Iterator[SceneItem]:
+        """Draw one card for the site's arrays or its pool, and in it a row for each of the VM's LUNs there."""
         design = self._design
-        down = down_of(state).arrays | {key for key, health in storage_healths(design, state) if health is Health.DOWN}
         arrays = self._arrays(site.id) or self._stores_at(site.id)
         if not arrays:
             return
-        rows = [(row, lun) for row, lun in enumerate(self.luns) if lun.arrays.intersection(arrays)]
-        more = len({lun.id for array in arrays for lun in design.luns_on(array)}) - len(rows)
-        count = msg_n("+ {n} LUN", "+ {n} LUNs", more) if rows else msg_n("{n} LUN", "{n} LUNs", more)
-        if isinstance(design.store(arrays[0]), StoragePool) and not any(lun.r2 for lun in self.luns):
-            volumes = msg_n("{n} volume", "{n} volumes", more)
-            count = msg("+ {volumes}", volumes=volumes) if rows else volumes
-        failed = bool(down.intersection(arrays))
+        down = down_of(state).arrays | {key for key, health in storage_healths(design, state) if health is Health.DOWN}
+        has_failed = not down.isdisjoint(arrays)
+        rows = {row: lun for row, lun in enumerate(self.luns) if lun.arrays.intersection(arrays)}
+        looks = {row: self._lun_look(lun, state.pair(lun.id), arrays, down) for row, lun in rows.items()}
+
         title = ", ".join(self._lettering.shown(design.name_of(array)) for array in arrays)
-        note = FAILED if failed else count if more else ""
-        looks = []
-        for _, lun in rows:
-            pair = state.pair(lun.id)
-            array = pair.source if pair.source in arrays else pair.target or pair.source
-            access = pair.source_access if array == pair.source else pair.target_access
-            look = LunLook(
-                lun.name,
-                self._role_name(lun, pair, array),
-                FAILED if array in down else self._access_name(lun, pair, array, access),
-                is_writable=access is Access.READ_WRITE and array not in down and not self._stands_by(lun, pair, array),
-            )
-            looks.append(look)
-        # The drum speaks of this VM's volumes, so it changes sides with them.
+        note = FAILED if has_failed else self._other_luns_text(arrays, shown_count=len(rows))
         marks = store_card(
             site.storage,
             (title, note),
             self._lettering,
-            is_pool=isinstance(design.store(arrays[0]), StoragePool),
-            is_writable=not looks or any(look.is_writable for look in looks),
-            health=Health.DOWN if failed else Health.UP,
+            is_pool=self._is_pool(arrays[0]),
+            # The drum speaks of this VM's volumes, so it changes sides with them.
+            is_writable=not looks or any(look.is_writable for look in looks.values()),
+            health=Health.DOWN if has_failed else Health.UP,
         )
         yield item(arrays[0], arrays[0], marks)
-        for (row, lun), look in zip(rows, looks, strict=True):
-            yield item(f"{lun.id}:{site.id}", lun.id, lun_marks(look, lun_box(site, row), self._lettering))
+        for row, lun in rows.items():
+            yield item(f"{lun.id}:{site.id}", lun.id, lun_marks(looks[row], lun_box(site, row), self._lettering))
+
+    def _is_pool(self, store_id: str) -> bool:
+        return isinstance(self._design.store(store_id), StoragePool)
+
+    def _other_luns_text(self, arrays: list[str], shown_count: int) -> Message | str:
+        """Count the LUNs on these arrays that have no row: "+ 3 LUNs", or "3 LUNs" if none has one."""
+        lun_ids = {lun.id for array in arrays for lun in self._design.luns_on(array)}
+        count = len(lun_ids) - shown_count
+        if not count:
+            return ""
+        if self._is_pool(arrays[0]) and not any(lun.r2 for lun in self.luns):
+            volumes = msg_n("{n} volume", "{n} volumes", count)
+            return msg("+ {volumes}", volumes=volumes) if shown_count else volumes
+        return msg_n("+ {n} LUN", "+ {n} LUNs", count) if shown_count else msg_n("{n} LUN", "{n} LUNs", count)
+
+    def _lun_look(self, lun: LunPair, pair: PairCondition, arrays: list[str], down: frozenset[str]) -> LunLook:
+        """Describe the copy of the LUN that is on one of these arrays."""
+        if pair.source in arrays or not pair.target:
+            array, access = pair.source, pair.source_access
+        else:
+            array, access = pair.target, pair.target_access
+        role = self._role_name(lun, pair, array)
+        if array in down:
+            return LunLook(lun.name, role, FAILED, is_writable=False)
+        is_writable = access is Access.READ_WRITE and not self._stands_by(lun, pair, array)
+        return LunLook(lun.name, role, self._access_name(lun, pair, array, access), is_writable=is_writable)
 
     def _role_name(self, lun: LunPair, pair: PairCondition, array_id: str) -> Message | str:
         if lun.r2 is None or lacks_preference(lun):

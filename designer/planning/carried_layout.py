@@ -60,7 +60,11 @@ def _carried_cluster(before: Design, after: Design) -> Layout:
 
 
 class _Drawing:
-    """The rectangles of the new design's symbols, while they are worked out."""
+    """The rectangles of the new design's symbols, while they are worked out.
+
+    By element id, ``old`` has the rectangles of the former drawing, ``usual`` those of the automatic layout, and
+    ``rects`` those found so far. ``homes`` names the site that a symbol is in. The lanes are the sites but the third.
+    """
 
     def __init__(self, before: Design, after: Design, known: dict[str, Place], automatic: Layout) -> None:
         self.before = before
@@ -84,38 +88,30 @@ class _Drawing:
 
     def fit_nodes(self, site_id: str) -> None:
         """Put the site's new nodes beside the others, and make the site as much wider or narrower."""
-        frame, old_frame = self.rects[site_id], self.old[site_id]
         old_ids = [node.id for node in self.before.nodes_in(site_id)]
         node_ids = [node.id for node in self.after.nodes_in(site_id)]
-        if set(old_ids) == set(node_ids) or not (old_ids and node_ids):
+        if not old_ids or not node_ids or set(old_ids) == set(node_ids):
             return
-        old_block = bounding_box(self.old[key] for key in old_ids).moved(frame.x - old_frame.x, 0)
-        slots = self._free_slots(site_id, old_block, node_ids)
-        for key in node_ids:
-            if key not in self.rects:
-                self.rects[key] = next(slots)
-        block = bounding_box(self._of(node_ids))
+        frame = self.rects[site_id]
+        shift = frame.x - self.old[site_id].x  # a site to the left may have grown already
+        old_block = bounding_box(self.old[key] for key in old_ids).moved(shift, 0)
+        block = self._place_new_nodes(site_id, old_block, node_ids)
+        growth = block.right - old_block.right
 
         # What stood beside the nodes gives way to new ones.
         others = [key for key in self._inside(site_id) if key not in node_ids]
-        beside = [key for key in others if self.rects[key].x >= old_block.right]
-        beside = [key for key in beside if self.rects[key].y < old_block.bottom]
-        if any(block.meets(rect) for rect in self._of(beside)):
-            self._move(beside, block.right - old_block.right, 0)
+        beside = [key for key in others if _is_beside(self.rects[key], old_block)]
+        if any(map(block.meets, self._of(beside))):
+            self._move(beside, growth, 0)
 
-        # The right edge follows, but no site becomes narrower than the narrowest that the user has drawn.
+        # The right edge follows, and what was centred stays so unless something is in its way.
         centred = [key for key in others if key not in beside and _is_centred(self.rects[key], frame)]
-        right = frame.right
-        if block.right < old_block.right and not self.places[site_id].sized_by_hand:
-            widths = [self.old[site.id].width for site in self.before.sites if site.role is not SiteRole.THIRD]
-            narrowest = min(widths) if widths[1:] else 0
-            right = max(right + block.right - old_block.right, frame.x + narrowest)
-        for rect in self._of(key for key in self._inside(site_id) if key not in centred):
-            right = max(right, rect.right + SITE_PADDING)
-        self._widen(site_id, right - frame.right)
+        widening = self._right_edge(site_id, growth, centred) - frame.right
+        self._widen(site_id, widening)
+        obstacles = self._of(key for key in others if key not in centred)
         for key in centred:
-            moved = self.rects[key].moved((right - frame.right) // 2, 0)
-            if not any(map(moved.meets, self._of(other for other in others if other not in centred))):
+            moved = self.rects[key].moved(widening // 2, 0)
+            if not any(map(moved.meets, obstacles)):
                 self.rects[key] = moved
 
     def level_rows(self, lanes: list[str]) -> list[list[str]]:
@@ -195,6 +191,28 @@ class _Drawing:
                 place = place.evolve(width=rect.width, height=rect.height)
             places.append(place)
         return Layout(places=tuple(places), routes=self.routes)
+
+    def _place_new_nodes(self, site_id: str, old_block: Box, node_ids: list[str]) -> Box:
+        """Give each node without a place a free slot, and return the box around all nodes of the site."""
+        slots = self._free_slots(site_id, old_block, node_ids)
+        for key in node_ids:
+            if key not in self.rects:
+                self.rects[key] = next(slots)
+        return bounding_box(self._of(node_ids))
+
+    def _right_edge(self, site_id: str, growth: int, centred: list[str]) -> int:
+        """Return where the site ends once the block of its nodes is wider by ``growth``, which may be negative."""
+        frame = self.rects[site_id]
+        right = frame.right
+        if growth < 0 and not self.places[site_id].sized_by_hand:
+            # No site becomes narrower than the narrowest that the user has drawn.
+            widths = [self.old[site.id].width for site in self.before.sites if site.role is not SiteRole.THIRD]
+            narrowest = min(widths) if len(widths) > 1 else 0
+            right = max(frame.right + growth, frame.x + narrowest)
+        for key in self._inside(site_id):
+            if key not in centred:
+                right = max(right, self.rects[key].right + SITE_PADDING)
+        return right
 
     def _free_slots(self, site_id: str, old_block: Box, node_ids: list[str]) -> Iterator[Box]:
         """Yield the free places in the grid of the site's nodes, row by row."""
@@ -297,6 +315,11 @@ def _middle(rect: Box) -> int:
 
 def _is_centred(rect: Box, frame: Box) -> bool:
     return abs(_middle(rect) - _middle(frame)) <= COLUMN_GAP // 2
+
+
+def _is_beside(rect: Box, block: Box) -> bool:
+    """Whether the rectangle is to the right of the block, and not below it."""
+    return rect.x >= block.right and rect.y < block.bottom
 
 
 def _holds(frame: Box, rect: Box) -> bool:

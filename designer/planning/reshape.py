@@ -3,6 +3,7 @@
 VMs, links and settings stay, and a pool follows the node count. Added nodes copy the existing ones.
 """
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
@@ -349,44 +350,62 @@ def _san_links(design: Design, nodes: tuple[Node, ...]) -> tuple[SanLink, ...]:
 def _distribute_vms(design: Design, nodes: tuple[Node, ...]) -> tuple[VirtualMachine, ...]:
     """Distribute the VMs round-robin over the nodes of their site."""
     nodes_by_site = multimap((node.site, node.id) for node in nodes)
-    placed: dict[str, int] = dict.fromkeys(nodes_by_site, 0)
+    placed: Counter[str] = Counter()
     vms = []
     for vm in design.vms:
-        site = design.node(vm.node).site
+        site_id = design.node(vm.node).site
+        hosts: Sequence[str] = nodes_by_site[site_id]
+        # A VM that was confined to some nodes of its site stays on those, if any remains.
         group = design.group_of(vm.id)
-        is_confined = group and len(group.hosts_among(node.id for node in design.nodes_in(site))) < len(
-            design.nodes_in(site)
-        )
-        hosts = (group and is_confined and group.hosts_among(nodes_by_site[site])) or nodes_by_site[site]
-        vms.append(vm.evolve(node=hosts[placed[site] % len(hosts)]))
-        placed[site] += 1
+        former_ids = [node.id for node in design.nodes_in(site_id)]
+        if group is not None and len(group.hosts_among(former_ids)) < len(former_ids):
+            hosts = group.hosts_among(hosts) or hosts
+        vms.append(vm.evolve(node=hosts[placed[site_id] % len(hosts)]))
+        placed[site_id] += 1
     return tuple(vms)
 
 
 def _groups_for(design: Design, nodes: tuple[Node, ...], vms: tuple[VirtualMachine, ...]) -> tuple[ResourceGroup, ...]:
     """Rebuild owner lists, local nodes first. A group that may use all nodes of a site may use its new ones too."""
-    home = {vm.id: vm.node for vm in vms}
-    site_before = {node.id: node.site for node in design.nodes}
     site_of = {node.id: node.site for node in nodes}
-    local = local_owners(vms, ([node.id for node in nodes if node.site == site] for site in set(site_of.values())))
-    turn: dict[str, int] = {}
+    home_sites = {vm.id: site_of[vm.node] for vm in vms}
+    local = local_owners(vms, multimap((node.site, node.id) for node in nodes).values())
+    turns: Counter[str] = Counter()
     groups = []
     for group in design.groups:
-        own = site_of[home[group.vm]]
-        allowed = {site_before[owner] for owner in group.possible_owners} or set(site_of.values())
-        away = [node_id for node_id, site in site_of.items() if site != own and site in allowed]
-        number = turn.get(own, 0)
-        turn[own] = number + 1
-        shift = number % len(away) if away else 0
-        preferred = (*local[group.vm], *away[shift:], *away[:shift])
-        possible = tuple(node_id for node_id, site in site_of.items() if site == own or site in allowed)
-        barred = design.node_ids.difference(group.possible_owners or design.node_ids)
-        limited = {site_before[key] for key in barred} & {site_of.get(key) for key in group.possible_owners}
-        possible = tuple(key for key in possible if site_of[key] not in limited or key in group.possible_owners)
-        preferred = tuple(key for key in preferred if key in possible)
+        home_site = home_sites[group.vm]
+        usable = _nodes_of_owner_sites(design, group, site_of, home_site)
+        possible = _without_barred(design, group, site_of, usable)
+
+        # The groups of a site take turns at the first remote owner, so that a lost site spreads them evenly.
+        remote = [node_id for node_id in usable if site_of[node_id] != home_site]
+        first = turns[home_site] % len(remote) if remote else 0
+        turns[home_site] += 1
+        in_order = (*local[group.vm], *remote[first:], *remote[:first])
+        preferred = tuple(node_id for node_id in in_order if node_id in possible)
+
         kept = group.with_hosts(lambda hosts: tuple(node.id for node in nodes if node.id in hosts))
         groups.append(kept.evolve(preferred_owners=preferred, possible_owners=possible))
     return tuple(groups)
+
+
+def _nodes_of_owner_sites(design: Design, group: ResourceGroup, site_of: dict[str, str], home_site: str) -> list[str]:
+    """Return the new design's nodes, the keys of ``site_of``, at the sites where the group may run."""
+    if not group.possible_owners:
+        return list(site_of)
+    site_ids = {home_site, *(design.node(owner).site for owner in group.possible_owners)}
+    return [node_id for node_id, site_id in site_of.items() if site_id in site_ids]
+
+
+def _without_barred(
+    design: Design, group: ResourceGroup, site_of: dict[str, str], node_ids: list[str]
+) -> tuple[str, ...]:
+    """Keep only the group's named owners at a site where it was barred from a node, if one of those owners remains."""
+    owners = group.possible_owners
+    sites_with_barred = {node.site for node in design.nodes if node.id not in owners}
+    sites_with_owner = {site_of[owner] for owner in owners if owner in site_of}
+    restricted = sites_with_barred & sites_with_owner
+    return tuple(node_id for node_id in node_ids if node_id in owners or site_of[node_id] not in restricted)
 
 
 def _witness_parts(
@@ -396,41 +415,72 @@ def _witness_parts(
     if place is witness_place(design) and _has_independent_witness(design):
         return {}
     quorum = design.cluster.quorum.evolve(mode=QUORUM_MODES[place])
+
+    # The third site goes if only the old witness needed it.
     sites = tuple(site for site in design.sites if site.role is not SiteRole.THIRD or is_site_used(design, site))
-    mediates_outside = design.mediator is not None and design.mediator.site not in {site.id for site in ends}
-    paths = design.witness_paths if mediates_outside else ()
     witness: Witness | None = None
     match place:
         case WitnessPlace.NONE:
             pass
         case WitnessPlace.DISK:
-            arrays = design.arrays_in(ends[0].id) or (design.arrays if design.replica else ())
-            witness = Witness(
-                name="Witness disk",
-                kind=WitnessKind.DISK,
-                array=arrays[0].id if arrays else None,
-                size_mib=1024,
-                mirrored=bool(arrays) and any(kind.has_mediator for kind in kinds_of(design)),
-            )
+            witness = _disk_witness(design, ends[0])
         case WitnessPlace.CLOUD:
-            witness, paths = Witness(name="Cloud witness", kind=WitnessKind.CLOUD), _paths(design, ends)
+            witness = Witness(name="Cloud witness", kind=WitnessKind.CLOUD)
+        case WitnessPlace.PRIMARY:
+            witness = _share_witness(ends[0])
+        case WitnessPlace.SECONDARY:
+            witness = _share_witness(ends[-1])
         case WitnessPlace.THIRD:
-            third = design.site_with_role(SiteRole.THIRD) or Site(
-                id=next_id("site-w", set(design.by_id)) if "site-w" in design.by_id else "site-w",
-                name=words.third_site,
-                role=SiteRole.THIRD,
-            )
+            third = design.site_with_role(SiteRole.THIRD) or _new_third_site(design, words)
             sites = (*(site for site in sites if site.id != third.id), third)
-            witness, paths = Witness(name="File share witness", site=third.id), _paths(design, ends)
-        case WitnessPlace.PRIMARY | WitnessPlace.SECONDARY:
-            home = ends[0] if place is WitnessPlace.PRIMARY else ends[-1]
-            witness = Witness(name="File share witness", site=home.id)
+            witness = _share_witness(third)
     return {
         "cluster": design.cluster.evolve(quorum=quorum),
         "sites": sites,
         "witness": witness,
-        "witness_paths": paths,
+        "witness_paths": _paths_for(design, place, ends),
     }
+
+
+def _disk_witness(design: Design, primary: Site) -> Witness:
+    """Put the disk on the primary site's array. Of two clusters, the standby may be the only one with an array."""
+    arrays = design.arrays_in(primary.id)
+    if not arrays and design.replica:
+        arrays = design.arrays
+    return Witness(
+        name="Witness disk",
+        kind=WitnessKind.DISK,
+        array=arrays[0].id if arrays else None,
+        size_mib=1024,
+        mirrored=bool(arrays) and any(kind.has_mediator for kind in kinds_of(design)),
+    )
+
+
+def _share_witness(site: Site) -> Witness:
+    return Witness(name="File share witness", site=site.id)
+
+
+def _new_third_site(design: Design, words: DefaultNames) -> Site:
+    site_id = next_id("site-w", set(design.by_id)) if "site-w" in design.by_id else "site-w"
+    return Site(id=site_id, name=words.third_site, role=SiteRole.THIRD)
+
+
+def _paths_for(design: Design, place: WitnessPlace, ends: _MainSites) -> tuple[WitnessPath, ...]:
+    """Give the sites paths to a witness outside them, and keep those that lead to a mediator."""
+    if place in {WitnessPlace.CLOUD, WitnessPlace.THIRD}:
+        return design.witness_paths or _new_paths(design, ends)
+    mediates_outside = design.mediator is not None and design.mediator.site not in {site.id for site in ends}
+    return design.witness_paths if mediates_outside else ()
+
+
+def _new_paths(design: Design, ends: _MainSites) -> tuple[WitnessPath, ...]:
+    taken = set(design.by_id)
+    paths = []
+    for letter, site in zip("PS", ends, strict=False):
+        wanted = f"path-{letter.lower()}"
+        path_id = next_id("path-", taken) if wanted in taken else wanted
+        paths.append(WitnessPath(id=path_id, name=f"Path {letter}", site=site.id))
+    return tuple(paths)
 
 
 def _has_independent_witness(design: Design) -> bool:
@@ -444,15 +494,3 @@ def is_site_used(design: Design, site: Site) -> bool:
     named = site.id in {quorum.preferred_site, quorum.core_group_site, design.mediator and design.mediator.site}
     lines = any(site.id in {link.a, link.b} for link in design.network_links)
     return bool(design.nodes_in(site.id) or design.arrays_in(site.id)) or lines or named
-
-
-def _paths(design: Design, ends: _MainSites) -> tuple[WitnessPath, ...]:
-    if design.witness_paths:
-        return design.witness_paths
-    taken = set(design.by_id)
-    return tuple(
-        WitnessPath(
-            id=next_id("path-", taken) if f"path-{letter}" in taken else f"path-{letter}", name=name, site=site.id
-        )
-        for (letter, name), site in zip((("p", "Path P"), ("s", "Path S")), ends, strict=False)
-    )

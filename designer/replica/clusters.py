@@ -17,12 +17,13 @@ from designer.model.array import LunCopy, LunPair
 from designer.model.defaults.names import unique_names
 from designer.model.design import Design
 from designer.model.layout import Layout
-from designer.model.link import Network, NetworkRole, WitnessPath
-from designer.model.node import NETBIOS_LENGTH, computer_name
+from designer.model.link import Network, NetworkRole, SanLink, WitnessPath
+from designer.model.node import NETBIOS_LENGTH, Node, computer_name
 from designer.model.policy import ClusterSettings, EnablerProduct, QuorumMode
 from designer.model.pool import StoragePool
 from designer.model.replica import ReplicaProduct, ReplicaSettings
 from designer.model.site import Site, SiteRole
+from designer.model.switch import Switch
 from designer.model.tiers import is_from_backup
 from designer.model.witness import Witness, WitnessKind
 from designer.model.workload import VOLUME_FILL_PERCENT, ResourceGroup, VirtualMachine, change_by_class
@@ -103,15 +104,22 @@ class Clusters:
     @cached_property
     def moves_subnet(self) -> bool:
         """Whether the VMs keep their addresses in a subnet that is at one site at a time, and moves whole (S440)."""
-        networks, links = self.design.networks, self.design.network_links
-        guests = [it for it in networks if it.is_for_vms] or [it for it in networks if NetworkRole.CLIENT in it.roles]
-        bridged = (net.stretched and any(net.id in it.networks or not it.networks for it in links) for net in guests)
-        return not self.settings.changes_addresses and not (guests and all(bridged))
+        if self.settings.changes_addresses:
+            return False
+        vm_networks = [network for network in self.design.networks if network.is_for_vms]
+        if not vm_networks:
+            vm_networks = [network for network in self.design.networks if NetworkRole.CLIENT in network.roles]
+        return not vm_networks or not all(map(self._is_bridged, vm_networks))
+
+    def _is_bridged(self, network: Network) -> bool:
+        """Whether the network is one subnet at both sites. A link that names no network carries all."""
+        links = self.design.network_links
+        return network.stretched and any(network.id in link.networks or not link.networks for link in links)
 
     @property
     def joins_arrays(self) -> bool:
         """Whether the product could be the arrays' own."""
-        return self.settings.product is ReplicaProduct.OTHER and len({it.site for it in self.design.arrays}) > 1
+        return self.settings.product is ReplicaProduct.OTHER and len({array.site for array in self.design.arrays}) > 1
 
     @property
     def copies_volumes(self) -> bool:
@@ -121,18 +129,20 @@ class Clusters:
     @property
     def are_built_alike(self) -> bool:
         """Whether the standby takes the primary's steps, up to those for its VMs."""
-        kinds = {(is_single_host(it), bool(it.arrays)) for it in (self.primary, self.standby)}
+        kinds = {(is_single_host(cluster), bool(cluster.arrays)) for cluster in (self.primary, self.standby)}
         return len(kinds) == 1 and not self.copies_volumes
 
     def broker_name(self, cluster: Design) -> str:
         """Return the name of the cluster's Replica Broker, or that of a single host, which needs none (S272)."""
         if is_single_host(cluster):
             return cluster.nodes[0].name
-        both = self.design.cluster.name, self.settings.standby_name
-        typed = *both, *(it.name for it in self.design.nodes), *(vm.network_name or vm.name for vm in self.design.vms)
-        stems, taken = (name.partition(".")[0] for name in both), map(computer_name, typed)
-        names = unique_names(stems, taken, suffix=_BROKER_SUFFIX, longest=NETBIOS_LENGTH, joint="")
-        return names[cluster.node_ids <= self.standby.node_ids]
+        cluster_names = [self.design.cluster.name, self.settings.standby_name]
+        node_names = [node.name for node in self.design.nodes]
+        vm_names = [vm.network_name or vm.name for vm in self.design.vms]
+        taken = map(computer_name, cluster_names + node_names + vm_names)
+        stems = (name.partition(".")[0] for name in cluster_names)
+        at_primary, at_standby = unique_names(stems, taken, suffix=_BROKER_SUFFIX, longest=NETBIOS_LENGTH, joint="")
+        return at_standby if cluster.node_ids <= self.standby.node_ids else at_primary
 
     def standby_partners(self, vm: VirtualMachine) -> list[VirtualMachine]:
         """Return the standby's own VMs that provide the same service as this VM of the primary."""
@@ -250,55 +260,43 @@ def on_nodes(group: ResourceGroup, node_ids: frozenset[str]) -> ResourceGroup:
 
 
 class _Site:
-    """Cuts the elements of one site out of the whole design."""
+    """Cuts the elements of one site out of the whole design, and drops their references to the other site."""
 
     def __init__(self, whole: Design, sites: tuple[Site, ...], name: str, *, is_standby: bool) -> None:
-        self._whole, self._sites, self._name, self._is_standby = whole, sites, name, is_standby
+        self._whole = whole
+        self._sites = sites
+        self._name = name
+        self._is_standby = is_standby
         self._site_ids = {site.id for site in sites}
         self._home = next((site.id for site in sites if site.role is not SiteRole.THIRD), None)
         self._nodes = tuple(node for node in whole.nodes if node.site in self._site_ids)
         self._arrays = tuple(array for array in whole.arrays if array.site in self._site_ids)
+        self._switches = tuple(switch for switch in whole.switches if switch.site in self._site_ids)
         self._node_ids = frozenset(node.id for node in self._nodes)
+        self._array_ids = {array.id for array in self._arrays}
+        self._switch_ids = {switch.id for switch in self._switches}
         self._is_host = len(self._nodes) == 1
 
     def design(self) -> Design:
-        whole, arrays = self._whole, {array.id for array in self._arrays}
+        whole = self._whole
         pools = tuple(pool for pool in whole.pools if pool.site in self._site_ids)
-        stores = arrays | {pool.id for pool in pools}
-        luns = {lun.id: self._lun(lun) for lun in whole.luns if lun.r1.array in stores}
-        vms = tuple(
-            vm if all(key in luns for key in vm.luns) else vm.evolve(luns=tuple(filter(luns.__contains__, vm.luns)))
-            for vm in whole.vms
-            if vm.node in self._node_ids
-        )
-        own = {vm.id for vm in vms}
-        witness = self._witness(own)
-        switches = {switch.id: switch for switch in whole.switches if switch.site in self._site_ids}
-        groups = () if self._is_host else (group for group in whole.groups if group.vm in own)
+        luns = self._luns(pools)
+        vms = self._vms({lun.id for lun in luns})
+        vm_ids = {vm.id for vm in vms}
+        witness = self._witness(vm_ids)
         return Design(
             id=whole.id,
             label=whole.label,
             sites=self._own_sites(witness),
-            nodes=tuple(
-                node
-                if all(port.switch is None or port.switch in switches for port in node.ports)
-                else node.evolve(ports=tuple(port for port in node.ports if port.switch in switches))
-                for node in self._nodes
-            ),
+            nodes=tuple(map(self._node, self._nodes)),
             arrays=self._arrays,
             pools=pools,
-            luns=tuple(luns.values()),
+            luns=luns,
             vms=vms,
-            groups=change_by_class(groups, lambda group: on_nodes(group, self._node_ids)),
+            groups=self._groups(vm_ids),
             networks=tuple(map(self._network, networks_at(whole, self._home or ""))),
-            switches=tuple(
-                switch if switch.peer in switches else switch.evolve(peer=None) for switch in switches.values()
-            ),
-            san_links=tuple(
-                link.evolve(carried_by=None)
-                for link in whole.san_links
-                if link.node in self._node_ids and link.array in arrays
-            ),
+            switches=tuple(map(self._switch, self._switches)),
+            san_links=self._san_links(),
             witness=witness,
             witness_paths=self._witness_paths(witness),
             cluster=self._cluster(witness),
@@ -306,6 +304,41 @@ class _Site:
             network_layout=whole.network_layout,
             san=whole.san,
         )
+
+    def _node(self, node: Node) -> Node:
+        """A node with a cable to the other site keeps only the ports on its own site's switches."""
+        if all(port.switch is None or port.switch in self._switch_ids for port in node.ports):
+            return node
+        return node.evolve(ports=tuple(port for port in node.ports if port.switch in self._switch_ids))
+
+    def _switch(self, switch: Switch) -> Switch:
+        return switch if switch.peer in self._switch_ids else switch.evolve(peer=None)
+
+    def _san_links(self) -> tuple[SanLink, ...]:
+        own = (link for link in self._whole.san_links if link.node in self._node_ids and link.array in self._array_ids)
+        return tuple(link.evolve(carried_by=None) for link in own)
+
+    def _vms(self, lun_ids: set[str]) -> tuple[VirtualMachine, ...]:
+        """Return the VMs on the site's nodes, without their volumes at the other site."""
+        vms = []
+        for vm in self._whole.vms:
+            if vm.node not in self._node_ids:
+                continue
+            if lun_ids.issuperset(vm.luns):
+                vms.append(vm)
+            else:
+                vms.append(vm.evolve(luns=tuple(lun_id for lun_id in vm.luns if lun_id in lun_ids)))
+        return tuple(vms)
+
+    def _groups(self, vm_ids: set[str]) -> tuple[ResourceGroup, ...]:
+        if self._is_host:
+            return ()
+        groups = (group for group in self._whole.groups if group.vm in vm_ids)
+        return change_by_class(groups, lambda group: on_nodes(group, self._node_ids))
+
+    def _luns(self, pools: Iterable[StoragePool]) -> tuple[LunPair, ...]:
+        store_ids = self._array_ids | {pool.id for pool in pools}
+        return tuple(self._lun(lun) for lun in self._whole.luns if lun.r1.array in store_ids)
 
     def _lun(self, lun: LunPair) -> LunPair:
         return lun.evolve(r2=None, writable=None, consistency_group=None, csv=lun.csv and not self._is_host)

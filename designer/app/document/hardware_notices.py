@@ -12,7 +12,7 @@ from designer.editing.commands.network import SetSan
 from designer.editing.support.new_elements import ElementKind
 from designer.editing.undo.command import Command
 from designer.editing.undo.macro import MacroCommand
-from designer.model.array import ARRAY_MODEL_FIELDS, ArrayFamily
+from designer.model.array import ARRAY_MODEL_FIELDS, Array, ArrayFamily
 from designer.model.design import Design
 from designer.model.products import products_of, without_replication
 from designer.model.project import Project
@@ -24,13 +24,14 @@ _Run = Callable[[Command], object]
 
 
 def hardware_notice(before: Project, after: Project, shown: str, run: _Run) -> Notice | None:
-    old, new = (next((each for each in project.designs if each.id == shown), None) for project in (before, after))
+    old, new = _variant(before, shown), _variant(after, shown)
     if old is None or new is None or old is new or not old.nodes:
         return None
     others = [design for design in after.designs if design is not new]
     if has_other_product(old, new):
         return _product_notice(old, new, others, run)
-    return _node_notice(old, new, others, run) if old.node_ids < new.node_ids and new.vms else None
+    has_gained_nodes = old.node_ids < new.node_ids
+    return _node_notice(old, new, others, run) if has_gained_nodes and new.vms else None
 
 
 def has_other_product(old: Design, new: Design) -> bool:
@@ -39,42 +40,68 @@ def has_other_product(old: Design, new: Design) -> bool:
     return has_product and (platform_of(old).storage, old.san) != (platform_of(new).storage, new.san)
 
 
+def _variant(project: Project, design_id: str) -> Design | None:
+    return next((design for design in project.designs if design.id == design_id), None)
+
+
 def _product_notice(old: Design, new: Design, others: Sequence[Design], run: _Run) -> Notice | None:
+    """Tell what has changed, and offer the same for the other variants that still have the old arrays or protocol."""
+    notice = _changes_notice(old, new, has_other_variants=bool(others))
+    if notice is None or not new.arrays:
+        return notice
+    with_arrays = [design for design in others if design.arrays]
+    steps = _following_steps(old, new, with_arrays)
+    if not steps:
+        return notice
+    outdated_ids = {step.design_id for step in steps}
+    labels = tuple(design.label for design in with_arrays if design.id in outdated_ids)
+    hint = sentences(notice.hint, msg("Still on the old arrays or SAN protocol: {labels}.", labels=labels))
+    command = MacroCommand(steps, msg("Change the arrays and SAN protocol of {labels}", labels=labels))
+    return replace(notice, hint=hint, action_text=msg("Change them too"), action=partial(run, command))
+
+
+def _changes_notice(old: Design, new: Design, *, has_other_variants: bool) -> Notice | None:
+    """List the changes. If the product has forced another SAN protocol, that comes first, as a warning."""
     if not (lines := hardware_changes(old, new)):
         return None
     changes = reduce(sentences, (msg("{what}.", what=line) for line in lines))
-    if others:
+    if has_other_variants:
         changes = sentences(msg("Changed only in {label}.", label=new.label), changes)
-    notice = Notice(changes, NoticeSeverity.DONE, is_long=True)
-    if new.san is not old.san and new.arrays and (misfit := iscsi_misfit(platform_of(new).product)):
-        message = sentences(misfit, msg("The design now uses Fibre Channel."))
-        notice = replace(notice, message=message, severity=NoticeSeverity.WARNING, hint=changes)
-    gone = {array.family for array in old.arrays} - {array.family for array in new.arrays}
-    is_named = bool(gone) and any(array.family is not ArrayFamily.OTHER for array in new.arrays)
+    has_other_san = new.san is not old.san and bool(new.arrays)
+    if has_other_san and (misfit := iscsi_misfit(platform_of(new).product)):
+        warning = sentences(misfit, msg("The design now uses Fibre Channel."))
+        return Notice(warning, NoticeSeverity.WARNING, hint=changes, is_long=True)
+    return Notice(changes, NoticeSeverity.DONE, is_long=True)
+
+
+def _following_steps(old: Design, new: Design, others: Sequence[Design]) -> tuple[SetProperties | SetSan, ...]:
+    """Return the edits that give the other variants the new array model, and then the new SAN protocol."""
+    array_steps: list[SetProperties] = []
+    san_steps: list[SetSan] = []
+    for design in others:
+        outdated = _outdated_arrays(design, old, new)
+        for array in outdated:
+            values = tuple((array.id, field, getattr(new.arrays[0], field)) for field in ARRAY_MODEL_FIELDS)
+            array_steps.append(SetProperties(design.id, values))
+        follows_san = bool(outdated) or new.san is not old.san
+        if follows_san and design.san is not new.san and not iscsi_misfit(platform_of(design).product):
+            san_steps.append(SetSan(design.id, new.san))
+    return (*array_steps, *san_steps)
+
+
+def _outdated_arrays(design: Design, old: Design, new: Design) -> list[Array]:
+    """Return the arrays of another variant whose family the change has replaced, or that it now gives a name."""
+    if products_of(design):  # the arrays belong to its own product
+        return []
+    replaced = {array.family for array in old.arrays} - {array.family for array in new.arrays}
+    names_a_family = bool(replaced) and any(array.family is not ArrayFamily.OTHER for array in new.arrays)
     unnamed = without_replication(None).array
-    behind = [design for design in others if design.arrays and new.arrays]
-    steps: list[SetProperties | SetSan] = [
-        SetProperties(
-            design.id, tuple((array.id, field, getattr(new.arrays[0], field)) for field in ARRAY_MODEL_FIELDS)
-        )
-        for design in behind
-        if not products_of(design)  # otherwise the arrays belong to its own product
-        for array in design.arrays
-        if array.family in gone or (is_named and (array.family, array.model) == unnamed)
-    ]
-    renewed = {step.design_id for step in steps}
-    steps += [
-        SetSan(design.id, new.san)
-        for design in behind
-        if design.san is not new.san and (design.id in renewed or new.san is not old.san)
-        if not iscsi_misfit(platform_of(design).product)
-    ]
-    if not steps:
-        return notice
-    labels = tuple(design.label for design in behind if any(step.design_id == design.id for step in steps))
-    hint = sentences(notice.hint, msg("Still on the old arrays or SAN protocol: {labels}.", labels=labels))
-    command = MacroCommand(tuple(steps), msg("Change the arrays and SAN protocol of {labels}", labels=labels))
-    return replace(notice, hint=hint, action_text=msg("Change them too"), action=partial(run, command))
+    outdated = []
+    for array in design.arrays:
+        is_unnamed = (array.family, array.model) == unnamed
+        if array.family in replaced or (is_unnamed and names_a_family):
+            outdated.append(array)
+    return outdated
 
 
 def _node_notice(old: Design, new: Design, others: Sequence[Design], run: _Run) -> Notice | None:

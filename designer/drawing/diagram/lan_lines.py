@@ -1,4 +1,9 @@
-"""The LAN: one line for all routes between two sites, and a bus to the nodes of each site."""
+"""The LAN: one line for all routes between two sites, and a bus to the nodes of each site.
+
+The line crosses the gap between the sites and enters each at a gate on its edge. From the gate a bus runs above each
+row of nodes, with a drop to every node. Two routes are one line labelled "LAN 2 × 25 Gbit/s". If one of them is cut,
+each gets a lane of its own: lane 0 has the buses, and the others only join them.
+"""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
@@ -28,6 +33,7 @@ from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.legend import kind_name
 from designer.drawing.symbols.link import CORNER, LinkKind, line_marks
 from designer.model.defaults.typed_names import is_typed
+from designer.model.design import Design
 from designer.model.link import NetworkLink, NetworkRole
 from designer.planning.auto_layout import NODE_WIDTH, SITE_HEAD
 from designer.topology.carriers import carried_links
@@ -47,54 +53,92 @@ def wire_lan(wiring: LinkPainter) -> None:
             between.setdefault(frozenset((link.a, link.b)), []).append(link)
     for links in between.values():
         looks = {(link.id in wiring.revealed, wiring.is_down(link.id), wiring.waypoints(link.id)) for link in links}
-        for lane, shared in enumerate([links] if len(looks) == 1 else [[link] for link in links]):
-            _wire_line(wiring, shared, lane)
+        if len(looks) == 1:
+            _wire_line(wiring, links, lane=0)
+        else:
+            for lane, link in enumerate(links):
+                _wire_line(wiring, [link], lane)
 
 
 def _wire_line(wiring: LinkPainter, links: Sequence[NetworkLink], lane: int) -> None:
+    """Draw these routes as one line, which takes its id, health and waypoints from the first."""
     link = links[0]
-    roles = {role for each in links for network in each.networks for role in wiring.design.network(network).roles}
-    kind = LinkKind.HEARTBEAT if roles == {NetworkRole.HEARTBEAT} else LinkKind.LAN
-    stroke = wiring.stroke(kind, wiring.condition.health_of(link.id))
+
+    # Route the line between the sites, and on to the nodes.
     start, end = _network_ports(wiring, link, lane)
     if waypoints := wiring.waypoints(link.id):
         crossing = through(start, waypoints, end)
         wiring.router.take(crossing)
     else:
         crossing = wiring.router.route([(start, end)])
-    gates = [(site, start if site == link.a else end) for site in architecture_look(wiring.design).wired_sites(link)]
-    inner = [piece for site, gate in gates for piece in _bus(wiring, site, gate)] if lane == 0 else []
-    if lane and link.switches and start.side in LEVEL_SIDES:
-        inner = [_to_bus(wiring, site, gate) for site, gate in gates if wiring.design.nodes_in(site)]
-    for piece in inner:
-        wiring.router.take(piece)
+    inner_paths = _inner_paths(wiring, link, (start, end), lane)
+    for path in inner_paths:
+        wiring.router.take(path)
+
+    # Draw it. Inside the sites the LAN works even while the route is cut.
+    kind = _line_kind(wiring.design, links)
+    stroke = wiring.stroke(kind, wiring.condition.health_of(link.id))
     outline = rounded_polyline(crossing, CORNER)
-    to_nodes = tuple(mark for piece in inner for mark in _inner_marks(piece, wiring.stroke(kind, Health.UP)))
+    to_nodes = tuple(mark for path in inner_paths for mark in _inner_marks(path, wiring.stroke(kind, Health.UP)))
     marks = (*line_marks(outline, stroke), *to_nodes)
-    hint = msg("{items}", items=tuple(link_hint(each.name, each.rate_mbit, each.rtt_us) for each in links))
-    members = tuple(each.id for each in links) if links[1:] else ()
+    hint = msg("{items}", items=tuple(link_hint(route.name, route.rate_mbit, route.rtt_us) for route in links))
+    members = tuple(route.id for route in links) if len(links) > 1 else ()
     item = SceneItem(link.id, link.id, LINE_Z, marks, outline, bounds_of(marks), is_line=True, hint=hint)
     wiring.items.append(replace(item, to_nodes=to_nodes, members=members))
-    texts = _label_texts(links)
+
+    # Label it.
     is_cut = wiring.is_down(link.id) and not wiring.is_down(link.a, link.b)
-    rate = rate_text(sum(route.rate_mbit for route in links))  # for a name that is wider than the gap
-    texts = down_texts(texts[-1]) if is_cut else (*texts, rate)
-    captions: list[Message | str] = [route.name for route in links if is_typed(route.name)]
-    has_replication_label = carried_links(wiring.design) or architecture_look(wiring.design).arrow_link()
-    if lane == 0 and not has_replication_label and (distance := distance_text(wiring.design)):
-        captions.append(distance)
+    texts = _label_texts(links)
+    if is_cut:
+        texts = down_texts(texts[-1])
+    else:
+        texts += (rate_text(sum(route.rate_mbit for route in links)),)  # for a name that is wider than the gap
+    captions = _captions(wiring.design, links, lane)
     wiring.add_label(link.id, texts, crossing, role=stroke.role, cut=is_cut, captions=captions)
+
+
+def _inner_paths(
+    wiring: LinkPainter, link: NetworkLink, gates: tuple[LinkAnchor, LinkAnchor], lane: int
+) -> list[tuple[Point, ...]]:
+    """Return the paths by which the line goes on inside the sites."""
+    start, end = gates
+    joins_bus = bool(link.switches) and start.side in LEVEL_SIDES
+    paths: list[tuple[Point, ...]] = []
+    for site_id in architecture_look(wiring.design).wired_sites(link):
+        gate = start if site_id == link.a else end
+        if lane == 0:
+            paths += _bus(wiring, site_id, gate)
+        elif joins_bus and wiring.design.nodes_in(site_id):
+            paths.append(_to_bus(wiring, site_id, gate))
+    return paths
+
+
+def _line_kind(design: Design, links: Sequence[NetworkLink]) -> LinkKind:
+    roles: set[NetworkRole] = set()
+    for link in links:
+        for network_id in link.networks:
+            roles.update(design.network(network_id).roles)
+    return LinkKind.HEARTBEAT if roles == {NetworkRole.HEARTBEAT} else LinkKind.LAN
+
+
+def _captions(design: Design, links: Sequence[NetworkLink], lane: int) -> list[Message | str]:
+    """Return the typed names of the routes, and the distance unless the label of replication gives it."""
+    captions: list[Message | str] = [route.name for route in links if is_typed(route.name)]
+    has_replication_label = carried_links(design) or architecture_look(design).arrow_link()
+    if lane == 0 and not has_replication_label and (distance := distance_text(design)):
+        captions.append(distance)
+    return captions
 
 
 def _label_texts(links: Sequence[NetworkLink]) -> tuple[Message | str, ...]:
     """``LAN 2 × 25 Gbit/s``, or the total of unequal routes; then shorter forms, down to the name."""
-    name = kind_name(LinkKind.LAN) if links[1:] else links[0].name
+    is_single = len(links) == 1
+    name = links[0].name if is_single else kind_name(LinkKind.LAN)
     rates = [link.rate_mbit for link in links]
-    total = msg("{name} · {facts}", name=name, facts=rate_text(sum(rates)))
-    if not links[1:] or len(set(rates)) > 1:
-        return total, name
-    each = msg("{n}\u00a0× {facts}", n=len(links), facts=rate_text(rates[0]))
-    return msg("LAN {routes}", routes=each), each, name
+    if is_single or len(set(rates)) > 1:
+        return msg("{name} · {facts}", name=name, facts=rate_text(sum(rates))), name
+    routes = msg("{n}\u00a0× {facts}", n=len(links), facts=rate_text(rates[0]))
+    return msg("LAN {routes}", routes=routes), routes, name
 
 
 def _network_ports(wiring: LinkPainter, link: NetworkLink, lane: int) -> tuple[LinkAnchor, LinkAnchor]:

@@ -1,4 +1,9 @@
-"""The display state of replication between two clusters in a simulation: the arrows and the sites' roles."""
+"""The display state of replication between two clusters in a simulation: the arrows and the sites' roles.
+
+Each replicated VM belongs to the arrow that leaves the site with its valid copy. While a planned failover has moved
+two of five VMs, an arrow for three points to the standby site, and one for two points back. An unplanned failover ends
+a VM's replication until it is reversed, so that VM belongs to neither arrow.
+"""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -17,27 +22,23 @@ from designer.replica.clusters import Clusters, clusters_of
 def with_replica(
     shown: DisplayState, design: Design, state: ClusterState, intervals: Iterable[Interval]
 ) -> DisplayState:
-    """Add the standby's witness, the arrows and the roles.
-
-    An unplanned failover ends a VM's replication until it is reversed.
-    """
+    """Add the standby's witness, the arrows and the roles."""
     if (replica := state.replica) is None:
         return shown
-    if (witness := replica.standby_witness) is not None and witness.health is PartHealth.DOWN:
-        health = Health.OFF if witness.is_switched_off else Health.DOWN
-        shown = replace(shown, health={**shown.health, standby_key(witness.id): health})
+    shown = _with_standby_witness(shown, replica)
     clusters = clusters_of(design)
+
+    # Sort the VMs by the direction in which they replicate.
     replicated = {vm.id for vm in clusters.replicated}
     at_primary = replicated.difference(replica.at_standby)
-    forth, back = at_primary.difference(replica.unreversed), set(replica.at_standby).difference(replica.unreversed)
+    forth = at_primary.difference(replica.unreversed)
+    back = set(replica.at_standby).difference(replica.unreversed)
     arrived = {vm_id for vm_id in replicated if shown.vms[vm_id].node in clusters.standby.node_ids}
-    writing = {vm_id for vm_id, vm in shown.vms.items() if vm.status is VmStatus.RUNNING}
-    leaving = {vm.id for vm in state.vms if vm.is_held_off or vm.condition is VmCondition.STOPPING}
-    if state.procedure_of(REPLICA) is None:
-        writing.difference_update(replica.copying)  # their initial replication is interrupted
-    idle = ReplicaArrow(clusters.has_path and _both_ends_work(clusters, shown), note=_note(replica, intervals))
 
     # A VM that leaves sends its last changes, until its replication is reversed.
+    writing = _writing_vms(shown, state, replica)
+    leaving = {vm.id for vm in state.vms if vm.is_held_off or vm.condition is VmCondition.STOPPING}
+    idle = ReplicaArrow(clusters.has_path and _both_ends_work(clusters, shown), note=_note(replica, intervals))
     arrow = _sent_by(idle, replica, forth & (writing | (leaving - arrived)))
     arrow = replace(arrow, vms=len(forth) if arrow.is_sending or back else None)
     reverse = _sent_by(idle, replica, back & (writing | (leaving & arrived)))
@@ -45,9 +46,7 @@ def with_replica(
 
     # After an unplanned failover of all VMs, the arrow keeps the direction that it last had.
     is_only_reversed = not forth and bool(back or at_primary)
-    staying = {
-        vm_id for vm_id in at_primary if not replica.unreversed or shown.vms[vm_id].status is not VmStatus.FAILED
-    }
+    staying = _staying_vms(shown, replica, at_primary)
     return replace(
         shown,
         replica=reverse if is_only_reversed else arrow,
@@ -62,6 +61,28 @@ def with_backlog_of(state: ClusterState, later: ClusterState) -> ClusterState:
     if now is None or then is None or not (now.behind and then.behind):
         return state
     return evolve(state, replica=evolve(now, backlog_mb=then.backlog_mb))
+
+
+def _with_standby_witness(shown: DisplayState, replica: ReplicaState) -> DisplayState:
+    witness = replica.standby_witness
+    if witness is None or witness.health is not PartHealth.DOWN:
+        return shown
+    health = Health.OFF if witness.is_switched_off else Health.DOWN
+    return replace(shown, health={**shown.health, standby_key(witness.id): health})
+
+
+def _writing_vms(shown: DisplayState, state: ClusterState, replica: ReplicaState) -> set[str]:
+    """Return the VMs that run, except those whose initial replication is interrupted."""
+    running = {vm_id for vm_id, vm in shown.vms.items() if vm.status is VmStatus.RUNNING}
+    is_transferring = state.procedure_of(REPLICA) is not None
+    return running if is_transferring else running.difference(replica.copying)
+
+
+def _staying_vms(shown: DisplayState, replica: ReplicaState, at_primary: set[str]) -> set[str]:
+    """Return the VMs that keep the primary site in production. After an unplanned failover, failed ones do not."""
+    if not replica.unreversed:
+        return at_primary
+    return {vm_id for vm_id in at_primary if shown.vms[vm_id].status is not VmStatus.FAILED}
 
 
 def _sent_by(arrow: ReplicaArrow, replica: ReplicaState, writers: set[str]) -> ReplicaArrow:

@@ -65,6 +65,8 @@ def port(rect: Rect, side: Side, share: float = 0.5) -> LinkAnchor:
 
 _Piece = tuple[float, float, float, float]
 """Bounding box of a segment: left, top, right, bottom."""
+_Segment = tuple[_Piece, Point, Point]
+"""A segment of a path: its bounding box and its ends."""
 _Obstacle = tuple[float, float, float, float, Rect]
 _Channels = tuple[Sequence[float], Sequence[float]]
 """Coordinates available to vertical segments, and to horizontal ones."""
@@ -76,7 +78,8 @@ class LinkRouter:
     def __init__(self, obstacles: Sequence[Rect], sites: Sequence[Rect] = ()) -> None:
         """Links may cross the edges of ``sites`` but not follow them, and prefer the middle of a gap between sites."""
         self._boxes = [(rect.x, rect.y, rect.right, rect.bottom, rect) for rect in obstacles]
-        self._taken: list[tuple[_Piece, tuple[tuple[_Piece, Point, Point], ...]]] = []
+        self._taken: list[tuple[_Piece, tuple[_Segment, ...]]] = []
+        """The reserved paths, each as its bounding box and its segments."""
         across = tuple((site.x, site.right) for site in sites)
         down = tuple((site.y, site.bottom) for site in sites)
         self._sites = tuple(sites)
@@ -241,21 +244,30 @@ class LinkRouter:
         return cost
 
     def _piece_cost(self, a: Point, b: Point) -> float:
-        cost, box, is_upright, is_level = 0.0, _box(a, b), a.x == b.x, a.y == b.y
-        left, top, right, bottom = box[0] - _CLOSE, box[1] - _CLOSE, box[2] + _CLOSE, box[3] + _CLOSE
-        for frame, pieces in self._taken:
-            if left > frame[2] or right < frame[0] or top > frame[3] or bottom < frame[1]:
+        """Return the cost of the reserved segments that the segment from ``a`` to ``b`` crosses or runs beside.
+
+        This is the router's innermost loop, so the comparisons of boxes are written out instead of being called.
+        """
+        left, top, right, bottom = box = _box(a, b)
+        is_upright, is_level = left == right, top == bottom
+        # Only what comes within these bounds can cost anything.
+        min_x, max_x = left - _CLOSE, right + _CLOSE
+        min_y, max_y = top - _CLOSE, bottom + _CLOSE
+        cost = 0.0
+        for (path_left, path_top, path_right, path_bottom), segments in self._taken:
+            if path_right < min_x or path_left > max_x or path_bottom < min_y or path_top > max_y:
                 continue
-            for other, c, d in pieces:
-                x, y, x2, y2 = other
-                if left > x2 or right < x or top > y2 or bottom < y:
+            for other, c, d in segments:
+                other_left, other_top, other_right, other_bottom = other
+                if other_right < min_x or other_left > max_x or other_bottom < min_y or other_top > max_y:
                     continue
-                if (is_upright and y == y2) or (is_level and x == x2):  # perpendicular: comparing the boxes is enough
-                    if box[0] < x2 and box[2] > x and box[1] < y2 and box[3] > y:
-                        cost += _CROSSING_COST
-                elif (apart := _parallel_gap(box, other)) < _CLOSE:
-                    cost += _SHARED_COST if apart < _NEAR else _CLOSE_COST
-                elif box[0] < x2 and box[2] > x and box[1] < y2 and box[3] > y and _intersect(a, b, c, d):
+                is_perpendicular = (is_upright and c.y == d.y) or (is_level and c.x == d.x)
+                if not is_perpendicular and (gap := _parallel_gap(box, other)) < _CLOSE:
+                    cost += _SHARED_COST if gap < _NEAR else _CLOSE_COST
+                    continue
+                boxes_overlap = left < other_right and right > other_left and top < other_bottom and bottom > other_top
+                # At a right angle, segments cross whenever their boxes overlap.
+                if boxes_overlap and (is_perpendicular or _intersect(a, b, c, d)):
                     cost += _CROSSING_COST
         return cost
 
@@ -348,7 +360,7 @@ def _strips(obstacles: Iterable[tuple[float, float, _Obstacle]]) -> dict[int, li
     return strips
 
 
-def _pieces_of(points: tuple[Point, ...]) -> tuple[_Piece, tuple[tuple[_Piece, Point, Point], ...]]:
+def _pieces_of(points: tuple[Point, ...]) -> tuple[_Piece, tuple[_Segment, ...]]:
     """Return the bounding box of a path, and its segments with their boxes."""
     return _frame(points), tuple((_box(a, b), a, b) for a, b in pairwise(points))
 

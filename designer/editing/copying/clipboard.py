@@ -21,7 +21,7 @@ from designer.editing.layout import bounds
 from designer.editing.support.lookups import in_design, in_listing_order, shortened
 from designer.editing.support.naming import shared_ids
 from designer.editing.support.variant_labels import with_following_label
-from designer.editing.support.volumes import is_shared
+from designer.editing.support.volumes import exclusive_luns
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.array import LunPair
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
@@ -46,12 +46,14 @@ def copy(design: Design, element_ids: Iterable[str]) -> str:
 def cut(design: Design, element_ids: Iterable[str]) -> str:
     """Serialize like :func:`copy`, adding the VMs of nodes and the LUN copies on arrays."""
     chosen = set(in_listing_order(design, element_ids))
-    bare, whole = _with_dependants(design, chosen), _with_dependants(design, _with_hosted_vms(design, chosen))
-    whole |= {arrow.id for arrow in design.shown_arrows if {arrow.a, arrow.b} & whole}
-    document = _document(design, whole)
-    others = (lun for lun in design.luns if lun.id not in whole)
-    halves = [lun for lun in others if whole.intersection(lun_copy.array for lun_copy in lun.copies)]
-    document |= {"along": sorted(whole - bare), "halves": [_to_json(lun) for lun in halves]}
+    as_copied = _with_dependants(design, chosen)
+    removed = _with_dependants(design, _with_hosted_vms(design, chosen))
+    removed |= {arrow.id for arrow in design.shown_arrows if {arrow.a, arrow.b} & removed}
+    losing_a_copy = [lun for lun in design.luns if lun.id not in removed and lun.arrays & removed]
+
+    document = _document(design, removed)
+    document["along"] = sorted(removed - as_copied)
+    document["halves"] = [_to_json(lun) for lun in losing_a_copy]
     return json.dumps(document, ensure_ascii=False, sort_keys=True)
 
 
@@ -171,22 +173,34 @@ def _with_hosted_vms(design: Design, ids: set[str]) -> set[str]:
 
 
 def _with_dependants(design: Design, ids: set[str]) -> set[str]:
-    closure = set(ids)
+    """Add what is copied together with these elements. Each step builds on the earlier ones."""
+    copied = ids | _site_contents(design, ids)
+    copied |= exclusive_luns(design, copied)
+    copied |= {group.id for group in design.groups if group.vm in copied}
+    copied |= _attached_links(design, copied)
+    # One end brings a link along, but an arrow needs both.
+    copied |= {arrow.id for arrow in design.shown_arrows if {arrow.a, arrow.b} <= copied}
+    return copied
+
+
+def _site_contents(design: Design, ids: set[str]) -> set[str]:
+    """Return the members of the sites among the ids, and the VMs on their nodes."""
+    contents: set[str] = set()
     for site in design.sites:
         if site.id in ids:
-            closure |= set(bounds.members_of(design, site.id))
-            closure |= {vm.id for node in design.nodes_in(site.id) for vm in design.vms_on(node.id)}
-    for vm in design.vms:
-        if vm.id in closure:
-            shared = {lun_id for other in design.vms if other.id not in closure for lun_id in other.luns}
-            closure |= {lun_id for lun_id in set(vm.luns) - shared if not is_shared(design, design.lun(lun_id))}
-    closure |= {group.id for group in design.groups if group.vm in closure}
-    closure |= {link.id for link in design.san_links if {link.node, link.array} & closure}
-    closure |= {link.id for link in design.replication_links if {link.a, link.b} & closure}
-    closure |= {link.id for link in design.network_links if {link.a, link.b} & closure}
-    if design.witness is not None and design.witness.id in closure:
-        closure |= {path.id for path in design.witness_paths}
-    return closure | {arrow.id for arrow in design.shown_arrows if {arrow.a, arrow.b} <= closure}
+            contents.update(bounds.members_of(design, site.id))
+            for node in design.nodes_in(site.id):
+                contents.update(vm.id for vm in design.vms_on(node.id))
+    return contents
+
+
+def _attached_links(design: Design, ids: set[str]) -> set[str]:
+    links = {link.id for link in design.san_links if {link.node, link.array} & ids}
+    links |= {link.id for link in design.replication_links if {link.a, link.b} & ids}
+    links |= {link.id for link in design.network_links if {link.a, link.b} & ids}
+    if design.witness is not None and design.witness.id in ids:
+        links |= {path.id for path in design.witness_paths}
+    return links
 
 
 def _used_by(design: Design, ids: set[str]) -> set[str]:

@@ -23,7 +23,7 @@ from typing import TypeVar
 
 from designer.base.frozen import Frozen
 from designer.editing.support.lookups import element_of
-from designer.editing.support.volumes import is_shared
+from designer.editing.support.volumes import exclusive_luns
 from designer.model.array import LunPair
 from designer.model.design import COLLECTIONS, Design
 from designer.model.link import NetworkLink, ReplicationLink
@@ -92,46 +92,63 @@ def _has_local_paths(design: Design) -> bool:
 def _closure(design: Design, element_ids: tuple[str, ...]) -> set[str]:
     """Return the ids with the transitive closure of their dependants."""
     gone = {element_of(design, element_id).id for element_id in element_ids}
-    size = -1
-    while size != len(gone):
-        size = len(gone)
-        gone |= _dependants(design, gone)
+    while further := _dependants(design, gone) - gone:
+        gone |= further
     return gone
 
 
 def _dependants(design: Design, gone: set[str]) -> set[str]:
-    dependants = {node.id for node in design.nodes if node.site in gone}
-    dependants |= {array.id for array in design.arrays if array.site in gone}
-    dependants |= {switch.id for switch in design.switches if switch.site in gone}
-    dependants |= {pool.id for pool in design.pools if pool.site in gone}
-    dependants |= {link.id for link in design.replication_links if {link.a, link.b} & gone}
-    dependants |= {link.id for link in design.replication_links if _loses_all_routes(design, link, gone)}
-    dependants |= {link.id for link in design.network_links if {link.a, link.b} & gone}
-    dependants |= {link.id for link in design.san_links if {link.node, link.array, link.carried_by} & gone}
-    dependants |= {mediator.id for mediator in design.mediators if mediator.site in gone}
-    dependants |= {path.id for path in design.witness_paths if path.site in gone or _paths_go(design, gone)}
-    dependants |= {group.id for group in design.groups if group.vm in gone}
-    dependants |= {lun.id for lun in design.luns if lun.arrays <= gone}
-    if all(node.id in gone for node in design.nodes):
-        dependants |= {vm.id for vm in design.vms}
-    boxes = gone.intersection(box.id for box in design.boxes)
-    dependants |= {arrow.id for arrow in design.arrows if {arrow.a, arrow.b} & boxes}
-    dependants |= _orphaned_luns(design, gone)
-    if design.witness is not None and {design.witness.site, design.witness.array} & gone:
-        dependants.add(design.witness.id)
-    return dependants
+    """Return the elements that cannot stay without the removed ones. Their own dependants are not included."""
+    return (
+        _lost_equipment(design, gone)
+        | _lost_links(design, gone)
+        | _lost_workload(design, gone)
+        | _lost_witness_parts(design, gone)
+        | _lost_arrows(design, gone)
+    )
+
+
+def _lost_equipment(design: Design, gone: set[str]) -> set[str]:
+    kinds = (design.nodes, design.arrays, design.switches, design.pools, design.mediators)
+    return {element.id for elements in kinds for element in elements if element.site in gone}
+
+
+def _lost_links(design: Design, gone: set[str]) -> set[str]:
+    lost = {link.id for link in design.network_links if {link.a, link.b} & gone}
+    lost |= {link.id for link in design.san_links if {link.node, link.array, link.carried_by} & gone}
+    for link in design.replication_links:
+        if {link.a, link.b} & gone or _loses_all_routes(design, link, gone):
+            lost.add(link.id)
+    return lost
+
+
+def _lost_workload(design: Design, gone: set[str]) -> set[str]:
+    lost = exclusive_luns(design, gone)
+    lost |= {lun.id for lun in design.luns if lun.arrays <= gone}
+    lost |= {group.id for group in design.groups if group.vm in gone}
+    # While a node remains, the VMs move to it.
+    if design.node_ids <= gone:
+        lost |= {vm.id for vm in design.vms}
+    return lost
+
+
+def _lost_witness_parts(design: Design, gone: set[str]) -> set[str]:
+    paths_lead_nowhere = _paths_go(design, gone)
+    lost = {path.id for path in design.witness_paths if paths_lead_nowhere or path.site in gone}
+    witness = design.witness
+    if witness is not None and {witness.site, witness.array} & gone:
+        lost.add(witness.id)
+    return lost
+
+
+def _lost_arrows(design: Design, gone: set[str]) -> set[str]:
+    removed_boxes = gone.intersection(box.id for box in design.boxes)
+    return {arrow.id for arrow in design.arrows if {arrow.a, arrow.b} & removed_boxes}
 
 
 def _loses_all_routes(design: Design, link: ReplicationLink, gone: set[str]) -> bool:
     routes = carriers_of(design, link.evolve(carried_by=None)) + carriers_of(design, link)
     return is_on_routes(design, link) and all(route.id in gone for route in routes)
-
-
-def _orphaned_luns(design: Design, gone: set[str]) -> set[str]:
-    """Return the LUNs that only removed VMs use."""
-    used = {lun_id for vm in design.vms if vm.id not in gone for lun_id in vm.luns}
-    left = {lun_id for vm in design.vms if vm.id in gone for lun_id in vm.luns} - used
-    return {lun_id for lun_id in left if not is_shared(design, design.lun(lun_id))}
 
 
 def _paths_go(design: Design, gone: set[str]) -> bool:

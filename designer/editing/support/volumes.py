@@ -21,6 +21,13 @@ def is_shared(design: Design, lun: LunPair) -> bool:
     return lun.csv and product_of(design, lun).uses_csv
 
 
+def exclusive_luns(design: Design, element_ids: set[str]) -> set[str]:
+    """Return the LUNs that only the VMs among these elements use. A shared CSV is never one of them."""
+    used_by_them = {lun_id for vm in design.vms if vm.id in element_ids for lun_id in vm.luns}
+    used_by_others = {lun_id for vm in design.vms if vm.id not in element_ids for lun_id in vm.luns}
+    return {lun_id for lun_id in used_by_them - used_by_others if not is_shared(design, design.lun(lun_id))}
+
+
 def is_out_of_reach(design: Design, lun: LunPair, site_id: str) -> bool:
     """Whether the volume belongs to the other cluster of two."""
     return site_id not in editing_of(design).sites_using(lun)

@@ -352,30 +352,43 @@ _down_inputs = attrgetter(
 
 def down_of(state: ClusterState) -> Down:
     """Return the state's failed components."""
-    gone = PartHealth.DOWN
+    nodes = state.nodes
     return Down(
-        nodes=frozenset(node.id for node in state.nodes if node.condition is NodeCondition.DOWN),
-        arrays=frozenset(array.id for array in state.arrays if array.health is gone),
-        sites=frozenset(site.id for site in state.sites if site.health is gone),
-        links=frozenset((*(link.id for link in state.links if link.health is gone), *state.silent)),
-        fabrics=frozenset(fabric.site for fabric in state.fabrics if fabric.condition is FabricCondition.LOST),
-        paths=frozenset(fabric.site for fabric in state.fabrics if fabric.condition is FabricCondition.DEGRADED),
-        nics=frozenset((node.id, network) for node in state.nodes for network in node.lost_nics),
-        enablers=frozenset(node.id for node in state.nodes if not node.enabler),
-        drives=frozenset(node.id for node in state.nodes if node.lost_drive),
-        unrebuilt=frozenset(node.id for node in state.nodes if node.unrebuilt),
-        stale=frozenset(node.id for node in state.nodes if node.missed_us),
-        maintenance=frozenset(node.id for node in state.nodes if node.in_maintenance),
-        pools=frozenset(state.pools_offline),
+        nodes=frozenset(node.id for node in nodes if node.condition is NodeCondition.DOWN),
+        nics=frozenset((node.id, network) for node in nodes for network in node.lost_nics),
+        enablers=frozenset(node.id for node in nodes if not node.enabler),
+        # The network
+        sites=_failed_ids(state.sites),
+        links=_failed_ids(state.links).union(state.silent),
         switches=frozenset(state.switches_down),
+        # Arrays, and the hosts' paths to them
+        arrays=_failed_ids(state.arrays),
+        fabrics=_sites_with(state.fabrics, FabricCondition.LOST),
+        paths=_sites_with(state.fabrics, FabricCondition.DEGRADED),
         swaps=frozenset(state.no_swap),
+        # Pools, and the nodes' drives in them
+        pools=frozenset(state.pools_offline),
+        drives=frozenset(node.id for node in nodes if node.lost_drive),
+        unrebuilt=frozenset(node.id for node in nodes if node.unrebuilt),
+        stale=frozenset(node.id for node in nodes if node.missed_us),
+        maintenance=frozenset(node.id for node in nodes if node.in_maintenance),
+        # The witness and the mediator
+        witness=state.witness is not None and state.witness.health is PartHealth.DOWN,
+        witness_side=frozenset(state.witness_side),
+        share_host=state.share_host,
         first=frozenset(state.first),
         mediator=state.mediator_down,
         mediator_missed=state.mediator_missed,
-        witness_side=frozenset(state.witness_side),
-        share_host=state.share_host,
-        witness=state.witness is not None and state.witness.health is gone,
     )
+
+
+def _failed_ids(parts: tuple[PartState, ...]) -> frozenset[str]:
+    failed = PartHealth.DOWN
+    return frozenset([part.id for part in parts if part.health is failed])
+
+
+def _sites_with(fabrics: tuple[FabricState, ...], condition: FabricCondition) -> frozenset[str]:
+    return frozenset([fabric.site for fabric in fabrics if fabric.condition is condition])
 
 
 def _initial_quorum(plan: Plan) -> QuorumState:

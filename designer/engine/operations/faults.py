@@ -12,7 +12,16 @@ from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.link import FABRIC, PART, FabricTrigger, PartTrigger
 from designer.engine.kernel.machines.node import NodeTrigger
 from designer.engine.kernel.machines.witness import WITNESS
-from designer.engine.kernel.state import ON_A_NODE, FabricState, NodeCondition, NodeState, PartState, Phase, VmCondition
+from designer.engine.kernel.state import (
+    ON_A_NODE,
+    FabricState,
+    NodeCondition,
+    NodeState,
+    PartState,
+    Phase,
+    VmCondition,
+    VmState,
+)
 from designer.engine.narration.faults import explain_fault, explain_node_crash, explain_path_failover, explain_repair
 from designer.engine.narration.quorum import explain_race
 from designer.engine.operations.administration import MANUAL_OPERATIONS, resume_pair, stop_pair
@@ -25,11 +34,15 @@ from designer.storage.path_failover import path_changes, path_pause_us
 from designer.topology.down import Down
 from designer.topology.links import nodes_without_uplink
 
+_QUORUM_ACTIONS = frozenset({LossKind.QUORUM, LossKind.PREVENT_QUORUM})
+
 
 def fail(context: EventContext, losses: tuple[Loss, ...]) -> None:
     """Fail all ``losses`` at the same instant; VMs on failed nodes go down with them."""
-    before, was_down = contact(context), context.down
+    contact_before, was_down = contact(context), context.down
     down = newly_down(context.plan.design, context.down, losses)
+
+    # 1. Take down the nodes, the other components, and the VMs on those nodes.
     for node_id in sorted(down.nodes):
         context.node_does(node_id, NodeTrigger.CRASH)
     _forget_switched_off(context, down.nodes)
@@ -44,17 +57,15 @@ def fail(context: EventContext, losses: tuple[Loss, ...]) -> None:
     lost = [vm for vm in context.state.vms if vm.node in down.nodes and vm.condition in ON_A_NODE]
     for vm in lost:
         context.crash(vm.id)
-    manual = tuple(loss for loss in losses if loss.kind in MANUAL_OPERATIONS)
+
+    # 2. Record the faults. An administrator's action records itself.
     for loss in losses:
-        if loss in manual:
-            continue
-        if loss.kind is LossKind.RACE:
-            _record_race(context, loss.id, begins=True)
-            continue
-        narration = explain_fault(describe(context.plan.design, ((loss,),)))
-        after = "down" if loss.quality is None else "degraded"
-        context.record(narration, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before="up", after=after)
+        if loss.kind not in MANUAL_OPERATIONS:
+            _record_fault(context, loss)
+
+    # 3. Apply and record what follows at once.
     cause = context.cause
+    manual = tuple(loss for loss in losses if loss.kind in MANUAL_OPERATIONS)
     for loss in context.with_same_cause(manual):
         stop_pair(context, loss)
     record_without_room(context, down)
@@ -64,59 +75,91 @@ def fail(context: EventContext, losses: tuple[Loss, ...]) -> None:
     context.cause = cause
     _fail_over_paths(context, was_down)
     context.cause = cause
-    for vm in context.with_same_cause(lost):
-        narration = explain_node_crash(
-            context.plan.name(vm.id), context.plan.name(vm.node), is_vm=context.plan.is_vm(vm.id)
-        )
-        context.record(narration, phase=Phase.DETECT, subject=vm.id, before=vm.condition.value, after="failed")
-    _follow_up(context, contact_changed=contact(context) != before)
+    _record_crashed_vms(context, lost)
+    _follow_up(context, contact_changed=contact(context) != contact_before)
 
 
 def repair(context: EventContext, losses: tuple[Loss, ...]) -> None:
     """Repair all ``losses`` at the same instant; nodes start and try to join."""
-    before, cut = contact(context), nodes_without_uplink(context.plan.design, context.down)
-    down = newly_up(context.plan.design, context.down, losses)
-    awake = frozenset(node.id for node in context.state.nodes if node.condition is not NodeCondition.DOWN)
-    for node_id in sorted(down.nodes):
+    contact_before = contact(context)
+    had_no_uplink = nodes_without_uplink(context.plan.design, context.down)
+    repaired = newly_up(context.plan.design, context.down, losses)
+
+    # 1. Bring back the nodes and the other components.
+    is_node_admitted = _start_nodes(context, repaired.nodes, losses)
+    change_components(context, repaired, PartTrigger.REPAIR)
+    better = restore(context, losses)
+    _change_adapters(context, repaired, lost=False)
+    change_drives(context, repaired, lost=False)
+    _switch_services(context, repaired.enablers | repaired.nodes, running=True)
+    _change_swaps(context, repaired, fail=False)
+    _change_race(context, repaired, begins=False)
+    _change_fabrics(context, repaired, whole=FabricTrigger.REPAIR_ALL, path=FabricTrigger.REPAIR_PATH)
+    repair_resources(context, losses)
+
+    # 2. Record the repairs. An administrator's action records itself.
+    for loss in losses:
+        if loss.kind not in MANUAL_OPERATIONS and loss.kind not in _QUORUM_ACTIONS:
+            _record_repair(context, loss)
+
+    # 3. Apply and record what follows at once.
+    evaluate_links(context, better)
+    reconnect_vms(context, had_no_uplink)
+    for loss in losses:
+        if loss.kind in MANUAL_OPERATIONS:
+            resume_pair(context, loss)
+
+    # 4. Let the cluster react, and only then force quorum.
+    forced = [loss.id for loss in losses if loss.kind is LossKind.QUORUM]
+    if len(forced) < len(losses):
+        _follow_up(context, contact_changed=contact(context) != contact_before or is_node_admitted)
+    for node_id in forced:
+        force(context, node_id)
+
+
+def _start_nodes(context: EventContext, node_ids: frozenset[str], losses: tuple[Loss, ...]) -> bool:
+    """Start the repaired nodes, and those that the ``losses`` start with prevent quorum.
+
+    Return whether a node is no longer held back, by prevent quorum or by its quarantine.
+    """
+    were_running = frozenset(node.id for node in context.state.nodes if node.condition is not NodeCondition.DOWN)
+    for node_id in sorted(node_ids):
         context.node_does(node_id, NodeTrigger.START)
-    _forget_switched_off(context, down.nodes)
-    freed = tuple(node for node in context.state.nodes if node.id in down.nodes and node.joins_only)
+    _forget_switched_off(context, node_ids)
+    freed = [node for node in context.state.nodes if node.id in node_ids and node.joins_only]
     for node in freed:
         context.put_node(replace(node, joins_only=False))
-    joining = tuple(loss for loss in losses if loss.kind is LossKind.PREVENT_QUORUM)
-    for loss in joining:
-        start_to_join(context, loss.id)
-    let_in = _clear_quarantine(context, down.nodes & awake)
-    change_components(context, down, PartTrigger.REPAIR)
-    better = restore(context, losses)
-    _change_adapters(context, down, lost=False)
-    change_drives(context, down, lost=False)
-    _switch_services(context, down.enablers | down.nodes, running=True)
-    _change_swaps(context, down, fail=False)
-    _change_race(context, down, begins=False)
-    _change_fabrics(context, down, whole=FabricTrigger.REPAIR_ALL, path=FabricTrigger.REPAIR_PATH)
-    repair_resources(context, losses)
-    forced = tuple(loss for loss in losses if loss.kind is LossKind.QUORUM)
-    manual = tuple(loss for loss in losses if loss.kind in MANUAL_OPERATIONS)
     for loss in losses:
-        if loss in forced or loss in manual or loss in joining:
-            continue
-        if loss.kind is LossKind.RACE:
-            _record_race(context, loss.id, begins=False)
-            continue
-        narration = explain_repair(describe(context.plan.design, ((loss,),)))
-        before_it = "down" if loss.quality is None else "degraded"
-        context.record(
-            narration, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before=before_it, after="up"
-        )
-    evaluate_links(context, better)
-    reconnect_vms(context, cut)
-    for loss in manual:
-        resume_pair(context, loss)
-    if len(forced) < len(losses):
-        _follow_up(context, contact_changed=contact(context) != before or bool(freed) or let_in)
-    for loss in forced:
-        force(context, loss.id)
+        if loss.kind is LossKind.PREVENT_QUORUM:
+            start_to_join(context, loss.id)
+    has_ended_quarantine = _clear_quarantine(context, node_ids & were_running)
+    return bool(freed) or has_ended_quarantine
+
+
+def _record_fault(context: EventContext, loss: Loss) -> None:
+    if loss.kind is LossKind.RACE:
+        _record_race(context, loss.id, begins=True)
+        return
+    narration = explain_fault(describe(context.plan.design, ((loss,),)))
+    after = "down" if loss.quality is None else "degraded"
+    context.record(narration, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before="up", after=after)
+
+
+def _record_repair(context: EventContext, loss: Loss) -> None:
+    if loss.kind is LossKind.RACE:
+        _record_race(context, loss.id, begins=False)
+        return
+    narration = explain_repair(describe(context.plan.design, ((loss,),)))
+    before = "down" if loss.quality is None else "degraded"
+    context.record(narration, phase=Phase.DETECT, subject=loss.element or loss.kind.value, before=before, after="up")
+
+
+def _record_crashed_vms(context: EventContext, vms: list[VmState]) -> None:
+    """Record the VMs that went down with their node. ``vms`` are their states before the crash."""
+    plan = context.plan
+    for vm in context.with_same_cause(vms):
+        narration = explain_node_crash(plan.name(vm.id), plan.name(vm.node), is_vm=plan.is_vm(vm.id))
+        context.record(narration, phase=Phase.DETECT, subject=vm.id, before=vm.condition.value, after="failed")
 
 
 def _fail_over_paths(context: EventContext, before: Down) -> None:

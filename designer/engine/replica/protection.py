@@ -187,28 +187,48 @@ class Protection:
     def follow(self) -> None:
         """Tell what has changed for the replicas."""
         self._advance()
-        run, before, situation = self._run, self._sending, ReplicaSituation.of(self._run)
-        self.reachable, self._sending = situation.reaching, evolve(self._load, link_mbit=situation.link_mbit)
-        is_new_rate = self._sending != before
-        is_outrun = self._sending.link_mbit < self._load.link_mbit and not self._sending.keeps_up
-        vms = (run.vm(vm.id) for vm in run.clusters.copied if vm.id not in situation.without_replica)
-        serving = [vm.id for vm in vms if is_serving(vm) and not vm.is_held_off]
-        tracked = [vm_id for vm_id in serving if vm_id not in self._broken or vm_id in self._logging]
-        cut = [vm_id for vm_id in tracked if is_outrun or vm_id not in self.reachable]
-        link_mbit = self._sending.link_mbit if self.reachable.issuperset(cut) else 0
-        is_told = self._growth is not None and self._growth.link_mbit == link_mbit
-        if any(vm_id not in self._logging for vm_id in cut) or (cut and not is_told):
-            self._logging = dict.fromkeys(cut, run.now_us) | self._logging
-            self._begin(ReplicaStatus.BEHIND, self._fall_behind(link_mbit))
-        elif not cut and not self._logging.keys().isdisjoint(serving):
-            if is_new_rate or self._status not in _SENDING:
-                self._begin(ReplicaStatus.CATCHING_UP, self._catch_up())
-        elif not cut:
+        situation = ReplicaSituation.of(self._run)
+        sending = evolve(self._load, link_mbit=situation.link_mbit)
+        is_new_rate = sending != self._sending
+        self._sending = sending
+        self.reachable = situation.reaching
+
+        serving = self._serving_vms(situation)
+        lagging = self._lagging_vms(serving)
+        if lagging:
+            self._grow_backlog(lagging)
+        elif self._logging.keys().isdisjoint(serving):
             self._freeze()
+        elif is_new_rate or self._status not in _SENDING:
+            self._begin(ReplicaStatus.CATCHING_UP, self._catch_up())
+
         self._tell_resync_due()
-        if self._is_sequence and not cut:
-            self._resynchronize(self.reachable.intersection(serving, run.replication.resync_due))
+        if self._is_sequence and not lagging:
+            self._resynchronize(self.reachable.intersection(serving, self._run.replication.resync_due))
         self._initial_copy.follow(self.reachable, self._sending.link_mbit)
+
+    def _serving_vms(self, situation: ReplicaSituation) -> list[str]:
+        """Return the VMs that have a replica and write changes for it."""
+        run = self._run
+        with_replica = (run.vm(vm.id) for vm in run.clusters.copied if vm.id not in situation.without_replica)
+        return [vm.id for vm in with_replica if is_serving(vm) and not vm.is_held_off]
+
+    def _lagging_vms(self, serving: list[str]) -> list[str]:
+        """Return the VMs that write more than reaches their replica. One with a broken log starts no new backlog."""
+        tracked = [vm_id for vm_id in serving if vm_id not in self._broken or vm_id in self._logging]
+        is_link_too_slow = self._sending.link_mbit < self._load.link_mbit and not self._sending.keeps_up
+        if is_link_too_slow:
+            return tracked
+        return [vm_id for vm_id in tracked if vm_id not in self.reachable]
+
+    def _grow_backlog(self, lagging: list[str]) -> None:
+        """Begin the story of a growing backlog, unless it is being told for these VMs and at this rate."""
+        link_mbit = self._sending.link_mbit if self.reachable.issuperset(lagging) else 0
+        is_rate_told = self._growth is not None and self._growth.link_mbit == link_mbit
+        are_vms_told = all(vm_id in self._logging for vm_id in lagging)
+        if not (is_rate_told and are_vms_told):
+            self._logging = dict.fromkeys(lagging, self._run.now_us) | self._logging
+            self._begin(ReplicaStatus.BEHIND, self._fall_behind(link_mbit))
 
     def _tell_resync_due(self) -> None:
         """Tell it once for all the VMs of a crash, when the last has booted."""

@@ -1,16 +1,26 @@
 """Move a design to another Windows version."""
 
+from collections.abc import Iterator, Sequence
+
 from designer.base.texts import Message, msg, site_text
 from designer.model.defaults.heartbeat import THRESHOLDS, default_heartbeat
 from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import Edition, Node, default_edition, edition_in
-from designer.model.policy import EnablerProduct, HeartbeatSettings, QuorumSettings, ResiliencySettings
+from designer.model.policy import (
+    ClusterSettings,
+    EnablerProduct,
+    EnablerSettings,
+    HeartbeatSettings,
+    QuorumSettings,
+    ResiliencySettings,
+)
 from designer.model.reference.limits import ENABLER_RELEASES, STRETCHED_PERIOD_S, enabler_release
-from designer.model.replica import USUAL_INTERVAL_S, ReplicaProduct
+from designer.model.replica import USUAL_INTERVAL_S, ReplicaProduct, ReplicaSettings
 from designer.model.set_values import as_automatic, is_fixed
 from designer.model.site import SiteRole
 from designer.model.value_kind import ValueKind
+from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.hardware import cpu_families, hardware_of
 from designer.planning.extent import oldest_era
 from designer.planning.network.host_ports import with_following_paths, with_rate
@@ -51,52 +61,66 @@ def in_era(design: Design, era: Era) -> tuple[Design, tuple[Message, ...]]:
     if not design.nodes:
         return design, ()
     old = oldest_era(design)
-    notes: list[Message] = []
-    if any(node.os is not era for node in design.nodes):
-        notes.append(msg("{os} on all nodes", os=facts(era).label))
     nodes = tuple(node.running(era).evolve(edition=_edition_in(node, era)) for node in design.nodes)
-    for before, after in dict.fromkeys(
-        (old_node.edition, new_node.edition) for old_node, new_node in zip(design.nodes, nodes, strict=True)
-    ):
-        if before is not after:
-            notes.append(msg("{edition} edition instead of {other}", edition=_LABELS[after], other=_LABELS[before]))
-    settings = design.cluster
-    quorum = _quorum_in(design, settings.quorum, old, era)
-    if quorum.dynamic != settings.quorum.dynamic:
-        notes.append(msg("dynamic quorum on") if quorum.dynamic else msg("dynamic quorum off"))
-    if quorum.preferred_site != settings.quorum.preferred_site:
-        site = quorum.preferred_site
-        name = site_text(design.name_of(site)) if site else None
-        notes.append(msg("{site} as the preferred site", site=name) if name else msg("no preferred site"))
-    heartbeat = _heartbeat_in(settings.heartbeat, old, era)
-    if heartbeat != settings.heartbeat:
-        notes.append(
-            msg(
-                "heartbeat thresholds {same} and {cross}",
-                same=heartbeat.same_subnet_threshold,
-                cross=heartbeat.cross_subnet_threshold,
-            )
-        )
-    enabler = settings.enabler
-    release = None if enabler.product is EnablerProduct.NONE else enabler_release(enabler.version)
-    if release is not None and era not in release.eras:
-        known = [candidate for candidate in ENABLER_RELEASES if era in candidate.eras]
-        enabler = enabler.evolve(version=known[0].text)
-        notes.append(msg("Cluster Enabler {version}", version=enabler.version))
+    cluster = design.cluster.evolve(
+        quorum=_quorum_in(design, design.cluster.quorum, old, era),
+        heartbeat=_heartbeat_in(design.cluster.heartbeat, old, era),
+        enabler=_enabler_in(design.cluster.enabler, era),
+    )
+    notes = [*_node_notes(design.nodes, nodes, era), *_setting_notes(design, cluster)]
+
+    # Hyper-V Replica of Windows Server 2012 has one interval only.
     vms = design.vms
-    intervals_s, replica = {vm.replica_interval_s or USUAL_INTERVAL_S for vm in vms}, settings.replica
-    is_limited = era is Era.W2012 and replica and replica.product is ReplicaProduct.HYPER_V
-    if is_limited and replica and {replica.interval_s, *intervals_s} != {USUAL_INTERVAL_S}:
+    replica = design.replica
+    if era is Era.W2012 and replica is not None and _has_chosen_interval(replica, vms):
         vms = tuple(vm.evolve(replica_interval_s=None) for vm in vms)
         usual = as_automatic(replica.evolve(interval_s=USUAL_INTERVAL_S), ValueKind.INTERVAL)
-        settings = settings.evolve(replica=usual)
+        cluster = cluster.evolve(replica=usual)
         notes.append(msg("replication every 5 minutes"))
-    moved = design.evolve(
-        nodes=nodes,
-        vms=vms,
-        cluster=settings.evolve(quorum=quorum, heartbeat=heartbeat, enabler=enabler),
-    )
+
+    moved = design.evolve(nodes=nodes, vms=vms, cluster=cluster)
     return with_following_network(design, moved), tuple(notes)
+
+
+def _node_notes(before: Sequence[Node], after: Sequence[Node], era: Era) -> Iterator[Message]:
+    if any(node.os is not era for node in before):
+        yield msg("{os} on all nodes", os=facts(era).label)
+    editions = ((old.edition, new.edition) for old, new in zip(before, after, strict=True))
+    for old_edition, new_edition in dict.fromkeys(editions):
+        if old_edition is not new_edition:
+            yield msg("{edition} edition instead of {other}", edition=_LABELS[new_edition], other=_LABELS[old_edition])
+
+
+def _setting_notes(design: Design, after: ClusterSettings) -> Iterator[Message]:
+    before = design.cluster
+    if after.quorum.dynamic != before.quorum.dynamic:
+        yield msg("dynamic quorum on") if after.quorum.dynamic else msg("dynamic quorum off")
+    site_id = after.quorum.preferred_site
+    if site_id != before.quorum.preferred_site:
+        name = site_text(design.name_of(site_id)) if site_id else None
+        yield msg("{site} as the preferred site", site=name) if name else msg("no preferred site")
+    if after.heartbeat != before.heartbeat:
+        yield msg(
+            "heartbeat thresholds {same} and {cross}",
+            same=after.heartbeat.same_subnet_threshold,
+            cross=after.heartbeat.cross_subnet_threshold,
+        )
+    if after.enabler != before.enabler:
+        yield msg("Cluster Enabler {version}", version=after.enabler.version)
+
+
+def _has_chosen_interval(replica: ReplicaSettings, vms: Sequence[VirtualMachine]) -> bool:
+    """Whether Hyper-V Replica is set to another interval than the usual one, for the design or for a VM."""
+    intervals_s = {replica.interval_s, *(vm.replica_interval_s or USUAL_INTERVAL_S for vm in vms)}
+    return replica.product is ReplicaProduct.HYPER_V and intervals_s != {USUAL_INTERVAL_S}
+
+
+def _enabler_in(enabler: EnablerSettings, era: Era) -> EnablerSettings:
+    release = None if enabler.product is EnablerProduct.NONE else enabler_release(enabler.version)
+    if release is None or era in release.eras:
+        return enabler
+    supporting = [candidate for candidate in ENABLER_RELEASES if era in candidate.eras]
+    return enabler.evolve(version=supporting[0].text)
 
 
 def _of_generation(node: Node, hardware_era: Era) -> Node:

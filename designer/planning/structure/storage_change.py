@@ -3,7 +3,7 @@
 Whatever still applies stays: ids, names, prices, positions, and settings that do not belong to the old product.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 
 from designer.base.errors import DesignerError
 from designer.base.ids import next_id
@@ -19,6 +19,7 @@ from designer.model.node import Node
 from designer.model.note import remaining_notes, remaining_waivers
 from designer.model.policy import ClusterSettings, EnablerProduct, GenericArrays, QuorumMode
 from designer.model.pool import Copies, StoragePool
+from designer.model.product_size import ListedDrive
 from designer.model.products import products_of
 from designer.model.reference import limits
 from designer.model.set_values import is_fixed
@@ -73,30 +74,54 @@ def with_storage(design: Design, choice: StorageChoice, words: DefaultNames = EN
 
 def with_enough_drives(design: Design) -> Design:
     """Give each cluster with a pool, and each single host, enough equal drives; sufficient and fixed ones stay."""
-    nodes = {
-        node.id: node.evolve(pool_reserve_mib=0)
-        if node.pool_reserve_mib and node.id not in design.pool_by_node
-        else node
-        for node in design.nodes
-    }
-    for cluster in each_cluster(design) if design.pools else ():
-        for pool in cluster.pools if cluster.nodes else ():
-            volumes_gib = sum(lun.r1.size_gib for lun in cluster.luns_on(pool.id))
-            need = volumes_gib, pool.site_copies, min(len(cluster.nodes_in(node.site)) for node in cluster.nodes)
-            members = [nodes[node.id] for node in cluster.nodes]
-            if any(node.drives < drives_needed(*need, node.drive_gib) for node in members):
-                drives, drive_gib = drives_for(*need, design.listed_sizes.drives)
-                fixed = [node for node in members if is_fixed(node, ValueKind.DRIVES)]
-                if model := next((node for node in fixed if node.drives), None):  # a pool needs equal nodes
-                    drives, drive_gib = model.drives, model.drive_gib
-                for node in (node for node in members if node not in fixed):
-                    reserve = node.pool_reserve_mib or (0 if node.drives else POOL_RESERVE_MIB)
-                    nodes[node.id] = node.evolve(drives=drives, drive_gib=drive_gib, pool_reserve_mib=reserve)
-    for key, needed_gib in own_disks_gib(design).items():
-        if mirrored_gib(nodes[key]) < needed_gib and not is_fixed(nodes[key], ValueKind.DRIVES):
+    nodes = {node.id: node for node in design.nodes}
+
+    # A node outside a pool reserves no memory for one.
+    for node in design.nodes:
+        if node.pool_reserve_mib and node.id not in design.pool_by_node:
+            nodes[node.id] = node.evolve(pool_reserve_mib=0)
+
+    if design.pools:
+        for cluster in each_cluster(design):
+            for pool in cluster.pools:
+                members = [nodes[node.id] for node in cluster.nodes]
+                nodes |= _enlarged_for_pool(cluster, pool, members, design.listed_sizes.drives)
+
+    for host_id, needed_gib in own_disks_gib(design).items():
+        host = nodes[host_id]
+        if mirrored_gib(host) < needed_gib and not is_fixed(host, ValueKind.DRIVES):
             drives, drive_gib = mirrored_drives_for(needed_gib, design.listed_sizes.drives)
-            nodes[key] = nodes[key].evolve(drives=drives, drive_gib=drive_gib)
-    return design if tuple(nodes.values()) == design.nodes else design.evolve(nodes=tuple(nodes.values()))
+            nodes[host_id] = host.evolve(drives=drives, drive_gib=drive_gib)
+
+    changed = tuple(nodes.values())
+    return design if changed == design.nodes else design.evolve(nodes=changed)
+
+
+def _enlarged_for_pool(
+    cluster: Design, pool: StoragePool, members: list[Node], listed: Sequence[ListedDrive]
+) -> dict[str, Node]:
+    """Return by id the members that get other drives to hold the pool's volumes; none if all have enough."""
+    if not members:
+        return {}
+    volumes_gib = sum(lun.r1.size_gib for lun in cluster.luns_on(pool.id))
+    rack_nodes = min(len(cluster.nodes_in(node.site)) for node in members)
+    if all(node.drives >= drives_needed(volumes_gib, pool.site_copies, rack_nodes, node.drive_gib) for node in members):
+        return {}
+
+    # A pool needs equal nodes, so one with fixed drives is the model for the others.
+    model = next((node for node in members if node.drives and is_fixed(node, ValueKind.DRIVES)), None)
+    if model is None:
+        drives, drive_gib = drives_for(volumes_gib, pool.site_copies, rack_nodes, listed)
+    else:
+        drives, drive_gib = model.drives, model.drive_gib
+
+    enlarged = {}
+    for node in members:
+        if not is_fixed(node, ValueKind.DRIVES):
+            is_new_to_pool = not node.drives and not node.pool_reserve_mib
+            reserve_mib = POOL_RESERVE_MIB if is_new_to_pool else node.pool_reserve_mib
+            enlarged[node.id] = node.evolve(drives=drives, drive_gib=drive_gib, pool_reserve_mib=reserve_mib)
+    return enlarged
 
 
 def with_fitting_pools(before: Design, design: Design) -> Design:

@@ -384,6 +384,7 @@ def newly_up(design: Design, before: Down, repaired: Instant) -> Down:
 
 
 def _components(design: Design, loss: Loss) -> Down:  # noqa: C901, PLR0911, PLR0912 - one return per kind
+    """Return the components that one fault takes down."""
     ids = frozenset({loss.id})
     match loss.kind:
         case LossKind.NODE:
@@ -393,10 +394,7 @@ def _components(design: Design, loss: Loss) -> Down:  # noqa: C901, PLR0911, PLR
         case LossKind.ARRAY:
             return Down(arrays=ids, witness=_hosts_disk_witness(design, loss.id))
         case LossKind.PATH:
-            # A site with a single fabric has no second path: losing one is losing all.
-            if design.site(loss.id).fabrics == 1 and not design.uses_iscsi:
-                return _all_fabrics(design, loss.id)
-            return Down(paths=ids, links=frozenset(link.id for link in _on_fabrics(design, loss.id) if link.paths == 1))
+            return _one_path(design, loss.id)
         case LossKind.FABRIC:
             return _fabric(design, loss.id, shared=False)
         case LossKind.FABRIC_SHARED:
@@ -408,12 +406,9 @@ def _components(design: Design, loss: Loss) -> Down:  # noqa: C901, PLR0911, PLR
         case LossKind.MEDIATOR:
             return Down(mediator=True)
         case LossKind.LINK:
-            carried = (link.id for link in design.replication_links if link.carrier == loss.id)
-            return Down() if loss.quality is not None else Down(links=ids.union(carried))
+            return _link(design, loss)
         case LossKind.ROUTE:
-            own = (link for link in design.replication_links if not carriers_of(design, link))
-            links: tuple[NetworkLink | ReplicationLink, ...] = (*design.network_links, *own)
-            return down_by(design, failing(link for link in links if link.route == loss.id))
+            return _cable_route(design, loss.id)
         case LossKind.NIC:
             return Down(nics=frozenset({_ends_of_adapter(loss)}))
         case LossKind.SWITCH:
@@ -434,15 +429,40 @@ def _components(design: Design, loss: Loss) -> Down:  # noqa: C901, PLR0911, PLR
             return Down()
 
 
+def _link(design: Design, loss: Loss) -> Down:
+    """Take down a link and the replication links that it carries. A link that is only degraded stays up."""
+    if loss.quality is not None:
+        return Down()
+    carried = (link.id for link in design.replication_links if link.carrier == loss.id)
+    return Down(links=frozenset({loss.id, *carried}))
+
+
+def _cable_route(design: Design, route: str) -> Down:
+    """Cut every cable in the route. A carried replication link has no cable of its own."""
+    dedicated = (link for link in design.replication_links if not carriers_of(design, link))
+    cables: tuple[NetworkLink | ReplicationLink, ...] = (*design.network_links, *dedicated)
+    return down_by(design, failing(link for link in cables if link.route == route))
+
+
+def _one_path(design: Design, site_id: str) -> Down:
+    """Take down one host path of the site, and the replication links on its fabrics that have no second path."""
+    is_only_path = design.site(site_id).fabrics == 1 and not design.uses_iscsi
+    if is_only_path:
+        return _all_fabrics(design, site_id)
+    links = frozenset(link.id for link in _on_fabrics(design, site_id) if link.paths == 1)
+    return Down(paths=frozenset({site_id}), links=links)
+
+
 def _fabric(design: Design, site_id: str, *, shared: bool) -> Down:
     """Take down all host paths of the site, and the replication links that share its fabric (ST25)."""
     arrays = {array.id for array in design.arrays_in(site_id)}
-    links = frozenset(
-        link.id
-        for link in design.replication_links
-        if {link.a, link.b} & arrays and (shared or (link.shares_host_fabric and not design.switches))
-    )
-    return Down(fabrics=frozenset({site_id}), links=links)
+    links = set()
+    for link in design.replication_links:
+        ends_at_site = link.a in arrays or link.b in arrays
+        shares_fabric = shared or (link.shares_host_fabric and not design.switches)
+        if ends_at_site and shares_fabric:
+            links.add(link.id)
+    return Down(fabrics=frozenset({site_id}), links=frozenset(links))
 
 
 def _all_fabrics(design: Design, site_id: str) -> Down:
@@ -511,14 +531,8 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
             return msg("{name}", name=name)
         case LossKind.PATH:
             return msg("one host path of {site}", site=name)
-        case LossKind.FABRIC if design.uses_iscsi:
-            return msg("all iSCSI paths of {site}", site=name)
-        case LossKind.FABRIC_SHARED if design.uses_iscsi:
-            return msg("iSCSI and replication paths of {site}", site=name)
-        case LossKind.FABRIC:
-            return msg("all host fabrics of {site}", site=name)
-        case LossKind.FABRIC_SHARED:
-            return msg("host and replication fabric of {site}", site=name)
+        case LossKind.FABRIC | LossKind.FABRIC_SHARED:
+            return _fabric_text(design, loss)
         case LossKind.WITNESS:
             return msg("witness")
         case LossKind.MEDIATOR:
@@ -526,9 +540,7 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
         case LossKind.FAILOVER:
             return msg("failover to the replicas")
         case LossKind.LINK:
-            is_path = any(path.id == loss.id for path in design.witness_paths)
-            line = msg("witness link “{name}”", name=name) if is_path else link_text(name)
-            return line if loss.quality is None else _degraded_text(line, loss.quality)
+            return _link_fault_text(design, loss)
         case LossKind.ROUTE:
             return msg("cable route {route}", route=loss.id)
         case LossKind.DRIVE:
@@ -536,11 +548,7 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
         case LossKind.ENABLER:
             return msg("Cluster Enabler service on {name}", name=name)
         case LossKind.VM:
-            return (
-                msg("guest OS of {name}", name=name)
-                if design.vm(loss.id).is_vm
-                else msg("service of {name}", name=name)
-            )
+            return _guest_text(design, loss)
         case LossKind.RESOURCE:
             return _resource_text(design, loss)
         case LossKind.QUORUM:
@@ -556,15 +564,44 @@ def _loss_text(design: Design, loss: Loss) -> Message:  # noqa: C901, PLR0911, P
         case LossKind.RACE:
             return msg("race for the witness won by {site}", site=name)
         case LossKind.PROMOTE:
-            lun_id, _, array_id = loss.id.partition("/")
-            return msg(
-                "{array} made the writable side of {pair}", array=design.name_of(array_id), pair=design.name_of(lun_id)
-            )
+            return _promotion_text(design, loss)
         case LossKind.NIC:  # pragma: no branch - no further kind
-            node_id, network_id = _ends_of_adapter(loss)
-            return msg(
-                "adapter of {node} on {network}", node=design.name_of(node_id), network=design.name_of(network_id)
-            )
+            return _adapter_text(design, loss)
+
+
+def _fabric_text(design: Design, loss: Loss) -> Message:
+    site = design.name_of(loss.id)
+    if loss.kind is LossKind.FABRIC_SHARED:
+        if design.uses_iscsi:
+            return msg("iSCSI and replication paths of {site}", site=site)
+        return msg("host and replication fabric of {site}", site=site)
+    if design.uses_iscsi:
+        return msg("all iSCSI paths of {site}", site=site)
+    return msg("all host fabrics of {site}", site=site)
+
+
+def _link_fault_text(design: Design, loss: Loss) -> Message:
+    name = design.name_of(loss.id)
+    is_witness_path = any(path.id == loss.id for path in design.witness_paths)
+    line = msg("witness link “{name}”", name=name) if is_witness_path else link_text(name)
+    return line if loss.quality is None else _degraded_text(line, loss.quality)
+
+
+def _guest_text(design: Design, loss: Loss) -> Message:
+    name = design.name_of(loss.id)
+    if design.vm(loss.id).is_vm:
+        return msg("guest OS of {name}", name=name)
+    return msg("service of {name}", name=name)
+
+
+def _promotion_text(design: Design, loss: Loss) -> Message:
+    lun_id, _, array_id = loss.id.partition("/")
+    return msg("{array} made the writable side of {pair}", array=design.name_of(array_id), pair=design.name_of(lun_id))
+
+
+def _adapter_text(design: Design, loss: Loss) -> Message:
+    node_id, network_id = _ends_of_adapter(loss)
+    return msg("adapter of {node} on {network}", node=design.name_of(node_id), network=design.name_of(network_id))
 
 
 def _resource_text(design: Design, loss: Loss) -> Message:

@@ -1,12 +1,16 @@
 """Join the verdicts of the two clusters of a design (docs/storage/hyper-v-replica.md).
 
 Each cluster is evaluated alone. What stays down at the primary is then failed over by an administrator.
+
+If one of the primary's three nodes fails, its VMs restart on the other two and nothing is failed over. If the whole
+primary site fails, its own verdict is that all VMs stay down, and the joined one that they start from their replicas.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 
 from designer.base.deferred_text import deferred
+from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS
 from designer.model.design import Design
@@ -31,9 +35,24 @@ from designer.resilience.failover.replica_failover import (
     sends_last_changes,
 )
 from designer.storage.failover_table import NO_COPY, DataLoss
+from designer.topology.down import Down
 
 WAITING_LOSES_NOTHING = msg("Waiting for the repair instead of failing over loses no data.")
 _Evaluate = Callable[[Design, tuple[Instant, ...], Condition], Verdict]
+
+
+@record
+class _Replication:
+    """How replication fares after an instant, for the VMs that have a replica and are not failed over."""
+
+    running: set[str]
+    behind: set[str]
+    """The running VMs whose changes no longer reach the replica in time."""
+    crashed: set[str]
+    """The VMs whose log a crash has spoilt."""
+    has_logs: bool
+    backup_mbit: float | None
+    """The rate of the slower link that replication has fallen back on, if it has."""
 
 
 def join_verdicts(
@@ -52,52 +71,80 @@ def join_verdicts(
     primary = evaluate(clusters.primary, (at_primary,), before.clusters[0])
     standby = evaluate(clusters.standby, (at_standby,), before.clusters[1])
     down = before.down.plus(newly_down(design, before.down, instant))
-    local = {vm.vm: vm for vm in (*primary.vms, *standby.vms)}
 
     # 2. Fail over what stays down at the primary, except the VMs that are planned to stay off.
-    off = {vm.vm for vm in local.values() if vm.stays_down or vm.never_ran}
-    planned = {vm_id for vm_id in not_failed_over(clusters, down, off) if local[vm_id].stays_down}
-    primary = replace(primary, vms=with_uncovered(primary.vms, planned))
-    local |= {vm.vm: vm for vm in primary.vms if vm.uncovered}
+    planned_off = _planned_off(clusters, down, primary.vms + standby.vms)
+    primary = replace(primary, vms=with_uncovered(primary.vms, planned_off))
+    local = {vm.vm: vm for vm in primary.vms + standby.vms}
     loss = DataLoss.NONE if sends_last_changes(clusters, down) else DataLoss.INTERVAL
     moved = _failed_over(clusters, before, primary, standby, loss=loss)
     vms = _joined_vms(clusters, earlier, local, moved)
 
-    # 3. Find the replicas that become stale: a crash spoils a VM's log, and a lost or slow link leaves it behind.
-    logged = clusters.copied if replica_load(design).log_limit_percent else ()
-    crashed = {vm.id for vm in logged if _restarts_after_crash(local[vm.id], before, primary.after)}
-    crashed -= moved.keys()
-    running = {vm.id for vm in clusters.copied if vm.id not in moved and primary.after.node_of(vm.id)}
+    # 3. Find the replicas that become stale.
     joined = joined_condition(design, down, (primary.after, standby.after))
-    link_mbit = replica_mbit(design, down)
-    is_on_backup_link = bool(running) and 0 < link_mbit < replica_mbit(design)
-    is_link_too_slow = is_on_backup_link and not replace(replica_load(design), link_mbit=link_mbit).keeps_up
-    behind = running if is_link_too_slow else running - protected_vms(clusters, joined)
+    replication = _replication(clusters, before, joined, local=local, moved=moved)
 
     # 4. Record the condition from which the next failure starts.
     after = replace(
         joined,
         vms=joined.places_after({vm_id: verdict.node for vm_id, verdict in moved.items()}),
-        stale=before.stale | crashed | behind,
-        backup_mbit=link_mbit if is_on_backup_link and not moved else before.backup_mbit,
+        stale=before.stale | replication.crashed | replication.behind,
+        backup_mbit=before.backup_mbit if moved or replication.backup_mbit is None else replication.backup_mbit,
     )
-    resync_due = tuple(vm.id for vm in clusters.replicated if vm.id in crashed)
+    is_unprotected = bool(after.stale or moved)
+    resync_due = tuple(vm.id for vm in clusters.replicated if vm.id in replication.crashed)
 
     def explain() -> Message:
+        can_wait = bool(moved and primary.pool) and _is_intact_but_down(primary)
         return sentences(
             _cluster_text(clusters.primary, primary, moved, is_struck=bool(at_primary)),
             _cluster_text(clusters.standby, standby, {}, is_struck=bool(at_standby)),
             _own_vms_text(design, standby),
-            *_failover_texts(clusters, moved, local),
-            planned_off_text(len(planned)) if planned else None,
-            WAITING_LOSES_NOTHING if moved and primary.pool and _is_intact_but_down(primary) else None,
-            _protection_text(len(behind), len(resync_due), has_logs=bool(logged)),
-            msg("Replication continues.") if running and not (after.stale or moved) else None,
+            *_failover_texts(clusters, moved),
+            *_left_behind_texts(clusters, moved, local),
+            planned_off_text(len(planned_off)) if planned_off else None,
+            WAITING_LOSES_NOTHING if can_wait else None,
+            _protection_text(len(replication.behind), len(resync_due), has_logs=replication.has_logs),
+            msg("Replication continues.") if replication.running and not is_unprotected else None,
         )
 
     quorum = primary.quorum if primary.quorum.standings else standby.quorum
-    verdict = summed_up(vms, quorum, after, reason=deferred(explain), unprotected=bool(after.stale or moved))
+    verdict = summed_up(vms, quorum, after, reason=deferred(explain), unprotected=is_unprotected)
     return replace(as_outage_if_all_off(design, verdict), resync_due=resync_due)
+
+
+def _planned_off(clusters: Clusters, down: Down, verdicts: tuple[VmVerdict, ...]) -> set[str]:
+    """Return the VMs that stay down, and that the plan does not fail over."""
+    staying_down = {vm.vm for vm in verdicts if vm.stays_down}
+    never_ran = {vm.vm for vm in verdicts if vm.never_ran}
+    return staying_down.intersection(not_failed_over(clusters, down, staying_down | never_ran))
+
+
+def _replication(
+    clusters: Clusters,
+    before: Condition,
+    after: Condition,
+    *,
+    local: Mapping[str, VmVerdict],
+    moved: Mapping[str, VmVerdict],
+) -> _Replication:
+    load = replica_load(clusters.design)
+    primary_after = after.clusters[0]
+    staying = [vm.id for vm in clusters.copied if vm.id not in moved]
+    running = {vm_id for vm_id in staying if primary_after.node_of(vm_id)}
+
+    # A crash spoils a VM's log, if the product keeps one.
+    has_logs = bool(load.log_limit_percent and clusters.copied)
+    crashed: set[str] = set()
+    if has_logs:
+        crashed = {vm_id for vm_id in staying if _restarts_after_crash(local[vm_id], before, primary_after)}
+
+    # A link that is too slow leaves all replicas behind, and a lost one those that it cuts off.
+    link_mbit = replica_mbit(clusters.design, after.down)
+    is_on_backup_link = bool(running) and 0 < link_mbit < replica_mbit(clusters.design)
+    is_link_too_slow = is_on_backup_link and not replace(load, link_mbit=link_mbit).keeps_up
+    behind = running if is_link_too_slow else running - protected_vms(clusters, after)
+    return _Replication(running, behind, crashed, has_logs, backup_mbit=link_mbit if is_on_backup_link else None)
 
 
 def _joined_vms(
@@ -121,25 +168,22 @@ def _failed_over(
 ) -> dict[str, VmVerdict]:
     """Return the verdicts of the replicated VMs that cannot start at the primary, if the standby can be used."""
     local = {vm.vm: vm for vm in primary.vms}
-    lost = [vm.id for vm in clusters.replicated if local[vm.id].stays_down and not local[vm.id].uncovered]
     if _subnet_stays(clusters, local):
         return {}
+    lost = [vm.id for vm in clusters.replicated if local[vm.id].stays_down and not local[vm.id].uncovered]
     hosts = replica_hosts(clusters, standby.after, standby.quorum) if lost else {}
     outcome = Outcome.M_T if standby.quorum.living else Outcome.QT
     decided_us = clusters.design.cluster.timings.manual_decision_ms * US_PER_MS
-    return {
-        start.vm: VmVerdict(
-            start.vm,
-            outcome,
-            start.node,
-            DataLoss.SINCE_SUSPEND if start.vm in before.stale else loss,
-            None if start.node is None else decided_us + start.reachable_us,
-            started=start.node is not None,
-            misfit=start.misfit,
-        )
-        for start in failover_starts(clusters, lost, hosts, standby.after)
-        if start.node is not None or local[start.vm].outcome is Outcome.O
-    }
+    verdicts = {}
+    for start in failover_starts(clusters, lost, hosts, standby.after):
+        has_host = start.node is not None
+        if has_host or local[start.vm].outcome is Outcome.O:
+            data_loss = DataLoss.SINCE_SUSPEND if start.vm in before.stale else loss
+            downtime_us = decided_us + start.reachable_us if has_host else None
+            verdicts[start.vm] = VmVerdict(
+                start.vm, outcome, start.node, data_loss, downtime_us, started=has_host, misfit=start.misfit
+            )
+    return verdicts
 
 
 def _uncovered(clusters: Clusters, local: Mapping[str, VmVerdict], *, fails_over: bool) -> set[str]:
@@ -197,41 +241,44 @@ def _own_vms_text(design: Design, standby: Verdict) -> Message | None:
     return msg("This concerns {vms} at the standby site, which the targets do not cover.", vms=named(design, own))
 
 
-def _failover_texts(
-    clusters: Clusters, moved: Mapping[str, VmVerdict], local: Mapping[str, VmVerdict]
-) -> tuple[Message | None, ...]:
+def _failover_texts(clusters: Clusters, moved: Mapping[str, VmVerdict]) -> Iterator[Message | None]:
+    """Say what the administrator does, and which replicas do not fit."""
     started = [vm for vm in moved.values() if vm.started]
-    replicated = {vm.id for vm in clusters.replicated}
-    left = [vm for vm in clusters.primary.vms if vm.id not in moved and local[vm.id].outcome is Outcome.O]
-    left = [vm for vm in left if not (local[vm.id].never_ran or local[vm.id].uncovered)]
-    bare = [vm.id for vm in left if vm.id not in replicated]
-    without_replicas = msg("The replicas cannot be started.") if clusters.has_path else NO_COPY
-    return (
-        msg("Quorum must first be forced at the standby site.")
-        if any(vm.outcome is Outcome.QT for vm in started)
-        else None,
-        msg_n(
+    if any(vm.outcome is Outcome.QT for vm in started):
+        yield msg("Quorum must first be forced at the standby site.")
+    if started:
+        yield msg_n(
             "An administrator fails over {n} VM to its replica at {site}.",
             "An administrator fails over {n} VMs to their replicas at {site}.",
             len(started),
             site=clusters.standby.sites[0].name,
         )
-        if started
-        else None,
-        replicas_off_text(vm.misfit for vm in moved.values() if vm.misfit),
-        msg_n(
+    yield replicas_off_text(vm.misfit for vm in moved.values() if vm.misfit)
+
+
+def _left_behind_texts(
+    clusters: Clusters, moved: Mapping[str, VmVerdict], local: Mapping[str, VmVerdict]
+) -> Iterator[Message]:
+    """Say why VMs that are down at the primary are not failed over."""
+    left_behind = []
+    for vm in clusters.primary.vms:
+        verdict = local[vm.id]
+        is_excused = verdict.never_ran or verdict.uncovered
+        if verdict.outcome is Outcome.O and vm.id not in moved and not is_excused:
+            left_behind.append(vm.id)
+    replicated = {vm.id for vm in clusters.replicated}
+
+    if without_replica := [vm_id for vm_id in left_behind if vm_id not in replicated]:
+        yield msg_n(
             "{vms} has no replica, and stays off.",
             "{vms} have no replica, and stay off.",
-            len(bare),
-            vms=named(clusters.design, bare),
+            len(without_replica),
+            vms=named(clusters.design, without_replica),
         )
-        if bare
-        else None,
-        without_replicas if len(left) > len(bare) else None,
-        msg("No VM is failed over, because moving the subnet would cut off those that still run.")
-        if _subnet_stays(clusters, local)
-        else None,
-    )
+    if replicated.intersection(left_behind):
+        yield msg("The replicas cannot be started.") if clusters.has_path else NO_COPY
+    if _subnet_stays(clusters, local):
+        yield msg("No VM is failed over, because moving the subnet would cut off those that still run.")
 
 
 def _protection_text(behind: int, crashed: int, *, has_logs: bool) -> Message | None:
