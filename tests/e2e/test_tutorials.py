@@ -42,9 +42,10 @@ def test_every_label_is_a_text_of_the_program(name: str) -> None:
     assert labels - texts == set()
 
 
-@pytest.mark.parametrize("name", ["docs", "docs/tutorials"])
-def test_every_screenshot_is_shown(name: str) -> None:
-    folder = ROOT / name
-    pages = "".join(page.read_text(encoding="utf-8") for page in folder.glob("*.md"))
+def test_every_screenshot_is_shown() -> None:
+    shown_images = set()
+    for page in (ROOT / "docs").rglob("*.md"):
+        for target in re.findall(r"!\[.*?\]\((.+?)\)", page.read_text(encoding="utf-8")):
+            shown_images.add((page.parent / target).resolve())
 
-    assert set(re.findall(r"\(images/(.+?)\)", pages)) == {image.name for image in (folder / "images").iterdir()}
+    assert shown_images == set((ROOT / "docs").rglob("images/*"))
