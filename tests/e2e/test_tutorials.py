@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from designer.assets.manual import page_html, page_names
 from tests.e2e.test_cli import ROOT, command
 from tests.e2e.test_readme import plain, shown
 
@@ -42,10 +43,10 @@ def test_every_label_is_a_text_of_the_program(name: str) -> None:
     assert labels - texts == set()
 
 
-def test_every_screenshot_is_shown() -> None:
-    shown_images = set()
-    for page in (ROOT / "docs").rglob("*.md"):
-        for target in re.findall(r"!\[.*?\]\((.+?)\)", page.read_text(encoding="utf-8")):
-            shown_images.add((page.parent / target).resolve())
+@pytest.mark.slow
+def test_the_help_viewer_shows_every_screenshot() -> None:
+    docs = ROOT / "docs"
+    pages = "".join(page_html(name) for name in page_names())
+    shown_images = {docs / name for name in re.findall(r'<img src="(.+?)"', pages)}
 
-    assert shown_images == set((ROOT / "docs").rglob("images/*"))
+    assert shown_images == set(docs.rglob("images/*"))
