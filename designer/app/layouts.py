@@ -141,6 +141,14 @@ def splitter(*panes: QWidget, vertical: bool = False) -> QSplitter:
     return split
 
 
+def put_in_tab_order(part: QWidget, *, after: QWidget) -> None:
+    """Let Tab reach the controls of a part that was built later, which Qt puts at the end of the window."""
+    for widget in (part, *part.findChildren(QWidget)):
+        if widget.focusPolicy() is not Qt.FocusPolicy.NoFocus and widget.window() is after.window():
+            QWidget.setTabOrder(after, widget)
+            after = widget
+
+
 def _set_margins(layout: QLayout, margins: Margins) -> None:
     sides = (margins,) if isinstance(margins, int) else margins
     layout.setContentsMargins(*sides * (4 // len(sides)))

@@ -3,7 +3,7 @@
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.run import iterate
-from designer.engine.sequence.older_form import TimedScript, actions_in_order
+from designer.engine.sequence.older_form import actions_in_order
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.replica.clusters import clusters_of
@@ -38,5 +38,5 @@ def with_failover(design: Design, scenario: Scenario) -> Scenario:
     actions = (
         Action(kind=ActionKind.REPAIR, target=str(loss), at_ms=at_ms) for loss in (*forced, Loss(LossKind.FAILOVER))
     )
-    script = TimedScript((failure.evolve(at_ms=start_ms, after_ms=None), *actions))
-    return script.written_into(scenario)
+    timed_failure = failure.evolve(at_ms=start_ms, after_ms=None)
+    return scenario.evolve(movement=None, actions=(timed_failure, *actions), sequence=())

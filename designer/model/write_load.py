@@ -6,6 +6,7 @@ from enum import IntEnum
 from math import fsum, inf
 
 from designer.base.grouping import group_by
+from designer.base.lazy import cached_property
 from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.base.texts import Decimal, Message, msg
@@ -96,7 +97,7 @@ class WriteLoad:
         self.by_vm = group_by(self.streams, lambda stream: stream.vm)
         self.by_lun = group_by(self.streams, lambda stream: stream.lun)
 
-    @property
+    @cached_property
     def whole(self) -> WriteRate:
         return self.total(self.streams)
 

@@ -124,8 +124,9 @@ def show_or_hide(widget: QLabel | QPushButton, text: str) -> None:
 def restyle(widget: QWidget, name: str, value: object) -> None:
     """Set a property by which the style sheet selects, and apply the sheet again."""
     widget.setProperty(name, value)
-    widget.style().unpolish(widget)
-    widget.style().polish(widget)
+    if widget.testAttribute(Qt.WidgetAttribute.WA_WState_Polished):  # otherwise Qt applies it before the first show
+        widget.style().unpolish(widget)
+        widget.style().polish(widget)
 
 
 def styled_label(text: str = "", *, role: str = "", wrap: bool = False) -> QLabel:

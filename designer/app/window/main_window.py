@@ -166,7 +166,7 @@ class MainWindow(QMainWindow):
         self.strip.overhang_changed.connect(page.cost.leave_room)
         page.new_asked.connect(self._variant.ask_new)
         page.copy_asked.connect(self._variant.duplicate)
-        page.player.open_changed.connect(self.refresh)
+        page.film_toggled.connect(self.refresh)
 
     @cached_property
     def empty(self) -> EmptyCanvas:

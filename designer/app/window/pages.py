@@ -1,4 +1,7 @@
-"""The stack of mode pages and the welcome page, each built lazily."""
+"""The stack of mode pages and the welcome page, each built lazily.
+
+A mode's page is built inside the stack, because Qt styles every widget again whenever an ancestor gets a new parent.
+"""
 
 from typing import TYPE_CHECKING
 
@@ -57,7 +60,7 @@ class Pages(QStackedWidget):
     def requirements(self) -> "RequirementsPage":
         from designer.app.modes.requirements.requirements_page import RequirementsPage  # noqa: PLC0415 - loads a mode's page
 
-        page = RequirementsPage(self._controller, self._context)
+        page = RequirementsPage(self._controller, self._context, self)
         page.edit_vms.clicked.connect(self.vms_asked)
         page.import_vms.clicked.connect(self.import_asked)
         page.update_vms.clicked.connect(self.update_asked)
@@ -77,7 +80,7 @@ class Pages(QStackedWidget):
     def compare(self) -> "ComparePage":
         from designer.app.modes.compare.compare_page import ComparePage  # noqa: PLC0415 - loads a mode's page
 
-        page = ComparePage(self._controller, self._context)
+        page = ComparePage(self._controller, self._context, self)
         self.addWidget(page)
         self.compare_made.emit(page)
         return page
@@ -86,7 +89,7 @@ class Pages(QStackedWidget):
     def simulate(self) -> "SimulatePage":
         from designer.app.modes.simulate.simulate_page import SimulatePage  # noqa: PLC0415 - loads a mode's page
 
-        page = SimulatePage(self._controller, self._context)
+        page = SimulatePage(self._controller, self._context, self)
         page.move_played.connect(self.move_played)
         page.all_variants_asked.connect(self.play_in_all_variants)
         self.addWidget(page)
@@ -96,7 +99,7 @@ class Pages(QStackedWidget):
     def document(self) -> "DocumentPage":
         from designer.app.modes.document.document_page import DocumentPage  # noqa: PLC0415 - loads a mode's page
 
-        page = DocumentPage(self._controller, self._context)
+        page = DocumentPage(self._controller, self._context, self)
         self.addWidget(page)
         return page
 
@@ -107,7 +110,7 @@ class Pages(QStackedWidget):
     @property
     def plays_jointly(self) -> bool:
         """Whether Compare is playing the film of all variants."""
-        return self.has("compare") and self._controller.mode is Mode.COMPARE and self.compare.player.is_open
+        return self.has("compare") and self._controller.mode is Mode.COMPARE and self.compare.shows_film
 
     @property
     def playback(self) -> "Playback | JointPlayer":
@@ -164,5 +167,5 @@ class Pages(QStackedWidget):
         """Carry over the films of Simulate and Compare from the pages of a replaced window."""
         if former.has("simulate"):
             self.simulate.copy_state_from(former.simulate)
-        if former.has("compare") and former.compare.player.is_open:
+        if former.has("compare") and former.compare.shows_film:
             self.compare.copy_state_from(former.compare)

@@ -76,8 +76,8 @@ def cost_reference(comparison: Comparison | Ranking) -> Assessment | None:
 
 
 def first_rows(designs: Sequence[Design], prices: PriceList) -> tuple[KeyRow, ...]:
-    """Return the rows before any failure is evaluated: only hardware and typed costs have answers."""
-    pending = set(OverviewTopic) - {OverviewTopic.HARDWARE, OverviewTopic.COST}
+    """Return the rows before any failure is evaluated: only the hardware has answers."""
+    pending = set(OverviewTopic) - {OverviewTopic.HARDWARE}
     return _rows([Assessment(design, prices=prices) for design in designs], pending)
 
 
@@ -154,11 +154,11 @@ def _rows(
 ) -> tuple[KeyRow, ...]:
     """Without a ``reference``, the ranking is not known yet, and an estimated cost must wait for it."""
     designs = [variant.design for variant in variants]
-    is_estimated = any(variant.total.is_estimated for variant in variants)
-    if is_estimated and reference is None:
+    lacks_reference = reference is None and OverviewTopic.COST not in pending
+    if lacks_reference and _has_estimates(variants):
         pending = {*pending, OverviewTopic.COST}
     omitted = dict.fromkeys(moot_topics(designs), True) | {
-        OverviewTopic.COST: len(variants) < 2 and (is_estimated or all(variant.cost is None for variant in variants)),
+        OverviewTopic.COST: len(variants) < 2 and not _has_typed_cost(variants),
         OverviewTopic.ENCRYPTION: not any(design.cluster.requirements.backup for design in designs),
         OverviewTopic.WARNINGS: OverviewTopic.TARGETS in pending or not _errors_decide(variants),
     }
@@ -175,6 +175,14 @@ def _rows(
         for topic, (title, scope, answer) in rows.items()
         if not omitted.get(topic)
     )
+
+
+def _has_estimates(variants: Sequence[Assessment]) -> bool:
+    return any(variant.total.is_estimated for variant in variants)
+
+
+def _has_typed_cost(variants: Sequence[Assessment]) -> bool:
+    return not _has_estimates(variants) and any(variant.cost is not None for variant in variants)
 
 
 def _cell(

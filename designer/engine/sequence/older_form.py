@@ -8,7 +8,6 @@ that, and the run goes on until every timer has run out.
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 
-from designer.base.record import record
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_queue import EventQueue, Priority
@@ -16,11 +15,8 @@ from designer.engine.kernel.events import Advance, Event, RequestMovement
 from designer.engine.kernel.state import ClusterState, Procedure, ProcedureKind, VmCondition, VmState
 from designer.engine.kernel.state_key import pending_events
 from designer.engine.kernel.timeline import ActionResult, RunOutcome
-from designer.engine.sequence.entries import Entry, Rank, entry_of, is_manual, movement_of
+from designer.engine.sequence.entries import Entry, Rank, entry_of, is_manual
 from designer.model.scenario import (
-    FAULT_KINDS,
-    LONGEST_MS,
-    MOVEMENT_KINDS,
     Action,
     ActionKind,
     MovementKind,
@@ -117,39 +113,6 @@ def actions_in_order(scenario: Scenario) -> tuple[Action, ...]:
         scripted_places = (place for place, action in enumerate(sequence, 1) if not action.injected)
         sequence.insert(max(scripted_places, default=0), move)
     return tuple(sequence)
-
-
-@record
-class TimedScript:
-    """All that the older form can say: ``events`` at their ``at_ms``, and the ``move`` during which they happen."""
-
-    events: tuple[Action, ...]
-    move: Action | None = None
-
-    def written_into(self, scenario: Scenario) -> Scenario:
-        """Return the scenario in the older form, with this in place of its actions."""
-        movement = None if self.move is None else movement_of(self.move)
-        return scenario.evolve(movement=movement, actions=self.events, sequence=())
-
-
-def timed_script(scenario: Scenario) -> TimedScript | None:
-    """Return a scenario of either form as a script; None for a sequence that says more than a script can."""
-    if not scenario.sequence:
-        return TimedScript(scenario.actions, None if scenario.movement is None else action_of(scenario.movement))
-    first, *later = scenario.sequence
-    if any(action.after_ms is None for action in later):
-        return None
-    is_move = first.kind in MOVEMENT_KINDS and not first.after_ms
-    if is_move and later and first.kind is ActionKind.FAILBACK:
-        return None  # in a script, it would follow the events
-    events = []
-    at_ms = 0
-    for action in later if is_move else scenario.sequence:
-        at_ms += action.after_ms or 0
-        if at_ms > LONGEST_MS or (action.kind not in FAULT_KINDS and action.kind is not ActionKind.CANCEL):
-            return None
-        events.append(action.evolve(at_ms=at_ms, after_ms=None))
-    return TimedScript(tuple(events), first.evolve(after_ms=None) if is_move else None)
 
 
 def single_failure(target: str, *, scenario_id: str = "failure") -> Scenario:

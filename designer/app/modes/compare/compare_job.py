@@ -13,7 +13,6 @@ from designer.comparison.overview import overview_of
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.order import can_be_ranked
 from designer.comparison.recommend import recommendation_of
-from designer.comparison.saving import search_saving
 from designer.comparison.suggestion import suggestion_for, worth_mending
 from designer.comparison.summary.key_rows import (
     key_caveats,
@@ -95,6 +94,8 @@ def saving_of(
     project: Project, ranking: Ranking, words: DefaultNames, earlier: Sequence[Assessment]
 ) -> tuple[Ranking, Sequence[Assessment]]:
     """Look for a set value or a node count to suggest."""
+    from designer.comparison.saving import search_saving  # noqa: PLC0415 - loads the proposal, off the GUI thread
+
     return search_saving(project, ranking, words, lambda: report_progress(0.9), earlier=earlier)
 
 

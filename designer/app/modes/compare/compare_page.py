@@ -1,6 +1,7 @@
 """The Compare page: up to four variants side by side, with an overview, its details and a recommendation."""
 
 from collections.abc import Collection
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt, QTimer, Signal
 from PySide6.QtWidgets import QApplication, QHBoxLayout, QStackedWidget, QWidget
@@ -9,15 +10,11 @@ from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentChange, DocumentController, Mode
 from designer.app.layouts import column, container, grows, row, stack
 from designer.app.modes.compare.comparer import Comparer
-from designer.app.modes.compare.joint_player import JointPlayer
 from designer.app.modes.compare.parts.panel_tabs import CompareTabs
 from designer.app.modes.compare.recommendation_card import RecommendationCard
-from designer.app.modes.compare.tabs.breakdown_panel import BreakdownPanel
 from designer.app.modes.compare.tabs.cost_panel import CostPanel
-from designer.app.modes.compare.tabs.difference_panel import DifferencePanel
-from designer.app.modes.compare.tabs.downtime_panel import DowntimePanel
+from designer.app.modes.compare.tabs.detail_tabs import BreakdownTab, DifferenceTab, DowntimeTab, MemoryTab
 from designer.app.modes.compare.tabs.failure_panel import FailurePanel
-from designer.app.modes.compare.tabs.memory_panel import MemoryPanel
 from designer.app.modes.compare.tabs.overview_panel import OverviewPanel
 from designer.app.modes.compare.variant_choice import VariantChoice
 from designer.app.modes.compare.variant_menu import MAX_VARIANTS, VariantMenu
@@ -26,6 +23,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import FactTable
 from designer.app.widgets.parts import PADDING, EmptyState, busy_bar, page_style, plain_area, push_button, separator
+from designer.base.lazy import cached_property
 from designer.base.texts import msg, msg_in
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.overview import Overview
@@ -37,6 +35,9 @@ from designer.film.joint.deciding import deciding_event, has_joint_film
 from designer.film.joint.events import joint_failure, joint_saved, joint_scenario
 from designer.model.design import Design
 from designer.model.scenario import Scenario
+
+if TYPE_CHECKING:
+    from designer.app.modes.compare.joint_player import JointPlayer
 
 _DEBOUNCE_MS = 250
 _IRRELEVANT_FIELDS = frozenset(
@@ -74,6 +75,9 @@ class ComparePage(QWidget):
 
     copy_asked = Signal()
     """Requests a duplicate of the current variant."""
+
+    film_toggled = Signal()
+    """The film of all variants has replaced the results, or the other way round."""
 
     def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -140,7 +144,7 @@ class ComparePage(QWidget):
 
     def show_prices(self, part_kind: str = "") -> None:
         """Open the Cost tab at the price of this kind of part."""
-        self.player.stop()
+        self._close_film()
         self.tabs.setCurrentWidget(self.cost)
         self.cost.go_to(part_kind)
 
@@ -157,7 +161,7 @@ class ComparePage(QWidget):
         """Recompute the comparison, discarding any computation in progress."""
         designs = self._designs()
         self._debounce.stop()
-        self.player.stop()
+        self._close_film()
         if not designs:
             self._stack.setCurrentWidget(self._empty)
             return
@@ -183,8 +187,6 @@ class ComparePage(QWidget):
         self._stack = QStackedWidget()
         self.setLayout(column(self._stack))
         self._build_empty()
-        self.player = JointPlayer(self._controller, self._context)
-        self.player.open_changed.connect(self._show_film_or_results)
         self._build_tabs()
         self.waiting = EmptyState(self._context, "hourglass", *_WAITING)
         self._results = stack(self.waiting, self.tabs)
@@ -202,7 +204,6 @@ class ComparePage(QWidget):
         self._offer_buttons()
         self._stack.addWidget(self._body)
         self._stack.addWidget(self._empty)
-        self._stack.addWidget(self.player)
 
     def _build_empty(self) -> None:
         text = msg("Create one with the wizard, or use Undo to restore a removed variant.")
@@ -245,11 +246,11 @@ class ComparePage(QWidget):
         self.failures = FailurePanel(context)
         self.failures.play_requested.connect(self.play_requested)
         self.failures.joint_play_requested.connect(self._play_failure)
-        self.memory = MemoryPanel(context)
-        self.year = DowntimePanel(controller, context)
+        self.memory = MemoryTab(controller, context)
+        self.year = DowntimeTab(controller, context)
         self.cost = CostPanel(controller, context)
-        self.breakdown = BreakdownPanel(context)
-        self.differences = DifferencePanel(controller, context)
+        self.breakdown = BreakdownTab(controller, context)
+        self.differences = DifferenceTab(controller, context)
         self.tabs = CompareTabs(
             context,
             {self.overview: msg("Overview"), self.failures: msg("Failures"), self.cost: msg("Cost")},
@@ -344,7 +345,7 @@ class ComparePage(QWidget):
         self.overview.show_comparison(ranking)
         self.card.setEnabled(True)
         self.card.show_comparison(ranking)
-        if self.player.is_open and self.player.played is None:  # it has waited for the ranking
+        if self.shows_film and self.player.played is None:  # it has waited for the ranking
             self.play_deciding()
 
     def _on_result(self, outcome: JobOutcome[Overview]) -> None:
@@ -357,7 +358,7 @@ class ComparePage(QWidget):
             self.again.setVisible(outcome.is_cancelled)
             if self._ranking is None:
                 self.overview.abandon()
-                self.player.stop()
+                self._close_film()
                 self.card.abandon(reason)
             if self._comparison is None:
                 title = msg("Not compared") if outcome.is_cancelled else msg("Nothing to compare")
@@ -367,11 +368,8 @@ class ComparePage(QWidget):
         self._show_tab_or_waiting()
         self._show_stale(stale=False)
         self.failures.show_comparison(comparison, outcome.value.failures)
-        self.year.show_years(outcome.value.years)
-        self.breakdown.show_comparison(comparison)
-        designs = [column.design for column in comparison.columns]
-        self.differences.show_designs(designs)
-        self.memory.show_memory(designs, outcome.value.memory)
+        for tab in (self.memory, self.year, self.differences, self.breakdown):
+            tab.show_overview(outcome.value)
 
     def _ask_targets(self, design_id: str) -> None:
         self._controller.show_design(design_id)
@@ -384,6 +382,25 @@ class ComparePage(QWidget):
             self._controller.show_design(design_id)
 
     # The film of all variants
+
+    @cached_property
+    def player(self) -> "JointPlayer":
+        from designer.app.modes.compare.joint_player import JointPlayer  # noqa: PLC0415 - loads the film and the runbook
+
+        player = JointPlayer(self._controller, self._context)
+        player.open_changed.connect(self._show_film_or_results)
+        player.open_changed.connect(self.film_toggled)
+        self._stack.addWidget(player)
+        return player
+
+    @property
+    def shows_film(self) -> bool:
+        """Whether the player is open. Asking does not build it."""
+        return "player" in vars(self) and self.player.is_open
+
+    def _close_film(self) -> None:
+        if self.shows_film:
+            self.player.stop()
 
     def play_deciding(self) -> None:
         """Play the failure that tells the variants apart best, once they are compared."""
@@ -417,7 +434,7 @@ class ComparePage(QWidget):
 
     def _reset(self) -> None:
         self._comparer.stop()
-        self.player.stop()
+        self._close_film()
         self.tabs.setCurrentWidget(self.overview)
         self._comparison = self._ranking = None
         self._chosen = ()
@@ -453,7 +470,7 @@ class ComparePage(QWidget):
         self._invalidate()
 
     def _on_document_changed(self, change: DocumentChange) -> None:
-        self.player.stop()
+        self._close_film()
         self.overview.table.heads.show_star(change.after.recommended)
         if not _affects_results(change):
             self.card.refresh()

@@ -28,7 +28,7 @@ class DifferenceNote(QLabel):
         self.setWordWrap(True)
         self.setTextFormat(Qt.TextFormat.RichText)
         self.setTextInteractionFlags(Qt.TextInteractionFlag.TextBrowserInteraction)
-        self.setStyleSheet(f"color: #{context.ink[Role.PENDING]};")
+        self.setProperty("role", "pending")
         self.linkActivated.connect(self._take_offer)
 
     def show_differences(self, found: Sequence[FactDifference], designs: Sequence[Design]) -> None:

@@ -1,20 +1,20 @@
 """The Requirements mode: the client's facts, and beside them whether each variant still fits."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import Qt, QTimer
-from PySide6.QtWidgets import QGridLayout, QLayout, QWidget
+from PySide6.QtWidgets import QGridLayout, QVBoxLayout, QWidget
 
 from designer.app.document.document_controller import DocumentController
 from designer.app.document.site_swap import swap_sites
 from designer.app.formatting import requirement_fields
 from designer.app.formatting.vm_totals import vm_totals
-from designer.app.layouts import LEFT, STRETCH, TOP, Part, column, container, gap, grid, grows, row, scroll_area
+from designer.app.layouts import LEFT, STRETCH, TOP, Part, column, container, extend, gap, grid, grows, row, scroll_area
 from designer.app.modes.requirements.backup_summary import BackupSummary
 from designer.app.modes.requirements.difference_note import DifferenceNote
 from designer.app.modes.requirements.fact_editor import FIRST_VARIANT, FactEditor
 from designer.app.modes.requirements.fit_cards import FitCards
-from designer.app.modes.requirements.network_table import NetworkTable
 from designer.app.modes.requirements.owned_summary import OwnedSummary
 from designer.app.modes.requirements.register_summary import RegisterSummary
 from designer.app.modes.requirements.sizing_choices import SizingChoices
@@ -35,6 +35,7 @@ from designer.app.widgets.parts import (
     separator,
     styled_label,
 )
+from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Face, Role
 from designer.model.design import Design
@@ -57,6 +58,9 @@ from designer.requirements.table import (
 )
 from designer.requirements.update import source_text
 
+if TYPE_CHECKING:
+    from designer.app.modes.requirements.network_table import NetworkTable
+
 _CARDS_WIDTH = 320
 _COLUMN_GAP = 2 * PADDING
 
@@ -64,8 +68,9 @@ _COLUMN_GAP = 2 * PADDING
 class RequirementsPage(QWidget):
     """The fields are built once, so that an edit keeps the focus and the tab order."""
 
-    def __init__(self, controller: DocumentController, context: AppContext) -> None:
-        super().__init__()
+    def __init__(self, controller: DocumentController, context: AppContext, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.setStyleSheet(f"#scrolled {{ background: #{context.ink[Role.PANEL]}; }}")
         self._controller, self._context = controller, context
         self.editors = {field.name: FactEditor(controller, context, field) for field in requirement_fields.FIELDS}
         self.totals, self.source = styled_label(role="title", wrap=True), ElidedLabel(role="dim")
@@ -73,7 +78,7 @@ class RequirementsPage(QWidget):
         self.update_vms = push_button(context, msg("Update from inventory…"))
         self.import_vms = push_button(context, msg("Import…"))
         self.vm_note, self.other_note = DifferenceNote(controller, context), DifferenceNote(controller, context)
-        self.networks, self.cards = NetworkTable(controller, context), FitCards(controller, context)
+        self.cards = FitCards(controller, context)
         self.tiers, self.tier_note = TierTable(controller, context), DifferenceNote(controller, context)
         self._heads = [plain_label(context, head, face=Face.SEMIBOLD) for head in requirement_fields.TARGET_HEADS]
         self._targets = self._grid(requirement_fields.TARGETS, self._heads)
@@ -88,23 +93,28 @@ class RequirementsPage(QWidget):
         self.backup = BackupSummary(controller, context)
         self.sizing = SizingChoices(controller, context)
         self.registers = RegisterSummary(controller, context)
-        self._network_fold = self._fold(requirement_fields.NETWORKS_TITLE, column(self.networks))
-        self._rare_fold = self._fold(msg("More requirements"), self._grid(requirement_fields.RARE))
-        self._area = scroll_area(Scrolled(self._form()), sideways=True, framed=False)
-        side = scroll_area(Scrolled(column(self.cards, margins=PADDING + UNIT)), framed=False)
-        side.setFixedWidth(_CARDS_WIDTH)
+        self._network_fold = self._fold(requirement_fields.NETWORKS_TITLE, self._add_networks)
+        self._rare_fold = self._fold(msg("More requirements"), self._add_rare_fields)
+        self._rare_fold.build()  # a difference in one of its fields opens it
         tip = msg("Tries the accepted storage in each architecture, and compares up to four variants")
         self.propose = push_button(context, msg("Propose variants"), accent=True, tip=tip)
-        foot = container(column(self.propose, margins=PADDING + UNIT), "scrolled")
-        self.setLayout(
-            row(grows(self._area), separator(context, vertical=True), column(grows(side), foot, spacing=0), spacing=0)
-        )
-        self.setStyleSheet(f"#scrolled {{ background: #{context.ink[Role.PANEL]}; }}")
+        self._lay_out()
+        for fold in (self._network_fold, self._rare_fold):
+            fold.follow()
         refresh = LazyRefresh(self)
         refresh.due.connect(self._refresh)
         for signal in (controller.document_changed, controller.design_shown):
             signal.connect(refresh.ask)
-        refresh.ask()
+        self._refresh()  # before the page is shown, or each field that it hides would lay the page out again
+
+    @cached_property
+    def networks(self) -> "NetworkTable":
+        """The table of networks, which is built when its fold first opens."""
+        from designer.app.modes.requirements.network_table import NetworkTable  # noqa: PLC0415 - loads the tables
+
+        table = NetworkTable(self._controller, self._context)
+        table.show_designs(self._designs())
+        return table
 
     def focus_field(self, name: str) -> None:
         """Go to the field of this name, or else to the table of networks."""
@@ -121,7 +131,10 @@ class RequirementsPage(QWidget):
             "registers": self.registers.button,
             **self.sizing.ticks,
         }
-        widget = self.editors[name].input if name in self.editors else others.get(name, self.networks)
+        widget = self.editors[name].input if name in self.editors else others.get(name)
+        if widget is None:
+            self._network_fold.build()
+            widget = self.networks
         for fold in (self._network_fold, self._rare_fold):
             fold.open_around(widget)
         widget.setFocus(Qt.FocusReason.ShortcutFocusReason)
@@ -131,8 +144,20 @@ class RequirementsPage(QWidget):
         """Scroll to the widget once the page is laid out."""
         QTimer.singleShot(50, self, lambda: self._area.ensureWidgetVisible(widget, 0, widget.height()))
 
-    def _form(self) -> QLayout:
-        return column(
+    def _lay_out(self) -> None:
+        """The form is filled in its place, because Qt styles every field again when an ancestor gets a new parent."""
+        form = column(margins=(2 * PADDING, PADDING + UNIT, 2 * PADDING, UNIT), spacing=2 * UNIT)
+        self._area = scroll_area(Scrolled(form), sideways=True, framed=False)
+        across = row(grows(self._area), spacing=0)
+        self.setLayout(across)
+        extend(form, *self._form_parts())
+        side = scroll_area(Scrolled(column(self.cards, margins=PADDING + UNIT)), framed=False)
+        side.setFixedWidth(_CARDS_WIDTH)
+        foot = container(column(self.propose, margins=PADDING + UNIT), "scrolled")
+        extend(across, separator(self._context, vertical=True), column(grows(side), foot, spacing=0))
+
+    def _form_parts(self) -> tuple[Part, ...]:
+        return (
             section_head(self._context, msg("Workload")),
             row(grows(column(self.totals, self.source, spacing=0)), self.edit_vms, self.update_vms, self.import_vms),
             self.vm_note,
@@ -143,8 +168,6 @@ class RequirementsPage(QWidget):
             *self._section(msg("Network and names"), self._grid(requirement_fields.NAMES)),
             column(self._network_fold, self.other_note, self._rare_fold, spacing=0),
             STRETCH,
-            margins=(2 * PADDING, PADDING + UNIT, 2 * PADDING, UNIT),
-            spacing=2 * UNIT,
         )
 
     def _section(self, title: Message, *parts: Part) -> tuple[Part, ...]:
@@ -175,17 +198,27 @@ class RequirementsPage(QWidget):
         if source := self.editors[requirement_fields.SITES[0][0].name].source:
             swap_sites(self._controller, source.id)
 
-    def _fold(self, title: Message, content: QLayout) -> Fold:
+    def _fold(self, title: Message, fill: Callable[[QVBoxLayout], None]) -> Fold:
         expanded = self._context.settings.expanded["requirements"]
-        fold = Fold(self._context, title, expanded, lambda body: body.addLayout(content), parent=None)
-        fold.build()
-        fold.follow()
+        fold = Fold(self._context, title, expanded, fill, parent=None)
         fold.head.clicked.connect(lambda: self._reveal(fold))
         return fold
 
+    def _add_networks(self, body: QVBoxLayout) -> None:
+        body.addWidget(self.networks)
+
+    def _add_rare_fields(self, body: QVBoxLayout) -> None:
+        body.addLayout(self._grid(requirement_fields.RARE))
+
+    def _designs(self) -> list[Design]:
+        """Return the variants with the current one first; in a project without any, the one that an edit would add."""
+        project = self._controller.project
+        designs = project.designs or FIRST_VARIANT.apply(project).designs
+        return sorted(designs, key=lambda design: design.id != self._controller.design_id)
+
     def _refresh(self) -> None:
-        project, shown = self._controller.project, self._controller.design_id
-        designs = sorted(project.designs or FIRST_VARIANT.apply(project).designs, key=lambda design: design.id != shown)
+        project = self._controller.project
+        designs = self._designs()
         self._show_fields(designs)
         for fact in (SITE_RTO, SITE_RPO, AUTOMATIC_SITE_RECOVERY):
             self.editors[fact.id].setEnabled(any(design.cluster.targets.covers_site_loss for design in designs))
@@ -205,7 +238,8 @@ class RequirementsPage(QWidget):
         self.backup.show_design(designs[0])
         self.sizing.show_designs(project.designs)
         self.registers.show_project(project)
-        self.networks.show_designs(designs)
+        if "networks" in vars(self):
+            self.networks.show_designs(designs)
         self._network_fold.setVisible(any(design.networks for design in designs))
         self._show_differences(designs)
 

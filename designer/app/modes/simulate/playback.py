@@ -4,7 +4,7 @@ A run is a sequence of steps. The cursor is a step plus an instant between its s
 several steps may share an instant. Stepping back only moves the cursor; nothing is recomputed.
 """
 
-from bisect import bisect_left, bisect_right
+from bisect import bisect_right
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from enum import StrEnum
@@ -294,12 +294,6 @@ class Playback(QObject):
     def go_to_step(self, step: int) -> None:
         self.pause()
         self._move(self.track.start_of(step))
-
-    def go_to_time(self, time_us: int) -> None:
-        """Go to the first step that starts at or after an instant, or to the end if there is none."""
-        self.pause()
-        place = bisect_left(self.track.starts_us, time_us)
-        self._move(self.track.start_of(place) if place <= self.track.last else self._pace.end)
 
     def seek(self, position: float) -> None:
         """Go to an axis position without pausing."""

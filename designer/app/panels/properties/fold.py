@@ -5,7 +5,7 @@ from collections.abc import Callable
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QToolButton, QVBoxLayout, QWidget
 
-from designer.app.layouts import column
+from designer.app.layouts import column, put_in_tab_order
 from designer.app.services.context import AppContext
 from designer.base.texts import Message
 
@@ -47,11 +47,7 @@ class Fold(QWidget):
         layout = column(spacing=0)
         self._body.setLayout(layout)
         fill(layout)
-        before: QWidget = self.head
-        for widget in self._body.findChildren(QWidget):
-            if widget.focusPolicy() is not Qt.FocusPolicy.NoFocus and widget.window() is before.window():
-                QWidget.setTabOrder(before, widget)
-                before = widget
+        put_in_tab_order(self._body, after=self.head)
 
     def open_around(self, widget: QWidget) -> None:
         """Expand if the widget is inside."""

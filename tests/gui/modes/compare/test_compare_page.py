@@ -112,6 +112,16 @@ def test_four_tabs_reach_every_panel_by_keyboard(qtbot, page):
     assert seen == list(range(page.tabs.count()))
 
 
+def test_a_panel_of_details_is_built_when_first_shown_and_comes_before_the_card_in_the_tab_order(page):
+    assert page.memory.findChildren(QWidget) == []
+
+    page.tabs.setCurrentWidget(page.memory)
+
+    last_chip = page.tabs.detail_bar.findChildren(QPushButton)[-1]
+    assert page.memory.panel.isVisible()
+    assert last_chip.nextInFocusChain() is page.memory.panel
+
+
 def test_details_returns_to_the_panel_that_it_showed_last(page):
     page.tabs.setCurrentWidget(page.memory)
     assert page.tabs.bar.currentIndex() == 3

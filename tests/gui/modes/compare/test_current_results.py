@@ -87,7 +87,7 @@ def test_a_comparison_that_an_edit_has_overtaken_is_dropped(page, controller, co
 @pytest.mark.slow
 def test_the_sensitivity_of_other_variants_is_not_shown_while_the_new_one_is_computed(page, context, monkeypatch):
     page.tabs.setCurrentWidget(page.year)
-    tornado = page.year.tornado
+    tornado = page.year.panel.tornado
     assert tornado.chart.isVisible()
     never_finish(context, monkeypatch)
 
@@ -103,10 +103,13 @@ def test_columns_keep_the_order_of_the_project_after_two_duplications(page, cont
         controller.run(DuplicateDesign("one-plus-one"))
     page.refresh()
 
+    for tab in (page.year, page.differences):
+        page.tabs.setCurrentWidget(tab)
+
     labels = [design.label for design in controller.project.designs]
-    for table in (page.failures.table, page.year.figures):
+    for table in (page.failures.table, page.year.panel.figures):
         assert [cell.text for cell in table.facts.headings[1:]] == labels
-    assert [page.differences.first.itemText(index) for index in range(4)] == labels
+    assert [page.differences.panel.first.itemText(index) for index in range(4)] == labels
 
 
 @pytest.mark.slow
@@ -114,7 +117,7 @@ def test_consequences_of_a_difference_follow_an_edit_of_both_variants(page, cont
     page.tabs.setCurrentWidget(page.differences)
 
     def shown():
-        return [cell.text for row in page.differences.table.facts.rows for cell in row.cells]
+        return [cell.text for row in page.differences.panel.table.facts.rows for cell in row.cells]
 
     before = shown()
     steps = (

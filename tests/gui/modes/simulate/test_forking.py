@@ -1,5 +1,7 @@
 """Letting something happen at the moment shown: the run goes on with it, and the run as it was stays within reach."""
 
+from bisect import bisect_left
+
 import pytest
 from PySide6.QtCore import Qt
 
@@ -68,7 +70,7 @@ def page(qtbot, controller, context) -> SimulatePage:
 
 @pytest.mark.every_case
 def test_a_node_fails_in_the_middle_of_a_migration(page):
-    page.playback.go_to_time(6_000_000)
+    page.playback.go_to_step(bisect_left(page.playback.track.starts_us, 6_000_000))
     moment_us = page.playback.cursor.time_us
 
     page.operator.chosen.emit(fail("node:p1"))

@@ -1,9 +1,10 @@
 """The overview's table: rows that fill the page, each cell a few words above a note."""
 
+from functools import lru_cache
 from itertools import pairwise
 
 from PySide6.QtCore import QPointF, QRect, QRectF, Qt
-from PySide6.QtGui import QFont, QFontMetrics, QPainter, QPaintEvent, QPen
+from PySide6.QtGui import QFont, QFontMetrics, QPainter, QPaintEvent, QPen, QShowEvent
 from PySide6.QtWidgets import QStyle, QStyleOptionViewItem
 
 from designer.app.canvas.rendering.fonts import interface_font
@@ -49,7 +50,7 @@ class KeyTable(ComparedTable):
 
     def fit(self) -> None:
         variants = self.facts.columnCount() - 1
-        if variants < 1 or not self.facts.rows:
+        if variants < 1 or not self.facts.rows or not self.isVisible():
             return
         rows, height = len(self.facts.rows), self.contentsRect().height()
         columns_width = self.viewport().width() - self._titles_width(_POINTS)
@@ -95,6 +96,11 @@ class KeyTable(ComparedTable):
     def _titles_width(self, points: float) -> int:
         metrics = QFontMetrics(interface_font(points, Face.SEMIBOLD))
         return max(metrics.horizontalAdvance(row.cells[0].text) for row in self.facts.rows) + PADDING + 2 * UNIT
+
+    def showEvent(self, event: QShowEvent) -> None:
+        """A hidden table is not fitted, since its size can change several times before it is shown."""
+        super().showEvent(event)
+        self.updateGeometries()
 
     def updateGeometries(self) -> None:
         """Refit whenever the viewport changes, in height too."""
@@ -143,12 +149,12 @@ class _CellDelegate(FactDelegate):
         self._paint_lines(painter, option.rect, index, is_current=is_current)
         painter.restore()
 
-    def lines(self, index: Index, rect: QRect) -> list[Line]:
+    def lines(self, index: Index, rect: QRect) -> tuple[Line, ...]:
         """Wrap a cell in the largest type that shows all of it; failing that, elide it in the smallest."""
         cell, area = index.data(CELL_ROLE), _text_area(index, rect)
         points = self.points
         while True:
-            lines = _wrapped(cell, area, points)
+            lines = _wrapped(cell, area.width(), area.height(), points)
             if points <= _SMALLEST_POINTS or not _is_elided(cell, lines):
                 return lines
             points -= 0.75
@@ -174,7 +180,7 @@ class _CellDelegate(FactDelegate):
         painter.drawText(disc, Qt.AlignmentFlag.AlignCenter, sign)
 
 
-def _is_elided(cell: FactCell, lines: list[Line]) -> bool:
+def _is_elided(cell: FactCell, lines: tuple[Line, ...]) -> bool:
     return any(text.endswith("…") and not cell.text.endswith(text) for text, _, _ in lines)
 
 
@@ -186,11 +192,13 @@ def _pitch(font: QFont) -> int:
     return QFontMetrics(font).height() - 1
 
 
-def _wrapped(cell: FactCell, area: QRectF, points: float) -> list[Line]:
+@lru_cache(maxsize=1024)
+def _wrapped(cell: FactCell, width: float, height: float, points: float) -> tuple[Line, ...]:
+    """The table asks again at each change of its geometry, and at each paint."""
     font = interface_font(points, Face.SEMIBOLD if cell.bold else Face.REGULAR)
     small = interface_font(points * _NOTE_SHARE)
-    most = max(1, int((area.height() - _pitch(small) * bool(cell.note)) // _pitch(font)))
-    texts = wrap_text(cell.text, font, room=area.width(), most=most)
-    most = max(1, int((area.height() - _pitch(font) * len(texts)) // _pitch(small)))
-    notes = wrap_text(cell.note, small, room=area.width(), most=most) if cell.note else ()
-    return [*((text, font, False) for text in texts), *((note, small, True) for note in notes)]
+    most = max(1, int((height - _pitch(small) * bool(cell.note)) // _pitch(font)))
+    texts = wrap_text(cell.text, font, room=width, most=most)
+    most = max(1, int((height - _pitch(font) * len(texts)) // _pitch(small)))
+    notes = wrap_text(cell.note, small, room=width, most=most) if cell.note else ()
+    return *((text, font, False) for text in texts), *((note, small, True) for note in notes)

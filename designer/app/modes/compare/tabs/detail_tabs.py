@@ -1,0 +1,102 @@
+"""The four tabs under Details. Most visits open none, so each loads and builds its panel when it is first shown."""
+
+from typing import TYPE_CHECKING
+
+from PySide6.QtCore import Signal
+from PySide6.QtWidgets import QWidget
+
+from designer.app.document.document_controller import DocumentController
+from designer.app.layouts import column
+from designer.app.services.context import AppContext
+from designer.app.widgets.lazy_refresh import LazyRefresh
+from designer.base.lazy import cached_property
+from designer.comparison.overview import Overview
+
+if TYPE_CHECKING:
+    from designer.app.modes.compare.tabs.breakdown_panel import BreakdownPanel
+    from designer.app.modes.compare.tabs.difference_panel import DifferencePanel
+    from designer.app.modes.compare.tabs.downtime_panel import DowntimePanel
+    from designer.app.modes.compare.tabs.memory_panel import MemoryPanel
+
+
+class DetailTab(QWidget):
+    """Keeps the latest results, and passes them to its panel only while it is visible."""
+
+    built = Signal(QWidget)
+    """Carries the new panel, which has no place in the tab order yet."""
+
+    _overview: Overview
+
+    def __init__(self, controller: DocumentController, context: AppContext) -> None:
+        super().__init__()
+        self._controller = controller
+        self._context = context
+        self._layout = column()
+        self.setLayout(self._layout)
+        self._refresh = LazyRefresh(self)
+        self._refresh.due.connect(self._fill)
+
+    def show_overview(self, overview: Overview) -> None:
+        self._overview = overview
+        self._refresh.ask()
+
+    def _fill(self) -> None:
+        raise NotImplementedError
+
+    def _hold(self, panel: QWidget) -> None:
+        self._layout.addWidget(panel)
+        panel.show()  # now, or the tab would be painted empty once
+        self.built.emit(panel)
+
+
+class MemoryTab(DetailTab):
+    @cached_property
+    def panel(self) -> "MemoryPanel":
+        from designer.app.modes.compare.tabs.memory_panel import MemoryPanel  # noqa: PLC0415 - loads a tab
+
+        panel = MemoryPanel(self._context)
+        self._hold(panel)
+        return panel
+
+    def _fill(self) -> None:
+        designs = [compared.design for compared in self._overview.comparison.columns]
+        self.panel.show_memory(designs, self._overview.memory)
+
+
+class DowntimeTab(DetailTab):
+    @cached_property
+    def panel(self) -> "DowntimePanel":
+        from designer.app.modes.compare.tabs.downtime_panel import DowntimePanel  # noqa: PLC0415 - loads a tab
+
+        panel = DowntimePanel(self._controller, self._context)
+        self._hold(panel)
+        return panel
+
+    def _fill(self) -> None:
+        self.panel.show_years(self._overview.years)
+
+
+class DifferenceTab(DetailTab):
+    @cached_property
+    def panel(self) -> "DifferencePanel":
+        from designer.app.modes.compare.tabs.difference_panel import DifferencePanel  # noqa: PLC0415 - loads a tab
+
+        panel = DifferencePanel(self._controller, self._context)
+        self._hold(panel)
+        return panel
+
+    def _fill(self) -> None:
+        self.panel.show_designs([compared.design for compared in self._overview.comparison.columns])
+
+
+class BreakdownTab(DetailTab):
+    @cached_property
+    def panel(self) -> "BreakdownPanel":
+        from designer.app.modes.compare.tabs.breakdown_panel import BreakdownPanel  # noqa: PLC0415 - loads a tab
+
+        panel = BreakdownPanel(self._context)
+        self._hold(panel)
+        return panel
+
+    def _fill(self) -> None:
+        self.panel.show_comparison(self._overview.comparison)
