@@ -18,7 +18,8 @@ class Beat:
     """Consecutive steps that are told as one, under one caption.
 
     ``steps`` are indices into the timeline; the opening and the closing have none. ``start_s`` and ``length_s`` are
-    screen time at normal speed.
+    screen time at normal speed. A beat that ``is_pause`` borrows the last step of the one before, to tell that time
+    passes after it.
     """
 
     kind: BeatKind
@@ -27,6 +28,7 @@ class Beat:
     detail: Message | None
     start_s: float
     length_s: float
+    is_pause: bool = False
 
 
 @record

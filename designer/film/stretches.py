@@ -128,6 +128,7 @@ class _Told:
     steps: range
     caption: Caption
     length_s: float
+    is_pause: bool = False
 
 
 def _told(design: Design, timeline: Timeline, indices: range, until_us: int, *, is_repeat: bool) -> list[_Told]:
@@ -140,7 +141,7 @@ def _told(design: Design, timeline: Timeline, indices: range, until_us: int, *, 
     is_long = until_us - last_step.end_us >= _LONG_PAUSE_US and indices.stop < len(timeline.steps)
     if is_long and len(last.steps) > 1 and themed[-1].theme is not BeatTheme.WAIT:
         caption = later_caption(design, until_us - last_step.time_us, last_step.state)
-        told[-1:] = replace(last, steps=last.steps[:-1]), _Told(last.steps[-1:], caption, _PAUSE_S)
+        told[-1:] = replace(last, steps=last.steps[:-1]), _Told(last.steps[-1:], caption, _PAUSE_S, is_pause=True)
     return told
 
 
@@ -155,5 +156,5 @@ def _length(part: ThemedPassage) -> float:
 def _beats(told: Sequence[_Told], start_s: float, share: float) -> Iterator[Beat]:
     for part in told:
         length_s = part.length_s * share
-        yield Beat(BeatKind.ACTION, part.steps, *part.caption, start_s, length_s)
+        yield Beat(BeatKind.ACTION, part.steps, *part.caption, start_s, length_s, is_pause=part.is_pause)
         start_s += length_s

@@ -89,7 +89,11 @@ class VoteTable(QWidget):
         is_narrow = self._is_narrow
         self.members.setColumnHidden(_SITE, is_narrow)
         self.members.set_widths((150, 120, 90, 74), stretch=0 if is_narrow else _SITE)
-        self.losses.set_widths((190, 90, 76, 170 if is_narrow else 280), stretch=0)
+        self.losses.set_widths((190, 90, 76, 240 if is_narrow else 280), stretch=0)
+        self._fit_rows()
+
+    def _fit_rows(self) -> None:
+        self.losses.fit_heights({_OUTCOME: self.losses.columnWidth(_OUTCOME)})
 
     def _show_reason(self) -> None:
         """Explain the selected failure below the tables, or else the first one without a safe automatic recovery."""
@@ -118,6 +122,7 @@ class VoteTable(QWidget):
         if outcome.value is not None:
             design, rows = outcome.value
             self.losses.facts.change(tuple(self._loss(design, event, row) for event, row in rows))
+            self._fit_rows()
             self._show_reason()
 
     def _on_findings_changed(self, judgement: CheckResult) -> None:

@@ -79,9 +79,12 @@ class FilmPace(Pace):
 
     def cue(self, cursor: Cursor) -> Cue:
         """Return the film's cue for a cursor. Nothing glides unless the cursor has a screen time."""
-        if cursor.screen_s is None:
-            return replace(self.film.step_cue(cursor.step), time_us=cursor.time_us)
-        return self.film.cue_at(cursor.screen_s)
+        if cursor.screen_s is not None:
+            return self.film.cue_at(cursor.screen_s)
+        cue = replace(self.film.step_cue(cursor.step), time_us=cursor.time_us)
+        if self.film.beats[cue.beat].is_pause and cursor == self.track.start_of(cursor.step):
+            return replace(cue, beat=cue.beat - 1)  # no time has passed yet
+        return cue
 
     def _on_screen(self, screen_s: float) -> Cursor:
         cue = self.film.cue_at(screen_s)

@@ -230,7 +230,7 @@ class SimulatePage(QWidget):
         timeline, cursor, suggestion = facts.timeline, self.playback.cursor, self.column.suggestion
         step, title = self.playback.pace.step_of(cursor), action_title(facts.design, action)
         if step < 0 and self.column.chooser.current is not None:  # a standard scenario that has not begun
-            self._edit(title, edits.with_actions(request.scenario, (action,)), 0, plays=True)
+            self._edit(title, edits.with_actions(request.scenario.evolve(name=AD_HOC_ID), (action,)), 0, plays=True)
         elif suggestion is not None and suggestion.sets_time_of(action) and self._is_at_last_step():
             self._add_at_end(title, (action.evolve(after_ms=suggestion.actions[0].after_ms),))
         elif len(timeline.actions) >= MOST_ACTIONS:

@@ -162,3 +162,25 @@ def test_forty_lines_scroll_and_leave_the_buttons_in_the_window(page, qtbot):
 
     assert (page.window().width(), page.window().height()) == (1366, 768)
     assert page.column.rect().contains(page.column.saving.geometry())
+
+
+def test_the_state_after_a_line_does_not_yet_tell_of_the_time_until_the_next(page):
+    eight_hours_ms = 8 * 3_600_000
+    fail = Action(kind=ActionKind.FAIL, target="node:p1")
+    play(page, fail, Action(kind=ActionKind.REPAIR, target="node:p1", after_ms=eight_hours_ms))
+    titles = [str(beat.title) for beat in page.playback.film.beats]
+
+    page.column.go_to_line(0)
+
+    assert "later" in titles[page.playback.cue.beat + 1]
+    assert "later" not in titles[page.playback.cue.beat]
+
+
+def test_an_edited_patch_night_keeps_its_name(page):
+    (offer,) = (offer for offer in page.column.chooser.offers if str(offer.title) == "Patch night")
+    page.run_scenario(offer.scenario)
+    page.playback.to_end()
+
+    page.operator.chosen.emit(DRAIN)
+
+    assert page.column.chooser.title == "Patch night (changed)"

@@ -12,6 +12,7 @@ from designer.app.modes.simulate.scenarios.standard_scenarios import (
     AD_HOC_ID,
     Offer,
     ScenarioParameter,
+    edited_title,
     generated_scenarios,
     has_same_events,
     parameters_of,
@@ -115,7 +116,7 @@ class ScenarioChooser(QWidget):
             return self.current.title
         saved = next((other for other in self._saved if other.id == scenario.id), None)
         if saved is None:
-            return msg("New scenario")
+            return edited_title(scenario) or msg("New scenario")
         return saved.name if has_same_events(saved, scenario) else msg("{name} (changed)", name=saved.name)
 
     def _show_title(self) -> None:

@@ -193,6 +193,14 @@ def is_empty(scenario: Scenario) -> bool:
     return not (scenario.sequence or scenario.actions or scenario.movement or scenario.from_runbook)
 
 
+def edited_title(scenario: Scenario) -> Message | None:
+    """Return "Patch night (changed)" for an unsaved scenario that began as one from the runbook."""
+    if scenario.id != AD_HOC_ID or scenario.from_runbook is not None or is_empty(scenario):
+        return None
+    origin = next((name for name in ScenarioName if name.value == scenario.name), None)
+    return None if origin is None else msg("{name} (changed)", name=origin.title)
+
+
 def scenario_title(design: Design, scenario: Scenario) -> Message:
     """Summarise a scenario in one line, or return its name if it refers to elements that the design lacks."""
     try:
@@ -232,6 +240,8 @@ def _summary(design: Design, scenario: Scenario) -> Message:
     actions = actions_in_order(scenario)
     for action in actions:
         check_targets(design, action)
+    if (title := edited_title(scenario)) is not None:
+        return title
     if not actions:
         return msg("New scenario")
     first, *later = actions
