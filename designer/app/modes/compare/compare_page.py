@@ -261,6 +261,9 @@ class ComparePage(QWidget):
                 self.breakdown: msg("Cost breakdown"),
             },
         )
+        self._detail_tabs = (self.memory, self.year, self.differences, self.breakdown)
+        for tab in self._detail_tabs:
+            tab.built.connect(self.tabs.put_after_chips)
         self.tabs.currentChanged.connect(self._show_tab_or_waiting)
         self.tabs.currentChanged.connect(self._offer_buttons)
         # Queued, because the click is signalled before the tab changes.
@@ -368,7 +371,7 @@ class ComparePage(QWidget):
         self._show_tab_or_waiting()
         self._show_stale(stale=False)
         self.failures.show_comparison(comparison, outcome.value.failures)
-        for tab in (self.memory, self.year, self.differences, self.breakdown):
+        for tab in self._detail_tabs:
             tab.show_overview(outcome.value)
 
     def _ask_targets(self, design_id: str) -> None:

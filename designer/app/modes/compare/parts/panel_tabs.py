@@ -5,7 +5,6 @@ from collections.abc import Mapping
 from PySide6.QtWidgets import QButtonGroup, QStackedWidget, QTabBar, QWidget
 
 from designer.app.layouts import container, put_in_tab_order, row
-from designer.app.modes.compare.tabs.detail_tabs import DetailTab
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, UNIT, push_button
 from designer.base.texts import Message, msg, msg_in
@@ -15,7 +14,7 @@ class CompareTabs(QStackedWidget):
     """The owner places ``bar`` and ``detail_bar``. The Details tab returns to the panel that it showed last."""
 
     def __init__(
-        self, context: AppContext, main: Mapping[QWidget, Message], details: Mapping[DetailTab, Message]
+        self, context: AppContext, main: Mapping[QWidget, Message], details: Mapping[QWidget, Message]
     ) -> None:
         super().__init__()
         self._details_tab = len(main)
@@ -37,14 +36,14 @@ class CompareTabs(QStackedWidget):
             chip.setProperty("kind", "chip")
             self._details.addButton(chip, self.indexOf(panel))
             line.addWidget(chip)
-            panel.built.connect(self._put_after_chips)
         line.addStretch(1)
         self._details.button(self._details_tab).setChecked(True)
         self._details.idToggled.connect(lambda: self.setCurrentIndex(self._details.checkedId()))
         self.bar.currentChanged.connect(self._open_tab)
         self.currentChanged.connect(self._follow_panel)
 
-    def _put_after_chips(self, panel: QWidget) -> None:
+    def put_after_chips(self, panel: QWidget) -> None:
+        """Give a panel that was built later its place in the tab order."""
         put_in_tab_order(panel, after=self._details.buttons()[-1])
 
     def _open_tab(self, tab: int) -> None:
