@@ -10,7 +10,7 @@ from math import ceil, prod
 from designer.base.record import record
 from designer.model.design import Design
 from designer.model.era import Era
-from designer.model.pool import Copies
+from designer.model.pool import Copies, StoragePool
 from designer.model.product_size import ListedDrive
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import OFFERED
@@ -27,7 +27,10 @@ _LARGEST_DRIVE_GIB = 1 << 20
 
 @record
 class DiskDemand:
-    """The VMs' disks that each site stores, before growth. ``volumes`` and ``copies`` are None unless chosen."""
+    """The VMs' disks that each site stores, before growth. ``volumes`` and ``copies`` are None unless chosen.
+
+    ``has_usual_standby`` is set if the choice of copies is for the primary site alone.
+    """
 
     primary_gib: float
     secondary_gib: float
@@ -35,6 +38,7 @@ class DiskDemand:
     volumes: int | None = None
     copies: Copies | None = None
     listed: tuple[ListedDrive, ...] = ()
+    has_usual_standby: bool = False
 
     def fits(self, product: StorageProduct | None, primary: int, secondary: int, era: Era) -> bool:
         """Whether the drives for these node counts stay within the limits of a server and of a pool."""
@@ -44,7 +48,7 @@ class DiskDemand:
             if not nodes:
                 continue
             drives = plan.node_drives(
-                role, self._volumes_gib(stored_gib, nodes), nodes, self.copies, listed=self.listed
+                role, self._volumes_gib(stored_gib, nodes), nodes, self._copies_at(role), listed=self.listed
             )
             if drives is not None and exceeds_raw_limits([raw_tb(*drives)] * nodes, era):
                 return False
@@ -56,14 +60,18 @@ class DiskDemand:
         stored_gib = self.secondary_gib if is_standby else self.primary_gib
         size_gib = int(stored_gib * (100 + self.growth_percent) / VOLUME_FILL_PERCENT)
         plan = plan_for(product)
-        least = plan.node_drives(role, size_gib, nodes, self.copies, listed=self.listed)
-        most = plan.node_drives(role, self._volumes_gib(stored_gib, nodes), nodes, self.copies, listed=self.listed)
+        copies = self._copies_at(role)
+        least = plan.node_drives(role, size_gib, nodes, copies, listed=self.listed)
+        most = plan.node_drives(role, self._volumes_gib(stored_gib, nodes), nodes, copies, listed=self.listed)
         if least is None or most is None or least[1] == most[1]:
             return least
         if any(drive.capacity_gib == least[1] for drive in self.listed):
             return least  # the least costly listed drives for more data cost no less
         # Rounding the volumes up may lead to larger drives, and so to fewer.
         return 1, min(prod(least), _LARGEST_DRIVE_GIB)
+
+    def _copies_at(self, role: SiteRole) -> Copies | None:
+        return None if role is SiteRole.SECONDARY and self.has_usual_standby else self.copies
 
     def _volumes_gib(self, stored_gib: float, nodes: int) -> int:
         """Return the most that a site's volumes can total: each is rounded up by as much as one step."""
@@ -83,13 +91,19 @@ def disk_demand_of(design: Design) -> DiskDemand:
 
     growth_percent = design.cluster.requirements.planned_growth_percent
     volumes = None if design.cluster.automatic_csvs else sum(lun.csv for lun in design.luns)
-    copies = _chosen_copies(design)
-    return DiskDemand(primary_gib, secondary_gib, growth_percent, volumes, copies, design.listed_sizes.drives)
+    chosen = [_chosen_copies(design, pool) for pool in design.pools]
+    return DiskDemand(
+        primary_gib,
+        secondary_gib,
+        growth_percent,
+        volumes,
+        copies=chosen[0] if chosen else None,
+        listed=design.listed_sizes.drives,
+        has_usual_standby=chosen[1:] == [None],
+    )
 
 
-def _chosen_copies(design: Design) -> Copies | None:
+def _chosen_copies(design: Design, pool: StoragePool) -> Copies | None:
     """The usual number of copies follows the node count; any other stays."""
-    if not design.pools:
-        return None
-    plan, pool = plan_of(design), design.pools[0]
+    plan = plan_of(design)
     return None if pool.copies == plan.usual_copies(plan.pool_nodes(design, pool)) else pool.copies

@@ -203,7 +203,12 @@ def _pool_steps(design: Design, pool: StoragePool) -> Iterator[RunbookStep]:
 
 def _volume_step(pool: StoragePool, luns: Sequence[LunPair], command: RunbookCommand) -> RunbookStep:
     return RunbookStep(
-        msg_n("Create {n} volume", "Create {n} volumes", len(luns)),
+        msg_n(
+            "Create {n} volume with {copies} copies",
+            "Create {n} volumes with {copies} copies",
+            len(luns),
+            copies=pool.copies,
+        ),
         (command,),
         (RunbookCommand("Get-VirtualDisk | Format-Table FriendlyName, NumberOfDataCopies, HealthStatus"),),
         msg("Every volume is Healthy and has {copies} copies.", copies=pool.copies),

@@ -6,8 +6,10 @@ from functools import cache
 import pytest
 
 from designer.analysis.run import analyse
+from designer.comparison.proposal.assessor import Assessor
 from designer.comparison.proposal.considered import current_options
 from designer.comparison.proposal.propose import ProposalScope, proposal_command, propose
+from designer.comparison.proposal.search import CountSearch, SearchTerms
 from designer.comparison.proposal.start import counts_of, product_of
 from designer.comparison.proposal.summary import proposal_summary
 from designer.costs.total import total_of
@@ -165,6 +167,15 @@ def test_a_pool_of_two_nodes_gets_the_nested_mirror_that_sd19_advises(product, c
 
     assert [pool.copies for pool in design.pools] == copies
     assert "SD19" not in {finding.rule for finding in analyse(design)}
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize(("counts", "copies"), [((2, 2), [4, 2]), ((3, 2), [3, 2]), ((3, 3), [3, 3])])
+def test_a_standby_pool_keeps_the_copies_of_a_stretch_clusters_pool(counts, copies):
+    project = from_wizard()
+    search = CountSearch(SearchTerms(Assessor(project, ""), project.designs), TWO_POOLS)
+
+    assert [pool.copies for pool in search.built(counts).design.pools] == copies
 
 
 @pytest.mark.every_case

@@ -91,3 +91,12 @@ def test_the_bandwidth_is_rounded_as_in_the_sizing_table():
     needed = next(size.value for size in line_sizes(design) if str(size.title).startswith("Bandwidth needed"))
 
     assert f"Storage traffic needs {said(needed)} after" in " ".join(map(said, texts_in((networks_section(design),))))
+
+
+@pytest.mark.slow
+def test_a_standby_with_another_mirror_has_its_own_step_for_the_volumes():
+    chapter = runbook_section(evidence_of(on_s2d(3, 2)))
+
+    titles = [said(block.title) for block in walk((chapter,)) if isinstance(block, Section)]
+
+    assert re.findall(r"volumes? with (\d) copies", " ".join(titles)) == ["3", "2"]
