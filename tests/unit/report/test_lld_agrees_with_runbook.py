@@ -95,8 +95,10 @@ def test_the_bandwidth_is_rounded_as_in_the_sizing_table():
 
 @pytest.mark.slow
 def test_a_standby_with_another_mirror_has_its_own_step_for_the_volumes():
-    chapter = runbook_section(evidence_of(on_s2d(3, 2)))
+    design = on_s2d(2, 2)
+    primary, standby = design.pools
+    chapter = runbook_section(evidence_of(design.evolve(pools=(primary.evolve(copies=4), standby))))
 
     titles = [said(block.title) for block in walk((chapter,)) if isinstance(block, Section)]
 
-    assert re.findall(r"volumes? with (\d) copies", " ".join(titles)) == ["3", "2"]
+    assert re.findall(r"volumes? with (\d) copies", " ".join(titles)) == ["4", "2"]
