@@ -99,6 +99,14 @@ def _is_none_against_some(figure: float, other: float) -> bool:
     return figure == 0 < other
 
 
+def _stays_on_site(response: float, other: float) -> bool:
+    return (response, other) == (Means.ON_SITE, Means.FAILOVER)
+
+
+def _needs_less_doing(response: float, other: float) -> bool:
+    return response < other and not _stays_on_site(response, other)
+
+
 def _loses_noticeably_less(rpo_s: float, other_s: float) -> bool:
     """To lose no data at all is another kind of outcome."""
     return _is_none_against_some(rpo_s, other_s) or is_noticeably_shorter(rpo_s, other_s)
@@ -149,9 +157,13 @@ class _FailureRow:
         fewer_off = self._fewer_off(attrgetter("unplanned_off_count"))
         # That a single failure leaves any VM off is another kind of outcome, however few they are.
         none_off = replace(fewer_off, counts_vms=False, is_better=_is_none_against_some)
-        recovery = self._measure(attrgetter("response"), _recovery_claim)
+        recovery = self._measure(attrgetter("response"), _recovery_claim, is_better=_needs_less_doing)
         loss = self._measure(attrgetter("lossiest.final_rpo_s"), _loss_claim, is_better=_loses_noticeably_less)
         return none_off, fewer_off, recovery, loss
+
+    def restart_place(self) -> Measure:
+        """Where both recover by themselves, VMs that stay at their site are the lesser difference."""
+        return self._measure(attrgetter("response"), _recovery_claim, is_better=_stays_on_site)
 
     def recovery_time(self) -> Measure:
         return self._measure(
@@ -263,7 +275,9 @@ _FAILURES_IN_KIND: tuple[Measure, ...] = (
             msg("has more memory for the VMs when a rack is lost"),
         ),
     ),
+    _NODE.restart_place(),
     *_LINK.in_kind(),
+    _LINK.restart_place(),
     _SITE_THEN_NODE.protected_off(),
 )
 OUTCOME_TIMES = (_NODE.recovery_time(), _SITE.recovery_time(), _LINK.recovery_time(), _LINK.pause())

@@ -99,6 +99,8 @@ def _array_gain(rival: Assessment, first: Assessment) -> Message | None:
     ours = first.singles.worst_case(FailureKind.ARRAY)
     if theirs is None or ours is None:
         return None
+    if not rival.design.arrays:
+        return None  # its pool stands in for the array, and fails in other ways
     their_s, our_s = (max(worst.rto_s, worst.io_pause_s) for worst in (theirs, ours))
     if not is_noticeably_shorter(their_s, our_s):
         return None

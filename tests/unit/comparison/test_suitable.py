@@ -85,6 +85,15 @@ def test_a_far_mirror_loses_a_tie_although_it_recovers_better():
     assert leaders([near_mirror, replica], OUTCOMES_IN_KIND) == [near_mirror]
 
 
+def test_in_a_tie_an_automatic_failover_of_a_site_weighs_more_than_a_restart_on_site():
+    mirrored_pair = Assessment(on("storage-replica", (1, 1)))
+    mirrored_four = Assessment(on("storage-replica", (2, 2)))
+    with_standby = Assessment(on("hyper-v-replica", (2, 1)))
+
+    assert leaders([mirrored_pair, with_standby], OUTCOMES_IN_KIND) == [mirrored_pair]
+    assert leaders([mirrored_pair, mirrored_four], OUTCOMES_IN_KIND) == [mirrored_four]
+
+
 def test_asynchronous_writes_do_not_wait_for_a_far_site():
     assert Assessment(changed_all(far("storage-replica"), "luns", mode=ReplicationMode.ASYNC)).slower_writes is None
 
