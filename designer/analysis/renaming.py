@@ -67,29 +67,39 @@ def with_names(result: _Result, names: Mapping[str, str]) -> _Result:
 
 
 def memoize_across_names(compute: Callable[[Design], _Result]) -> Callable[[Design], _Result]:
-    """Cache a result for the last few designs, and for those to which :func:`new_names` leads from them."""
+    """Cache a result for the last few designs, and for those to which :func:`new_names` leads from them.
 
-    @memoize(same=lambda known, design: known is design or new_names(known, design) is not None)
-    def first_computed(design: Design) -> tuple[Design, _Result]:
+    There are two caches. The first holds a result as it was computed, and the second its copies with other names.
+    If P1 is renamed HV01 and then HV02, the result is computed once, with P1, and both copies are made from that.
+    """
+
+    @memoize(same=_differ_in_names_at_most)
+    def as_computed(design: Design) -> tuple[Design, _Result]:
         """Return the result with the design whose names it holds, which may be an earlier one."""
         return design, compute(design)
 
     @memoize(same=is_same_to_rules)
-    def renamed(design: Design) -> _Result:
-        known, result = first_computed(design)
-        if known is design:
+    def with_own_names(design: Design) -> _Result:
+        original, result = as_computed(design)
+        if original is design:
             return result
-        names = new_names(known, design)
+        names = new_names(original, design)
         if names is None:  # each of several edits was harmless, but together they make a name ambiguous
             return compute(design)
         return with_names(result, names)
 
     @wraps(compute)
     def memoized(design: Design) -> _Result:
-        first_computed(design)  # a design that is in use must stay among the last few there too, for its next name
-        return renamed(design)
+        # A hit in the second cache would not touch the first, which would then forget the result that the next
+        # renaming needs. So ask it each time.
+        as_computed(design)
+        return with_own_names(design)
 
     return memoized
+
+
+def _differ_in_names_at_most(known: Design, design: Design) -> bool:
+    return known is design or new_names(known, design) is not None
 
 
 def _has_same_failures(before: Design, after: Design) -> bool:

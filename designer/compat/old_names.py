@@ -666,6 +666,7 @@ MOVED_NAMES: dict[str, dict[str, str]] = {
     },
     "inventory.diagrams.kinds": {"Kind": "ShapeKind"},
     "inventory.diagrams.site_assignment": {"as_wished": "apply_site_assignments", "settled_in": "rehome_moved_nodes"},
+    "inventory.diagrams.vocabulary": {"family_of": "model.array_names:family_of_array"},
     "inventory.draft": {"Wishes": "ImportOptions"},
     "inventory.inventory": {"Estate": "Inventory", "Storage": "InventoryArray"},
     "inventory.kinds": {"Kind": "InventoryKind"},

@@ -20,8 +20,9 @@ from designer.costs.components import Component, components_of, edition_named
 from designer.costs.list_rows import ListRow, OtherRow
 from designer.costs.parts import BomItem
 from designer.model.array import ArrayFamily
+from designer.model.array_names import family_named
 from designer.model.prices import ListedProduct, OtherProduct, Price, PriceColumn
-from designer.model.product_size import ProductKind, ProductSize, can_stand_for, family_named
+from designer.model.product_size import ProductKind, ProductSize, can_stand_for
 
 _CHOSEN_FROM_LIST = frozenset(ProductKind) - {ProductKind.CIRCUIT, ProductKind.LICENCE}
 _MOST_OVERSIZE = 4

@@ -8,7 +8,7 @@ A run may have thousands of steps, which last from microseconds to hours. A film
 4. Within an episode, the passages of a failure belong to *chapters*, such as detection, quorum and start. The passages
    of such a chapter are joined into one, unless the film is a close-up.
 5. Each passage becomes a *beat*, with a caption (``captions.py``) and screen time (``pacing.py``). An opening and a
-   closing beat are added.
+   closing beat are added (``end_captions.py``).
 6. A *cue* is a position in the film: a beat, a step and the progress within it (``beat.py``). ``Film.cue_at`` gives the
    cue for a screen time, and ``Film.frame`` draws it.
 

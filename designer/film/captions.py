@@ -1,10 +1,8 @@
-"""Captions in plain words: a title and one line of detail for the opening, each passage and the closing."""
+"""Captions in plain words: a title and one line of detail for each passage of a film."""
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 
-from designer.assessment.run_kind import has_one_move_at_most, needs_headline, told_outcome
-from designer.assessment.run_pause import pause_ending
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import duration_text, exact_duration_text, memory_text
 from designer.engine.kernel.compile import down_of
@@ -16,146 +14,20 @@ from designer.engine.kernel.state import (
     ProcedureKind,
     ResourceKind,
     VmCondition,
-    Waiting,
 )
 from designer.engine.kernel.step_kind import StepKind
-from designer.engine.kernel.timeline import RunOutcome, Timeline
-from designer.engine.narration.by_architecture import simulation_warnings
-from designer.engine.narration.results import headline, partner_texts
-from designer.engine.operations.volume_move import volume_moves
+from designer.engine.kernel.timeline import RunOutcome
 from designer.film.planned_captions import PLANNED_TELLERS
-from designer.film.replica_captions import REPLICA_TELLERS, failover_ending, protection_texts
-from designer.film.storage_captions import STORAGE_TELLERS, new_source_text, redirection_text, separation_caption
+from designer.film.replica_captions import REPLICA_TELLERS
+from designer.film.storage_captions import STORAGE_TELLERS, new_source_text, separation_caption
 from designer.film.topics import Caption, Passage, Topic, movement_of, moving_vms
-from designer.film.traffic import detour_text, is_about_network
-from designer.help.role_texts import counted, has_only_vms
+from designer.film.traffic import detour_text
+from designer.help.role_texts import counted
 from designer.model.array import LunPair
 from designer.model.design import Design
-from designer.resilience.cluster.misfit_texts import LACKS
-from designer.resilience.failover.planned_off import planned_off_text
 from designer.topology.links import links_in
 
 _NAMES_LISTED = 4
-
-
-def opening_caption(design: Design, timeline: Timeline) -> Caption:
-    """Describe the state before the first step."""
-    moving = moving_vms(timeline.steps) if has_one_move_at_most(timeline) else {}
-    if len(moving) == 1:
-        (movement,) = moving.values()
-        vm = timeline.start.vm(movement.subject)
-        if vm.condition is VmCondition.RUNNING and timeline.steps[0].subject == vm.id:
-            target = design.node(movement.target)
-            return msg("{vm} is running on {node}", vm=design.name_of(vm.id), node=design.name_of(vm.node)), msg(
-                "It is to move to {node} ({site}). Variant: {design}.",
-                design=design.label,
-                node=target.name,
-                site=design.name_of(target.site),
-            )
-    return running_text(timeline.start, roles=not has_only_vms(design)), msg(
-        "The starting point: {design}.", design=design.label
-    )
-
-
-def closing_caption(design: Design, timeline: Timeline, notes: Sequence[Message] = ()) -> Caption:
-    """Tell the outcome, whether it was only one ending of a race, and the notes of a generated scenario."""
-    if needs_headline(timeline):
-        title, detail = _headline_caption(design, timeline)
-    else:
-        title, detail = _outcome_caption(design, timeline)
-        notes = (*partner_texts(design, timeline), *notes)
-    race = _race_text(design, timeline)
-    return title, sentences(detail, race, *notes) if race or notes else detail
-
-
-def _race_text(design: Design, timeline: Timeline) -> Message | None:
-    rivals = timeline.end.quorum.rivals
-    if len(rivals) < 2:
-        return None
-    winners = listed_names(design, rivals[0])
-    return msg("The race for the witness can also end the other way, with {nodes} out of the cluster.", nodes=winners)
-
-
-def _headline_caption(design: Design, timeline: Timeline) -> Caption:
-    title, detail = headline(design, timeline)
-    warnings = simulation_warnings(timeline.end)
-    return title, sentences(detail, *warnings) if warnings else detail
-
-
-def _outcome_caption(design: Design, timeline: Timeline) -> Caption:
-    """End a single move or failure. Tell of roles if one that was moved or interrupted is not a VM."""
-    end = timeline.end
-    subjects = {end.moved[0].vm} if len(end.moved) == 1 else set()
-    subjects |= {vm.id for vm in end.vms if vm.outage_us or vm.down_since_us is not None}
-    roles = any(not vm.is_vm and (vm.id in subjects or not subjects) for vm in design.vms)
-    lost = msg("Some acknowledged writes were lost.") if any(writes.lost for writes in end.writes) else None
-    if protection := protection_texts(end):
-        lost = sentences(*protection)
-    downtime = _downtime(timeline, roles=roles)
-    if (failover := failover_ending(design, timeline, downtime)) is not None:
-        return failover
-    planned = len(timeline.planned_off)
-    if timeline.left_down:
-        count = len(timeline.left_down)
-        title = msg_n("{who} stays down", "{who} stay down", count, who=counted(count, roles=roles))
-        return title, sentences(*_why_down(timeline), planned_off_text(planned) if planned else None, lost)
-    if planned:
-        others = downtime if timeline.blackout_us else None
-        return running_text(end, roles=roles), sentences(others, planned_off_text(planned), lost)
-    volume = _volume_ending(design, timeline)
-    if volume is not None:
-        return volume, sentences(downtime, lost)
-    if not end.moved or timeline.outcome is not RunOutcome.COMPLETED:
-        detour = detour_text(design, timeline.start, end) if is_about_network(design, timeline) else None
-        return _outcome(timeline, roles=roles), sentences(detour, downtime, lost)
-    places = zip(timeline.start.vms, end.vms, strict=True)
-    if all((old.node, old.condition) == (new.node, new.condition) for old, new in places):
-        return (
-            msg("All roles are back on their original nodes")
-            if roles
-            else msg("All VMs are back on their original nodes")
-        ), sentences(downtime, lost)
-    if len(end.moved) > 1:
-        count = len(end.moved)
-        return msg_n("{who} has moved", "{who} have moved", count, who=counted(count, roles=roles)), sentences(
-            downtime, redirection_text(design, end), lost
-        )
-    vm = end.vm(end.moved[0].vm)
-    title = msg("{vm} is now on {node}", vm=design.name_of(vm.id), node=design.name_of(vm.node))
-    return title, sentences(downtime, redirection_text(design, end), lost)
-
-
-def _why_down(timeline: Timeline) -> Iterator[Message]:
-    reasons = {timeline.end.vm(vm_id).waits_for for vm_id in timeline.left_down}
-    lacks = [text for misfit, text in LACKS.items() if Waiting(misfit) in reasons]
-    yield from lacks
-    if not lacks or len(lacks) < len(reasons):
-        yield msg("Recovery needs an administrator or a repair.")
-
-
-def _downtime(timeline: Timeline, *, roles: bool) -> Message:
-    if pause := pause_ending(timeline):
-        return pause
-    if not timeline.blackout_us:
-        return msg("No role was interrupted.") if roles else msg("No VM was interrupted.")
-    time = duration_text(timeline.blackout_us)
-    return (
-        msg("The longest downtime of a role was {time}.", time=time)
-        if roles
-        else msg("The longest downtime of a VM was {time}.", time=time)
-    )
-
-
-def _volume_ending(design: Design, timeline: Timeline) -> Message | None:
-    """Tell where a volume has gone, if the run moves exactly one and no VM fails to follow."""
-    refused = [moved.vm for moved in timeline.end.moved if isinstance(design.find(moved.vm), LunPair)]
-    if refused:
-        return msg("{volumes}: not moved", volumes=listed_names(design, refused))
-    moves = {(move.moved_lun, move.target) for step in timeline.steps for move in volume_moves(step.state)}
-    if len(moves) != 1 or timeline.outcome is not RunOutcome.COMPLETED:
-        return None
-    lun, node = moves.pop()
-    return msg("{node} now owns {volume}", node=design.name_of(node), volume=design.name_of(lun))
 
 
 def caption_of(design: Design, passage: Passage) -> Caption:
@@ -180,25 +52,7 @@ def running_text(state: ClusterState, *, roles: bool) -> Message:
     )
 
 
-def _outcome(timeline: Timeline, *, roles: bool) -> Message:
-    if timeline.end.moved:
-        return _ending({moved.outcome for moved in timeline.end.moved}, timeline.outcome, roles=roles)
-    if not timeline.blackout_us:
-        return running_text(timeline.end, roles=roles)
-    if timeline.end.quorum.by_hand:
-        return (
-            msg("The roles are back after manual intervention")
-            if roles
-            else msg("The VMs are back after manual intervention")
-        )
-    if told_outcome(timeline) is RunOutcome.RECOVERED:
-        return msg("The roles recovered automatically") if roles else msg("The VMs recovered automatically")
-    return running_text(timeline.end, roles=roles)
-
-
-def _ending(results: set[str], outcome: str, *, roles: bool) -> Message:
-    if RunOutcome.COMPLETED in results:
-        return msg("Only some of the roles have moved") if roles else msg("Only some of the VMs have moved")
+def failed_move_title(outcome: str, *, roles: bool) -> Message:
     if outcome == RunOutcome.REFUSED:
         return msg("The request is rejected") if roles else msg("The migration is rejected")
     if outcome == RunOutcome.CANCELLED:
@@ -360,7 +214,7 @@ def _move_ends(design: Design, passage: Passage) -> Caption:
         return msg_n(
             "{who} does not move", "{who} do not move", count, who=counted(count, roles=passage.has_roles)
         ), first.text
-    return _ending(set(), passage.after.moved[0].outcome, roles=passage.has_roles), first.text
+    return failed_move_title(passage.after.moved[0].outcome, roles=passage.has_roles), first.text
 
 
 def _moves(design: Design, passage: Passage) -> Caption:

@@ -7,10 +7,10 @@ from designer.base.texts import Message
 from designer.engine.kernel.state import REPLICA
 from designer.engine.kernel.timeline import Timeline
 from designer.film.beat import Beat, BeatKind
-from designer.film.captions import closing_caption, opening_caption
 from designer.film.chapter_captions import chapter_caption
 from designer.film.chapters import one_per_chapter
 from designer.film.closeup import has_closeup
+from designer.film.end_captions import closing_caption, opening_caption
 from designer.film.topics import Caption, Passage, Topic, passages_of
 from designer.model.design import Design
 

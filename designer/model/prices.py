@@ -8,8 +8,9 @@ from pydantic import Field, model_validator
 from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
 from designer.base.texts import msg
+from designer.model.array_names import family_named
 from designer.model.list_corrections import NO_CORRECTIONS, ListCorrections
-from designer.model.product_size import ListedArray, ProductKind, ProductSize, family_named
+from designer.model.product_size import ListedArray, ProductKind, ProductSize
 
 MOST_PRICE = 1e12
 LEAST_EXCHANGE_RATE = 0.001

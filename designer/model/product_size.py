@@ -1,6 +1,5 @@
 """The kinds and sizes of product that a price list can hold, and the sizes that it offers to a design."""
 
-import re
 from enum import StrEnum
 
 from pydantic import Field
@@ -98,7 +97,7 @@ class ListedDrive(Frozen):
 
 
 class ListedArray(Frozen):
-    """``family`` is the vendor's product line that the row names; see ``family_named``."""
+    """``family`` is the vendor's product line that the row names; see :mod:`designer.model.array_names`."""
 
     capacity_gib: int = Field(ge=1, le=MOST_CAPACITY_GIB)
     includes_mirroring: bool = False
@@ -136,39 +135,8 @@ class ListedSizes(Frozen):
 NO_LISTED_SIZES = ListedSizes()
 _MOST_SWITCH_OVERSIZE = 4
 """A switch with more than this many times the usual ports is another class of product."""
-_FAMILY_WORDS = {
-    ArrayFamily.CLARIION: "clariion",
-    ArrayFamily.VNX: "vnx",
-    ArrayFamily.DMX: "dmx",
-    ArrayFamily.VMAX: "vmax",
-    ArrayFamily.POWERMAX: "powermax",
-    ArrayFamily.POWERSTORE: "powerstore",
-    ArrayFamily.FLASHARRAY: "flasharray|pure",
-    ArrayFamily.ALLETRA: "alletra|primera|3par",
-    ArrayFamily.ONTAP: "ontap|netapp",
-}
-_FURTHER_MAKERS_AND_LINES = (
-    "dell|emc|unity|powervault|hpe?|msa|nimble|ibm|flashsystem|storwize|lenovo|thinksystem|huawei|oceanstor|dorado"
-    "|hitachi|vsp|fujitsu|eternus|infinidat|infortrend|seagate|synology|qnap|truenas"
-)
-
-
-def family_named(name: str) -> ArrayFamily | None:
-    """Return the product line in an array's name, such as that of "PowerStore 500T".
-
-    That is ``OTHER`` if it names no maker or line at all, and None for one that is none of our families.
-    """
-    for family, words in _FAMILY_WORDS.items():
-        if _has_word(name, words):
-            return family
-    return None if _has_word(name, _FURTHER_MAKERS_AND_LINES) else ArrayFamily.OTHER
 
 
 def can_stand_for(listed: ArrayFamily | None, wanted: ArrayFamily | None) -> bool:
     """One vendor's array cannot run another's replication. An unnamed product line rules nothing out."""
     return listed is wanted or listed is ArrayFamily.OTHER or wanted in {ArrayFamily.OTHER, None}
-
-
-def _has_word(name: str, words: str) -> bool:
-    """A model's number may follow the word directly, as in "VNX5400"."""
-    return re.search(rf"(?<![a-z])(?:{words})(?![a-z])", name.casefold()) is not None

@@ -1,6 +1,6 @@
 """The facts on which variants differ. Requirements, Compare and the document all name these."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from enum import Enum
 from operator import attrgetter
 from typing import Any
@@ -21,7 +21,7 @@ from designer.requirements.fact import ClientFact
 from designer.requirements.primary_site import PRIMARY_SITE, building_name, reversed_designs
 from designer.requirements.site_swap import aligned_with
 from designer.requirements.table import BACKUP, FACTS, HOST_NAME
-from designer.requirements.vms import VM_FACTS, by_name, can_hold_vms, differs, memory_size_mib
+from designer.requirements.vms import VM_FACTS, VmKey, by_name, can_hold_vms, differs, memory_size_mib
 
 VMS, WRITES, PEAK_WRITES = "vms", "writes", "peak-writes"
 """Ids of the facts that the VMs hold."""
@@ -110,22 +110,49 @@ def _of_primary_site(designs: Sequence[Design]) -> FactDifference:
 
 
 def _of_vms(designs: Sequence[Design]) -> Iterator[FactDifference]:
-    """Tell the number of VMs or one that some lack, and for each field the first VM that differs in it."""
-    keyed = [by_name(design.vms) for design in designs]
-    common = {key: [vms[key] for vms in keyed] for key in keyed[0] if all(key in vms for vms in keyed)}
-    if len({len(vms) for vms in keyed}) > 1:
-        yield _difference(VMS, msg("Workload"), designs, [msg_n("{n} VM", "{n} VMs", len(vms)) for vms in keyed])
-    elif len(common) < len(keyed[0]):
-        odd = [next(vm.name for key, vm in vms.items() if key not in common) for vms in keyed]
-        yield _difference(VMS, msg("A VM that another variant lacks"), designs, odd)
-    unequal = [twins for twins in common.values() if any(differs(twins[0], twin) for twin in twins[1:])]
-    for name in (name for name in VM_FACTS if name not in {"name", *_OF_WRITES}):
-        value_of: Callable[[VirtualMachine], Any] = _memory_mib if name == "memory" else attrgetter(name)
-        if off := [twins for twins in unequal if len(set(map(value_of, twins)) - {None}) > 1]:
-            first, field = off[0], field_label(name)
-            subject = first[0].name if len(off) == 1 else _one_of(first[0].name, len(off))
-            title = msg("{title} ({subject})", title=field, subject=subject)
-            yield _difference(VMS, title, designs, [_value_text(name, value_of(vm)) for vm in first], key=name)
+    """Tell the number of VMs or one that some lack, and for each field the first VM that differs in it.
+
+    VMs are matched by name. *Twins* are the VMs of one name, one from each design.
+    """
+    vms_by_design = [by_name(design.vms) for design in designs]
+    twins_by_name = {}
+    for name in vms_by_design[0]:
+        if all(name in vms for vms in vms_by_design):
+            twins_by_name[name] = [vms[name] for vms in vms_by_design]
+
+    counts = [len(vms) for vms in vms_by_design]
+    if len(set(counts)) > 1:
+        yield _difference(VMS, msg("Workload"), designs, [msg_n("{n} VM", "{n} VMs", count) for count in counts])
+    elif len(twins_by_name) < counts[0]:
+        examples = [_first_without_twins(vms, twins_by_name) for vms in vms_by_design]
+        yield _difference(VMS, msg("A VM that another variant lacks"), designs, examples)
+
+    unequal = [twins for twins in twins_by_name.values() if any(differs(twins[0], twin) for twin in twins[1:])]
+    for field in VM_FACTS:
+        if field != "name" and field not in _OF_WRITES:
+            yield from _of_vm_field(designs, unequal, field)
+
+
+def _first_without_twins(vms: Mapping[VmKey, VirtualMachine], shared_names: Container[VmKey]) -> str:
+    return next(vm.name for name, vm in vms.items() if name not in shared_names)
+
+
+def _of_vm_field(
+    designs: Sequence[Design], all_twins: Sequence[Sequence[VirtualMachine]], field: str
+) -> Iterator[FactDifference]:
+    """Tell the first twins that differ in the field. A value that is not set differs from none."""
+    value_of: Callable[[VirtualMachine], Any] = _memory_mib if field == "memory" else attrgetter(field)
+    differing = []
+    for twins in all_twins:
+        stated_values = set(map(value_of, twins)) - {None}
+        if len(stated_values) > 1:
+            differing.append(twins)
+    if not differing:
+        return
+    example = differing[0]
+    subject = example[0].name if len(differing) == 1 else _one_of(example[0].name, len(differing))
+    title = msg("{title} ({subject})", title=field_label(field), subject=subject)
+    yield _difference(VMS, title, designs, [_value_text(field, value_of(vm)) for vm in example], key=field)
 
 
 def _of_writes(designs: Sequence[Design]) -> Iterator[FactDifference]:

@@ -3,6 +3,9 @@
 Each variant that the edit changed is generated again: more growth gives larger servers, and a new node gets VMs. There
 are three exceptions. An edit of names, typed prices or the drawing generates nothing. A half-drawn variant waits until
 it can be sized. And values that were out of date before the edit do not follow from it: they become set.
+
+Such values are *stale*. Say that a script has stored 512 GiB as a server's automatic memory, where 384 GiB would be
+generated. If the architect then adds a VM, the server keeps its 512 GiB: an edit changes only what follows from it.
 """
 
 from collections.abc import Collection
@@ -27,53 +30,58 @@ _READ_COLLECTIONS = tuple(name for name in COLLECTIONS if name not in ANNOTATION
 
 @record
 class FollowedProject:
-    """The ``project`` with its values generated. The other fields hold ids of its variants.
-
-    Those in ``kept`` were out of date, and have had those values set. Those in ``up_to_date`` are known to be so.
-    """
+    """The ``project`` with its values generated. The other fields hold ids of its variants."""
 
     project: Project
-    kept: tuple[str, ...] = ()
-    up_to_date: frozenset[str] = frozenset()
+    stale_ids: tuple[str, ...] = ()
+    """The variants that were out of date before the edit. The values concerned have become set."""
+    up_to_date_ids: frozenset[str] = frozenset()
+    """The variants that are known to be up to date after the edit."""
 
 
 def follow(
-    before: Project, after: Project, up_to_date: Collection[str] = (), *, keeps_sizes: bool = False
+    before: Project, after: Project, up_to_date_before: Collection[str] = (), *, keeps_sizes: bool = False
 ) -> FollowedProject:
     """Generate the variants whose inputs differ. With ``keeps_sizes``, a size or interval is set, not changed.
 
-    ``up_to_date`` names variants that are known to have been so before the edit, which saves checking them.
+    ``up_to_date_before`` are the ids of variants that need no check for stale values.
     """
     old_by_id = {design.id: design for design in before.designs}
     project = after
-    kept = []
-    current = set(up_to_date).intersection(old_by_id)
+    stale_ids = []
+    up_to_date_ids = set(up_to_date_before).intersection(old_by_id)
     for design in after.designs:
         old = old_by_id.get(design.id)
         # A copy of a variant, or of an issued one, stays like its original unless it has inherited other facts.
         originals = _stored_designs(before) if old is None else [old]
         if any(has_same_inputs(original, design) for original in originals):
             continue
-        current.add(design.id)
+        up_to_date_ids.add(design.id)
         generated = brought_up_to_date(design)
         if generated is design:
             continue
 
-        # Values would change. Any that must stay are set, and the others are generated around them.
-        stale = set() if old is None or old.id in up_to_date else _stale_values(old)
-        if stale:
-            kept.append(design.id)
-        if old is not None and _reserves_other_volumes(old, design):
-            # The remaining CSVs would be packed anew, but a name must move no disk and change no size.
-            followed = with_kept_values(with_set(design, automatic_values(design, [ValueKind.VOLUMES])))
-        elif old is not None and keeps_sizes:
-            followed = with_kept_values(with_set(design, stale), (*SIZES, ValueKind.INTERVAL))
-        elif stale:
-            followed = brought_up_to_date(with_set(design, stale))
-        else:
-            followed = generated
+        followed = generated
+        if old is not None:
+            stale = set() if old.id in up_to_date_before else _stale_values(old)
+            if stale:
+                stale_ids.append(design.id)
+            followed = _around_values_that_stay(old, design, stale, keeps_sizes=keeps_sizes) or generated
+        # A site may have grown into its neighbour on the canvas.
         project = project.with_design(kept_apart(design, followed))
-    return FollowedProject(project, tuple(kept), frozenset(current))
+    return FollowedProject(project, tuple(stale_ids), frozenset(up_to_date_ids))
+
+
+def _around_values_that_stay(old: Design, design: Design, stale: set[ValueKey], *, keeps_sizes: bool) -> Design | None:
+    """Set the values that must not follow the edit, and generate the others around them. None if all may follow."""
+    if _reserves_other_volumes(old, design):
+        # The remaining CSVs would be packed anew, but a name must move no disk and change no size.
+        return with_kept_values(with_set(design, automatic_values(design, [ValueKind.VOLUMES])))
+    if keeps_sizes:
+        return with_kept_values(with_set(design, stale), (*SIZES, ValueKind.INTERVAL))
+    if stale:
+        return brought_up_to_date(with_set(design, stale))
+    return None
 
 
 def sized_from_price_list(project: Project) -> Project:

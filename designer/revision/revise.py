@@ -4,6 +4,13 @@ A command does only what was asked for, usually to one variant; :func:`revise` d
 
 For example, the architect adds a VM to the variant 2+2. The command adds it there, and ``revise`` adds it to 3+3 as
 well. The result also holds the project without that second change, so that the window can offer "Only in this variant".
+
+The project passes through these stages, which have the same names in ``RevisedProject``:
+
+1. ``before``: as it was when the undo step began.
+2. ``before_sharing``: the command is applied. The 2+2 has the VM.
+3. ``before_following``: the facts are shared. The 3+3 has the VM too.
+4. ``project``: the automatic values have followed. Both may have larger servers.
 """
 
 from collections.abc import Callable, Sequence
@@ -50,11 +57,8 @@ from designer.revision.typed_distance import with_distance_from_link
 class RevisedProject:
     """The result of an edit, with the stages that led to it.
 
-    ``before`` is the project before the edit, and ``project`` the project after it. ``before_sharing`` has the edit,
-    but only in the variant in which it was made. ``before_following`` has it in all, but still with the earlier sizes.
-
     ``reached`` are the ids of the other variants that sharing changed, and ``facts`` the titles of what changed in
-    them. ``kept`` and ``up_to_date`` are those of ``FollowedProject``.
+    them. ``stale_ids`` and ``up_to_date_ids`` are those of ``FollowedProject``.
     """
 
     before: Project
@@ -63,8 +67,8 @@ class RevisedProject:
     project: Project
     reached: tuple[str, ...] = ()
     facts: tuple[Message, ...] = ()
-    kept: tuple[str, ...] = ()
-    up_to_date: frozenset[str] = frozenset()
+    stale_ids: tuple[str, ...] = ()
+    up_to_date_ids: frozenset[str] = frozenset()
 
     def with_each_stage(self, change: Callable[[Project], Project]) -> "RevisedProject":
         """Make a further change in the result, and in the stages from which the other results are made."""
@@ -86,8 +90,8 @@ class RevisedProject:
         return with_changed_proposals_adopted(self.project, _finished(self.before, project))
 
     def with_stale_values_updated(self) -> Project:
-        """Return the project in which the values of the ``kept`` variants have followed too, instead of being set."""
-        project = follow(self.before, self.before_following, self.up_to_date).project
+        """Return the project in which the stale values have followed too, instead of being set."""
+        project = follow(self.before, self.before_following, self.up_to_date_ids).project
         return _finished(self.before, project)
 
 
@@ -99,27 +103,29 @@ def revise(
     continued: RevisedProject | None = None,
     *,
     follows: bool = True,
-    up_to_date: frozenset[str] = frozenset(),
+    up_to_date_before: frozenset[str] = frozenset(),
 ) -> RevisedProject:
     """Apply the command, share the facts that it changes and generate what follows. Raises ``EditRefused``.
 
     ``shown`` is the id of the variant on the screen: where the variants differ, new elements take its facts.
     ``continued`` is the previous revision, if this command is part of the same undo step. Without ``follows``, only the
-    votes are generated, as ``update`` has it. ``up_to_date`` is that of the revision that gave this project, if known.
+    votes are generated, as ``update`` has it. ``up_to_date_before`` are the ``up_to_date_ids`` of the revision that
+    gave this project, if known.
     """
-    # 1. Apply the command to ``start``. Sharing and following will compare the result with ``before``.
     if continued:
-        # Typing 40 over 20 sends 4 and then 40. Both are shared as a change from 20, so that a variant whose own value
-        # is 4 does not follow.
+        # Typing 40 over 20 sends 4 and then 40. The second command is applied where the first one was, but both are
+        # shared as a change from 20, so that a variant whose own value is 4 does not follow.
         before = continued.before
-        start = continued.before_sharing
-        up_to_date = up_to_date.difference(continued.kept)
+        before_command = continued.before_sharing
+        up_to_date_before = up_to_date_before.difference(continued.stale_ids)
     else:
-        before = start = upgrade(project)
-    edited = command.apply(start)
-    if edited is start:
-        return continued or RevisedProject(project, project, project, project, up_to_date=up_to_date)
-    refuse_edited_repositories(start, edited)
+        before = before_command = upgrade(project)
+
+    # 1. Apply the command.
+    edited = command.apply(before_command)
+    if edited is before_command:
+        return continued or RevisedProject(project, project, project, project, up_to_date_ids=up_to_date_before)
+    refuse_edited_repositories(before_command, edited)
 
     # 2. Bring the edit to the other variants.
     if isinstance(command, SwapSites):
@@ -129,24 +135,30 @@ def revise(
         sharing = SharedFacts(edited)
     else:
         # Proposals are adopted and variants completed first, so that a command's side effects are not shared.
-        edited = with_adopted_proposals(start, edited, command)
-        edited = _with_completed_designs(start, edited, command, shown)
+        edited = with_adopted_proposals(before_command, edited, command)
+        edited = _with_completed_designs(before_command, edited, command, shown)
         edited = with_distance_from_link(before, edited)
         sharing = share_facts(before, edited, shares_rates=not _is_about_whole_variants(command))
-    shared = with_listed_sizes(_with_updated_votes(start, _without_leftovers(sharing.project)))
+    before_sharing = _ready_to_follow(before_command, edited)
+    before_following = _ready_to_follow(before_command, _without_leftovers(sharing.project))
 
     # 3. Generate last, since a shared fact can change a size in any variant.
-    followed = follow(before, shared, up_to_date) if follows else FollowedProject(shared)
+    followed = follow(before, before_following, up_to_date_before) if follows else FollowedProject(before_following)
     return RevisedProject(
         before=before,
-        before_sharing=with_listed_sizes(_with_updated_votes(start, edited)),
-        before_following=shared,
+        before_sharing=before_sharing,
+        before_following=before_following,
         project=_finished(before, followed.project),
         reached=sharing.reached,
         facts=sharing.titles,
-        kept=followed.kept,
-        up_to_date=followed.up_to_date,
+        stale_ids=followed.stale_ids,
+        up_to_date_ids=followed.up_to_date_ids,
     )
+
+
+def _ready_to_follow(before: Project, after: Project) -> Project:
+    """Update the votes, and the sizes that the price list offers. Generating reads both."""
+    return with_listed_sizes(_with_updated_votes(before, after))
 
 
 def _split_swap(before: Project, after: Project, design_id: str) -> tuple[Project, SharedFacts]:

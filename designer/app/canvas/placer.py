@@ -190,17 +190,25 @@ class Placeable:
             return next((offer for offer in missing_parts.arrays(design) if offer.inside == site.id), None)
         return None
 
-    def _with_host(self, design: Design, host: AddElement | MacroCommand, x: int, y: int) -> AddElement | MacroCommand:
-        """Add the host and then the element. A refusal of either is left for the command to report."""
-        step = host
+    def _with_host(
+        self, design: Design, add_host: AddElement | MacroCommand, x: int, y: int
+    ) -> AddElement | MacroCommand:
+        """Add the host and then the element, as one undo step.
+
+        The element's command must name its host, so it is made for a trial project that has the host already. That
+        may bring us here again: a VM dropped on the outline of a missing site needs the site, and then a node.
+        """
+        label = msg("Add {what}", what=self.text)
+        add_element = None
         try:
-            opened = host.apply(Project(designs=(design,)))
-            step = self._command_at(opened.design(design.id), x, y, settles=True)
-            new_id = step.new_id(opened)
+            trial = add_host.apply(Project(designs=(design,)))
+            add_element = self._command_at(trial.design(design.id), x, y, settles=True)
+            new_id = add_element.new_id(trial)
         except EditRefused:
-            return MacroCommand((host, step), msg("Add {what}", what=self.text))
-        steps = step.commands if isinstance(step, MacroCommand) else (step,)
-        return MacroCommand((host, *steps), msg("Add {what}", what=self.text), makes=new_id)
+            # The real run is refused likewise, and tells the user why.
+            return MacroCommand((add_host,) if add_element is None else (add_host, add_element), label)
+        further = add_element.commands if isinstance(add_element, MacroCommand) else (add_element,)
+        return MacroCommand((add_host, *further), label, makes=new_id)
 
     def _with_preset(self, design: Design, adding: AddElement) -> AddElement | MacroCommand:
         """Combine the addition and the preset's values into one undo step, unless the addition would be refused."""

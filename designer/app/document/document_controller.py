@@ -202,7 +202,7 @@ class DocumentController(QObject):
     def up_to_date_ids(self) -> frozenset[str]:
         """The variants whose automatic values the last edit is known to have left up to date."""
         last = self._revision
-        return last.up_to_date if last is not None and last.project is self.project else frozenset()
+        return last.up_to_date_ids if last is not None and last.project is self.project else frozenset()
 
     def history_state(self) -> HistoryState:
         return HistoryState(self._session.undo_label, self._session.redo_label, not self._session.is_dirty)
@@ -267,7 +267,7 @@ class DocumentController(QObject):
         if last is None or last.project is not self.project:
             return revise(self.project, command, self._design_id)
         continued = last if self._session.merges(command) else None
-        return revise(self.project, command, self._design_id, continued, up_to_date=last.up_to_date)
+        return revise(self.project, command, self._design_id, continued, up_to_date_before=last.up_to_date_ids)
 
     def _with_text_bases(self, revision: "RevisedProject") -> "RevisedProject":
         """Note what the architect's new texts were written for, if the edit could outdate them."""

@@ -85,7 +85,7 @@ def with_followed_sizes(
 
 def with_kept_values(notice: Notice | None, revision: RevisedProject, update: Callable[[], object]) -> Notice | None:
     """Add that the edit has set the values that were out of date, if it has."""
-    if not revision.kept:
+    if not revision.stale_ids:
         return notice
     text = msg("Outdated stored values were kept.")
     return _extended(notice, text, msg("Update them"), update)

@@ -296,7 +296,7 @@ def _label(path: str) -> Message | str:
 
 
 def _with_value(owner: Frozen, path: str, value: Value, what: Message | str) -> Any:  # noqa: ANN401 - the owner's own type
-    """Return ``owner`` with the field at the path replaced."""
+    """Return ``owner`` with the field at the path replaced, and with its fields that depend on that one."""
     try:
         after = _replaced(owner, path.split("."), value, what)
     except ValueError as error:
@@ -305,19 +305,40 @@ def _with_value(owner: Frozen, path: str, value: Value, what: Message | str) -> 
             raise
         message = msg("{what}: {field} {problem}.", what=what, field=_label(path), problem=misfit.problem)
         raise refusal("value-refused", message) from error
+    return _with_dependent_fields(owner, after, path)
+
+
+def _with_dependent_fields(before: Frozen, after: object, path: str) -> object:
+    """Change what follows, within one element, from an edit of the field at the path."""
+    # A generated value counts as set once it is typed. An automatic latency follows the distance.
     if isinstance(after, Generated) and (kind := kind_at(after, path)):
-        return _with_following_latency(as_set(after, kind)) if kind is ValueKind.DISTANCE else as_set(after, kind)
-    if path in {"ports", "model"} and isinstance(after, Switch) and after != owner:
+        typed = as_set(after, kind)
+        return _with_following_latency(typed) if kind is ValueKind.DISTANCE else typed
+
+    # A switch whose ports or model were typed is no longer sized.
+    if isinstance(after, Switch) and path in {"ports", "model"} and after != before:
         return after.evolve(automatic_ports=False)
-    if path == "os" and isinstance(owner, Node) and isinstance(after, Node):
-        return owner.running(after.os)
-    if isinstance(owner, Array) and isinstance(after, Array) and after.family is not owner.family:
-        usual = dict(product.array for product in reversed(OFFERED) if product.array)
-        is_usual = owner.model == usual.get(owner.family) or (owner.family, owner.model) == CLASSIC_ARRAY
-        is_outdated = is_usual or owner.family.value in owner.model.casefold()
-        return after.evolve(model=usual.get(after.family, ""), preset="") if is_outdated else after
-    is_recabled = (path.startswith("ports") or path.endswith(".port")) and after != owner
-    return _at_port_speeds(after) if is_recabled and isinstance(after, Node) else after
+
+    if isinstance(before, Array) and isinstance(after, Array) and after.family is not before.family:
+        return _with_model_of_new_family(before, after)
+
+    if isinstance(before, Node) and isinstance(after, Node):
+        if path == "os":
+            return before.running(after.os)
+        is_about_cabling = path.startswith("ports") or path.endswith(".port")
+        if is_about_cabling and after != before:
+            return _at_port_speeds(after)
+    return after
+
+
+def _with_model_of_new_family(before: Array, after: Array) -> Array:
+    """Replace a model that belongs to the old family, such as "VNX5400". Any other is the architect's, and stays."""
+    usual_models = dict(product.array for product in reversed(OFFERED) if product.array)
+    is_usual = before.model == usual_models.get(before.family) or (before.family, before.model) == CLASSIC_ARRAY
+    names_old_family = before.family.value in before.model.casefold()
+    if is_usual or names_old_family:
+        return after.evolve(model=usual_models.get(after.family, ""), preset="")
+    return after
 
 
 def _with_following_latency(link: Generated) -> Generated:

@@ -1,7 +1,6 @@
 """Tidy places for new symbols, chosen so that no card has to move within its site."""
 
-from collections.abc import Iterator
-from itertools import count
+from collections.abc import Sequence
 
 from designer.editing.layout import bounds
 from designer.editing.layout.bounds import Box
@@ -76,31 +75,61 @@ def card_slot(
 ) -> Box:
     """Return a free place for a node or an array, in line with the others of its kind.
 
-    A site fills its rows first (nearest to ``near``, else from the left), then grows down, and if arrays are in the
-    way, to the right. ``without`` is a member that does not count.
+    Cards stand on a grid that begins at the first of their kind. A site fills its rows first (nearest to ``near``, else
+    from the left), then grows down, and if arrays are in the way, to the right. ``without`` is a member that does not
+    count. In a site that is two nodes wide, the third node thus opens a second row, unless an array stands below.
     """
-    boxes, frame = bounds.boxes(design), bounds.frame_without(design, site_id, (without,))
-    yielding = {without, *(box.id for box in design.boxes if not bounds.is_locked(design, box.id))}
-    members = [key for key in bounds.members_of(design, site_id) if key not in yielding]
-    nodes, arrays = ([boxes[key] for key in members if type(design.by_id[key]) is each] for each in (Node, Array))
-    if kind is Node:
-        alike = nodes or [Box(frame.x + SITE_PADDING, frame.y + _FIRST_ROW, NODE_WIDTH, NODE_HEIGHT)]
-    else:
-        alike = arrays or [Box(_centred(frame, NODE_WIDTH), _array_row(design, frame), NODE_WIDTH, ARRAY_HEIGHT)]
-    first, rows = alike[0], sorted({box.y for box in alike})
+    frame = bounds.frame_without(design, site_id, (without,))
+    obstacles = _unyielding_members(design, site_id, without)
+    alike = _of_kind(design, obstacles, kind) or [_first_card(design, frame, kind)]
+    origin = alike[0]
+    rows = sorted({card.y for card in alike})
 
-    def free(columns: range, tops: list[int]) -> Iterator[Box]:
-        slots = (Box(first.x + column * _COLUMN, y, first.width, first.height) for y in tops for column in columns)
-        return (slot for slot in slots if not any(slot.meets(boxes[key]) for key in members))
+    def free_slots(columns: Sequence[int], tops: Sequence[int]) -> list[Box]:
+        slots = [Box(origin.x + column * _COLUMN, y, origin.width, origin.height) for y in tops for column in columns]
+        return [slot for slot in slots if not any(map(slot.meets, obstacles.values()))]
 
-    left = min(0, -((first.x - frame.x - SITE_PADDING) // _COLUMN))
-    inside = range(left, max(0, (frame.right - SITE_PADDING - first.right) // _COLUMN) + 1)
-    slots = list(free(inside, rows))
-    if not slots and kind is Node and all(array.y < rows[-1] for array in arrays):
-        slots = list(free(inside, [rows[-1] + _ROW]))
+    # 1. A gap in the existing rows.
+    columns = _columns_inside(frame, origin)
+    slots = free_slots(columns, rows)
+
+    # 2. A new row of nodes.
+    if not slots and kind is Node:
+        has_array_below = any(array.y >= rows[-1] for array in _of_kind(design, obstacles, Array))
+        if not has_array_below:
+            slots = free_slots(columns, [rows[-1] + _ROW])
     if slots:
         return slots[0] if near is None else min(slots, key=lambda slot: slot.gap(*near))
-    return next(slot for column in count(inside.stop) for slot in free(range(column, column + 1), rows))
+
+    # 3. A new column.
+    column = columns.stop
+    while not (slots := free_slots([column], rows)):
+        column += 1
+    return slots[0]
+
+
+def _unyielding_members(design: Design, site_id: str, without: str) -> dict[str, Box]:
+    """Return the places of a site's members by id. The architect's boxes give way to a card, unless they are locked."""
+    boxes = bounds.boxes(design)
+    yielding = {without, *(box.id for box in design.boxes if not bounds.is_locked(design, box.id))}
+    return {key: boxes[key] for key in bounds.members_of(design, site_id) if key not in yielding}
+
+
+def _of_kind(design: Design, places: dict[str, Box], kind: type[Node | Array]) -> list[Box]:
+    return [place for key, place in places.items() if type(design.by_id[key]) is kind]
+
+
+def _first_card(design: Design, frame: Box, kind: type[Node | Array]) -> Box:
+    if kind is Node:
+        return Box(frame.x + SITE_PADDING, frame.y + _FIRST_ROW, NODE_WIDTH, NODE_HEIGHT)
+    return Box(_centred(frame, NODE_WIDTH), _array_row(design, frame), NODE_WIDTH, ARRAY_HEIGHT)
+
+
+def _columns_inside(frame: Box, origin: Box) -> range:
+    """Return the columns that fit into the frame. That of ``origin`` is 0, and those to its left are negative."""
+    to_the_left = (origin.x - frame.x - SITE_PADDING) // _COLUMN
+    to_the_right = (frame.right - SITE_PADDING - origin.right) // _COLUMN
+    return range(-max(0, to_the_left), max(0, to_the_right) + 1)
 
 
 def offset_into_frame(card: Box, frame: Box) -> tuple[int, int]:

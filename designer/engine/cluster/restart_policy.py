@@ -44,6 +44,7 @@ from designer.engine.kernel.state import (
     ProcedureKind,
     ResourceKind,
     ResourceStatus,
+    StageTag,
     VmCondition,
     Waiting,
 )
@@ -361,7 +362,7 @@ def repair_resources(context: EventContext, losses: tuple[Loss, ...]) -> None:
         now = context.require_group(group.vm)
         context.put_group(replace(now, faults=tuple(fault for fault in now.faults if fault != key)))
         running = context.procedure_of(group.vm)
-        if running is not None and any(stage.trigger == "fault" for stage in running.stages):
+        if running is not None and any(stage.trigger == StageTag.FAULT for stage in running.stages):
             context.drop(running)
     for vm_id in repaired_vms:
         repaired = context.group(vm_id)

@@ -1,18 +1,20 @@
-"""Migrations that wait for a regroup or for the R1 update."""
+"""Migrations that wait for a regroup or for the R1 update.
 
+A ``hold_for_`` function is called when a stage is about to begin. If the stage cannot, it inserts a wait before it and
+returns True. When the wait ends, the stage is about to begin again, so a migration can be held several times.
+"""
+
+from collections.abc import Iterable
 from dataclasses import replace
 
 from designer.engine.cluster.membership import CLUSTER
 from designer.engine.kernel.event_context import PRIORITY_OF, EventContext
 from designer.engine.kernel.events import Advance
 from designer.engine.kernel.queries import are_connected, planned_obstacle, role_changes
-from designer.engine.kernel.state import Act, Phase, Procedure, Stage
+from designer.engine.kernel.state import Act, Phase, Procedure, Stage, StageTag
 from designer.engine.narration.movement import explain_unreachable, explain_update_first
 from designer.engine.transfer.resync import bring_up_to_date
 from designer.storage.pair import R2_WRITABLE
-
-_UNHEARD = "unheard"
-_UPDATING = "updating"
 
 
 def hold_for_regroup(context: EventContext, procedure: Procedure) -> bool:
@@ -29,7 +31,7 @@ def hold_for_regroup(context: EventContext, procedure: Procedure) -> bool:
         return False
     index, vm_id = procedure.index, procedure.subject
     phase = procedure.stages[max(index - 1, 0)].phase
-    _insert_wait(context, procedure, Stage(phase, Act.WAIT, wait_us, trigger=_UNHEARD))
+    _insert_wait(context, procedure, Stage(phase, Act.WAIT, wait_us, trigger=StageTag.UNHEARD))
     name = context.plan.name
     narration = explain_unreachable(
         name(vm_id), name(procedure.source), name(procedure.target), is_vm=context.plan.is_vm(vm_id)
@@ -39,27 +41,36 @@ def hold_for_regroup(context: EventContext, procedure: Procedure) -> bool:
 
 
 def hold_for_update(context: EventContext, procedure: Procedure) -> bool:
-    """Hold a failback until R1 has the writes made to R2; the VM keeps running meanwhile (rows D10 and D11).
+    """Start the R1 update that a failback needs, and hold the failback while it runs (rows D10 and D11).
 
-    Later writes are copied during the blackout.
+    The VM keeps running meanwhile. Its later writes are copied during the blackout.
     """
-    vm_id, index, name = procedure.subject, procedure.index, context.plan.name
+    vm_id, index = procedure.subject, procedure.index
     if index == len(procedure.stages) - 1:
         return False  # nothing follows the checks: they will refuse it
-    changes = role_changes(context.plan, context.state, vm_id, procedure.target)
-    waited = procedure.stages[index - 1].trigger == _UPDATING
-    if not waited and planned_obstacle(context.plan, context.state, vm_id, procedure.target) is None:
-        bring_up_to_date(context, changes)
-    returning = (lun for lun in changes if context.pair(lun).state in R2_WRITABLE)
-    copying = [update for lun in returning if (update := context.procedure_of(lun)) is not None]
-    if not copying:
+    changing_luns = role_changes(context.plan, context.state, vm_id, procedure.target)
+    is_first_hold = procedure.stages[index - 1].trigger != StageTag.UPDATING
+    if is_first_hold and planned_obstacle(context.plan, context.state, vm_id, procedure.target) is None:
+        bring_up_to_date(context, changing_luns)
+
+    wait_us = _update_left_us(context, changing_luns)
+    if not wait_us:
         return False
-    wait_us = max(1, *(_left_us(resync, context.now_us) for resync in copying))
-    _insert_wait(context, procedure, Stage(Phase.PRE_CHECK, Act.WAIT, wait_us, trigger=_UPDATING))
-    if not waited:
+    _insert_wait(context, procedure, Stage(Phase.PRE_CHECK, Act.WAIT, wait_us, trigger=StageTag.UPDATING))
+    if is_first_hold:
+        name = context.plan.name
         narration = explain_update_first(name(vm_id), name(procedure.source), name(procedure.target))
         context.record(narration, phase=Phase.PRE_CHECK, subject=vm_id, duration_us=wait_us)
     return True
+
+
+def _update_left_us(context: EventContext, lun_ids: Iterable[str]) -> int:
+    """Return the time until the last R1 update of these LUNs ends; 0 only if none is running."""
+    longest_us = 0
+    for lun_id in lun_ids:
+        if context.pair(lun_id).state in R2_WRITABLE and (update := context.procedure_of(lun_id)) is not None:
+            longest_us = max(longest_us, _left_us(update, context.now_us), 1)
+    return longest_us
 
 
 def _insert_wait(context: EventContext, procedure: Procedure, wait: Stage) -> None:
@@ -77,7 +88,7 @@ def _left_us(procedure: Procedure, now_us: int) -> int:
 def continue_if_connected(context: EventContext, procedure: Procedure) -> None:
     """End the wait of a migration whose nodes can communicate again."""
     stage = procedure.stage
-    if stage is None or stage.trigger != _UNHEARD:
+    if stage is None or stage.trigger != StageTag.UNHEARD:
         return
     if are_connected(context.plan, context.state, procedure.source, procedure.target):
         _end_wait(context, procedure, stage)
@@ -85,7 +96,7 @@ def continue_if_connected(context: EventContext, procedure: Procedure) -> None:
 
 def continue_if_updated(context: EventContext) -> None:
     """End the wait of migrations whose R1 update has finished or lost its link."""
-    for procedure in context.plan.procedures.waiting_with(context.state, _UPDATING):
+    for procedure in context.plan.procedures.waiting_with(context.state, StageTag.UPDATING):
         stage = procedure.stage
         assert stage is not None
         changes = role_changes(context.plan, context.state, procedure.subject, procedure.target)
@@ -95,7 +106,7 @@ def continue_if_updated(context: EventContext) -> None:
 
 def waits_for_update(procedure: Procedure) -> bool:
     """Whether a migration is waiting for the R1 update and has not started yet."""
-    return procedure.stage is not None and procedure.stage.trigger == _UPDATING
+    return procedure.stage is not None and procedure.stage.trigger == StageTag.UPDATING
 
 
 def _end_wait(context: EventContext, procedure: Procedure, stage: Stage) -> None:

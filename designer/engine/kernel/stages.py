@@ -19,7 +19,7 @@ from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.volume import UNILATERAL_TRIGGERS, PairTrigger
 from designer.engine.kernel.memory_copy import CopyPlan
-from designer.engine.kernel.state import Act, GroupState, Phase, ProcedureKind, ResourceKind, Stage
+from designer.engine.kernel.state import Act, GroupState, Phase, ProcedureKind, ResourceKind, Stage, StageTag
 from designer.model.array import ReplicationMode
 from designer.model.workload import RestartAction
 from designer.resilience.failover.durations import stop_us
@@ -147,7 +147,7 @@ def in_place(plan: Plan, group: GroupState, roles: Roles, key: str, *, saved_mib
     delay = plan.chain(group.vm).settings[key].restart_delay_ms * US_PER_MS
     return (
         Stage(Phase.RESTART, Act.WAIT, delay),
-        *_cold_start(plan, group, roles, group.owner, (start,), without_disk_us=0),
+        *_cold_start(plan, group, roles, group.owner, (start,), is_mounted=True),
     )
 
 
@@ -169,8 +169,8 @@ def failure_detection(plan: Plan, vm_id: str, key: str) -> tuple[Stage, ...]:
     settings = plan.chain(vm_id).settings[key]
     poll = min(settings.looks_alive_ms, settings.is_alive_ms) * US_PER_MS
     return (
-        Stage(Phase.DETECT, Act.WAIT, poll, resource=key, trigger="fault"),
-        Stage(Phase.RESTART, Act.FAIL_RESOURCE, resource=key, trigger="fault"),
+        Stage(Phase.DETECT, Act.WAIT, poll, resource=key, trigger=StageTag.FAULT),
+        Stage(Phase.RESTART, Act.FAIL_RESOURCE, resource=key, trigger=StageTag.FAULT),
     )
 
 
@@ -208,40 +208,55 @@ def _cold_start(  # noqa: PLR0917 - everything a start consists of
     group: GroupState,
     roles: Roles,
     node: str,
-    start: tuple[Stage, ...],
+    vm_stages: tuple[Stage, ...],
     *,
-    without_disk_us: int | None = None,
+    is_mounted: bool = False,
 ) -> list[Stage]:
-    """Bring all offline resources online, providers first. ``start`` holds the VM's own stages.
+    """Bring the group's offline resources online on the node, providers first.
 
-    A group without a disk resource still waits for its shared volumes to mount: ``without_disk_us`` if given, otherwise
-    the disk online time.
+    With a Cluster Enabler, that is: the enabler, which changes the storage ``roles``, then the disk, the configuration
+    and the VM, with its ``vm_stages``. A VM on a CSV has neither enabler nor disk. Its roles change first, and its
+    configuration waits as long as for a disk, unless the volume ``is_mounted`` already.
     """
-    timings, chain = plan.timings, plan.chain(group.vm)
-    alone = any(UNILATERAL_TRIGGERS.intersection(triggers) for _, triggers in roles)
-    role_us = (timings.takeover_link_down_ms if alone else timings.takeover_link_up_ms) * US_PER_MS
-    mount = timings.disk_online_ms * US_PER_MS if without_disk_us is None else without_disk_us
-    times = {ResourceKind.DISK: timings.disk_online_ms, ResourceKind.CONFIGURATION: timings.config_online_ms}
-    online = group.online if node == group.owner else frozenset()
-    changing = [*_copies_back(plan, roles), *_role_stages(roles, role_us)]
-    stages: list[Stage] = [] if ResourceKind.ENABLER in chain.keys else [*changing]
+    chain = plan.chain(group.vm)
+    already_online = group.online if node == group.owner else frozenset()
+    role_change = _role_change_after_failure(plan, roles)
+    waits_for_mount = not is_mounted and ResourceKind.DISK not in chain.keys
+    mount_us = plan.timings.disk_online_ms * US_PER_MS if waits_for_mount else 0
+
+    stages: list[Stage] = []
+    if ResourceKind.ENABLER not in chain.keys:
+        stages += role_change
     for key in chain.upwards:
-        if key in online:
+        if key in already_online:
             continue
         if key == ResourceKind.ENABLER:
             phase = Phase.ROLE_CHANGE if roles else Phase.RESTART
             stages.append(_resource(phase, key, ResourceTrigger.BRING_ONLINE, node))
-            stages += changing
+            stages += role_change
             stages.append(_resource(Phase.RESTART, key, ResourceTrigger.REPORT_ONLINE, node))
         elif key == ResourceKind.VM:
-            stages += [*start, Stage(Phase.RESTART, Act.RUNNING)]
+            stages += [*vm_stages, Stage(Phase.RESTART, Act.RUNNING)]
         else:
-            if key == ResourceKind.CONFIGURATION and ResourceKind.DISK not in chain.keys and mount:
-                stages.append(Stage(Phase.RESTART, Act.WAIT, mount))
-            further = chain.further.get(key)
-            time = times[ResourceKind(key)] if further is None else further.online_ms
-            stages += _bring_online(Phase.RESTART, key, node, time * US_PER_MS)
+            if key == ResourceKind.CONFIGURATION and mount_us:
+                stages.append(Stage(Phase.RESTART, Act.WAIT, mount_us))
+            stages += _bring_online(Phase.RESTART, key, node, _online_ms(plan, group.vm, key) * US_PER_MS)
     return stages
+
+
+def _role_change_after_failure(plan: Plan, roles: Roles) -> list[Stage]:
+    """Build the change of the storage roles, which has a time of its own if an array must act without its partner."""
+    is_unilateral = any(UNILATERAL_TRIGGERS.intersection(triggers) for _, triggers in roles)
+    time_ms = plan.timings.takeover_link_down_ms if is_unilateral else plan.timings.takeover_link_up_ms
+    return [*_copies_back(plan, roles), *_role_stages(roles, time_ms * US_PER_MS)]
+
+
+def _online_ms(plan: Plan, vm_id: str, key: str) -> int:
+    """Return how long the disk, the configuration or a further resource of the VM's group takes to come online."""
+    further = plan.chain(vm_id).further.get(key)
+    if further is not None:
+        return further.online_ms
+    return plan.timings.disk_online_ms if key == ResourceKind.DISK else plan.timings.config_online_ms
 
 
 def disk_lost(
@@ -258,7 +273,7 @@ def disk_lost(
     stays = plan.group(vm_id) is not None and not _fails_over(plan, vm_id, ResourceKind.DISK)
     lateral_try = Stage(Phase.RESTART, Act.RETRY, timings.lateral_try_ms * US_PER_MS, node=lateral)
     return (
-        Stage(Phase.DETECT, Act.WAIT, timings.disk_io_timeout_ms * US_PER_MS, trigger="stall"),
+        Stage(Phase.DETECT, Act.WAIT, timings.disk_io_timeout_ms * US_PER_MS, trigger=StageTag.STALL),
         Stage(Phase.RESTART, Act.FAIL_RESOURCE),
         *(in_place for _ in range(restarts)),
         *(() if stays or not is_vain else (lateral_try,)),
@@ -270,7 +285,7 @@ def enabler_lost(plan: Plan, vm_id: str, source: str, *, restarts: int) -> tuple
     """Build the response to a stopped Cluster Enabler service: failed restarts, resource failure, re-evaluation."""
     enabler = ResourceKind.ENABLER
     return (
-        *_service_restarts(plan, vm_id, source, restarts=restarts, trigger="poll"),
+        *_service_restarts(plan, vm_id, source, restarts=restarts, trigger=StageTag.POLL),
         Stage(Phase.RESTART, Act.FAIL_RESOURCE, resource=enabler),
         Stage(Phase.RESTART, Act.FINISH, resource=enabler),
     )
@@ -278,11 +293,11 @@ def enabler_lost(plan: Plan, vm_id: str, source: str, *, restarts: int) -> tuple
 
 def enabler_broken(plan: Plan, vm_id: str, source: str, *, restarts: int) -> tuple[Stage, ...]:
     """Build the failed restarts and the failure of a single faulty Cluster Enabler resource."""
-    failed = Stage(Phase.RESTART, Act.FAIL_RESOURCE, resource=ResourceKind.ENABLER, trigger="fault")
-    return (*_service_restarts(plan, vm_id, source, restarts=restarts, trigger="fault"), failed)
+    failed = Stage(Phase.RESTART, Act.FAIL_RESOURCE, resource=ResourceKind.ENABLER, trigger=StageTag.FAULT)
+    return (*_service_restarts(plan, vm_id, source, restarts=restarts, trigger=StageTag.FAULT), failed)
 
 
-def _service_restarts(plan: Plan, vm_id: str, source: str, *, restarts: int, trigger: str) -> tuple[Stage, ...]:
+def _service_restarts(plan: Plan, vm_id: str, source: str, *, restarts: int, trigger: StageTag) -> tuple[Stage, ...]:
     """Build detection by the next poll and the service restarts, during which the resource stays online."""
     enabler = ResourceKind.ENABLER
     settings = plan.chain(vm_id).settings[enabler]

@@ -479,12 +479,34 @@ class Act(StrEnum):
     GUEST_STARTED = "guest-started"
 
 
+class StageTag(StrEnum):
+    """Why a stage runs, where its act alone does not tell. Fingerprints of states hold the values."""
+
+    STALL = "stall"
+    """A VM has lost its disk, and waits for the I/O timeout. It continues if the disk returns in time."""
+    FAULT = "fault"
+    """One resource is faulty, and the cluster detects and fails it."""
+    POLL = "poll"
+    """The Cluster Enabler service has stopped. Its resource fails unless the service returns first."""
+    UNHEARD = "unheard"
+    """A migration waits for a regroup, because its nodes do not hear each other."""
+    UPDATING = "updating"
+    """A failback waits until R1 has the writes made to R2."""
+    LIMBO = "limbo"
+    """A pair has lost its link, and holds the writes in case it returns."""
+    DRIVE = "drive"
+    """A pool rebuilds a failed drive."""
+    WRITES = "writes"
+    """A pool gives a node the writes that it has missed."""
+
+
 @record
 class Stage:
     """One stage of a procedure: the action at its start and its duration.
 
-    ``trigger`` names the transition of a resource or a pair. ``volume_kib`` is what a memory round sends, or what a
-    pair still had to send when its share of the bandwidth last changed. ``for_vm`` is the VM that a preemption serves.
+    ``trigger`` names the transition of a resource or a pair, or is a :class:`StageTag`. ``volume_kib`` is what a memory
+    round sends, or what a pair still had to send when its share of the bandwidth last changed. ``for_vm`` is the VM
+    that a preemption serves.
     """
 
     phase: Phase

@@ -9,7 +9,7 @@ from designer.base.texts import msg
 from designer.base.units import US_PER_S
 from designer.engine.kernel.compile import rate_kib_s
 from designer.engine.kernel.event_context import EventContext, Narration
-from designer.engine.kernel.state import Act, ClusterState, NodeState, Phase, Procedure, ProcedureKind, Stage
+from designer.engine.kernel.state import Act, ClusterState, NodeState, Phase, Procedure, ProcedureKind, Stage, StageTag
 from designer.engine.narration.by_architecture import narrator_for
 from designer.engine.narration.pool import (
     explain_interrupted_repair,
@@ -33,7 +33,6 @@ from designer.topology.down import Down
 from designer.topology.reach import partitions
 
 HEALTHY = "Healthy"
-_DRIVE, _WRITES = "drive", "writes"
 
 
 def pool_health(design: Design, state: ClusterState, pool_id: str) -> str:
@@ -95,7 +94,7 @@ def evaluate_pool(context: EventContext) -> None:
 
 def begin_repair(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record the start of a repair."""
-    node, of_drive = context.plan.name(procedure.target), stage.trigger == _DRIVE
+    node, of_drive = context.plan.name(procedure.target), stage.trigger == StageTag.DRIVE
     pool = context.plan.design.pool_by_node[procedure.target]
     narration = explain_repair_start(
         pool, node, of_drive=of_drive, volume_kib=stage.volume_kib, time_us=stage.duration_us
@@ -109,7 +108,7 @@ def end_repair(context: EventContext, procedure: Procedure, stage: Stage) -> Non
     if _job_of(context, node) is None:  # a failure at this very instant
         _record(context, pool, explain_interrupted_repair(context.plan.name(node.id)), stage.phase, before="In Service")
         return
-    context.put_node(replace(node, unrebuilt=False) if stage.trigger == _DRIVE else replace(node, missed_us=()))
+    context.put_node(replace(node, unrebuilt=False) if stage.trigger == StageTag.DRIVE else replace(node, missed_us=()))
     _record(context, pool, explain_repair_end(context.plan.name(node.id)), stage.phase, before="In Service")
 
 
@@ -187,8 +186,8 @@ def _job_of(context: EventContext, node: NodeState) -> tuple[str, int] | None:
     if node.missed_us:
         volumes = design.luns_on(design.pool_by_node[node.id].id)
         rate = sum(rate_kib_s(plan, lun, plan.vms_of_lun[lun.id]) for lun in volumes)
-        return _WRITES, missed_kib(design, designed, rate, absent_us=context.now_us - node.missed_us[0])
-    return (_DRIVE, drive_kib(design, designed)) if can_rebuild(design, down, designed) else None
+        return StageTag.WRITES, missed_kib(design, designed, rate, absent_us=context.now_us - node.missed_us[0])
+    return (StageTag.DRIVE, drive_kib(design, designed)) if can_rebuild(design, down, designed) else None
 
 
 def _rate_kib_s(context: EventContext, node: NodeState) -> int:

@@ -37,7 +37,7 @@ from designer.engine.cluster.waits import hold_for_regroup, hold_for_update
 from designer.engine.kernel.event_context import PRIORITY_OF, EventContext
 from designer.engine.kernel.events import Advance, MoveNext
 from designer.engine.kernel.queries import are_connected
-from designer.engine.kernel.state import MOVEMENTS, Act, Procedure, ProcedureKind, Stage
+from designer.engine.kernel.state import MOVEMENTS, Act, Procedure, ProcedureKind, Stage, StageTag
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.group import explain_failback_window, explain_retry
 from designer.engine.narration.movement import explain_cleanup, explain_completion, explain_rollback_end
@@ -60,7 +60,8 @@ def advance(context: EventContext, serial: int, index: int | None = None) -> Non
     advanced = evolve(procedure, index=procedure.index + 1, since_us=context.now_us)
     advanced = begin_transfer(context, advanced)
     stage = advanced.stages[advanced.index]
-    if _hold_if_needed(context, advanced, stage):
+    was_held = _hold_if_needed(context, advanced, stage)
+    if was_held:
         return
     if advanced.index == len(advanced.stages) - 1:
         _run_last_stage(context, advanced, stage)
@@ -104,7 +105,7 @@ def _run_last_stage(context: EventContext, procedure: Procedure, stage: Stage) -
 def _wait(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     if procedure.kind is ProcedureKind.RESYNC and stage.trigger is None and stage.duration_us:
         record_copying(context, stage)
-    elif stage.trigger == "stall":
+    elif stage.trigger == StageTag.STALL:
         stall(context, procedure, stage)
 
 

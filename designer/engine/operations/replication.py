@@ -34,6 +34,7 @@ from designer.engine.kernel.state import (
     ProcedureKind,
     ResourceKind,
     Stage,
+    StageTag,
     VmCondition,
     VmState,
 )
@@ -62,7 +63,6 @@ from designer.topology.down import Down
 
 _JOINED = REPLICATING_STATES | {PairState.R1_UPDATING, PairState.R1_UPDATED}
 _APART = frozenset({PairState.PARTITIONED, PairState.SUSPENDED})
-_LIMBO = "limbo"
 
 
 def evaluate_storage(context: EventContext, *, parts: bool) -> None:
@@ -168,7 +168,7 @@ def _partition(context: EventContext, pair: PairCondition) -> None:
         return
     context.put_writes(replace(context.count_writes(pair.id), held=True))
     stages = (
-        Stage(Phase.DETECT, Act.WAIT, limbo_us, pair=pair.id, trigger=_LIMBO),
+        Stage(Phase.DETECT, Act.WAIT, limbo_us, pair=pair.id, trigger=StageTag.LIMBO),
         Stage(Phase.DETECT, Act.PAIR, pair=pair.id, trigger=trigger.value),
     )
     context.start(Procedure(0, ProcedureKind.RESYNC, pair.id, pair.source, pair.target or pair.source, stages))
@@ -183,7 +183,7 @@ def _end_limbo(context: EventContext, running: Procedure) -> None:
 
 
 def _is_limbo(procedure: Procedure) -> bool:
-    return procedure.stages[0].trigger == _LIMBO
+    return procedure.stages[0].trigger == StageTag.LIMBO
 
 
 def _suspend_stale_pairs(context: EventContext) -> None:
@@ -297,7 +297,11 @@ def _is_written(context: EventContext, pair: PairCondition) -> bool:
 def _unstall(context: EventContext) -> None:
     """Resume stalled VMs whose disk is back before the I/O timeout."""
     for procedure in context.state.procedures:
-        if procedure.stage is None or procedure.stage.trigger != "stall" or not storage_is_back(context, procedure):
+        if (
+            procedure.stage is None
+            or procedure.stage.trigger != StageTag.STALL
+            or not storage_is_back(context, procedure)
+        ):
             continue
         context.drop(procedure)
         context.vm_does(procedure.subject, VmTrigger.UNSTALL)
@@ -328,7 +332,7 @@ def _stall(context: EventContext) -> None:
 
 def _lose_enabler(context: EventContext, down: Down) -> None:
     """Handle a stopped Cluster Enabler service: its VMs keep running until the next poll detects it."""
-    for procedure in context.plan.procedures.waiting_with(context.state, "poll"):
+    for procedure in context.plan.procedures.waiting_with(context.state, StageTag.POLL):
         if not lacks_enabler(context.state, procedure.subject, procedure.source):
             context.drop(procedure)
             name = context.plan.name

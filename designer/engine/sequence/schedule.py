@@ -1,6 +1,17 @@
 """Feed a scenario's actions into the event queue, and note when each begins and ends.
 
-An entry is *armed* when the one before it begins. It then waits either for its time or for the cluster to settle.
+An action arrives as an ``Entry``, and passes through these places of the :class:`Schedule`:
+
+1. It waits in ``_unarmed`` until the entry before it begins. One with an absolute time skips this.
+2. It is then *armed*, and waits in ``_timed`` for its time, or in ``_once_settled`` for the cluster to settle.
+3. ``enter_due`` puts its first event into the event queue, and notes the entry in ``_entered``.
+4. ``take`` finds that event at the head of the queue. The action begins, which arms the next entry. Its span is now in
+   ``_open``, and its further events wait in ``_following``, each for the cluster to settle.
+5. Once the cluster has settled after the last of them, ``enter_due`` closes the span.
+
+Take "fail P1, and repair it 60 s later". The failure is the first entry, so it is armed at once, and entered since the
+cluster is settled. When it begins, at 0 s, the repair moves to ``_timed``. It is entered when no event before 60 s is
+left.
 
 At the same instant, faults and repairs come first, then the cluster's reactions, then administrator actions, and last
 each action injected during playback. An injected action changes nothing that comes before it.
@@ -43,12 +54,13 @@ class Schedule:
         self._open: list[ActionSpan] = []
         self._unarmed: deque[tuple[int, Entry]] = deque()
         self._timed: list[tuple[int, Rank, int, Entry]] = []
+        """A heap by time, rank and number. Entries are numbered in the order of the scenario."""
         self._once_settled: tuple[int, Entry] | None = None
         self._following: deque[Event] = deque()
         self._entered: dict[int, tuple[int, Entry]] = {}
         """The entries in the event queue, by its sequence number."""
         self._numbers = count()
-        self._begun = -1
+        self._last_begun = -1
         """The number of the entry that began last."""
 
     def add(self, entries: Iterable[Entry]) -> None:
@@ -61,7 +73,7 @@ class Schedule:
         self._arm()
 
     def _arm(self) -> None:
-        if not self._unarmed or self._unarmed[0][0] != self._begun + 1:
+        if not self._unarmed or self._unarmed[0][0] != self._last_begun + 1:
             return
         number, entry = self._unarmed.popleft()
         if entry.after_us is None:
@@ -75,21 +87,31 @@ class Schedule:
 
     def enter_due(self, step_count: int) -> None:
         """Close the actions that are over, and queue those that are due before the next event."""
-        if self._open and not (self._following or self._entered_now) and self._clusters.has_settled():
+        if self._open and self._have_open_actions_settled():
             self._close(step_count, until_us=self._clusters.now_us)
+
+        # An action that has begun enters all its events before the next one may begin.
         if self._following:
             if self._is_ready_for(self._following[0]):
                 self._agenda.enter(self._clusters.now_us, Priority.FAULT, self._following.popleft())
                 return
-        elif self._once_settled is not None and self._may_begin(self._once_settled[1]):
-            self._enter(self._clusters.now_us, *self._once_settled)
-            self._once_settled = None
-        if self._timed and self._is_due(*self._timed[0][:2]):
-            self._enter_timed()
+        elif self._once_settled is not None:
+            number, entry = self._once_settled
+            if self._may_begin(entry):
+                self._enter(self._clusters.now_us, number, entry)
+                self._once_settled = None
 
-    @property
-    def _entered_now(self) -> bool:
-        return bool(self._entered) and self._agenda.next_us == self._clusters.now_us
+        # An action with a time does not wait for the cluster.
+        if self._timed:
+            time_us, rank, _, _ = self._timed[0]
+            if self._is_due(time_us, rank):
+                self._enter_timed()
+
+    def _have_open_actions_settled(self) -> bool:
+        if self._following:
+            return False
+        may_another_begin_now = bool(self._entered) and self._agenda.next_us == self._clusters.now_us
+        return not may_another_begin_now and self._clusters.has_settled()
 
     def _is_ready_for(self, event: Event) -> bool:  # noqa: ARG002 - the older form needs it
         return self._clusters.has_settled()
@@ -118,21 +140,27 @@ class Schedule:
     def take(self, step_count: int) -> QueuedEvent:
         """Remove the next event from the queue. If an action begins with it, that may be refused instead."""
         queued = self._agenda.take()
-        if queued.sequence not in self._entered:
+        begins_action = queued.sequence in self._entered
+        if not begins_action:
             return queued
-        self._begun, entry = self._entered.pop(queued.sequence)
-        action, now_us = entry.action, queued.time_us
-        refusal = self._admit(action)
-        span = ActionSpan(action, now_us, step_count, refusal, end_us=now_us + (action.wait_ms or 0) * US_PER_MS)
-        self.spans.append(span)
-        self._open.append(span)
+
+        self._last_begun, entry = self._entered.pop(queued.sequence)
+        span = self._open_span(entry.action, queued.time_us, step_count)
         self._arm()
-        if refusal is not None:
-            return queued._replace(event=Refuse(action, refusal))
-        if action.wait_ms:
+        if span.refusal is not None:
+            return queued._replace(event=Refuse(entry.action, span.refusal))
+        if entry.action.wait_ms:
             self._agenda.enter(span.end_us, Priority.WORKLOAD, WaitEnds())
         self._following += entry.following
         return queued
+
+    def _open_span(self, action: Action, start_us: int, first_step: int) -> ActionSpan:
+        refusal = self._admit(action)
+        earliest_end_us = start_us + (action.wait_ms or 0) * US_PER_MS
+        span = ActionSpan(action, start_us, first_step, refusal, earliest_end_us)
+        self.spans.append(span)
+        self._open.append(span)
+        return span
 
     def _admit(self, action: Action) -> Message | None:
         """Prepare the clusters for an action, and return why they refuse it."""

@@ -14,6 +14,7 @@ from designer.inventory.inventory import ClusterFacts, Subject
 from designer.inventory.names import sanitize_name
 from designer.inventory.placement import place
 from designer.model.array import MIRRORVIEW_FAMILIES, Array, ReplicationLicence
+from designer.model.array_names import family_of_array
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.policy import EnablerProduct
@@ -95,7 +96,7 @@ class _Drafting:
         shape = drawn.get(array.id) or next(iter(drawn.values()), None)
         if shape is None:
             return array
-        family = vocabulary.family_of(shape.label)
+        family = family_of_array(shape.label)
         if family is not None:
             licences = (ReplicationLicence.MIRRORVIEW_S,) if family in MIRRORVIEW_FAMILIES else array.licences
             array = array.evolve(family=family, model=vocabulary.model_of(shape.label), licences=licences)

@@ -13,6 +13,7 @@ from designer.inventory.diagrams.diagram import DiagramShape, title_of
 from designer.inventory.diagrams.kinds import ShapeKind
 from designer.inventory.draft import DoubtfulShape, ImportOptions
 from designer.inventory.inventory import Subject
+from designer.model.array_names import family_of_array
 
 NOT_TAKEN = msg("not clearly a host or VM")
 
@@ -34,7 +35,7 @@ def certain_kind(shape: DiagramShape, *, is_on_host: bool) -> ShapeKind | None:
     if types & vocabulary.HOST_WORDS or vocabulary.is_host(shape.label):
         return ShapeKind.NODE
     kind = vocabulary.kind_of(DiagramShape(shape.id, title, shape.words, facts=shape.facts))
-    is_array = kind is ShapeKind.ARRAY and (vocabulary.family_of(shape.label) or _ARRAY_TITLE.fullmatch(title))
+    is_array = kind is ShapeKind.ARRAY and (family_of_array(shape.label) or _ARRAY_TITLE.fullmatch(title))
     return kind if is_array or kind is ShapeKind.WITNESS else None
 
 

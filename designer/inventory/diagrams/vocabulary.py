@@ -5,7 +5,7 @@ import unicodedata
 
 from designer.inventory.diagrams.diagram import DiagramShape
 from designer.inventory.diagrams.kinds import ShapeKind
-from designer.model.array import ArrayFamily
+from designer.model.array_names import FAMILY_WORDS
 from designer.model.era import Era
 
 
@@ -20,9 +20,10 @@ _KINDS: tuple[tuple[ShapeKind, frozenset[str]], ...] = (
     (ShapeKind.VM, _set("vm vms virtual virtualni virtualka guest")),
     (
         ShapeKind.ARRAY,
-        _set(
-            "storage array arrays pole uloziste clariion vnx unity powermax powerstore vmax symmetrix dmx netapp 3par"
-            " primera compellent storwize nas datastore cylinder cylinder3 database databaze"
+        FAMILY_WORDS
+        | _set(
+            "storage array arrays pole uloziste unity symmetrix compellent storwize nas datastore cylinder cylinder3"
+            " database databaze"
         ),
     ),
     (
@@ -56,17 +57,6 @@ _BUNDLE_WORDS = _set(
 _PLACE_WORDS = _set(
     "site sites datacenter datacentre datacentrum centre center centrum dc lokalita lokality budova serverovna building"
     " location room campus areal pracoviste sal"
-)
-_FAMILIES: tuple[tuple[ArrayFamily, frozenset[str]], ...] = (
-    (ArrayFamily.CLARIION, _set("clariion cx cx3 cx4 ax4")),
-    (ArrayFamily.VNX, _set("vnx vnx2")),
-    (ArrayFamily.DMX, _set("dmx symmetrix")),
-    (ArrayFamily.VMAX, _set("vmax vmax3")),
-    (ArrayFamily.POWERMAX, _set("powermax")),
-    (
-        ArrayFamily.OTHER,
-        _set("unity powerstore netapp 3par primera compellent storwize hpe ibm hitachi pure fujitsu eternus nas qnap"),
-    ),
 )
 _MODEL = re.compile(r"(?i)\b(?:CX\d?-\d{2,3}\w?|[a-z]{0,4}\d{3,4}[a-z]?)\b")
 _ERAS = re.compile(r"\b(?:2008\s*r2(?:\s*sp1)?|2012\s*r2|2012|2016|2019|2022|2025)\b")
@@ -135,11 +125,6 @@ def is_bundle(label: str) -> bool:
 def is_place(label: str) -> bool:
     """Return whether the label names a site."""
     return bool(words_of(label) & _PLACE_WORDS)
-
-
-def family_of(label: str) -> ArrayFamily | None:
-    words = words_of(label)
-    return next((family for family, known in _FAMILIES if words & known), None)
 
 
 def model_of(label: str) -> str:

@@ -8,8 +8,9 @@ import re
 
 from designer.inventory.price_list.product_kinds import OTHER, RowKind, kind_named
 from designer.model.array import ArrayFamily
+from designer.model.array_names import family_named
 from designer.model.list_corrections import ListColumn
-from designer.model.product_size import ProductKind, family_named
+from designer.model.product_size import ProductKind
 
 _MOST_LENGTH = 400
 _ALONE = r"(?<![\w.,])"

@@ -36,43 +36,55 @@ class Floats:
         self._waiting_since_page = 0
         self._last_offered: Flowable | None = None
         self._put_off: Flowable | None = None
+        """The flowable that did not fit the end of the page while a figure or table waited."""
 
     def arrange(self, queue: list[Flowable], area: TextFrame, page: int) -> None:
         """Put first in the queue what comes next on this page, at the size at which it is to be placed.
 
         ReportLab calls for this before it takes each flowable, and sees only changes to the list itself.
         """
-        if self._waiting is not None:
-            is_new_page = page != self._waiting_since_page
-            if is_new_page and queue[0] is self._last_offered:
-                self._put_off = queue[0]
-            if is_new_page or not _may_overtake(queue, self._waiting):
-                queue.insert(0, self._waiting)
-                self._waiting = None
-
-        # ReportLab takes a flowable that it must put off twice to be larger than a page, and gives up. This one did
-        # not fit on the last page, and the figure that waited has since taken the top of this one.
-        if queue[0] is self._put_off:
-            self._put_off = None
-            if not _can_begin(queue[0], area):
-                queue.insert(0, FrameBreak())
-
+        self._bring_back_waiting(queue, page)
+        self._avoid_putting_off_twice(queue, area)
         _resize_picture(queue[0], area)
-
         if self._waiting is None:
-            _release_opening_figure(queue, area)
-            _release_last_frames(queue, area)
-
-        if self._waiting is None and _should_first_wait(queue, area):
-            self._waiting = queue.pop(0)
-            self._waiting_since_page = page
-            _resize_picture(queue[0], area)
+            self._let_first_wait(queue, area, page)
 
         # ReportLab would dissolve the group and move its parts to the next page, trusting that page to be empty.
         # But the one that waits takes the top of it, so the group must get there whole and be measured again.
         if self._waiting is not None and _is_group_for_next_page(queue[0], area):
             queue.insert(0, FrameBreak())
         self._last_offered = queue[0]
+
+    def _bring_back_waiting(self, queue: list[Flowable], page: int) -> None:
+        """Return the one that waits to the queue: on a new page, or before something that must not overtake it."""
+        if self._waiting is None:
+            return
+        is_new_page = page != self._waiting_since_page
+        if is_new_page and queue[0] is self._last_offered:
+            self._put_off = queue[0]
+        if is_new_page or not _may_overtake(queue, self._waiting):
+            queue.insert(0, self._waiting)
+            self._waiting = None
+
+    def _avoid_putting_off_twice(self, queue: list[Flowable], area: TextFrame) -> None:
+        """Begin a new page for a flowable that fitted neither the last page nor, below the returned figure, this one.
+
+        ReportLab takes a flowable that it must put off twice to be larger than a page, and gives up.
+        """
+        if queue[0] is not self._put_off:
+            return
+        self._put_off = None
+        if not _can_begin(queue[0], area):
+            queue.insert(0, FrameBreak())
+
+    def _let_first_wait(self, queue: list[Flowable], area: TextFrame, page: int) -> None:
+        """Take a figure or table that does not fit out of the queue, if what follows can fill the page."""
+        _release_opening_figure(queue, area)
+        _release_last_frames(queue, area)
+        if _should_first_wait(queue, area):
+            self._waiting = queue.pop(0)
+            self._waiting_since_page = page
+            _resize_picture(queue[0], area)
 
 
 def _can_begin(flowable: Flowable, area: TextFrame) -> bool:

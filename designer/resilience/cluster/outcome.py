@@ -16,17 +16,29 @@ class Outcome(StrEnum):
     """Outcome codes from best to worst; ``R`` (race) is outside the ranking (docs/model/failures.md)."""
 
     N = "N"
+    """No impact."""
     L = "L"
+    """Local: an automatic restart on the same storage."""
     X = "X"
+    """Cross-site: an automatic failover with replication up, which is a swap."""
     T = "T"
+    """Takeover: an automatic failover with the other copy unreachable."""
     T_SPLIT = "T!"
+    """A takeover while the isolated nodes can still write, which risks a split brain."""
     M_X = "M-X"
+    """Manual: as ``X``, but an administrator fails over."""
     M_T = "M-T"
+    """As ``T``, but an administrator takes over."""
     Q = "Q"
+    """Quorum is lost. An administrator forces it on nodes whose storage is writable."""
     QX = "QX"
+    """Forced quorum, and then a swap."""
     QT = "QT"
+    """Forced quorum, and then a takeover."""
     O = "O"  # noqa: E741 - a published outcome code
+    """Outage until a repair."""
     R = "R"
+    """Race: the result depends on which partition reaches the witness first."""
 
 
 RANK = {outcome: rank for rank, outcome in enumerate(Outcome)}

@@ -69,15 +69,28 @@ class _Staying:
     stopped: frozenset[str]
 
 
+@record
+class _Pause:
+    """When the cluster notices that a VM has lost its storage, and when the VM's pause runs out."""
+
+    noticed_us: int
+    ends_us: int
+
+
 _UNDECIDED = VmVerdict("", Outcome.O, None, DataLoss.NONE, None, started=False)
 """Holds the place of a stopped VM among the verdicts, until its recovery is decided."""
 
 
 def keep_running(case: Case, quorum: Quorum) -> RecoveryState:
-    """Begin a recovery with the VMs that either keep running or cannot come online anywhere."""
+    """Begin a recovery with the VMs that either keep running or cannot come online anywhere.
+
+    It starts from the VMs that keep their storage, and takes away those of each node that has failed or lost quorum.
+    If P1 of P1, P2 and S1 fails, the VMs of P1 are ``stopped``, and the others keep the verdicts that all failures of
+    nodes share. The recovery's own ``verdicts`` are only those that say more than that a VM runs as before.
+    """
     staying = _staying(case.base)
     stopped_ids = set(staying.stopped)
-    verdicts = dict(staying.notable)
+    notable = dict(staying.notable)
     running: list[NodeVms] = []
     for node_vms in staying.by_node:
         if node_vms.node is None:  # a faulty resource keeps these VMs down, and they have their verdicts
@@ -85,13 +98,13 @@ def keep_running(case: Case, quorum: Quorum) -> RecoveryState:
         has_failed = node_vms.node in case.down.nodes
         lacks_quorum = node_vms.clustered and not quorum.lives(node_vms.node)
         if has_failed or lacks_quorum:
-            stopped_ids.update(node_vms.verdicts)
+            stopped_ids.update(node_vms.verdicts.keys())
         elif node_vms.redirected and not _keeps_carriers(case, node_vms):
             # Only those VMs stay that have paths of their own or find another carrier.
-            stopped_ids.update(node_vms.verdicts)
+            stopped_ids.update(node_vms.verdicts.keys())
             for remaining in _examined_again(case, node_vms):
-                stopped_ids.difference_update(remaining.verdicts)
-                verdicts |= remaining.verdicts
+                stopped_ids.difference_update(remaining.verdicts.keys())
+                notable |= remaining.verdicts
                 running.append(remaining)
         else:
             running.append(node_vms)
@@ -101,7 +114,7 @@ def keep_running(case: Case, quorum: Quorum) -> RecoveryState:
     return RecoveryState(
         case,
         quorum,
-        verdicts={vm_id: verdict for vm_id, verdict in verdicts.items() if vm_id not in stopped_ids},
+        verdicts={vm_id: verdict for vm_id, verdict in notable.items() if vm_id not in stopped_ids},
         shared=staying.verdicts,
         loads=_loads_of(case.design, running),
         claims=claims_of(case, running_ids),
@@ -110,30 +123,36 @@ def keep_running(case: Case, quorum: Quorum) -> RecoveryState:
 
 
 def continue_paused(recovery: RecoveryState) -> None:
-    """Decide the VMs that are paused on their nodes while their volumes fail over, one volume after another."""
-    case, quorum, design = recovery.case, recovery.quorum, recovery.case.design
-    queues: defaultdict[int, dict[tuple[str, ...], int]] = defaultdict(dict)
-    at_home = [vm for vm in recovery.undecided() if quorum.lives(case.before.node_of(vm.id))]
-    failovers = recovery.ways.of(at_home) if at_home else {}
-    pauses = {failover: pause for failover in set(failovers.values()) if (pause := _pause(case, quorum, failover))}
-    may_pause = [vm for vm in at_home if failovers[vm.id] in pauses]
-    for vm in sorted(may_pause, key=lambda vm: natural_key(vm.id)):
-        failover, home = failovers[vm.id], case.before.node_of(vm.id) or ""
-        noticed, ends_us = pauses[failover]
+    """Decide the VMs that are paused on their nodes while their volumes fail over, one volume after another.
+
+    From Windows Server 2016 on, a VM that loses its CSV is paused. If the volume fails over by itself before the pause
+    runs out, the VM continues where it is. Any other VM stays undecided, for the later steps to restart.
+
+    If an array with two CSVs fails, the VMs of the first continue after the time to notice that and to fail it over.
+    Those of the second have a place further back in the queue, and wait ``storage_per_group_ms`` longer.
+    """
+    case, design = recovery.case, recovery.case.design
+    turn_us = design.cluster.timings.storage_per_group_ms * US_PER_MS
+    # Volumes queue behind those whose loss is noticed at the same time. A queue gives the place of each set of volumes.
+    queue_by_time: defaultdict[int, dict[tuple[str, ...], int]] = defaultdict(dict)
+    for vm, failover, pause in _paused_vms(recovery):
         option = first_automatic(recovery.claims.unclaimed(vm.id, failover.options(vm)))
         if option is None:
             continue
         option = as_own(option, failover.vm, vm)
-        if not continues_after(case, option, ends_us - noticed, at_us=noticed):
+        if not continues_after(case, option, pause.ends_us - pause.noticed_us, at_us=pause.noticed_us):
             continue
-        position = queues[noticed].setdefault(option.changes, len(queues[noticed]))
-        queued = position * design.cluster.timings.storage_per_group_ms * US_PER_MS
+
+        queue = queue_by_time[pause.noticed_us]
+        place = queue.setdefault(option.changes, len(queue))
+        continues_us = pause.noticed_us + place * turn_us + volume_failover_us(design, option)
+        home = case.before.node_of(vm.id) or ""
         recovery.verdicts[vm.id] = VmVerdict(
             vm.id,
             WITH_QUORUM[option.effort],
             home,
             DataLoss.NONE,
-            noticed + queued + volume_failover_us(design, option),
+            continues_us,
             started=True,
             row=option.row,
             through="" if option.node == home else option.node,
@@ -152,12 +171,30 @@ def with_path_pauses(case: Case, vms: tuple[VmVerdict, ...]) -> tuple[VmVerdict,
     return tuple(evolve(vm, path_pause_us=time_us) if vm.vm in waiting else vm for vm in vms)
 
 
-def _pause(case: Case, quorum: Quorum, failover: Failover) -> tuple[int, int] | None:
-    """Return when the cluster notices the loss of the VM's storage and when its pause ends; None if it has none."""
+def _paused_vms(recovery: RecoveryState) -> list[tuple[VirtualMachine, Failover, _Pause]]:
+    """Return the undecided VMs that are paused on a node with quorum, in the order of their ids."""
+    case, quorum = recovery.case, recovery.quorum
+    at_home = [vm for vm in recovery.undecided() if quorum.lives(case.before.node_of(vm.id))]
+    if not at_home:
+        return []
+    failover_by_vm = recovery.ways.of(at_home)
+    # Equal VMs share a failover, and so their pause.
+    pauses = {failover: _pause(case, quorum, failover) for failover in set(failover_by_vm.values())}
+    paused = []
+    for vm in at_home:
+        failover = failover_by_vm[vm.id]
+        if (pause := pauses[failover]) is not None:
+            paused.append((vm, failover, pause))
+    return sorted(paused, key=lambda entry: natural_key(entry[0].id))
+
+
+def _pause(case: Case, quorum: Quorum, failover: Failover) -> _Pause | None:
+    """Return None for a VM that fails instead."""
     limit_us = pause_us(case.design, failover.vm)
     if not limit_us or failover.stays_failed or failover.vm.id in case.down.vms:
         return None
-    return notice_us(case, quorum, failover.vm), case.design.cluster.timings.disk_io_timeout_ms * US_PER_MS + limit_us
+    begins_us = case.design.cluster.timings.disk_io_timeout_ms * US_PER_MS
+    return _Pause(notice_us(case, quorum, failover.vm), begins_us + limit_us)
 
 
 def _loads_of(design: Design, running: Iterable[NodeVms]) -> Loads:

@@ -10,7 +10,8 @@ from designer.base.texts import ENGLISH
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.serialize import run_json
 from designer.engine.verify.explore import single_faults
-from designer.film.captions import caption_of, closing_caption, opening_caption
+from designer.film.captions import caption_of
+from designer.film.end_captions import closing_caption, opening_caption
 from designer.film.topics import passages_of
 from designer.model.design import Design
 from designer.model.era import Era

@@ -3,7 +3,7 @@
 import pytest
 
 from designer.engine.run import run
-from designer.film.captions import closing_caption
+from designer.film.end_captions import closing_caption
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built

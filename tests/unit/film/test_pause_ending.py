@@ -5,8 +5,8 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.comparison.joint_run import run_jointly
 from designer.engine.kernel.timeline import RunOutcome
-from designer.film.captions import closing_caption
 from designer.film.chapters import FilmChapter, told_phases
+from designer.film.end_captions import closing_caption
 from designer.model.link import SanProtocol
 from designer.model.scenario import Action, ActionKind, Scenario
 from tests.support.routes import between_sites

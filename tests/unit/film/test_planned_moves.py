@@ -3,8 +3,8 @@
 import pytest
 
 from designer.engine.kernel.step_kind import StepKind
-from designer.film.captions import closing_caption
 from designer.film.chapters import told_phases
+from designer.film.end_captions import closing_caption
 from designer.film.lateral import compare_with_lateral
 from designer.film.next_action import next_action
 from designer.model.array import ReplicationMode

@@ -6,8 +6,9 @@ from designer.base.texts import ENGLISH
 from designer.drawing.diagram.compose import DEFAULT_OPTIONS, PictureOptions
 from designer.engine.run import run
 from designer.film.beat import Cue
-from designer.film.captions import caption_of, closing_caption
+from designer.film.captions import caption_of
 from designer.film.chapters import FilmChapter, told_phases
+from designer.film.end_captions import closing_caption
 from designer.film.film import Film
 from designer.film.overview import FilmOverview
 from designer.film.topics import passages_of

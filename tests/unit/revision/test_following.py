@@ -145,7 +145,7 @@ def test_stale_sizes_are_kept_by_an_edit_and_a_copy_and_changed_by_an_update():
     revision = revise(stale(), SetFact(EVEN, "headroom", 11))
 
     assert is_out_of_date(stale(), EVEN)
-    assert (revision.kept, bills(revision.project)) == ((EVEN, STANDBY), bills(start()))
+    assert (revision.stale_ids, bills(revision.project)) == ((EVEN, STANDBY), bills(start()))
     assert not is_out_of_date(revision.project, EVEN)
     assert sorted(memory_gib(edited(stale(), DuplicateDesign(EVEN)))) == [FIRST_GIB[0], *FIRST_GIB]
     assert memory_gib(edited(stale(), Regenerate((EVEN, STANDBY)))) == DOUBLED_GIB

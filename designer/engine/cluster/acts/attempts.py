@@ -18,6 +18,7 @@ from designer.engine.kernel.state import (
     ResourceKind,
     ResourceStatus,
     Stage,
+    StageTag,
     VmCondition,
     Waiting,
 )
@@ -67,7 +68,7 @@ def recover_disk(context: EventContext, procedure: Procedure) -> None:
 def fail_or_pause(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Fail the resource and take its dependents down; from Windows Server 2016 on, a VM on a CSV is paused first."""
     vm_id, plan = procedure.subject, context.plan
-    if stage.trigger == "fault":
+    if stage.trigger == StageTag.FAULT:
         group = context.group(vm_id)
         if group is not None and stage.resource is not None and stage.resource in group.faults:
             narration = explain_resource_fault(context, vm_id, stage.resource)

@@ -21,7 +21,6 @@ from designer.costs.parts import (
     OTHER,
     OWN_DISKS,
     WITNESS_LINK,
-    BomItem,
     PartGroup,
     licence_sum_kind,
     listed_parts,
@@ -99,21 +98,18 @@ def bill_lines(design: Design, prices: PriceList, *, in_detail: bool) -> dict[Me
     """Return the lines under their headings. ``in_detail`` names each link, and says how the licences are counted."""
     pricing = Pricing(design, prices)
     groups: dict[Message, list[BillLine]] = {heading: [] for heading in _HEADINGS}
-    for part in _parts(design, prices):
-        cost = PartCost(part, pricing.years) if part.owned else pricing.cost_of(part).as_ordered()
-        heading = _HEADING_BY_PRODUCT.get(product_word(part.kind), _HEADING_BY_GROUP[part.group])
-        is_optional = heading in {_BOXES, _OTHER} and part.list_row is None
-        if cost.price.is_entered or not is_optional:
-            groups[heading] += [_marked(line, cost) for line in _lines_of(design, cost, in_detail=in_detail)]
-    groups[_CABLES] += _cable_lines(design)
-    return {heading: lines for heading, lines in groups.items() if lines}
-
-
-def _parts(design: Design, prices: PriceList) -> list[BomItem]:
-    """Return the cluster's parts, owned or not, and then the architect's own items."""
     of_cluster = listed_parts(design)
     own_items = [part for part in billed_parts(design, prices) if part not in of_cluster and not part.is_replaced]
-    return [*of_cluster, *own_items]
+    for part in (*of_cluster, *own_items):
+        cost = PartCost(part, pricing.years) if part.owned else pricing.cost_of(part).as_ordered()
+        # A lump sum is nothing but its price. Any other part has to be ordered, and so has a line without one too.
+        is_lump_sum = part.kind == OTHER or (part in own_items and part.list_row is None)
+        if is_lump_sum and not cost.price.is_entered:
+            continue
+        heading = _HEADING_BY_PRODUCT.get(product_word(part.kind), _HEADING_BY_GROUP[part.group])
+        groups[heading] += [_marked(line, cost) for line in _lines_of(design, cost, in_detail=in_detail)]
+    groups[_CABLES] += _cable_lines(design)
+    return {heading: lines for heading, lines in groups.items() if lines}
 
 
 def _marked(line: BillLine, cost: PartCost) -> BillLine:

@@ -2,6 +2,8 @@
 
 import pytest
 
+from designer.analysis.finding import Severity
+from designer.analysis.run import analyse
 from designer.inventory.draft import ImportOptions
 from designer.inventory.formats import read
 from designer.inventory.inventory import Subject
@@ -91,6 +93,29 @@ def test_an_array_that_is_not_drawn_is_of_the_make_of_the_other_one():
         ("Array P", ArrayFamily.CLARIION, "CX4-240"),
         ("CLARiiON CX4-240", ArrayFamily.CLARIION, "CX4-240"),
     ]
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize(
+    ("label", "family"),
+    [
+        ("PowerStore 1200T", ArrayFamily.POWERSTORE),
+        ("Pure FlashArray X50", ArrayFamily.FLASHARRAY),
+        ("NetApp ASA A70", ArrayFamily.ONTAP),
+        ("Alletra 9060", ArrayFamily.ALLETRA),
+        ("Symmetrix VMAX 20K", ArrayFamily.VMAX),
+        ("Huawei OceanStor array", ArrayFamily.OTHER),
+    ],
+)
+def test_an_array_gets_the_family_of_its_label_and_brings_no_error(label, family):
+    design = draft(*PLACES, *HOSTS, vertex("a2", label, (700, 400, 60, 60))).design
+
+    assert [array.family for array in design.arrays] == [family, family]
+    assert broken_rules(design) <= broken_rules(draft(*PLACES, *HOSTS).design)
+
+
+def broken_rules(design):
+    return {finding.rule for finding in analyse(design) if finding.severity is Severity.ERROR}
 
 
 def test_the_first_line_with_a_text_names_the_one_of_the_design():
