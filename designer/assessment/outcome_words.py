@@ -14,7 +14,7 @@ from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.model.tiers import is_from_backup
 from designer.replica.sizing import replicated_vms
-from designer.resilience.cluster.outcome import Outcome
+from designer.resilience.cluster.outcome import Outcome, notable
 from designer.resilience.evaluation.single_failures import worse_ending
 from designer.resilience.evaluation.summary import changes_site, only_of
 from designer.resilience.evaluation.verdict import Verdict
@@ -132,7 +132,7 @@ def impact_of(design: Design, verdict: Verdict) -> Impact:
     elif verdict.outcome in {Outcome.N, Outcome.O} and planned_off_count(design, verdict) and not verdict.affected:
         label = msg("No restart") if _io_pause_note(verdict) else OUTCOME_WORDS[Outcome.O].label
         return Impact(label, Judgement.DOUBTFUL, _notes(design, verdict))
-    elif _io_pause_note(verdict) is not None:
+    elif _io_pause_note(verdict) or _redirection_note(verdict):
         label = msg("No restart")
     elif verdict.outcome is Outcome.L:
         label = _AUTOMATIC_FAILOVER if changes_site(design, verdict) else worded_for(_RESTARTS_ON_SITE, design)
@@ -200,6 +200,13 @@ def _io_pause_note(verdict: Verdict) -> Message | None:
     return msg("I/O pauses for {time}", time=pause_length(verdict.io_pause_us, is_assumed=is_path_pause(verdict)))
 
 
+def _redirection_note(verdict: Verdict) -> Message | None:
+    """Say that VMs run in CSV redirected access after a failure that stops none."""
+    if verdict.outcome is Outcome.N and any(vm.through for vm in notable(verdict.vms)):
+        return msg("redirected I/O, which is slower")
+    return None
+
+
 def protection_note(design: Design, verdict: Verdict) -> Message | None:
     """Say that the data has fewer copies after the failure; None if it has as many."""
     return failure_words_of(design).protection_note(design, verdict) if verdict.unprotected else None
@@ -263,6 +270,8 @@ def _notes(design: Design, verdict: Verdict) -> tuple[Message, ...]:
         notes.append(msg_in("outcome note", "quorum lost"))
     if (pause := _io_pause_note(verdict)) is not None:
         notes.append(pause)
+    if (redirection := _redirection_note(verdict)) is not None:
+        notes.append(redirection)
     if (protection := protection_note(design, verdict)) is not None:
         notes.append(protection)
     return tuple(notes)

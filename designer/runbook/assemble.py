@@ -23,7 +23,7 @@ from designer.runbook.procedures.building import PRODUCT_NAMES
 from designer.runbook.products.pool import MEDIA_TYPE
 from designer.runbook.products.replica import REPLICATION_SUBNET
 from designer.runbook.restores import restore_facts
-from designer.runbook.steps import Runbook, RunbookProcedure, ScriptParameter, is_plain_host, own_clusters
+from designer.runbook.steps import Runbook, ScriptParameter, is_plain_host, own_clusters
 from designer.runbook.tiers import tier_count
 from designer.runbook.timing.rehearsal import ends_of
 from designer.storage.selection import mirrored_volumes
@@ -64,7 +64,7 @@ def assemble(design: Design, dialect: Dialect | None = None, *, on: str = "") ->
     own = procedures_of(design, used_dialect)
     procedures = (*own.building(), *own.operating())
     offered = (*_BLANKS, *own.parameters())
-    blanks = tuple(blank for blank in offered if any(_is_used(blank, procedure) for procedure in procedures))
+    blanks = tuple(blank for blank in offered if any(map(blank.is_used_by, procedures)))
     return Runbook(design, used_dialect, tuple(_facts(own)), errors, blanks, procedures, own.trials())
 
 
@@ -89,10 +89,6 @@ def _errors(design: Design, dialect: Dialect, on: str) -> Iterator[Message]:
     for finding in analyse(design, on):
         if finding.is_open_error:
             yield sentences(finding.message, finding.remedy)
-
-
-def _is_used(blank: ScriptParameter, procedure: RunbookProcedure) -> bool:
-    return any(blank.is_used(command) for step in procedure.steps for command in (*step.commands, *step.looks))
 
 
 def _facts(procedures: DesignProcedures) -> Iterator[KeyFact]:

@@ -265,14 +265,18 @@ def _force_switch(dialect: Dialect) -> str:
 
 
 def join(nodes: Iterable[Node], dialect: Dialect) -> RunbookCommand:
-    """Start nodes with quorum prevented, so that they can only join the running cluster.
+    """Start those of the nodes that are down with quorum prevented, so that they can only join the running cluster.
 
     2008 R2 has no cmdlet for this: a hotfix (S45) adds a service switch, which must be run on each node.
     """
     if not dialect.knows_hyper_v_cmdlets:
         return RunbookCommand("net start clussvc /pq", ("S45",), by_hand=True, runs_on=msg("each node that joins"))
-    text = "\n".join(f"Start-ClusterNode -Name {quoted(node.name)} -PreventQuorum" for node in nodes)
-    return RunbookCommand(text, ("S60", "S42"))
+    lines = []
+    for node in nodes:
+        name = quoted(node.name)
+        is_down = f"(Get-ClusterNode -Name {name}).State -eq 'Down'"
+        lines.append(f"if ({is_down}) {{ Start-ClusterNode -Name {name} -PreventQuorum }}")
+    return RunbookCommand("\n".join(lines), ("S60", "S42"))
 
 
 def joining_notes(dialect: Dialect) -> tuple[Message, ...]:
@@ -280,7 +284,7 @@ def joining_notes(dialect: Dialect) -> tuple[Message, ...]:
     if dialect.knows_hyper_v_cmdlets:
         return ()
     return (
-        msg("Run the command on each node. If the Cluster service is already running, stop it first."),
+        msg("Run the command on each node that is not Up. If its Cluster service is already running, stop it first."),
         msg("/pq requires hotfix KB2494036. Without it, start a node only when it can reach the nodes that are Up."),
     )
 

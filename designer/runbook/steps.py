@@ -204,6 +204,9 @@ class ScriptParameter:
     def is_used(self, command: RunbookCommand) -> bool:
         return f"${self.name}" in command.text
 
+    def is_used_by(self, procedure: RunbookProcedure) -> bool:
+        return any(self.is_used(command) for step in procedure.steps for command in (*step.commands, *step.looks))
+
 
 @record
 class AcceptanceTest:
@@ -231,6 +234,15 @@ class Runbook:
     def subject(self) -> str:
         """The name of the cluster, or those of both."""
         return " + ".join(map(name_of, own_clusters(self.design)))
+
+    def blanks_of(self, procedure: RunbookProcedure) -> tuple[ScriptParameter, ...]:
+        """Return the variables that this procedure is the first to use."""
+        blanks = []
+        for blank in self.blanks:
+            first_user = next(filter(blank.is_used_by, self.procedures), None)
+            if first_user is procedure:
+                blanks.append(blank)
+        return tuple(blanks)
 
 
 def own_clusters(design: Design) -> tuple[Design, ...]:

@@ -108,3 +108,17 @@ def test_a_locked_guest_holds_up_the_cluster_stop_but_no_other_guest(tmp_path: P
     assert results["refused"].vms == {"VM-01": ["Online", "P1"], "VM-02": ["Offline", "P1"]}
     assert results["refused"].error.startswith("No VM or other role is running.")
     assert results["resumed"].error is None
+
+
+def test_the_failback_after_a_storage_failure_starts_no_node_that_is_up(tmp_path: Path) -> None:
+    acts: dict[str, dict[str, object]] = {
+        "build": {"Run": "Build"},
+        "move": {"Run": "Move"},
+        "all up": {"Type": "Resume-ClusterNode -Name 'P1'; Resume-ClusterNode -Name 'P2'"},
+        "return": {"Run": "Return", "From": 2},  # as after the answer that the storage has failed
+    }
+
+    results = perform(stretched(2, 2, "storage-replica"), acts, tmp_path)
+
+    assert results["return"].error is None
+    assert results["return"].vms == results["build"].vms

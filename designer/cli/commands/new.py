@@ -253,7 +253,9 @@ def _no_votes(arguments: Namespace, shape: tuple[int, int]) -> tuple[str, ...]:
     """Leave out the nodes that only other variants have. One that none has stays, for the blueprint to refuse."""
     anywhere = {node for other in arguments.nodes for node in node_ids(Blueprint(*other))}
     elsewhere = anywhere.difference(node_ids(Blueprint(*shape)))
-    return tuple(node for node in dict.fromkeys(arguments.no_vote) if node not in elsewhere)
+    # A node's id is its name in lower case.
+    asked = (name.lower() if name.lower() in anywhere else name for name in arguments.no_vote)
+    return tuple(node for node in dict.fromkeys(asked) if node not in elsewhere)
 
 
 def _storage(arguments: Namespace, variant: Variant) -> StorageChoice | None:

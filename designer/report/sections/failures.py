@@ -169,14 +169,17 @@ def _effects(variant: AnalysedDesign) -> Iterator[tuple[FailureGroup, FailureRow
                 yield group, row, effect_of(design, instants, row.verdict)
 
 
-def _procedure(design: Design, verdict: Verdict, effect: Effect) -> Text:
+def _procedure(design: Design, row: FailureRow, effect: Effect) -> Text:
     """Name the procedures that start the VMs which wait for an administrator or a repair, or that end a partition."""
+    verdict = row.verdict
     if not effect.waiting_count:
         if effect.recovery.means is Means.RESTORE:
             return RESTORE
         if partition := _partition_procedure(design, worse_ending(verdict)):
             return partition
         return writer_of(design).repair_procedure if effect.response is Means.OUTAGE else "–"
+    if own_procedure := procedures_of(design, dialect_of(design)).loss_title(row.event):
+        return own_procedure
     titles = tuple(recovery_procedures(design, worse_ending(verdict)))
     return (
         reduce(lambda first, then: msg("{first}, then {second}", first=first, second=then), titles) if titles else "–"
@@ -270,7 +273,7 @@ def _results(design: Design, row: FailureRow, effect: Effect) -> Iterator[_Resul
             continue
         own = line.effect
         outcome = _outcome(design, row.verdict, line)
-        procedure = _procedure(design, row.verdict, own)
+        procedure = _procedure(design, row, own)
         yield _Result(outcome, _outage(design, line), judged_loss(design, line), procedure, own)
 
 

@@ -226,10 +226,10 @@ def _procedure(runbook: Runbook, procedure: RunbookProcedure, *, assumed: bool) 
     home = next((other for other in runbook.procedures if other.word == "Return"), None)
     if home is not None and procedure.word in _NEED_FAILBACK:
         blocks.append(Paragraph(home.title, label=msg("Rollback:")))
-    if procedure is runbook.procedures[0] and runbook.blanks:
-        blanks = tuple(msg("{name}: {about}", name=f"${blank.name}", about=blank.about) for blank in runbook.blanks)
+    if needed := runbook.blanks_of(procedure):
+        blanks = tuple(msg("{name}: {about}", name=f"${blank.name}", about=blank.about) for blank in needed)
         blocks.append(Checklist(blanks, label=msg("Set these variables in every new session:")))
-        assignments = shortened("\n".join(blank.assignment for blank in runbook.blanks))
+        assignments = shortened("\n".join(blank.assignment for blank in needed))
         blocks.append(Commands(assignments))
         if LEFT_OUT in assignments:
             text = msg("Not complete: the list {mark} is in the parameter of this name in runbook.ps1.", mark=LEFT_OUT)

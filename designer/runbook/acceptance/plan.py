@@ -21,7 +21,7 @@ from designer.model.tiers import TierGroup, tier_groups, tier_targets
 from designer.planning.network.cables import BETWEEN_SITES, CableUse
 from designer.planning.network.switch_ports import number_ranges
 from designer.replica.clusters import clusters_of, each_cluster
-from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by, parse_target
+from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, down_by, parse_target
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.matrix import Row
 from designer.resilience.evaluation.name_lists import named
@@ -30,6 +30,7 @@ from designer.runbook.acceptance.fault_injection import fault_method
 from designer.runbook.acceptance.migration import local_migration, try_migration, typical_migration
 from designer.runbook.acceptance.site_move import site_move_method
 from designer.runbook.acceptance.timed_restore import timed_restores
+from designer.runbook.arbiters import reachable_text
 from designer.runbook.recovery import recovery_procedures
 from designer.runbook.tiers import backup_names
 from designer.storage.racks import has_racks
@@ -227,7 +228,17 @@ def _failure(design: Design, row: Row) -> tuple[str, Message, Message, Message, 
         method = sentences(method, msg("The test destroys no disks, so nothing is restored from backup."))
     step = msg("{base}\n{range}", base=row.title, range=method)
     others = [vm.vm for vm in row.verdict.vms if vm.uncovered and not vm.never_ran]
-    return row.event, step, _expected_by_tier(design, effect), _pass_limit(design, effect, others), method
+    limit = _pass_limit(design, effect, others)
+    if _cuts_sites_apart(design, instants[0]) and (reachable := reachable_text(design)):
+        limit = sentences(limit, reachable)
+    return row.event, step, _expected_by_tier(design, effect), limit, method
+
+
+def _cuts_sites_apart(design: Design, losses: Instant) -> bool:
+    """Whether only links fail, and every IP link between the sites is among them."""
+    are_links = all(loss.kind in {LossKind.LINK, LossKind.ROUTE} for loss in losses)
+    lan = {link.id for link in design.network_links}
+    return are_links and lan <= down_by(design, losses).links
 
 
 def _after_pull(design: Design, pull: CablePull) -> tuple[Message, Message]:

@@ -64,6 +64,10 @@ class DesignProcedures(ABC):
         """Name the procedure for a cluster that failed links have split, if the design has one."""
         return None
 
+    def loss_title(self, event: str) -> Message | None:  # noqa: ARG002 - a single site has none
+        """Name the procedure that is written for this very failure, if it is the loss of a site that has one."""
+        return None
+
     def replaceable_sites(self) -> tuple[Site, ...]:
         """Return the sites without which the VMs can run, the primary first. This needs no simulation."""
         return ()

@@ -21,9 +21,15 @@ from designer.runbook.procedures.incident import (
     link_failure_procedure,
     link_failure_title,
     secondary_loss_procedure,
+    site_loss_title,
     take_over,
 )
-from designer.runbook.procedures.moving import failback_procedure, planned_migration_procedure, steps_after_outage
+from designer.runbook.procedures.moving import (
+    failback_procedure,
+    planned_migration_procedure,
+    services_nodes_in_turn,
+    steps_after_outage,
+)
 from designer.runbook.procedures.restoring import WHEN_RESTORE, plans_restores, restore_procedure
 from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.steps import (
@@ -86,14 +92,15 @@ class StretchedProcedures(DesignProcedures):
         if ends == self._ends:
             return (planned_migration_procedure(design, ends, self.dialect, self._primary_evacuation),)
         procedure = planned_migration_procedure(design, ends, self.dialect, simulate_evacuation(design, ends))
-        return (replace(procedure, word="MoveSecondary", title=_emptying_title(site)),)
+        return (replace(procedure, word="MoveSecondary", title=_emptying_title(design, site)),)
 
     def after_outage(self, site: Site) -> tuple[RunbookProcedure, ...]:
         design, ends = self.design, self._leaving(site)
         if ends == self._ends:
             return (failback_procedure(design, ends, self.dialect, self._return_to(site)),)
         steps, time_us = steps_after_outage(design, ends, self.dialect, self._return_to(site))
-        return (RunbookProcedure("ReturnSecondary", _refilling_title(site), (_AFTER_WORK,), steps, time_us or None),)
+        title = _refilling_title(design, site)
+        return (RunbookProcedure("ReturnSecondary", title, (_AFTER_WORK,), steps, time_us or None),)
 
     def outage_notes(self, site: Site) -> tuple[Message, ...]:  # noqa: ARG002 - the same for both
         return tuple(note for kind in storage_steps(self.design) for note in kind.outage_notes)
@@ -107,6 +114,12 @@ class StretchedProcedures(DesignProcedures):
     def partition_title(self) -> Message | None:
         if self._ends and copies_any_data(self.design) and cut_of(self.design):
             return link_failure_title(self._ends)
+        return None
+
+    def loss_title(self, event: str) -> Message | None:
+        for site in self.replaceable_sites():
+            if event == f"site:{site.id}":
+                return site_loss_title(site)
         return None
 
     def _failovers(self) -> Iterator[RunbookProcedure]:
@@ -168,8 +181,11 @@ class StretchedProcedures(DesignProcedures):
             msg("After the maintenance or the repair."),
             msg("about {time}, after any resync", time=moving) if moving_us else None,
         )
-        yield ProcedureOutline(_emptying_title(ends.other), msg("Before planned maintenance at {site}.", site=other))
-        yield ProcedureOutline(_refilling_title(ends.other), _AFTER_WORK)
+        when = msg("Before planned maintenance at {site}.", site=other)
+        if services_nodes_in_turn(design):
+            when = maintenance.WHEN_MAINTAIN
+        yield ProcedureOutline(_emptying_title(design, ends.other), when)
+        yield ProcedureOutline(_refilling_title(design, ends.other), _AFTER_WORK)
 
     @property
     def _is_operated(self) -> bool:
@@ -199,11 +215,15 @@ class StretchedProcedures(DesignProcedures):
         return self._returns[site.id]
 
 
-def _emptying_title(site: Site) -> Message:
+def _emptying_title(design: Design, site: Site) -> Message:
+    if services_nodes_in_turn(design):
+        return msg("Maintain the nodes of {site}", site=site.name)
     return msg("Take {site} out of service", site=site.name)
 
 
-def _refilling_title(site: Site) -> Message:
+def _refilling_title(design: Design, site: Site) -> Message:
+    if services_nodes_in_turn(design):
+        return msg("Failback to {site}", site=site.name)
     return msg("Return {site} to service", site=site.name)
 
 
@@ -219,7 +239,7 @@ def _nothing_to_move(design: Design) -> RunbookProcedure:
 
 def _site_loss_outline(design: Design, site: Site) -> ProcedureOutline:
     return ProcedureOutline(
-        msg("{site} fails", site=site.name),
+        site_loss_title(site),
         worded_for(SiteText(msg("When the whole site is lost."), msg("When the whole rack is lost.")), design),
         _outage(design, f"site:{site.id}"),
     )

@@ -8,6 +8,7 @@ from designer.base.units import US_PER_MS, duration_text
 from designer.model.design import Design
 from designer.model.site import Site
 from designer.model.tiers import is_from_backup
+from designer.resilience.cluster.second_site import copies_any_data
 from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
@@ -23,6 +24,7 @@ from designer.storage.selection import mirrored_volumes, protected_volumes
 WHEN_QUORUM = msg("When the cluster has stopped at both sites for lack of votes.")
 WHEN_STORAGE = msg("When the cluster runs, but VMs wait for their storage or for an administrator.")
 IF_STOPPED = msg("If replication stopped before the failure, the copies lack everything written since then.")
+IN_SYNC_OR_ACCEPTED = msg("The copies were in sync until the failure, or the data owner accepts the data loss.")
 START_VOLUMES = RunbookCommand(
     "Get-ClusterSharedVolume | Where-Object { $_.State -ne 'Online' } | Start-ClusterResource"
 )
@@ -50,7 +52,8 @@ def quorum_procedure(design: Design, dialect: Dialect) -> RunbookProcedure:
             points=(
                 msg("Staff at both sites confirm that no node is Up and that no VM is running."),
                 msg("The missing nodes, links or witness cannot be restored soon enough."),
-                msg("The chosen site has running nodes and the current data."),
+                msg("The chosen site has running nodes, and the storage of the VMs that are to run there."),
+                *((IN_SYNC_OR_ACCEPTED,) if copies_any_data(design) else ()),
                 msg("Nodes that cannot reach this site are powered off, or their Cluster service is disabled."),
             ),
             notes=(msg("Quorum that is forced at both sites causes split brain and data divergence."),),

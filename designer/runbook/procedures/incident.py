@@ -3,20 +3,24 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
+from designer.analysis.single_verdicts import verdicts_of
 from designer.assessment.effects import effect_of
 from designer.assessment.outcome_words import left_out_note
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import US_PER_MS, duration_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase
+from designer.model.site import Site
 from designer.model.tiers import tier_groups, tier_targets
 from designer.model.workload import ResourceGroup
-from designer.resilience.cluster.fault_syntax import parse_target
+from designer.resilience.cluster.fault_syntax import Loss, LossKind, parse_target
+from designer.resilience.evaluation.single_failures import worse_ending
 from designer.runbook import cmdlets, step_actions
 from designer.runbook.dialect import Dialect
 from designer.runbook.procedures.branch import only_if
 from designer.runbook.procedures.forcing import (
     IF_STOPPED,
+    IN_SYNC_OR_ACCEPTED,
     consent_step,
     promotion_step,
     start_replicated_volumes,
@@ -34,7 +38,7 @@ from designer.runbook.tiers import in_tier_order, order_note
 from designer.runbook.timing.rehearsal import RehearsedFailure, Return, SitePair, copies_at, copy_check_ms, promotion_of
 from designer.runbook.timing.waits import groups_wait, nodes_wait
 from designer.storage.failover_table import LOSS_RANK, DataLoss
-from designer.topology.carriers import is_on_routes
+from designer.topology.carriers import is_cut_with_routes, is_on_routes
 
 _IF_STOPPED_EVERYWHERE = msg("If no node is Up at either site, continue with “{procedure}”.", procedure=FORCE_QUORUM)
 _LOST = {
@@ -50,7 +54,7 @@ def take_over(design: Design, ends: SitePair, dialect: Dialect, loss: RehearsedF
     steps = (_declare(design, ends, loss), *manual) if manual and not _is_unrecoverable(design, loss) else ()
     return RunbookProcedure(
         "Loss",
-        msg("{site} fails", site=ends.home.name),
+        site_loss_title(ends.home),
         (loss.verdict.reason, *((_IF_STOPPED_EVERYWHERE,) if loss.verdict.quorum.living else ())),
         (
             *steps,
@@ -80,6 +84,10 @@ def secondary_loss_procedure(design: Design, ends: SitePair, dialect: Dialect, b
     )
     about = (*procedure.about, msg("This assumes that all VMs and volumes were at their usual sites."))
     return replace(procedure, word="LossSecondary", about=about, steps=(*procedure.steps, *returning))
+
+
+def site_loss_title(site: Site) -> Message:
+    return msg("{site} fails", site=site.name)
 
 
 def link_failure_title(ends: SitePair) -> Message:
@@ -121,7 +129,20 @@ def link_failure_procedure(design: Design, ends: SitePair, dialect: Dialect, bac
         health_check_step(design),
     )
     title = link_failure_title(ends)
-    return RunbookProcedure("Cut", title, (loss.verdict.reason,), steps, loss.verdict.outage_us or None)
+    return RunbookProcedure("Cut", title, _results_of_cut(design, loss), steps, loss.verdict.outage_us or None)
+
+
+def _results_of_cut(design: Design, loss: RehearsedFailure) -> tuple[Message, ...]:
+    """Say what the cut does. Where replication has links of its own, the LAN can also fail without them."""
+    if all(is_cut_with_routes(design, link) for link in design.replication_links):
+        return (loss.verdict.reason,)
+    lan = tuple(Loss(LossKind.LINK, link.id) for link in design.network_links)
+    lan_verdict = verdicts_of(design)(lan)
+    continues = None if worse_ending(lan_verdict).unprotected else msg("Replication continues.")
+    return (
+        msg("If only the LAN fails: {result}", result=sentences(lan_verdict.reason, continues)),
+        msg("If the replication links fail too: {result}", result=loss.verdict.reason),
+    )
 
 
 def _storage_checks(design: Design, loss: RehearsedFailure) -> Iterator[RunbookStep]:
@@ -271,7 +292,7 @@ def _promote(design: Design, dialect: Dialect, loss: RehearsedFailure) -> Iterat
     yield RunbookStep(
         msg("Check how current the copies at {site} are", site=loss.site.name),
         looks=seen.commands,
-        seen=msg("The copies were in sync until the failure, or the data owner accepts the data loss."),
+        seen=IN_SYNC_OR_ACCEPTED,
         time_us=copy_check_ms(design, loss) * US_PER_MS or None,
         points=(*seen.points, msg("No host is still writing to the copies at the other site.")),
         notes=(IF_STOPPED, *seen.notes),

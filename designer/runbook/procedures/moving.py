@@ -1,6 +1,6 @@
 """Procedures that empty a site for planned work, and that bring its VMs back."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from designer.base.grouping import group_by
@@ -48,6 +48,9 @@ def planned_migration_procedure(
         about = msg("No clustered VM of {site} can run at {other}.", site=ends.home.name, other=ends.other.name)
     if roles := tuple(move.vm.name for move in moves.each if not move.vm.is_vm):
         about = sentences(about, msg("These roles are offline while they move: {roles}.", roles=roles))
+    if services_nodes_in_turn(design):
+        in_turn = msg("After the move, each node is paused, serviced and resumed in turn; they are never all off.")
+        about = sentences(about, in_turn)
     kinds = storage_steps(design)
     before = [step for kind in kinds for step in kind.before_move(design, ends.home, ends.other)]
     evacuation = Action(kind=ActionKind.EVACUATE, target=ends.home.id)
@@ -64,6 +67,11 @@ def planned_migration_procedure(
     time_us = _total_us(before) + moves.time_us
     about = sentences(about, saving_note(design) if moves.each else None)
     return RunbookProcedure("Move", title, (about,), steps, time_us or None)
+
+
+def services_nodes_in_turn(design: Design) -> bool:
+    """Whether the planned move includes the work on each node, and so ends with every node Up."""
+    return any(kind.services_nodes_in_turn for kind in storage_steps(design))
 
 
 def _standing_for(action: Action, steps: Iterable[RunbookStep]) -> Iterator[RunbookStep]:
@@ -234,23 +242,32 @@ def steps_after_outage(
     """Return the steps that follow once the site's nodes are members again, and the time of their moves."""
     kinds = storage_steps(design)
     before = [step for kind in kinds for step in kind.before_return(design, design.luns, ends.home)]
-    resume = RunbookStep(
-        msg("Resume paused nodes"),
-        (cmdlets.resume(),),
-        (cmdlets.show_nodes(),),
-        msg("Every node is Up."),
-        actions=(Action(kind=ActionKind.RESUME, target=ends.home.id),),
-    )
     steps = (
         *_resume_array_pairs(design, dialect),
-        resume,
-        *before,
+        *_after_resuming(design, ends.home, before),
         *(step for kind in kinds for step in kind.change_preference(design, dialect, ends.home, ends.home)),
         *return_steps(design, dialect, ends.home, back),
         *restore_votes(design, ends.home),
         health_check_step(design),
     )
     return steps, _total_us(before) + back.moves.time_us
+
+
+def _after_resuming(design: Design, site: Site, steps: Sequence[RunbookStep]) -> tuple[RunbookStep, ...]:
+    """Put the step that resumes the site's nodes before the storage's ``steps``, if the move left them paused."""
+    resuming = Action(kind=ActionKind.RESUME, target=site.id)
+    if services_nodes_in_turn(design):
+        # A scenario pauses the whole site all the same, so the wait for the pool stands for resuming it.
+        waiting, *others = steps
+        return replace(waiting, actions=(resuming, *waiting.actions)), *others
+    resume = RunbookStep(
+        msg("Resume paused nodes"),
+        (cmdlets.resume(),),
+        (cmdlets.show_nodes(),),
+        msg("Every node is Up."),
+        actions=(resuming,),
+    )
+    return resume, *steps
 
 
 def _resume_array_pairs(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
@@ -366,10 +383,10 @@ def _join_again(design: Design, ends: SitePair, dialect: Dialect) -> RunbookStep
         (cmdlets.show_nodes(),),
         msg_n("{nodes} is Up.", "{nodes} are Up.", len(names), nodes=names),
         notes=(
-            msg("The nodes must join the running cluster, not form a new one."),
+            msg("If only the storage failed, the nodes are still Up: repair it, and leave them running."),
             msg(
-                "The Cluster service starts with Windows, so keep the nodes powered off until they can reach the "
-                "other site."
+                "A node that is down must join the running cluster, not form a new one. The Cluster service starts "
+                "with Windows, so keep such a node powered off until it can reach the other site."
             ),
             *cmdlets.joining_notes(dialect),
         ),

@@ -48,6 +48,7 @@ _NO_WHOLE_RACK = msg(
 class PoolSteps(StorageSteps):
     """Validation, maintenance and repair, wherever the pools lie."""
 
+    services_nodes_in_turn = True
     maintenance_notes: ClassVar[tuple[Message, ...]] = (_ONE_AT_A_TIME,)
 
     def validation(self, design: Design) -> RunbookCommand:

@@ -16,6 +16,8 @@ from designer.runbook.timing.rehearsal import RehearsedFailure
 class StorageSteps:
     """The places at which the procedures ask for steps, in the order of the runbook. The defaults add nothing."""
 
+    services_nodes_in_turn: ClassVar[bool] = False
+    """Whether the steps of :meth:`maintenance` resume each node before they pause the next."""
     pause_notes: ClassVar[tuple[Message, ...]] = ()
     """Warnings for the time in which all nodes of a site are paused."""
     outage_notes: ClassVar[tuple[Message, ...]] = ()

@@ -13,6 +13,7 @@ from designer.planning.network.routing import TRANSIT, Router, planned_networks,
 from designer.planning.network.vm_networks import guest_vlans
 from designer.replica.clusters import clusters_of
 from designer.replica.links import site_links
+from designer.runbook.arbiters import reachable_text
 from designer.runbook.provisioning.checklists import merged
 from designer.runbook.steps import NETWORK_DEVICES, DesignSchedule, RunbookStep, StaffRole
 
@@ -80,7 +81,7 @@ def _live_routing_step(design: Design, whole: Design, idle: list[Network]) -> It
             seen=msg("Every gateway answers, also with any one switch or router turned off.")
             if not site_links(design)
             else msg("Every gateway answers from the other site, and with any one switch or router turned off."),
-            points=(*points, *(() if idle else _guest_gateways(whole))),
+            points=(*points, *_arbiter_access(design), *(() if idle else _guest_gateways(whole))),
             notes=(
                 msg("Two devices share each address by VRRP or a similar protocol."),
                 msg(
@@ -90,6 +91,14 @@ def _live_routing_step(design: Design, whole: Design, idle: list[Network]) -> It
             owner=StaffRole.NETWORK,
             runs_on=NETWORK_DEVICES,
         )
+
+
+def _arbiter_access(design: Design) -> Iterator[Message]:
+    if reachable := reachable_text(design):
+        provider = msg(
+            "The client's core network provides this, with a gateway and WAN or internet access on each side."
+        )
+        yield sentences(reachable, provider)
 
 
 def _guest_gateways(design: Design) -> Iterator[Message]:

@@ -106,6 +106,8 @@ def format_step(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
         for lun in design.luns
         if (label := volume_labels(design)[lun.id]) != lun.name and lun.id not in unformatted
     ]
+    if _has_destination_disks(design):
+        labels.append(msg("Add “-copy” to the label of each Storage Replica destination, to tell it from its source."))
     seen = msg("Every LUN has one volume, labelled with its name unless another label is given.")
     if unformatted:
         seen = sentences(
@@ -142,16 +144,19 @@ def disk_steps(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:
         runs_on=ANY_NODE,
     )
     if adding is not None:
+        named = msg("Every LUN has one cluster disk of the same name; later commands rely on these names.")
+        if _has_destination_disks(design):
+            named = msg("Every disk except the destinations has the name of its LUN; later commands rely on that.")
         yield RunbookStep(
             msg("Name the cluster disks after their LUNs"),
             (RunbookCommand("\n".join(_RENAME_DISK), by_hand=True),),
-            seen=msg("Every LUN has one cluster disk of the same name; later commands rely on these names."),
+            seen=named,
             notes=(
                 msg("Failover Cluster Manager shows the volume label of each <DISK>, such as Cluster Disk 1."),
                 *((msg("A log disk has no label; find it by its disk number."),) if raw_logs(design) else ()),
                 *(
-                    (msg("With Storage Replica, rename the source data disk and not its destination."),)
-                    if replica_volumes(design)
+                    (msg("Do not rename the Storage Replica destinations, whose labels end in “-copy”."),)
+                    if _has_destination_disks(design)
                     else ()
                 ),
             ),
@@ -213,6 +218,11 @@ def _is_created_shared(design: Design, lun: LunPair) -> bool:
     """Whether the volume is in a pool that all nodes of its cluster use."""
     kind = kind_of(design, lun)
     return kind.spans_racks or (not kind.has_arrays and bool(local_pools(design)))
+
+
+def _has_destination_disks(design: Design) -> bool:
+    """Whether Storage Replica copies LUNs of arrays, so that the cluster has two disks for each."""
+    return any(kind_of(design, lun).has_arrays for lun in replica_volumes(design))
 
 
 def _disk_count(design: Design) -> int:

@@ -269,8 +269,9 @@ _WITNESS_MIB = 1024
 def _array(design: Design, array: Array) -> Message:
     site = design.site(array.site)
     model: Message | str = array.model
-    if array.family is not ArrayFamily.OTHER:
-        model = msg("{value} ({origin})", value=model, origin=name_of_choice(array.family))
+    family = name_of_choice(array.family)
+    if array.family is not ArrayFamily.OTHER and str(family).casefold() not in array.model.casefold():
+        model = msg("{value} ({origin})", value=model, origin=family)
     return sentences(
         msg("{model} at {site}.", model=model, site=site.name),
         msg("Storage processors: {n}.", n=array.storage_processors)

@@ -7,7 +7,7 @@ from designer.base.units import percent_text, rate_text
 from designer.help.network_names import vm_network_texts
 from designer.model.design import Design
 from designer.model.switch import Switch
-from designer.planning.network.cables import CableUse, cables_of, device_names
+from designer.planning.network.cables import CableUse, cables_of, device_names, ethernet_cables
 from designer.planning.network.fabrics import (
     FabricSwitch,
     SanPort,
@@ -46,6 +46,7 @@ def switch_steps(cluster: Design, whole: Design | None = None) -> Iterator[Runbo
             *merged((design.name_of(ports.switch), _ports(design, ports)) for ports in own),
             *vm_network_texts(design),
             *_traffic_classes(cluster),
+            *_shaping(design, cluster),
         ),
         notes=(
             msg("Lay the cables as the cable schedule of the low-level design lists them."),
@@ -134,6 +135,22 @@ def _ports(design: Design, ports: SwitchPorts) -> Message:
         msg("Untagged: {networks}.", networks=tuple(map(design.name_of, needs.untagged))) if needs.untagged else None,
         msg("PFC and ETS are required.") if needs.pfc else None,
     )
+
+
+def _shaping(design: Design, cluster: Design) -> Iterator[Message]:
+    """A port that is faster than its circuit never queues, so its priorities have no effect."""
+    rates: dict[str, Message] = {}
+    for cable in ethernet_cables(design):
+        is_own = cable.a.element in cluster.by_id or cable.b.element in cluster.by_id
+        if is_own and cable.link and cable.rate_mbit < cable.port_mbit:
+            name = design.name_of(cable.link)
+            rates[cable.link] = msg("{value} ({origin})", value=rate_text(cable.rate_mbit), origin=name)
+    if rates:
+        yield msg(
+            "Shape the outgoing traffic of each port to the other site to the rate of its circuit: {rates}. Otherwise "
+            "the carrier drops the excess, whatever its QoS priority.",
+            rates=tuple(rates.values()),
+        )
 
 
 def _traffic_classes(design: Design) -> Iterator[Message]:

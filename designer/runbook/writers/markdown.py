@@ -72,9 +72,9 @@ class _Writer:
     def _procedure(self, number: int, procedure: RunbookProcedure) -> Iterator[str]:
         yield f"## {number} {self._text(procedure.title)}"
         yield from map(self._text, procedure.about)
-        if procedure is self._runbook.procedures[0] and self._runbook.blanks:
+        if needed := self._runbook.blanks_of(procedure):
             yield self._text(msg("Set these variables in every new session:"))
-            blanks = (f"{blank.assignment}  # {self._translator.render(blank.about)}" for blank in self._runbook.blanks)
+            blanks = (f"{blank.assignment}  # {self._translator.render(blank.about)}" for blank in needed)
             yield _code("\n".join(blanks))
         for place, step in enumerate(procedure.steps, start=1):
             yield from self._step(f"{number}.{place}", step)

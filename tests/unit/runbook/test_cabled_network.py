@@ -158,4 +158,34 @@ def test_exit_criteria_allow_for_disabled_ports_and_unnamed_destination_disks() 
     criteria = " ".join(str(step.seen) for step in build(design, dialect_of(design)).steps)
 
     assert "every enabled adapter as Up" in criteria
-    assert "Every LUN has one cluster disk of the same name" in criteria
+    assert "Every disk except the destinations has the name of its LUN" in criteria
+
+
+def test_a_destination_disk_is_labelled_apart_from_its_source() -> None:
+    assert "Add “-copy” to the label" in build_points(with_two_vms("storage-replica", "converged"))
+    assert "-copy" not in build_points(with_two_vms("activecluster", "converged"))
+
+
+@pytest.mark.parametrize(("rate_mbit", "is_shaped"), [(2000, True), (10_000, False)])
+def test_a_port_that_is_faster_than_its_circuit_is_shaped(rate_mbit: int, *, is_shaped: bool) -> None:
+    design = with_two_vms("activecluster", "converged")
+    for route in design.routes:
+        design = changed(design, "network_links", route.id, rate_mbit=rate_mbit)
+
+    assert ("to the rate of its circuit" in build_points(design)) is is_shaped
+
+
+@pytest.mark.slow
+def test_both_sites_must_reach_witness_and_mediator_without_their_links() -> None:
+    design = with_two_vms("activecluster", "converged")
+    demand = f"{design.witness.name} and {design.mediator.name} stay reachable from both sites"
+
+    checking = [str(test.title) for test in assemble(design).trials if demand in str(test.limit)]
+
+    assert demand in build_points(design)
+    assert checking
+    assert all("LAN A" in title and "LAN B" in title for title in checking)
+
+
+def build_points(design: Design) -> str:
+    return " ".join(str(point) for step in build(design, dialect_of(design)).steps for point in step.points)

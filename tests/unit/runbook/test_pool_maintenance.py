@@ -62,3 +62,14 @@ def test_a_planned_move_maintains_each_old_node_in_turn(two_sites) -> None:
 
     assert verbs(move) == ["Suspend", "Enable", "Disable", "Resume"] * 2
     assert "Get-StorageScaleUnit -FriendlyName 'P2' | Enable-StorageMaintenanceMode" in move
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize("two_sites", [campus, stretch])
+def test_a_site_that_is_serviced_node_by_node_is_never_out_of_service(two_sites) -> None:
+    procedures = {procedure.word: procedure for procedure in assemble(two_sites()).procedures}
+
+    assert str(procedures["MoveSecondary"].title).startswith("Maintain the nodes of")
+    assert "never all off" in str(procedures["Move"].about[0])
+    for word in ("Return", "ReturnSecondary"):
+        assert "Resume paused nodes" not in [str(step.title) for step in procedures[word].steps]

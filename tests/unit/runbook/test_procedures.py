@@ -17,6 +17,7 @@ from designer.resilience.evaluation.matrix import row
 from designer.runbook.assemble import assemble
 from designer.runbook.steps import Runbook, RunbookProcedure
 from tests.support.designs import changed, changed_all, with_settings
+from tests.support.runbook_designs import stretched
 from tests.support.scripts import design, with_share
 
 
@@ -230,3 +231,19 @@ def test_storage_replica_is_tested_and_paired_once_the_roles_have_their_disks() 
     assert "Storage-Replica" in commands(runbook, "Build", "Install")
     assert "('LUN-02', 'P2', '<SOURCE DATA LUN-02>'" in commands(runbook, "Build", "Create 2")
     assert "Resume replication" not in titles(runbook, "Return"), "it resumes automatically"
+
+
+@pytest.mark.slow
+def test_a_cut_of_the_lan_alone_is_not_said_to_stop_replication() -> None:
+    lan_only, every_link = map(str, procedure(assemble(stretched(2, 2)), "Cut").about)
+
+    assert "Replication continues." in lan_only
+    assert "Replication has stopped" in every_link
+
+
+@pytest.mark.slow
+def test_the_name_of_the_node_is_asked_for_where_it_is_used() -> None:
+    runbook = two_plus_one()
+
+    assert "NodeName" not in [blank.name for blank in runbook.blanks_of(procedure(runbook, "Build"))]
+    assert [blank.name for blank in runbook.blanks_of(procedure(runbook, "Maintain"))] == ["NodeName"]

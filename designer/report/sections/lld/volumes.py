@@ -17,6 +17,8 @@ from designer.storage.volumes import planned_owners
 _GIB_PER_UNIT_KIB = 4096
 """NTFS has at most 2³² allocation units, so each KiB of the unit allows 4 TiB."""
 _LEAST_UNIT_KIB = 4
+_POINTS_A_CHARACTER = 5.5
+_WIDEST_PATH = 165.0
 
 
 def volume_layout(design: Design, *, compact: bool = True) -> Table:
@@ -42,7 +44,14 @@ def volume_layout(design: Design, *, compact: bool = True) -> Table:
         rows = [(Cell(msg("Every volume"), strong=True), *rows[0][1:])]
 
     note = _note(design, has_raw_logs=bool(unformatted), is_long=is_long)
-    return Table(msg("Volume layout"), _columns(with_logs=bool(logs)), tuple(rows), note, name="volume-layout")
+    columns = _columns(with_logs=bool(logs), path_width=0.0 if is_long else _path_width(design))
+    return Table(msg("Volume layout"), columns, tuple(rows), note, name="volume-layout")
+
+
+def _path_width(design: Design) -> float:
+    """Estimate the points that keep a path on one line. It has no space, so it would break inside the name."""
+    longest = max((len(_csv_path(lun, is_long=False)) for lun in design.luns if lun.csv), default=0)
+    return min(longest * _POINTS_A_CHARACTER, _WIDEST_PATH)
 
 
 def _hosts(design: Design) -> dict[str, str]:
@@ -55,13 +64,13 @@ def _hosts(design: Design) -> dict[str, str]:
     return hosts | {lun_id: node.id for lun_id, node in planned_owners(design).items()}
 
 
-def _columns(*, with_logs: bool) -> tuple[Column, ...]:
+def _columns(*, with_logs: bool, path_width: float) -> tuple[Column, ...]:
     columns = [
         Column(msg("Volume"), share=2),
         Column(msg("Size"), Align.RIGHT),
         Column(msg("File system")),
         Column(msg("Allocation unit"), Align.RIGHT),
-        Column(msg("Path")),
+        Column(msg("Path"), least=path_width),
         Column(msg("Owner")),
     ]
     if with_logs:

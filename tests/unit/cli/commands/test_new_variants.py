@@ -31,8 +31,9 @@ def test_json_lists_the_variants_only_if_there_are_several(tmp_path, capsys):
     assert [variant["nodes"] for variant in two["variants"]] == [["p1", "s1"], ["p1", "p2", "s1"]]
 
 
-def test_a_vote_is_removed_in_the_variants_that_have_the_node(tmp_path):
-    assert main(["new", str(tmp_path / "new"), "--nodes", "1+1,2+1", "--no-vote", "p2"]) == 0
+@pytest.mark.parametrize("node", ["p2", "P2"])
+def test_a_vote_is_removed_in_the_variants_that_have_the_node(tmp_path, node):
+    assert main(["new", str(tmp_path / "new"), "--nodes", "1+1,2+1", "--no-vote", node]) == 0
 
     assert [[node.votes for node in design.nodes] for design in load(tmp_path / "new").designs] == [[1, 1], [1, 0, 1]]
 
