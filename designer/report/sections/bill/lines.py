@@ -133,6 +133,9 @@ def _lines_of(design: Design, cost: PartCost, *, in_detail: bool) -> Iterable[Bi
     if isinstance(element, NetworkLink | ReplicationLink):
         line = _named_link_line(design, element, cost, whole) if in_detail else _link_line(design, element, cost, whole)
         return (line,)
+    if part.kind == WITNESS_LINK:
+        what = msg("The site's WAN or internet access to the witness, through the client's core network")
+        whole = replace(whole, remark=what)
     if part.kind == OTHER:
         return (replace(whole, title=msg("Lump sum")),)
     return (replace(whole, is_told_by_name=cost.listing.is_name_of(part.title)),)
