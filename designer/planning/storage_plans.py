@@ -83,6 +83,10 @@ class StoragePlan:
         """Return the copies that a proposal gets, so that no rule asks for more."""
         return self.usual_copies(site_nodes)
 
+    def with_advised_standby(self, design: Design) -> Design:
+        """Give the standby of a new proposal the copies that suit it, where the advice for it differs."""
+        return design
+
     def mirror_nodes(self, primary: int, secondary: int = 0) -> int:
         """Return the node count that decides the chosen number of copies."""
         return min(primary, secondary)
@@ -374,6 +378,14 @@ class _SitePools(_AtEachSite, _Unreplicated):
     def advised_copies(self, site_nodes: int, era: Era) -> Copies:
         """Two nodes get a nested mirror (SD19), which came with Windows Server 2019."""
         return 4 if site_nodes == 2 and era is not Era.W2016 else self.usual_copies(site_nodes)
+
+    def with_advised_standby(self, design: Design) -> Design:
+        """A standby needs no nested mirror: like each pool of a stretch cluster, it has a copy at the other site."""
+        if len(design.pools) < 2:
+            return design
+        primary, standby = design.pools
+        usual = self.usual_copies(self.pool_nodes(design, standby))
+        return design.evolve(pools=(primary, standby.evolve(copies=usual)))
 
     def mirror_nodes(self, primary: int, secondary: int = 0) -> int:
         return next(iter(self._pool_sizes(primary, secondary)), POOL_NODES[0])

@@ -34,7 +34,7 @@ from designer.planning.network.san import usual_san
 from designer.planning.reshape import witness_place
 from designer.planning.sizing.disk_demand import disk_demand_of
 from designer.planning.storage_choice import MediatorPlace, StorageChoice, host_paths, storage_choice_of, usual_choice
-from designer.planning.storage_plans import plan_for, plan_of
+from designer.planning.storage_plans import plan_for
 from designer.planning.structure.era_change import with_servers_of
 from designer.requirements.differences import has_same_vms
 from designer.requirements.equipment_texts import owned_items
@@ -107,7 +107,7 @@ def search_start(
     check_fit(blueprint)
     design = with_servers_of(build(blueprint), model.nodes[0].hardware_era if model.nodes else blueprint.era)
     if copies is None:
-        design = _with_usual_standby_pool(design)
+        design = plan_for(product).with_advised_standby(design)
     design = networking_of(design).with_routes(design).evolve(id=free_id("start", {other.id for other in designs}))
     design = _with_assumptions(design, model)
     design = _with_product_settings(design, designs, product)
@@ -154,15 +154,6 @@ def _blueprint(designs: Sequence[Design], product: StorageProduct, named_copies:
 def _advised_copies(design: Design, product: StorageProduct, counts: tuple[int, int]) -> Copies:
     plan = plan_for(product)
     return plan.advised_copies(plan.mirror_nodes(*counts), oldest_era(design))
-
-
-def _with_usual_standby_pool(design: Design) -> Design:
-    """A standby's pool needs no nested mirror: like each pool of a stretch cluster, it has a copy at the other site."""
-    if design.replica is None or len(design.pools) < 2:
-        return design
-    plan = plan_of(design)
-    primary, standby = design.pools
-    return design.evolve(pools=(primary, standby.evolve(copies=plan.usual_copies(plan.pool_nodes(design, standby)))))
 
 
 def _has_named_copies(design: Design, product: StorageProduct) -> bool:
