@@ -13,6 +13,7 @@ from designer.report.sections.bill.table import bill_table
 from tests.support.estates import estate
 from tests.support.price_lists import drive, product, server, with_list
 from tests.support.prices import enter
+from tests.support.runbook_designs import on_s2d
 
 pytestmark = pytest.mark.every_case
 
@@ -45,6 +46,16 @@ def test_a_server_and_its_drives_are_lines_of_their_own_and_the_sums_keep_the_ye
     assert drives == ["SSD\n4 in each server", "NV-7153", "16", "2,000.50", "32,008", "–"]
     assert sums == ["Total of the priced items", "", "", "", "104,008 EUR", "6,000 EUR"]
     assert total == ["Total of the priced items over 5 years: 134,008 EUR"]
+
+
+def test_drives_that_only_some_servers_have_name_them():
+    design = on_s2d(3, 2)
+    nodes = [node.evolve(drives=6 if node.name.startswith("P") else 4) for node in design.nodes]
+
+    lines = [row[0] for row in printed(Project(designs=(design.evolve(nodes=tuple(nodes)),)))]
+
+    remarks = [line.split("\n")[-1] for line in lines if "in each" in line]
+    assert remarks == ["6 in each of P1, P2, and P3", "4 in each of S1 and S2"]
 
 
 def test_a_typed_price_of_the_server_includes_its_drives():

@@ -182,7 +182,7 @@ def _pool_server_lines(design: Design, node: Node, cost: PartCost, whole: BillLi
         drive_text(node),
         whole.count * node.drives,
         where=location_of(design, cost.part, each=node.drives),
-        remark=msg("{n} in each server", n=node.drives),
+        remark=_drives_remark(design, node, cost.part.subjects),
         is_told_by_name=True,
         is_included=cost.typed.once is not None,
     )
@@ -190,6 +190,16 @@ def _pool_server_lines(design: Design, node: Node, cost: PartCost, whole: BillLi
         return server, drives
     listed_server, listed_drives = cost.listing.components
     return _as_product(server, cost, listed_server), _as_product(drives, cost, listed_drives)
+
+
+def _drives_remark(design: Design, node: Node, node_ids: Iterable[str]) -> Message:
+    """Equal servers share a line whatever their drives, so these name their servers unless all have them."""
+    if all((other.drives, other.drive_gib) == (node.drives, node.drive_gib) for other in design.nodes):
+        return msg("{n} in each server", n=node.drives)
+    names = tuple(map(design.name_of, node_ids))
+    if len(names) == 1:
+        return msg("{n} in {server}", n=node.drives, server=names[0])
+    return msg("{n} in each of {servers}", n=node.drives, servers=names)
 
 
 def _local_disks_line(design: Design, host: Node, cost: PartCost, whole: BillLine) -> BillLine:
