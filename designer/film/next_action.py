@@ -70,17 +70,18 @@ class _Proposal:
 def next_action(design: Design, scenario: Scenario, timeline: Timeline) -> NextAction | None:
     """Return the next action after the scenario's run, or None if nothing is left to do.
 
-    It comes after the run's last step and after the design's decision times. An action that would be refused is not
-    offered, nor again one that did not help.
+    It comes after the run's last step and after the design's decision times, unless the run ends with a wait: that is
+    the architect's own time for it. An action that would be refused is not offered, nor again one that did not help.
     """
     if not timeline.actions:
         return None
     rules = rules_for(design)
+    ends_with_wait = timeline.actions[-1].action.kind is ActionKind.WAIT
     for proposal in _Administrator(design, timeline).proposals():
         allowed = [action for action in proposal.actions if rules.refusal(timeline.end, action) is None]
         if not allowed or len(timeline.actions) + len(allowed) > MOST_ACTIONS:
             continue
-        delay_ms = delay_after_run_ms(timeline, proposal.earliest_ms)
+        delay_ms = delay_after_run_ms(timeline, 0 if ends_with_wait else proposal.earliest_ms)
         at_us = timeline.total_us if delay_ms is None else timeline.actions[-1].start_us + delay_ms * US_PER_MS
         actions = (allowed[0].evolve(after_ms=delay_ms), *(action.evolve(after_ms=0) for action in allowed[1:]))
         played = as_sequence(scenario, timeline.actions)

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text
 from designer.engine.kernel.compile import down_of
-from designer.engine.kernel.state import ClusterState
+from designer.engine.kernel.state import ClusterState, VmCondition
 from designer.engine.kernel.step_kind import StepKind
 from designer.film.topics import Caption, Passage, Topic
 from designer.model.design import Design
@@ -68,9 +68,13 @@ def separation_caption(design: Design, passage: Passage) -> Caption | None:
 
 
 def _redirected(design: Design, passage: Passage) -> Caption:
+    """Count all VMs whose I/O is redirected by now, as the picture does, and not only those of this passage."""
     subjects = {step.subject for step in passage.steps}
-    carriers = dict.fromkeys(vm.through for vm in passage.after.vms if vm.id in subjects and vm.through)
-    return msg_n("The I/O of {n} VM is redirected", "The I/O of {n} VMs is redirected", len(subjects)), msg(
+    told = (vm for vm in passage.after.vms if vm.id in subjects or vm.condition is VmCondition.RUNNING)
+    redirected = [vm for vm in told if vm.through]
+    carriers = dict.fromkeys(vm.through for vm in redirected if vm.through)
+    count = len(redirected) or len(subjects)
+    return msg_n("The I/O of {n} VM is redirected", "The I/O of {n} VMs is redirected", count), msg(
         "Reads and writes cross the network and reach the volume through {nodes}.",
         nodes=tuple(map(design.name_of, carriers)),
     )

@@ -126,7 +126,10 @@ def _new_owners(switches: list[Step]) -> Caption:
 def _moves(design: Design, passage: Passage) -> Caption:
     title, detail = caption_of(design, replace(passage, parts=()))
     is_done = not any(procedure.kind in MOVEMENTS for procedure in passage.after.procedures)
-    return title, sentences(detail, _time_taken(passage)) if is_done else detail
+    took_us = passage.steps[-1].time_us - passage.steps[0].time_us
+    if not is_done or not took_us:
+        return title, detail
+    return title, sentences(detail, msg("The whole move takes {time}.", time=duration_text(took_us)))
 
 
 def _pool_repair(design: Design, passage: Passage) -> Caption:

@@ -174,3 +174,14 @@ def test_the_repair_comes_eight_hours_after_the_failure():
     _, runs = followed(DESIGN, sequence("fail node:p1"))
 
     assert runs[1].actions[-1].start_us == 8 * 60 * MINUTE_US
+
+
+def test_a_wait_of_the_architects_replaces_the_eight_hours_until_the_repair():
+    fail = Action(kind=ActionKind.FAIL, target="node:s1")
+    scenario = Scenario(id="s", name="s", sequence=(fail, Action(kind=ActionKind.WAIT, wait_ms=600_000)))
+
+    offered = next_action(DESIGN, scenario, run(DESIGN, scenario))
+
+    repair = run(DESIGN, offered.scenario).actions[-1]
+    assert repair.action.kind is ActionKind.REPAIR
+    assert 10 * MINUTE_US <= repair.start_us < 11 * MINUTE_US

@@ -21,6 +21,7 @@ from designer.model.storage.catalogue import (
 from designer.model.switch import NetworkLayout
 from designer.resilience.evaluation.matrix import row
 from tests.support.product_designs import design_on
+from tests.support.shipped import sample_project
 from tests.support.switched import on_iscsi, switched, team_on_one_switch
 
 WITHOUT_R1 = [product for product in OFFERED if product.words.source != "R1"]
@@ -149,3 +150,15 @@ def test_a_virtual_switch_without_links_is_told_before_the_migration():
 
     assert "Nodes without a network: P1." in shown[1]
     assert "is unreachable" in shown[2]
+
+
+@pytest.mark.slow
+def test_the_caption_counts_as_many_redirected_vms_as_the_picture():
+    design = sample_project("three-variants").design("two-plus-one")
+    actions = Action(kind=ActionKind.DRAIN, target="p1"), Action(kind=ActionKind.FAIL, target="node:p2")
+    film = Film(design, run(design, Scenario(id="run", name="Run", sequence=actions)), BundledRuler(), ENGLISH)
+
+    shown = _shown(film, _beat(film, "is redirected"))
+
+    assert "The I/O of 10 VMs is redirected" in shown
+    assert "redirected I/O · 10 VMs" in shown
