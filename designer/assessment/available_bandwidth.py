@@ -102,6 +102,9 @@ def bandwidth_limit(design: Design, demand: Demand) -> BandwidthLimit | None:
 
     is_assumed = demand.writes.is_assumed
     mirrors_mbit = sum(load.total_mbit for load in demand.links)
+    per_circuit_mbit = sum(load.per_circuit_mbit for load in demand.links)
+    if per_circuit_mbit <= most_mbit < mirrors_mbit:  # only after an array failure, when all circuits are used
+        mirrors_mbit = per_circuit_mbit
     if has_backup:
         # The backup crosses a route. Mirrors on links of their own do not compete with it.
         routes_mbit = max((need.storage_mbit + need.backup_mbit for need in route_sums(design).values()), default=0)

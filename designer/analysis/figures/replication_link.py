@@ -17,7 +17,7 @@ from designer.model.design import Design
 from designer.model.link import LinkProtocol, ReplicationLink
 from designer.model.reference import limits
 from designer.model.write_load import USUAL_CHANGE_PERCENT, WriteRate, change_text, write_load
-from designer.planning.sizing.far_paths import READ_PERCENT, far_bandwidth, far_io_mib_s, has_far_writers
+from designer.planning.sizing.far_paths import READ_PERCENT, far_circuits, far_io_mib_s, has_far_writers
 from designer.planning.sizing.link_need import BandwidthNeed, bandwidth_need, megabits
 from designer.storage.racks import copies_across_racks, rack_links, spans_racks
 from designer.topology.carriers import as_carried, carried_links, carried_mbit, carriers_of
@@ -136,6 +136,7 @@ class FarLoad:
     is_shared: bool
     normal_required_mbit: float = 0.0
     """What they need in normal operation."""
+    circuit_count: int = 1
 
     @property
     def is_short(self) -> bool:
@@ -201,6 +202,11 @@ class LinkLoad:
     def total_mbit(self) -> float:
         """The same, or the host I/O after an array failure if that is more."""
         return max(self.normal_total_mbit, self.far.required_mbit if self.far else 0)
+
+    @property
+    def per_circuit_mbit(self) -> float:
+        """One circuit must carry normal operation alone, but after an array failure they share the load."""
+        return max(self.normal_total_mbit, self.far.required_mbit / self.far.circuit_count if self.far else 0)
 
     @property
     def load_percent(self) -> float:
@@ -315,8 +321,11 @@ def _far_load(
 ) -> FarLoad | None:
     if (rates := far_io_mib_s(design, luns)) is None:
         return None
-    (capacity, is_shared), (normal, lost) = far_bandwidth(design, links), map(megabits, rates)
-    return FarLoad(normal, lost, need.far_worst, capacity, is_shared, need.far_normal) if capacity else None
+    circuits_mbit, is_shared = far_circuits(design, links)
+    if not any(circuits_mbit):
+        return None
+    normal, lost = map(megabits, rates)
+    return FarLoad(normal, lost, need.far_worst, sum(circuits_mbit), is_shared, need.far_normal, len(circuits_mbit))
 
 
 def full_copy_text(design: Design, load: LinkLoad) -> Message:

@@ -66,7 +66,7 @@ def full_route_question(first: Assessment) -> OpenQuestion | None:
         need = needs[route.id]
         if need.memory_mib and need.storage_mbit < route.rate_mbit <= need.traffic_mbit:
             text = msg(
-                "Storage, backup and the VMs' own traffic need {rate}, which one route alone cannot carry.",
+                "With the VMs' own traffic, a route needs {rate} to carry the load alone.",
                 rate=needed_rate_text(need.traffic_mbit),
             )
             return OpenQuestion(

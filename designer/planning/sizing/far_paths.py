@@ -57,6 +57,12 @@ def has_far_writers(design: Design, link: ReplicationLink) -> bool:
 
 def far_bandwidth(design: Design, links: Sequence[ReplicationLink]) -> tuple[int, bool]:
     """Return the Mbit/s of the routes or inter-switch links with the far paths, and whether ``links`` use them too."""
+    rates_mbit, is_shared = far_circuits(design, links)
+    return sum(rates_mbit), is_shared
+
+
+def far_circuits(design: Design, links: Sequence[ReplicationLink]) -> tuple[list[int], bool]:
+    """Return the same, with the rate of each circuit."""
     if design.uses_iscsi:
         fabrics, sites = (
             {network.id for network in iscsi_networks(design) if network.stretched},
@@ -65,9 +71,9 @@ def far_bandwidth(design: Design, links: Sequence[ReplicationLink]) -> tuple[int
         between = (line for line in design.network_links if {line.a, line.b} == sites)
         routes = [line for line in between if fabrics.intersection(line.networks or fabrics)]
         is_shared = any(line in routes for link in links for line in carriers_of(design, link))
-        return sum(line.rate_mbit for line in routes), is_shared
+        return [line.rate_mbit for line in routes], is_shared
     carrying = {path.carried_by for path in design.san_links} & {link.id for link in links}
     if not design.switches:
-        return sum(link.rate_mbit for link in links if link.id in carrying), bool(carrying)
+        return [link.rate_mbit for link in links if link.id in carrying], bool(carrying)
     circuits = [circuit for circuit in inter_switch_links(design) if circuit.link in carrying]
-    return sum(circuit.rate_mbit for circuit in circuits), any(circuit.replicates for circuit in circuits)
+    return [circuit.rate_mbit for circuit in circuits], any(circuit.replicates for circuit in circuits)

@@ -1,6 +1,7 @@
 """The most bandwidth that can be had is a target, and nothing orders or advises a larger circuit."""
 
 from dataclasses import replace
+from math import ceil
 
 import pytest
 
@@ -77,6 +78,16 @@ def test_two_circuits_do_not_double_what_can_be_had():
     assert [route.rate_mbit for route in design.network_links] == [1000, 1000]
     assert missed(design) == [TARGET]
     assert plain(shortage_sentences(Assessment(design))[0]).endswith("1.3 Gbit/s; 1 Gbit/s can be had.")
+
+
+@pytest.mark.every_case
+def test_after_an_array_failure_the_circuits_share_the_load_as_they_do_in_the_sizing():
+    (load,) = Assessment(limited(MIRRORED, 100_000, writes_mib_s=100)).demand.links
+    most_mbit = ceil(max(load.normal_total_mbit, load.total_mbit / 2))
+
+    assert most_mbit < load.total_mbit
+    assert TARGET not in missed(limited(MIRRORED, most_mbit, writes_mib_s=100))
+    assert TARGET in missed(limited(MIRRORED, most_mbit - 2, writes_mib_s=100))
 
 
 @pytest.mark.every_case

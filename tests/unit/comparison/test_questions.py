@@ -146,7 +146,7 @@ def test_a_route_that_the_vms_own_traffic_would_fill_is_asked_about():
 
     question = asked(edited(limited, SetFact("storage-replica", "vm-traffic", rate_mbit // 12)))["routes"]
 
-    assert "which one route alone cannot carry" in plain(question.client_text)
+    assert "to carry the load alone" in plain(question.client_text)
 
 
 @pytest.mark.every_case
