@@ -7,15 +7,17 @@ all with a stretched management subnet. So Build asks for these paths, and the t
 from designer.base.texts import Message, msg_n
 from designer.model.design import Design
 from designer.model.witness import WitnessKind
+from designer.replica.clusters import used_witness_paths
+from designer.runbook.timing.rehearsal import ends_of
 from designer.storage.racks import SiteText, worded_for
 from designer.storage.selection import mirrored_volumes
 
 
 def outside_arbiters(design: Design) -> tuple[str, ...]:
-    """Return the names of those that both sites of a stretched cluster reach without the inter-site links."""
+    """Return the names of those that both sites reach without the inter-site links."""
     node_sites = {node.site for node in design.nodes}
-    sites_with_path = {path.site for path in design.witness_paths}
-    if not design.is_stretched or not node_sites <= sites_with_path:
+    sites_with_path = {path.site for path in used_witness_paths(design)}
+    if ends_of(design) is None or not node_sites <= sites_with_path:
         return ()
     witness = design.witness if design.witness and design.witness.kind is not WitnessKind.DISK else None
     mediator = design.mediator if mirrored_volumes(design) else None

@@ -10,6 +10,12 @@ from designer.base.texts import ENGLISH
 from designer.costs.equipment_titles import array_text
 from designer.costs.parts import backup_parts
 from designer.model.backup import CopyPlace
+from designer.model.era import Era
+from designer.model.prices import PriceList
+from designer.model.products import product_named
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from designer.planning.storage_choice import StorageChoice
+from designer.report.sections.bill.lines import bill_lines
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.failures import failure_list
 from designer.report.sections.hld.core_network import client_topics, core_network_blocks
@@ -19,6 +25,7 @@ from designer.runbook.assemble import assemble
 from designer.runbook.outline import outline
 from designer.runbook.provisioning.addressing import routing_step
 from designer.runbook.writers.markdown import markdown
+from tests.support.blueprints import built
 from tests.support.designs import changed_all
 from tests.support.tiers import STANDARD, TEST, tiered
 from tests.support.unstretched import replicated, single_site
@@ -134,3 +141,26 @@ def test_a_vm_vlan_across_sites_comes_with_the_advice_against_it(product, is_str
     said = " ".join(map(str, writer_of(design).network_sentences(design)))
 
     assert ("advises against a stretched VLAN" in said) == is_said
+
+
+def three_plus_two():
+    """Every node votes, so the primary site has the majority."""
+    storage = StorageChoice(product_named("activecluster"))
+    return built(Blueprint(3, 2, WitnessPlace.THIRD, vms=2, era=Era.W2025, storage=storage))
+
+
+@pytest.mark.slow
+def test_a_failure_names_the_procedure_that_is_written_for_it_and_redirected_io():
+    table = failure_list(evidence_of(three_plus_two()).chosen)
+    rows = {str(getattr(row[0], "text", row[0])): row for row in table.rows}
+
+    assert str(rows["Primary site"][6]) == "The primary site fails"
+    assert str(rows["witness, then Primary site"][6]) == "Force quorum"
+    assert "redirected I/O" in str(rows["all host fabrics of the primary site"][1].text)
+
+
+def test_the_bill_says_what_the_link_to_the_witness_is():
+    groups = bill_lines(three_plus_two(), PriceList(), in_detail=True)
+    (link,) = (line for lines in groups.values() for line in lines if str(line.title) == "Link to the witness")
+
+    assert "WAN or internet access" in str(link.remark)

@@ -71,10 +71,10 @@ def _columns(*, with_logs: bool, path_width: float) -> tuple[Column, ...]:
         Column(msg("File system")),
         Column(msg("Allocation unit"), Align.RIGHT),
         Column(msg("Path"), least=path_width),
-        Column(msg("Owner")),
+        Column(msg("Owner"), share=2),
     ]
     if with_logs:
-        columns.append(Column(msg("Log volumes"), share=2))
+        columns.append(Column(msg("Log volumes")))
     return tuple(columns)
 
 
