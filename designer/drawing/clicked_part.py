@@ -13,6 +13,7 @@ from designer.drawing.diagram.replica_arrow import interval_texts
 from designer.drawing.graphics.geometry import Point, Rect, around
 from designer.drawing.graphics.marks import bounds_of, text_bounds, texts_of
 from designer.drawing.graphics.scene import BADGE_Z, SITE_Z, Scene, SceneItem
+from designer.drawing.views.host_paths import CROSSING_MARK
 from designer.drawing.views.san_switches import fabric_key
 from designer.drawing.views.volume_sets import size_text
 from designer.model.array import Array, LunPair, model_name
@@ -42,6 +43,7 @@ class ClickedPart:
     text: str = ""
     is_vm_count: bool = False
     is_replica_count: bool = False
+    is_inter_switch_link: bool = False
     derived: str = ""
     badge: str = ""
     """The key of the item whose badge was clicked."""
@@ -67,6 +69,8 @@ def part_at(design: Design, item: SceneItem, point: Point, shown: Callable[[Mess
     if spot := next((spot for spot in item.spots if spot.rect.holds(point)), None):
         return ClickedPart(spot.element_id or item.element_id, spot.path)
     part, element = ClickedPart(item.element_id, text=_value_at(item, point)), design.find(item.element_id)
+    if isinstance(element, ReplicationLink) and CROSSING_MARK in item.key:
+        part = replace(part, is_inter_switch_link=True)
     count = item.key.removeprefix(f"{item.element_id}:")
     if count in {"more", "replicas"} and bounds_of(item.marks).grown(_REACH).holds(point):
         return replace(part, is_vm_count=True, is_replica_count=count == "replicas")

@@ -86,12 +86,20 @@ def finale_caption(comparison: MigrationComparison) -> Caption:
         title = msg("Migrating to the other site takes only {time} longer", time=duration_text(extra))
     else:
         title = msg("Migrating to the other site takes {time} longer", time=duration_text(extra))
+    blackout, local_blackout = duration_text(across.blackout_us), duration_text(within.blackout_us)
+    if str(blackout) == str(local_blackout):
+        return title, msg(
+            "{vm} runs on {node} after a blackout of {time}, the same as within the site.",
+            vm=comparison.vm,
+            node=comparison.target,
+            time=blackout,
+        )
     return title, msg(
         "{vm} runs on {node} after a blackout of {across}; within the site it would be {within}.",
         vm=comparison.vm,
         node=comparison.target,
-        across=duration_text(across.blackout_us),
-        within=duration_text(within.blackout_us),
+        across=blackout,
+        within=local_blackout,
     )
 
 

@@ -24,6 +24,16 @@ _Text = Message | str
 _Values = tuple[_Text, ...]
 
 
+def main_changes(before: Design, after: Design) -> tuple[Message, ...]:
+    """Return what a notice says of another product: the product, and what else there is to buy."""
+    old, new = equipment_of(before), equipment_of(after)
+    told = [msg("Storage product"), msg("Nodes"), msg("Arrays"), msg("Witness")]
+    if before.arrays and after.arrays:
+        told.append(field_label("san"))
+    equipment = (_line(what, old[what], new[what]) for what in told if old[what] != new[what])
+    return (*equipment, *_sizing_changes(before, after), *moves(before, after))
+
+
 def hardware_changes(before: Design, after: Design) -> tuple[Message, ...]:
     """Return lines such as "Memory per node: 512 GiB → 768 GiB": first the equipment, then sizes and placement."""
     old, new = equipment_of(before), equipment_of(after)

@@ -142,7 +142,8 @@ def test_a_change_of_product_says_what_changed(controller, context, notices):
 
     (notice,) = notices
     assert "Nodes without a vote" not in context.text(notice.message)
-    assert "Mediator: Third site → none." in context.text(notice.message)
+    assert "Storage product: Pure ActiveCluster → Hyper-V Replica." in context.text(notice.message)
+    assert "Host paths" not in context.text(notice.message)
 
 
 @pytest.mark.every_case

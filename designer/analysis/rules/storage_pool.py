@@ -433,7 +433,7 @@ RULES: tuple[Rule, ...] = (
     ),
     Rule("SD11", Severity.INFO, msg("Two copies and the loss of a rack"), _for_campus(two_copies), _CAMPUS),
     Rule("SD12", _ERROR, msg("Windows version without a pool at each site"), stretch_on_old_windows, ("S87", "S202")),
-    Rule("SD13", _ERROR, msg("Unsupported sites for a pool at each"), unsupported_sites, ("S200",)),
+    Rule("SD13", _ERROR, msg("Unsupported node or drive counts"), unsupported_sites, ("S200",)),
     Rule("SD14", _ERROR, msg("Mirror does not suit the nodes"), unsuitable_mirror, ("S100", "S110")),
     Rule("SD15", _ERROR, msg("Disk witness with a pool"), disk_witness, ("S87", "S101")),
     Rule("SD20", _ERROR, msg("Raw capacity above the limit"), for_each_pool(too_much_capacity), ("S102",)),

@@ -56,17 +56,21 @@ class EditHandlers(QObject):
         """The last paste and the selection it produced."""
         self._port: str | None = None
         """The name of the selected node's port that was clicked last; empty for its HBAs."""
-        canvas.host.part_opened.connect(self._note_port)
-        controller.selection_changed.connect(self._forget_port)
+        self._is_isl_clicked = False
+        """Whether the replication link was selected by a click on one of its inter-switch links."""
+        canvas.host.part_opened.connect(self._note_part)
+        controller.selection_changed.connect(self._forget_part)
 
-    def _note_port(self, part: ClickedPart) -> None:
+    def _note_part(self, part: ClickedPart) -> None:
         design, (field, _, rest) = self._controller.design, part.path.partition(".")
         self._port = None
+        self._is_isl_clicked = part.is_inter_switch_link
         if design is not None and isinstance(node := design.by_id.get(part.element_id), Node):
             self._port = node.ports[int(rest.split(".")[0])].name if ".switch" in rest else {"hbas": ""}.get(field)
 
-    def _forget_port(self) -> None:
+    def _forget_part(self) -> None:
         self._port = None
+        self._is_isl_clicked = False
 
     def bind(self, actions: ActionSet) -> None:
         actions.bind("edit.cut", self.cut)
@@ -201,7 +205,10 @@ class EditHandlers(QObject):
         if design is None or not chosen:
             return
         node = design.by_id[chosen[0]]
-        if self._port is None or not isinstance(node, Node):
+        if self._is_isl_clicked:
+            reason = msg("An ISL follows from the replication and the host paths.")
+            self._controller.notify(Notice(reason, hint=msg("To delete the replication, first click its arrow.")))
+        elif self._port is None or not isinstance(node, Node):
             if self._controller.run(RemoveElements(design.id, chosen)):
                 self._notify_lost_replication(design, chosen)
         elif any(port.name == self._port for port in node.ports):

@@ -24,6 +24,9 @@ _LANGUAGES: dict[str, Language] = {"view.language_en": "en", "view.language_cs":
 class ViewHandlers(WindowPart):
     """Zoom, grid, theme, language, modes and tools. Nothing here changes the document."""
 
+    mode_leaving = Signal()
+    """The user has chosen another mode. An action that leads there does not count, so that its notice stays."""
+
     restart_asked = Signal()
 
     def __init__(
@@ -121,5 +124,7 @@ class ViewHandlers(WindowPart):
         self._context.preferences.language = language
 
     def _set_mode(self, mode: Mode) -> None:
+        if mode is not self._controller.mode:
+            self.mode_leaving.emit()
         self._controller.set_mode(mode)
         self.mark()

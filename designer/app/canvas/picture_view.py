@@ -245,14 +245,18 @@ class PictureView(QGraphicsView):
         return max(_MIN_FIT_SCALE, min(wide, high))
 
     def reveal(self, rect: Rect) -> None:
-        """Scroll just enough to show the rectangle, zooming out if it does not fit."""
+        """Scroll just enough to show the rectangle, zooming out if it does not fit.
+
+        The user has not chosen this position, so a fitted view is fitted again when its room changes.
+        """
         seen = self._visible_rect()
+        was_fitted = self._is_fitted
         if rect.width > seen.width() or rect.height > seen.height():
             self.fit_rect(rect, most=self.current_scale)
         elif not seen.contains(rect_f(rect)):
-            self._is_fitted = False
             self.ensureVisible(rect_f(rect), 40, 40)
             self.viewport().update()
+        self._is_fitted = was_fitted
 
     def pan_by(self, dx: int, dy: int) -> None:
         """Pan the diagram by this many pixels."""

@@ -18,7 +18,7 @@ from designer.model.products import products_of, without_replication
 from designer.model.project import Project
 from designer.planning.network.san import iscsi_misfit
 from designer.planning.platforms import platform_of
-from designer.requirements.changes import hardware_changes
+from designer.requirements.changes import main_changes
 
 _Run = Callable[[Command], object]
 
@@ -62,7 +62,7 @@ def _product_notice(old: Design, new: Design, others: Sequence[Design], run: _Ru
 
 def _changes_notice(old: Design, new: Design, *, has_other_variants: bool) -> Notice | None:
     """List the changes. If the product has forced another SAN protocol, that comes first, as a warning."""
-    if not (lines := hardware_changes(old, new)):
+    if not (lines := main_changes(old, new)):
         return None
     changes = reduce(sentences, (msg("{what}.", what=line) for line in lines))
     if has_other_variants:

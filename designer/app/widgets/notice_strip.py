@@ -116,7 +116,7 @@ class NoticeStrip(QFrame):
             self._leave.start()
 
     def dismiss_obsolete(self) -> None:
-        """Dismiss a notice that an edit or a switch of variant has made obsolete."""
+        """Dismiss a notice that an edit, or a switch of variant or mode, has made obsolete."""
         if self._notice is not None and not self._notice.outlasts_changes:
             self._dismiss()
 

@@ -322,7 +322,7 @@ class MainWindow(QMainWindow):
         self.actions_set.refused.connect(lambda reason: controller.notify(Notice(reason)))
         controller.noticed.connect(self.strip.show_notice)
         controller.history_changed.connect(self.strip.prune_persistent)
-        for signal in (controller.document_changed, controller.design_shown):
+        for signal in (controller.document_changed, controller.design_shown, self._view.mode_leaving):
             signal.connect(self.strip.dismiss_obsolete)
         for signal in (controller.document_changed, controller.document_opened):
             signal.connect(self._follow_price_list)

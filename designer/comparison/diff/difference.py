@@ -6,6 +6,7 @@ from designer.base.frozen import Frozen
 from designer.base.record import record
 from designer.editing.changes import diff_designs
 from designer.model.design import Design
+from designer.model.switch import Port
 from designer.planning.replaced_parts import with_parts
 from designer.topology.carriers import as_carried
 
@@ -28,12 +29,13 @@ _NOT_SHOWN = {
 
 @record
 class Altered:
-    """A changed property; ``path`` lists the fields that lead to it."""
+    """A changed property; ``path`` lists the fields that lead to it, and ``port`` names the port that has it."""
 
     element: str
     path: tuple[str, ...]
     old: object
     new: object
+    port: str = ""
 
     @property
     def field(self) -> str:
@@ -96,7 +98,7 @@ def _altered(element: str, old: Frozen, new: Frozen, path: tuple[str, ...] = ())
             for item, other in zip(first, second, strict=True):  # type: ignore[arg-type]  # both are tuples, checked above
                 yield from _altered(element, item, other, here)
         else:
-            yield Altered(element, here, first, second)
+            yield Altered(element, here, first, second, new.name if isinstance(new, Port) else "")
 
 
 def _have_same_structure(first: object, second: object) -> bool:

@@ -26,6 +26,8 @@ from designer.model.site import Site
 from designer.planning.network.cables import Cable
 from designer.planning.network.fabrics import FABRICS
 
+CROSSING_MARK = "@across-"
+"""Joins the link and the fabric in the key of a line between the switches of two sites."""
 _ROLES = dict(zip(FABRICS, SIDE_ROLES, strict=True))
 _NODE_HEIGHT, _NODE_GAP, _NARROWEST_NODE, _WIDEST_NODE = 72.0, 10.0, 118.0, 220.0
 _FABRIC_WIDTH, _FABRIC_HEIGHT = 108.0, 52.0
@@ -96,7 +98,7 @@ class HostPathPainter:
                 texts = msg("{name} · {facts}", name=name, facts=rates_text(cables)), rates_text(cables)
                 text = lettering.fitting(texts, style, right.x - left.right + PADDING)
                 stroke = self._stroke(Stroke(role, 2.4), link_id, cables[0].a.element, cables[0].b.element)
-                line = line_item(f"{link_id}@across-{fabric}", link_id, curve, stroke)
+                line = line_item(f"{link_id}{CROSSING_MARK}{fabric}", link_id, curve, stroke)
             elif self._remote and not self.frame.design.switches:
                 text = msg("cross-site paths {fabric}", fabric=fabric)
                 line = self._cable(self._remote, f"across-{fabric}", curve, Stroke(role, 2.4, (2.6, 3.0)))

@@ -378,7 +378,9 @@ class _StorageView:
         marks = directed(points, replace(stroke, width=2.2), forward=forward, backward=backward)
         key = f"{volumes.first.id}:arrow"
         yield SceneItem(key, element_id, SYMBOL_Z + 1, marks, polyline(points), bounds_of(marks), is_line=True)
-        text = lettering.fitting(volumes.arrow_texts(), label_style(stroke.role), self._gap - 26)
+        lacks_link = link is None and not is_replicating
+        texts = (msg("not replicated"),) if lacks_link else volumes.arrow_texts()
+        text = lettering.fitting(texts, label_style(stroke.role), self._gap - 26)
         pill = label(lettering, text, Point(middle, y), role=stroke.role)
         box, spots = pill.rect.grown(1), (Spot(pill.rect, "mode", volumes.first.id),)
         yield SceneItem(f"{key}:label", element_id, LABEL_Z, pill.marks, rectangle(pill.rect), box, spots=spots)

@@ -16,6 +16,7 @@ from designer.editing.support.lookups import (
 )
 from designer.editing.support.naming import free_id, free_name, names_in, shared_ids
 from designer.editing.support.new_elements import new_witness_path
+from designer.editing.support.usual_routes import as_usual_route
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.design import Design, Link
 from designer.model.layout import Route
@@ -258,8 +259,8 @@ def _lan(design: Design, a: str, b: str) -> NetworkLink:
     if twin := next((other for other in design.network_links if {other.a, other.b} == {a, b}), None):
         # Routes between switches stand in for each other, so they carry the same networks.
         carried = twin.networks if twin.switches else editing_of(design).networks_beside(twin)
-        return link.evolve(**_inherited(design, twin), networks=carried, route=_free_route(design))
-    return link
+        link = link.evolve(**_inherited(design, twin), networks=carried, route=_free_route(design))
+    return as_usual_route(design, link)
 
 
 def _free_route(design: Design) -> str:

@@ -15,6 +15,7 @@ from designer.editing.support.naming import free_id, free_name, names_in
 from designer.editing.support.new_elements import new_site, new_witness, with_paths_from, with_witness
 from designer.editing.support.platform_change import started_on
 from designer.editing.support.removal import without
+from designer.editing.support.usual_routes import as_usual_route
 from designer.editing.undo.command import refusal
 from designer.model.array import Array
 from designer.model.defaults.names import DefaultNames
@@ -86,6 +87,7 @@ def with_lan(design: Design) -> Design:
     )
     if not is_one_location(design):
         design = with_stated_distance(design, site_distance_km(design) or usual.distance_km or None)
+    lan = as_usual_route(design, lan)
     design = with_new(design, [lan])
     return generate_values(design, values_of(design, [lan.id]))
 

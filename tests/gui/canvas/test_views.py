@@ -11,7 +11,9 @@ from pytestqt.qtbot import QtBot
 
 from designer.app.canvas.placer import MIME_TYPE
 from designer.app.files.variant_export import VariantExport
+from designer.app.services.notices import Notice
 from designer.app.window.main_window import MainWindow
+from designer.base.texts import msg
 from designer.drawing.diagram.placement import places_of
 from designer.editing.commands.properties import SetProperty
 from designer.model.project import Project
@@ -167,3 +169,46 @@ def test_the_witness_box_is_dragged_as_a_whole(overview: MainWindow, qtbot: QtBo
     after = places_of(canvas.design)
     (shift,) = {after.rect(key).x - before.rect(key).x for key in ("witness", "mediator", canvas.design.witness.site)}
     assert shift < 0
+
+
+def test_a_view_that_scrolled_to_a_finding_is_fitted_again_when_the_panel_closes(open_window, qtbot: QtBot) -> None:
+    window = open_window(Project(designs=(switched(),)))
+    view = window.canvas.view
+    window.actions_set.trigger("view.network")
+    height = view.height()
+    window.actions_set.trigger("panel.problems")
+    qtbot.waitUntil(lambda: view.height() < height)
+
+    view.reveal(view.seen().moved(0, 200))
+    window.panels.toggle("bottom")
+    qtbot.waitUntil(lambda: view.height() == height)
+
+    assert view.seen().contains(window.canvas.picture.bounds)
+
+
+def test_delete_on_an_isl_keeps_the_replication_and_on_its_arrow_ends_it(open_window, qtbot: QtBot) -> None:
+    window = open_window(Project(designs=(switched("srdf-metro"),)))
+    window.actions_set.trigger("view.storage")
+    canvas, before = window.canvas, window.canvas.design
+
+    def delete_at(key_end: str) -> None:
+        item = next(item for item in canvas.picture.items if item.key.endswith(key_end))
+        beside_label = canvas.view.mapFromScene(item.bounds.x + 20, item.bounds.centre.y)
+        qtbot.mouseClick(canvas.view.viewport(), LEFT, pos=beside_label)
+        window.actions_set.trigger("edit.delete")
+
+    delete_at("@across-A")
+    assert canvas.design is before
+    assert "ISL" in str(window.strip.notice.message)
+
+    delete_at(":arrow")
+    assert not canvas.design.replication_links
+    assert "not replicated" in words_of(canvas.picture)
+
+
+def test_a_notice_goes_when_the_user_changes_the_mode(window: MainWindow, workspace) -> None:
+    workspace.controller.notify(Notice(msg("Nodes"), is_long=True))
+
+    window.actions_set.trigger("mode.requirements")
+
+    assert window.strip.isHidden()

@@ -9,6 +9,7 @@ from PySide6.QtWidgets import QDialogButtonBox
 
 from designer.analysis.finding import Severity
 from designer.app.dialogs.quick_fix import FixDialog
+from designer.app.dialogs.recovering.change_list import changes_in
 from designer.app.dialogs.waiver import WaiverDialog
 from designer.app.document.document_controller import CheckResult
 from designer.app.panels.findings.problem_bar import ProblemBar
@@ -16,6 +17,7 @@ from designer.app.panels.findings.problem_groups import ProblemGrouping
 from designer.editing.fixes import fix_for
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
+from tests.support.switched import switched, team_on_one_switch
 
 pytestmark = pytest.mark.slow
 
@@ -172,3 +174,11 @@ def test_the_list_catches_up_when_it_comes_to_the_front(open_window) -> None:
     window.actions_set.trigger("tools.next_problem")
 
     assert (panel.findings, panel.chosen) == (last, last[0])
+
+
+def test_a_moved_cable_is_listed_with_its_port() -> None:
+    design = switched()
+
+    lines = changes_in(team_on_one_switch(design, "p1"), design)
+
+    assert list(map(str, lines)) == ["P1 (NIC2): Switch P-A → Switch P-B"]

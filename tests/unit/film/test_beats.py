@@ -12,6 +12,7 @@ from designer.engine.kernel.state import Phase
 from designer.engine.run import run
 from designer.film.beat import BeatKind
 from designer.film.film import Film
+from designer.film.finale import finale_caption
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER
@@ -197,3 +198,9 @@ def test_a_slow_role_swap_is_not_called_a_small_difference(migration: Film) -> N
 
     assert titles(migration)[-1] == "Migrating to the other site takes only 7.5 s longer"
     assert titles(film)[-1] == "Migrating to the other site takes 38 s longer"
+
+
+def test_equal_blackouts_are_called_the_same() -> None:
+    _, text = finale_caption(film_of(move(), design=design_on(ACTIVECLUSTER)).comparison)
+
+    assert str(text).endswith(", the same as within the site.")

@@ -10,7 +10,7 @@ from designer.app.widgets.reading_list import ReadingListDialog
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg
 from designer.comparison.diff.change_texts import value_text
-from designer.comparison.diff.difference import CLUSTER, difference
+from designer.comparison.diff.difference import CLUSTER, Altered, difference
 from designer.editing.changes import diff
 from designer.help.field_labels import field_label
 from designer.model.design import Design
@@ -54,13 +54,18 @@ def changes_in(before: Design, after: Design) -> Iterator[Message]:
     yield from (msg("{what} added", what=title_of(after, key)) for key in _without_groups(after, changed.added))
     yield from (msg("{what} removed", what=title_of(before, key)) for key in _without_groups(before, changed.removed))
     for change in changed.altered:
-        yield msg(
-            "{what}: {property} {old} → {new}",
-            what=msg("Cluster") if change.element == CLUSTER else title_of(after, change.element),
-            property=field_label(change.field),
-            old=value_text(before, change.field, change.old),
-            new=value_text(after, change.field, change.new),
-        )
+        yield _change_line(change, before, after)
+
+
+def _change_line(change: Altered, before: Design, after: Design) -> Message:
+    what = msg("Cluster") if change.element == CLUSTER else title_of(after, change.element)
+    if change.port:
+        what = msg("{title} ({subject})", title=what, subject=change.port)
+    old = value_text(before, change.field, change.old)
+    new = value_text(after, change.field, change.new)
+    if change.field == "switch":  # the names, such as "Switch P-A", say what changes
+        return msg("{what}: {before} → {after}", what=what, before=old, after=new)
+    return msg("{what}: {property} {old} → {new}", what=what, property=field_label(change.field), old=old, new=new)
 
 
 def _without_groups(design: Design, element_ids: Sequence[str]) -> Iterator[str]:

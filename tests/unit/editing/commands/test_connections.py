@@ -18,9 +18,11 @@ from designer.editing.support.allowed_connections import (
 from designer.editing.support.new_elements import ElementKind
 from designer.model.array import Array
 from designer.model.node import Node
+from designer.model.project import Project
 from designer.model.site import Site
 from designer.planning.blueprint import WitnessPlace
 from tests.support.builders import project_of, two_plus_one
+from tests.support.switched import switched
 
 D = "two-plus-one"
 
@@ -216,3 +218,15 @@ def test_a_line_is_led_only_where_it_could_be_drawn(link, end, to, code):
         MoveEnd(D, link, end, to).apply(project_of(two_plus_one()))
 
     assert refused.value.code == code
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("deleted", [("link-lan",), ("link-lan-b",), ("link-lan", "link-lan-b")])
+def test_a_route_between_switches_that_is_drawn_again_gets_its_name_and_id_back(deleted):
+    project = RemoveElements(D, deleted).apply(Project(designs=(switched().evolve(id=D),)))
+
+    for _ in deleted:
+        project = Connect(D, "site-p", "site-s").apply(project)
+
+    routes = {(link.id, link.name, link.route) for link in project.design(D).network_links}
+    assert routes == {("link-lan", "LAN A", "A"), ("link-lan-b", "LAN B", "B")}

@@ -15,7 +15,7 @@ from designer.model.prices import PriceColumn, PriceList
 from designer.model.project_data.part_kinds import named_cost_place
 
 QUANTITY_HINT = msg("Type the quantity, such as the number of days.")
-_ODD_PRICE = msg("Is this price right? It is over five times, or under a fifth of, what the rates give.")
+_ODD_PRICE = msg("Is this price right? It is far from our estimate.")
 _UNUSED = msg("No variant has this part now. Its price corrects the estimates until you delete it.")
 
 
