@@ -25,8 +25,6 @@ from designer.model.prices import ListedProduct, OtherProduct, Price, PriceColum
 from designer.model.product_size import ProductKind, ProductSize, can_stand_for
 
 _CHOSEN_FROM_LIST = frozenset(ProductKind) - {ProductKind.CIRCUIT, ProductKind.LICENCE}
-_MOST_OVERSIZE = 4
-"""A repository of more than this many times the need is another class of product."""
 _LEAST_PACK_SAVING = 0.1
 _WINDOWS_YEAR = re.compile(r"\b20\d\d\b")
 
@@ -205,8 +203,7 @@ class ListIndex:
     def _rows_of_size(self, needed: ProductSize) -> Sequence[ListRow]:
         if needed.kind is not ProductKind.REPOSITORY:
             return self._by_size.get(needed.key, ())
-        least_gib, most_gib = needed.capacity_gib, _MOST_OVERSIZE * needed.capacity_gib
-        fitting = [row for row in self._repositories if least_gib <= row.product.size.capacity_gib <= most_gib]
+        fitting = [row for row in self._repositories if row.product.size.capacity_gib >= needed.capacity_gib]
         smallest_gib = min((row.product.size.capacity_gib for row in fitting), default=0)
         smallest = [row for row in fitting if row.product.size.capacity_gib == smallest_gib]
         # A model whose price is on request is taken to cost less than any larger one.

@@ -11,9 +11,6 @@ from designer.model.product_size import ListedArray, can_stand_for
 from designer.model.products import includes_mirroring
 from designer.planning.arithmetic.hardware import NodeSize
 
-_MOST_ARRAY_OVERSIZE = 2
-"""An array of over twice the need is another class of product, however cheap."""
-
 
 def listed_servers(design: Design) -> list[NodeSize]:
     servers = design.listed_sizes.servers
@@ -29,7 +26,7 @@ def is_listed_server(design: Design, node: Node) -> bool:
 def listed_array_gib(design: Design, array: Array, needed_gib: int) -> int | None:
     """Return the capacity of the least costly listed array that suffices."""
     for capacity_gib in _listed_capacities_gib(design, array):
-        if needed_gib <= capacity_gib <= _MOST_ARRAY_OVERSIZE * needed_gib:
+        if needed_gib <= capacity_gib:
             return capacity_gib
     return None
 

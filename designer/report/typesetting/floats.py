@@ -51,7 +51,8 @@ class Floats:
 
         # ReportLab would dissolve the group and move its parts to the next page, trusting that page to be empty.
         # But the one that waits takes the top of it, so the group must get there whole and be measured again.
-        if self._waiting is not None and _is_group_for_next_page(queue[0], area):
+        # So must the request for room before a heading or a caption.
+        if self._waiting is not None and _is_for_next_page(queue[0], area):
             queue.insert(0, FrameBreak())
         self._last_offered = queue[0]
 
@@ -94,11 +95,13 @@ def _can_begin(flowable: Flowable, area: TextFrame) -> bool:
     return bool(flowable.splitOn(None, area.sheet.room_width, area.room_left - flowable.getSpaceBefore()))
 
 
-def _is_group_for_next_page(flowable: Flowable, area: TextFrame) -> bool:
-    """Whether it is a group that does not fit the rest of a page that has been begun."""
-    if not isinstance(flowable, Kept) or area.filled == 0:
+def _is_for_next_page(flowable: Flowable, area: TextFrame) -> bool:
+    """Whether it is a group, or a request for room, that does not fit the rest of a page that has been begun."""
+    if area.filled == 0:
         return False
-    return stacked_height(flowable.parts, area.sheet) > area.room_left
+    if isinstance(flowable, CondPageBreak):
+        return bool(flowable.height > area.room_left)
+    return isinstance(flowable, Kept) and stacked_height(flowable.parts, area.sheet) > area.room_left
 
 
 def _resize_picture(flowable: Flowable, area: TextFrame) -> None:

@@ -228,7 +228,12 @@ class TestTemplate:
 
 
 @pytest.mark.parametrize(
-    ("offered", "chosen"), [({20_000: 7000, 30_000: 9000, 56_000: 13_000}, 30_000), ({20_000: 7000, 99_000: 1}, None)]
+    ("offered", "chosen"),
+    [
+        ({20_000: 7000, 30_000: 9000, 56_000: 13_000}, 30_000),
+        ({20_000: 7000, 99_000: 40_000}, 99_000),
+        ({20_000: 7000}, None),
+    ],
 )
 def test_a_repository_takes_the_cheapest_row_that_is_large_enough(offered, chosen):
     rows = [

@@ -133,18 +133,19 @@ def test_a_single_host_gets_listed_drives_in_pairs():
     assert drives(project) == {(2, 50_000)}
 
 
-def test_an_array_is_the_least_costly_of_its_kind_up_to_twice_the_need():
+def test_an_array_is_the_least_costly_of_its_kind_however_large():
     [usual_gib] = arrays_gib(project_on())
     rows = (
         array(usual_gib // 2, 10_000, kind=ACTIVE),
         array(usual_gib + 100, 11_000),
         array(usual_gib + 200, 50_000, kind=ACTIVE),
         array(usual_gib + 300, 40_000, kind=ACTIVE),
-        array(3 * usual_gib, 12_000, kind=ACTIVE),
+        array(3 * usual_gib, 60_000, kind=ACTIVE),
     )
 
     assert arrays_gib(with_list(project_on(), *rows)) == {usual_gib + 300}
-    assert arrays_gib(with_list(project_on(), rows[0], rows[1], rows[4])) == {usual_gib}
+    assert arrays_gib(with_list(project_on(), rows[0], rows[1], rows[4])) == {3 * usual_gib}
+    assert arrays_gib(with_list(project_on(), rows[0], rows[1])) == {usual_gib}
 
 
 @pytest.mark.every_case
