@@ -161,6 +161,8 @@ def _harms(variant: Assessment, case: FailureCase) -> Iterator[_Harm]:
     on_site = _missed(variant, "restart-on-site")
     if on_site and on_site.effect and on_site.effect.changes_site and case is FailureCase.COMPONENT:
         moved = SiteText(msg("VMs restart at the other site"), msg("VMs restart in the other rack"))
+        if not on_site.effect.is_automatic:  # the harm before it has told who restarts the VMs
+            moved = SiteText(msg("the other site must take over"), msg("the other rack must take over"))
         yield _Harm(_HarmKind.OTHER_SITE, worded_for(moved, design))
     missed = (check.tier for check in variant.missed_targets if check.case is case)
     if tiers := tuple(tier_text(name) for name in dict.fromkeys(missed) if name is not None):

@@ -100,8 +100,11 @@ def site_then_node_answer(design: Design, effect: Effect | None) -> OverviewAnsw
         note = joined(msg("{count} more as planned", count=planned) if planned else None, by_hand)
         return OverviewAnswer(_off_text(off), effect.explanation, note, Judgement.DOUBTFUL, effect.event)
     if planned:
-        note = joined(by_hand, todays_load_note(design))
-        return OverviewAnswer(left_out_note(planned, planned), effect.explanation, note, None, effect.event)
+        as_planned = left_out_note(planned, planned)
+        if planned == len(design.vms):
+            return OverviewAnswer(as_planned, effect.explanation, None, None, effect.event)
+        note = joined(by_hand, as_planned, todays_load_note(design))
+        return OverviewAnswer(msg("Protected VMs run again"), effect.explanation, note, None, effect.event)
     by_hand = None if effect.is_automatic else msg("manual intervention")
     note = joined(by_hand, takeovers_note(effect.takeovers), todays_load_note(design))
     label = msg("The other VMs run again") if effect.takeovers else msg("All VMs run again")

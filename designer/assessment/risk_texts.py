@@ -101,7 +101,8 @@ def _harm(design: Design, failure: FailureClass) -> Message:
         if example.tier is None and example.cause not in causes:
             # The table's figure is that of the worst case.
             time = rto_text(example.effect)
-            outage = msg("That outage is only {time}.", time=time) if 0 < example.effect.rto_s < worst.rto_s else None
+            is_shorter = 0 < example.effect.rto_s < worst.rto_s
+            outage = msg("In that case the VMs are back after {time}.", time=time) if is_shorter else None
             mechanism = _in_case(design, example.effect, mechanisms[example.cause])
             others.setdefault(example.cause, sentences(mechanism, outage))
     if others and harm:

@@ -341,7 +341,7 @@ def _disk_space(design: Design) -> Iterator[TargetCheck]:
         result, is_met = after_growth(design, usage.text), not usage.is_overfull
     else:
         return
-    limit = msg("at most {limit}", limit=percent_text(100))
+    limit = msg("within capacity")
     yield TargetCheck("disk-space", msg("Disk space used"), limit, result, is_met, msg("the fullest volume"))
 
 

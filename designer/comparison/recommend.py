@@ -18,7 +18,7 @@ from designer.comparison.questions.question import OpenQuestion
 from designer.comparison.questions.selection import open_questions
 from designer.comparison.ranking import wording
 from designer.comparison.ranking.common_targets import on_common_targets
-from designer.comparison.ranking.conditions import conditions_text
+from designer.comparison.ranking.conditions import client_conditions_text, conditions_text
 from designer.comparison.ranking.measures import OverviewTopic
 from designer.comparison.ranking.order import (
     better_outcomes,
@@ -78,7 +78,8 @@ class Recommendation:
     ``takeover`` is the change that would make site failover automatic, None if it is impossible or a variant has it.
     ``tied_with`` holds the ids of the equals whose cost does not decide, and ``price_request`` says what would settle
     that. ``price_warning`` says why the costs may not compare. ``questions`` ask what could change the first place.
-    ``client_reason`` and ``client_conditions`` are without the errors and the votes, which the summary tells apart.
+    ``client_reason`` and ``client_conditions`` are without the errors, the votes and the vendor's support, which the
+    summary tells apart.
     """
 
     design: str
@@ -172,7 +173,7 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
         runner_up=None if first_place.tied_with else runner_up(first, others),
         step_up=step_up(first, others),
         depends_on=conditions_text(first),
-        client_conditions=conditions_text(first, with_votes=False),
+        client_conditions=client_conditions_text(first),
         assessment=as_stated[0],
     )
 

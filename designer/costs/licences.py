@@ -237,8 +237,8 @@ def _may_own(design: Design, node: Node, vm: VirtualMachine) -> bool:
 
 def _stacking_reason(covered: int, guests: int) -> Message:
     return msg_n(
-        "That covers {n} Windows VM; a node may have to run {guests}, so it is licensed several times.",
-        "That covers {n} Windows VMs; a node may have to run {guests}, so it is licensed several times.",
+        "Further licences raise a server's limit from {n} Windows VM to the {guests} that it may have to run.",
+        "Further licences raise a server's limit from {n} Windows VMs to the {guests} that it may have to run.",
         covered,
         guests=guests,
     )

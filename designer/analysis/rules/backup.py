@@ -32,6 +32,9 @@ class _NeededRestore:
     targets: RecoveryTargets | None
 
 
+PROTECT_A_BACKUP = msg("Make one backup immutable, or keep it offline.")
+
+
 def lost_with_site(design: Design) -> Iterator[Observation]:
     """BK01: VMs that must return after the loss of their site need a backup elsewhere."""
     for needed in _needed_restores(design):
@@ -88,7 +91,7 @@ def unprotected(design: Design) -> Iterator[Observation]:
     plan = backup_plan(design)
     if plan and not plan.policy.survives_ransomware:
         text = msg("Ransomware can encrypt every backup, together with the mirrors and replicas.")
-        yield Observation((), text, msg("Make one backup immutable, or keep it offline."))
+        yield Observation((), text, PROTECT_A_BACKUP)
 
 
 def misses_targets(design: Design) -> Iterator[Observation]:

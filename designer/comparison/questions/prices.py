@@ -67,10 +67,15 @@ def _question(first: Assessment, uncertain: _UncertainKind, cost: PartCost, deci
         unit_price = msg("{price} for “{part}”", price=deciding.price_text, part=part)
     else:
         unit_price = msg("{price} a year for “{part}”", price=deciding.price_text, part=part)
+    # Without this, a rival that is already a little cheaper would seem to have won.
+    must_be_cheaper = None
+    is_rival_cheaper = difference_of(uncertain.rival, first).amount < 0
+    if is_rival_cheaper and deciding.winner == uncertain.rival.design.label:
+        must_be_cheaper = msg("It must be clearly cheaper, since a tie goes to {label}.", label=first.design.label)
     return OpenQuestion(
         QuestionTopic.PRICES,
         title=msg("Is there a quotation for the {parts}?", parts=KIND_NAMES[uncertain.kind]),
-        text=sentences(tie, deciding.text(unit_price)),
+        text=sentences(tie, must_be_cheaper, deciding.text(unit_price)),
         client_text=tie,
         amount=uncertain.amount,
         part_kind=cost.part.kind,

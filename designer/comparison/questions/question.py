@@ -49,6 +49,8 @@ class OpenQuestion:
     slower_routes: SlowerRoutes | None = None
     subject: str = ""
     """What tells it from an earlier question on its topic."""
+    about_rival: Message | None = None
+    """The question for a client, where ``title`` asks about a part that the first variant does not have."""
 
     @property
     def name(self) -> str:
@@ -60,8 +62,12 @@ class OpenQuestion:
         return sentences(self.title, self.text)
 
     @property
+    def client_title(self) -> Message:
+        return self.about_rival or self.title
+
+    @property
     def client_paragraph(self) -> Message:
-        return sentences(self.title, self.client_text)
+        return sentences(self.client_title, self.client_text)
 
     @property
     def short_text(self) -> Message:

@@ -34,7 +34,10 @@ def storage_question(order: Sequence[Assessment]) -> OpenQuestion | None:
         return None
     largest = max(unknown, key=lambda cost: cost.amount)
     deciding = deciding_price(order, largest)
-    return None if deciding is None else _question(largest, deciding)
+    if deciding is None:
+        return None
+    is_of_rival = (largest.kind is EstimateKind.ARRAYS) == (rival is with_arrays)
+    return _question(largest, deciding, is_of_rival=is_of_rival)
 
 
 def _have_other_storage(first: Assessment, rival: Assessment) -> bool:
@@ -71,12 +74,14 @@ def _without_known_price(variant: Assessment, costs: Sequence[PartCost]) -> list
     return unknown
 
 
-def _question(cost: PartCost, deciding: DecidingPrice) -> OpenQuestion:
+def _question(cost: PartCost, deciding: DecidingPrice, *, is_of_rival: bool) -> OpenQuestion:
     if cost.kind is EstimateKind.ARRAYS:
         title = msg("What do arrays cost?")
+        about_rival = msg("Would storage arrays be cheaper?")
         unit_price = msg("{price} an array", price=deciding.price_text)
     else:
         title = msg("What do servers with drives cost?")
+        about_rival = msg("Would servers with their own drives be cheaper?")
         unit_price = msg("{price} a server", price=deciding.price_text)
     return OpenQuestion(
         QuestionTopic.STORAGE,
@@ -85,4 +90,5 @@ def _question(cost: PartCost, deciding: DecidingPrice) -> OpenQuestion:
         client_text=msg("A quotation could make {label} the better choice.", label=deciding.winner),
         amount=cost.estimated_amount * ESTIMATE_ERROR,
         part_kind=cost.part.kind,
+        about_rival=about_rival if is_of_rival else None,
     )

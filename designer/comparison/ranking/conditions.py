@@ -14,14 +14,16 @@ from designer.planning.sizing.distance import assumes_one_location
 _DISTANT_RTT_US = 2000
 
 
-def conditions_text(first: Assessment, *, with_votes: bool = True) -> Message | None:
+def conditions_text(first: Assessment) -> Message | None:
     """Say what the first place depends on; None if it is nothing but the targets and the costs."""
-    votes = _voteless_nodes(first.design) if with_votes else None
-    conditions = _one_location(first.design), _tight_latency(first), _outside_help(first), votes
-    needs = tuple(filter(None, conditions))
-    depends = msg("The design depends on {needs}.", needs=needs) if needs else None
+    depends = _depends_text(first, _voteless_nodes(first.design))
     support = first.vendor_conditions
     return sentences(depends, *support) if depends or support else None
+
+
+def client_conditions_text(first: Assessment) -> Message | None:
+    """Leave out the votes and the vendor's support, which the summary tells apart."""
+    return _depends_text(first, None)
 
 
 def removed_votes_text(design: Design) -> Message | None:
@@ -29,6 +31,12 @@ def removed_votes_text(design: Design) -> Message | None:
     if not names:
         return None
     return msg_n("no vote for {nodes}", "no votes for {nodes}", len(names), nodes=names)
+
+
+def _depends_text(first: Assessment, votes: Message | None) -> Message | None:
+    conditions = _one_location(first.design), _tight_latency(first), _outside_help(first), votes
+    needs = tuple(filter(None, conditions))
+    return msg("The design depends on {needs}.", needs=needs) if needs else None
 
 
 def _one_location(design: Design) -> Message | None:

@@ -38,8 +38,6 @@ from designer.costs.estimates import KIND_NAMES, EstimateKind
 from designer.planning.sizing.distance import assumes_one_location
 
 _MOST_SETTLING_KINDS = 2
-_SHORT_LABEL = 12
-"""A label of more characters is not repeated within a sentence."""
 
 
 def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
@@ -107,9 +105,7 @@ def _among_equals(first: Assessment, rivals: Sequence[Assessment]) -> tuple[Over
     label, rival = first.design.label, rivals[0]
     if standing(first) < standing(rival):
         topic, claim = _lead(first, rival)
-        sentence = msg(
-            "{equal}, but {label} {claim}.", equal=_equal_text(first, [rival]), label=_named_again(first), claim=claim
-        )
+        sentence = msg("{equal}, but {label} {claim}.", equal=_equal_text(first, [rival]), label=label, claim=claim)
         return topic, sentence
     if tied := [variant for variant in rivals if is_close_call(first, variant)]:
         return _tie(first, tied)
@@ -118,9 +114,7 @@ def _among_equals(first: Assessment, rivals: Sequence[Assessment]) -> tuple[Over
     equals = [variant for variant in rivals if standing(variant) == standing(first)]
     cheaper = [variant for variant in rivals if variant.meets_targets and difference_of(variant, first).amount < 0]
     if not first.meets_targets:
-        sentence = msg(
-            "{equal}, and {label} is the least costly", equal=_equal_text(first, equals), label=_named_again(first)
-        )
+        sentence = msg("{equal}, and {label} is the least costly", equal=_equal_text(first, equals), label=label)
     elif any(len(variant.errors) > len(first.errors) for variant in cheaper):
         sentence = msg(
             "Of those compared, {label} meets every target with the fewest errors and at the least cost", label=label
@@ -152,12 +146,6 @@ def _equal_text(first: Assessment, others: Sequence[Assessment]) -> Message:
     return msg("{labels} all meet every target", labels=labels)
 
 
-def _named_again(first: Assessment) -> Message | str:
-    """Refer to the variant that leads a list of labels earlier in the sentence."""
-    label = first.design.label
-    return label if len(label) <= _SHORT_LABEL else msg("the first of them")
-
-
 def _cheaper_and_better(first: Assessment, rival: Assessment) -> tuple[OverviewTopic, Message]:
     measure = next(better_outcomes(first, rival))
     lead = msg("is cheaper and better")
@@ -166,7 +154,7 @@ def _cheaper_and_better(first: Assessment, rival: Assessment) -> tuple[OverviewT
     return measure.topic, msg(
         "{equal}, but {label} {lead}: it {claim}.",
         equal=_equal_text(first, [rival]),
-        label=_named_again(first),
+        label=first.design.label,
         lead=lead,
         claim=measure.advantage(first, rival),
     )
@@ -188,7 +176,7 @@ def _tie(first: Assessment, tied: Sequence[Assessment]) -> tuple[OverviewTopic, 
     if not leads:
         return OverviewTopic.COST, _tie_without_lead(first, tied)
     rival, measure = leads[0]
-    label = _named_again(first)
+    label = first.design.label
     claim = measure.advantage(first, rival)
     if len(tied) == 1:
         return measure.topic, msg("{tie}; {label} wins because it {claim}.", tie=tie, label=label, claim=claim)
@@ -204,7 +192,7 @@ def _tie(first: Assessment, tied: Sequence[Assessment]) -> tuple[OverviewTopic, 
 def _tie_without_lead(first: Assessment, tied: Sequence[Assessment]) -> Message:
     """Say what breaks a tie in which the first has neither a noticeably better outcome nor fewer servers."""
     tie = _tie_text(first, tied)
-    label = _named_again(first)
+    label = first.design.label
     for rival in tied:
         if deciding_measure(rival, first) or difference_of(rival, first).amount < 0:
             return msg(

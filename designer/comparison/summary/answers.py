@@ -13,6 +13,7 @@ from designer.assessment.failure_answers import OverviewAnswer, blank_answer
 from designer.assessment.failure_names import happening
 from designer.assessment.memory_left import Fit
 from designer.assessment.outcome_words import Judgement, joined
+from designer.assessment.site_link import longest_evacuation_s
 from designer.assessment.target_texts import missed_target_name, result_sentence, target_names
 from designer.assessment.targets import TargetCheck, is_missed_in, tier_text
 from designer.assessment.tier_results import downtime_by_tier
@@ -113,8 +114,9 @@ def site_switch(variant: Assessment) -> OverviewAnswer:
         return OverviewAnswer(msg("Not possible"), switch.reason, None, Judgement.DOUBTFUL)
     text = msg("Live migration") if switch.is_live else msg("Shutdown and boot")
     each = time_text(switch.downtime_s)
-    both = msg("{time} per VM; {total} in all", time=each, total=time_text(switch.total_s))
-    times = both if switch.total_s else msg("{time} for each VM", time=each)
+    total_s = longest_evacuation_s(variant.design) if switch.is_live else switch.total_s  # either site may be emptied
+    both = msg("{time} per VM; {total} in all", time=each, total=time_text(total_s))
+    times = both if total_s else msg("{time} for each VM", time=each)
     staying = msg_n("{n} VM stays", "{n} VMs stay", switch.staying_count)
     return OverviewAnswer(text, switch.reason, joined(times, staying) if switch.staying_count else times)
 

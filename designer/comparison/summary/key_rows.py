@@ -8,6 +8,7 @@ from math import inf
 from designer.analysis.headroom import TODAYS_LOAD
 from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
+from designer.assessment.effect import Effect
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_answers import OverviewAnswer, attack_answer, failure_answer, site_then_node_answer
 from designer.assessment.outcome_words import Judgement, joined
@@ -233,12 +234,22 @@ def _best_in_row(topic: OverviewTopic, variants: Sequence[Assessment]) -> list[A
     is_ahead = {
         OverviewTopic.COST: is_clearly_cheaper,
         OverviewTopic.DOWNTIME: DOWNTIME.is_ahead,
+        OverviewTopic.SITE_THEN_NODE: _alone_restarts_all,
         OverviewTopic.SITE_SWITCH: _switches_sooner,
         OverviewTopic.CIRCUITS: _orders_less_bandwidth,
     }.get(topic)
     if is_ahead is None:
         return leaders(variants, [measure for measure in FAILURE_OUTCOMES if measure.topic is topic])
     return [variant for variant in variants if not any(is_ahead(rival, variant) for rival in variants)]
+
+
+def _alone_restarts_all(variant: Assessment, rival: Assessment) -> bool:
+    """A cell with VMs that stay off has a warning sign, even if they are too few to decide the ranking."""
+
+    def restarts_all(effect: Effect | None) -> bool:
+        return effect is not None and not effect.protected_off_count
+
+    return restarts_all(variant.site_then_node) and not restarts_all(rival.site_then_node)
 
 
 def _switches_sooner(variant: Assessment, rival: Assessment) -> bool:

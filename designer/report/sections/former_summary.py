@@ -5,7 +5,7 @@ rewording is no reason for that. So ``former_texts`` gives what 0.8 would write 
 stored text that equals it is still current. Do not reword anything here.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from designer.assessment.assess import Assessment
@@ -14,11 +14,12 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.main_failures import server_failure_text, site_loss_text
 from designer.base.texts import Message, capitalised, msg, sentence_of, sentences
 from designer.comparison.proposal.start import product_of
+from designer.comparison.questions.question import TO_CONFIRM_TITLE, OpenQuestion, QuestionTopic
 from designer.report.content import Block, Cell, Column, Paragraph, Table
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.price import price_sentence
 from designer.report.sections.story.storage_reason import storage_sentence
-from designer.report.sections.story.told_risks import ATTACK, ATTACK_KEY, MAIN_FAILURES
+from designer.report.sections.story.told_risks import ATTACK, ATTACK_KEY, MAIN_FAILURES, further_risks, other_tiers_text
 from designer.report.sections.story.variant_figures import VariantFigures, outcome_cell, targets_cell
 
 
@@ -52,6 +53,33 @@ def former_texts(advice: ClientAdvice) -> dict[str, Message]:
         texts[f"slides/risks/{ATTACK_KEY}"] = msg("{title}: {value}", title=capitalised(ATTACK), value=attack.sentence)
     if advice.ranking is not None and advice.ranking.depends_on is not None:
         texts["slides/decision/conditions"] = advice.ranking.depends_on
+    if other_tiers_text(advice.evidence.project, advice.chosen):
+        other_tiers = msg("The other tiers can be down for longer than stated here.")
+        texts["slides/risks/other-tiers"] = other_tiers
+        texts["summary/other-risks"] = sentences(*further_risks(advice.evidence.project, advice.chosen), other_tiers)
+    if advice.vendor_doubt:
+        texts |= _on_vendor_support(advice)
+    for question in advice.to_confirm:
+        texts[f"summary/question-{question.name}"] = sentences(question.title, question.client_text)
+    return texts
+
+
+def former_questions(questions: Sequence[OpenQuestion]) -> Message:
+    """Return the last slide's line on the open questions."""
+    asked = []
+    for question in questions:
+        asked.append(question.title)
+        if question.topic is QuestionTopic.STORAGE:
+            asked.append(question.client_text)
+    return msg("{field}: {reason}", field=TO_CONFIRM_TITLE, reason=sentences(*asked))
+
+
+def _on_vendor_support(advice: ClientAdvice) -> dict[str, Message]:
+    causes = [finding.message for finding in advice.chosen.unconfirmed_support]
+    doubt = sentences(*causes, advice.vendor_fallback)
+    texts = {"summary/vendor-support": doubt, "slides/decision/vendor-support": doubt}
+    if advice.ranking is None or advice.is_overruled:
+        texts["summary/decision"] = advice.approval_with(advice.chosen.vendor_conditions)
     return texts
 
 

@@ -140,4 +140,4 @@ def _to_confirm(advice: ClientAdvice) -> Iterator[Paragraph]:
     if doubt:
         yield Paragraph(doubt, label=msg("Will the vendor support it?"), name="vendor-support")
     for question in advice.to_confirm:
-        yield Paragraph(question.client_text, label=question.title, name=f"question-{question.name}")
+        yield Paragraph(question.client_text, label=question.client_title, name=f"question-{question.name}")

@@ -11,13 +11,14 @@ from designer.base.texts import Message, msg
 from designer.report.evidence import Evidence
 from designer.report.sections.control import watermark
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.slides.decision import decision_slide, risks_slide
+from designer.report.slides.decision import decision_slide
 from designer.report.slides.deck import Deck, Slide, SlideTopic
 from designer.report.slides.diagrams import design_slide, title_slide
 from designer.report.slides.films import failure_slide, migration_slide
 from designer.report.slides.frame import OWN_FRAME, SlideFrame
 from designer.report.slides.need import need_slide
 from designer.report.slides.options import options_slide
+from designer.report.slides.risks import risks_slide
 from designer.report.slides.scenarios import scenario_slide
 from designer.report.slides.typesetter import SlideTypesetter
 from designer.report.slides.wording import SlideWording

@@ -1,113 +1,124 @@
-"""The last two slides: the risks that the client accepts, and what the client is asked to approve."""
+"""The last slide: what the client is asked to approve.
 
+Two panels give the reason and the price. Below them, what the client gets stands beside the conditions. The request,
+if it says more than the title, and any error close the slide. The full sentences are in the speaker's notes.
+"""
+
+from collections.abc import Sequence
 from dataclasses import replace
+from math import ceil
 
-from designer.base.texts import msg
+from designer.assessment.conclusion import targets_sentence
+from designer.base.texts import msg, sentences
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
 from designer.report.content import Text
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.sections.story.implementation import phase_names
-from designer.report.sections.story.price import price_sentence
-from designer.report.sections.story.told_risks import (
-    ATTACK_KEY,
-    displaced_risks,
-    leading_risks,
-    offered_risks,
-    other_risks_text,
-)
-from designer.report.slides.deck import BODY_BOX, Slide, SlideText, SlideTopic
-from designer.report.slides.frame import DETAIL_SIZE
-from designer.report.slides.order_texts import decision_caveats
-from designer.report.slides.typesetter import SlideTypesetter
+from designer.report.sections.story.key_figures import cost_figure
+from designer.report.sections.story.price import price_sentence, printed_price
+from designer.report.slides.deck import PANEL_PADDING, Slide, SlideText, SlideTextBox, SlideTopic
+from designer.report.slides.frame import DETAIL_SIZE, NOTE_SIZE
+from designer.report.slides.order_texts import decision_caveats, equipment_texts
+from designer.report.slides.typesetter import SlideTypesetter, below, side_by_side
 from designer.report.slides.wording import SlideWording
 
-_RISKS = Rect(BODY_BOX.x, 116, BODY_BOX.width, 380)
-_ORDER = Rect(BODY_BOX.x, 116, BODY_BOX.width, 304)
-_PHASES = Rect(BODY_BOX.x, 432, BODY_BOX.width, 56)
-_WIDE_SPACE, _PHASE_GAP = 24.0, 10.0
-
-
-def risks_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTypesetter) -> Slide | None:
-    """The remedies and the lesser risks are left to the speaker's notes."""
-    project, chosen = advice.evidence.project, advice.chosen
-    paragraphs: list[SlideText] = []
-    reworded = [risk for risk in displaced_risks(project, chosen) if wording.is_reworded(f"risks/{risk.key}")]
-    for risk in (*leading_risks(project, chosen), *reworded):
-        lines = wording.lines(f"risks/{risk.key}")
-        paragraphs += [
-            replace(typesetter.heading(line), has_bullet=True, space_before=_WIDE_SPACE) for line in lines[:1]
-        ]
-        paragraphs += [replace(typesetter.aside(line), is_indented=True, space_before=4) for line in lines[1:]]
-    title = wording.title(SlideTopic.RISKS)
-    if title is None or not paragraphs:
-        return None
-    for line in wording.lines("risks/other-tiers"):
-        paragraphs.append(replace(typesetter.aside(line), space_before=_WIDE_SPACE))
-    risks = typesetter.area(typesetter.frame.placed(_RISKS), paragraphs)
-    return typesetter.slide(SlideTopic.RISKS, title, (risks,), _risk_notes(advice, wording))
-
-
-def _risk_notes(advice: ClientAdvice, wording: SlideWording) -> list[Text]:
-    project, chosen = advice.evidence.project, advice.chosen
-    passage_by_key = {risk.key: f"summary/{risk.passage}" for risk in offered_risks(project, chosen)}
-    notes: list[Text] = []
-    for offered in leading_risks(project, chosen):
-        if offered.is_own:
-            notes += [offered.label, *wording.as_in_document(passage_by_key[offered.key], offered.text)]
-    for risk in chosen.risks:
-        if not risk.is_repetition:
-            notes += wording.as_in_document(passage_by_key[risk.key], risk.sentence)
-    if chosen.attack:
-        notes += wording.as_in_document(passage_by_key[ATTACK_KEY], chosen.attack.explanation)
-    elif chosen.link_need:
-        notes.append(msg("Replication is not a backup: a deletion or ransomware reaches every copy."))
-    remarks = other_risks_text(project, chosen)
-    return notes + wording.as_in_document("summary/other-risks", remarks)
+_REASON_SIZE, _PRICE_SIZE = 20.0, 30.0
+_GAP = 20.0
+_PANELS_SHARE, _CLOSING_SHARE = 0.28, 0.3
+"""The share of the slide's body that the panels take, and the most that the closing lines may take."""
 
 
 def decision_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTypesetter) -> Slide | None:
     title = wording.title(SlideTopic.DECISION)
     if title is None:
         return None
+    body = typesetter.frame.body
     request = wording.as_in_document("summary/decision", advice.request)
-    paragraphs = _decision_paragraphs(advice, wording, request, typesetter)
-    room = typesetter.frame.placed(_ORDER)
-    is_too_long = typesetter.least_height(paragraphs, room.width) > room.height
+    is_said_by_title = request == [advice.plain_approval]
+    closing = _closing([] if is_said_by_title else request, wording, typesetter)
+    most_closing_height = _CLOSING_SHARE * body.height
+    is_too_long = typesetter.least_height(closing, body.width) > most_closing_height
     if is_too_long:
         # Half a decision can mean its opposite, so it is given whole or not at all.
         pointer = msg("The summary of the design document has the decision and its conditions.")
-        paragraphs = _decision_paragraphs(advice, wording, [pointer], typesetter)
-    names = phase_names(advice.chosen.design)
-    phases = [(typesetter.heading(name, DETAIL_SIZE, Role.PRIMARY),) for name in names]
-    steps = typesetter.panels(typesetter.frame.placed(_PHASES), _PHASE_GAP, phases)
+        closing = _closing([pointer], wording, typesetter)
+    closing_height = min(ceil(typesetter.height(closing, body.width)), most_closing_height)
+
+    top = replace(body, height=_PANELS_SHARE * body.height)
+    middle = below(top, body, _GAP)
+    if closing:
+        middle = replace(middle, height=middle.height - closing_height - PANEL_PADDING)
+    parts = _panels(top, (_reason(advice, wording, typesetter), _price(advice, wording, typesetter)), typesetter)
+    parts += typesetter.columns(middle, _GAP, _lists(wording, typesetter))
+    if closing:
+        parts.append(typesetter.area(below(middle, body, PANEL_PADDING), closing))
+    slide = typesetter.slide(SlideTopic.DECISION, title, parts, _notes(advice, wording, request))
+    return replace(slide, is_overfull=slide.is_overfull or is_too_long)
+
+
+def _reason(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTypesetter) -> list[SlideText]:
+    """The architect's wording of the reason on the slide on the options, or else in the summary, holds here too."""
+    if advice.ranking is None:
+        lines = wording.as_in_document("summary/reasons", targets_sentence(advice.chosen))
+    elif advice.is_overruled:
+        own_reason = advice.own_text(advice.evidence.project.recommendation_reason)
+        needs_targets = not own_reason or not advice.chosen.meets_targets
+        reason = sentences(
+            msg("{name}", name=own_reason) if own_reason else None,
+            targets_sentence(advice.chosen) if needs_targets else None,
+        )
+        lines = wording.as_in_document("slides/options/own-reasons", reason)
+    else:
+        lines = wording.as_in_document("slides/options/reasons", advice.ranking.client_reason)
+    return [typesetter.heading(line, _REASON_SIZE) for line in lines]
+
+
+def _price(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTypesetter) -> list[SlideText]:
+    price = printed_price(advice.evidence)
+    if price is None or wording.has_own_text("summary/price"):
+        lines = wording.as_in_document("summary/price", price_sentence(advice.evidence))
+        return [typesetter.body(line, _REASON_SIZE) for line in lines]
+    cost = cost_figure(price)
+    meaning = replace(typesetter.aside(cost.meaning, NOTE_SIZE), space_before=4)
+    return [typesetter.heading(cost.figure, _PRICE_SIZE, Role.PRIMARY), meaning]
+
+
+def _panels(row: Rect, contents: Sequence[list[SlideText]], typesetter: SlideTypesetter) -> list[SlideTextBox]:
+    """A panel whose text is hidden leaves its room to the other."""
+    shown = [paragraphs for paragraphs in contents if paragraphs]
+    if not shown:
+        return []
+    boxes = side_by_side(row, len(shown), _GAP)
+    return [typesetter.panel(box, paragraphs) for box, paragraphs in zip(boxes, shown, strict=True)]
+
+
+def _lists(wording: SlideWording, typesetter: SlideTypesetter) -> list[list[SlideText]]:
+    equipment = [typesetter.bullet(line) for line in wording.lines("decision/equipment")]
+    equipment += [typesetter.aside(line, NOTE_SIZE) for line in wording.lines("decision/left-out")]
+    conditions: list[SlideText] = []
+    for name in ("decision/conditions", "decision/vendor-support", "decision/to-confirm"):
+        conditions += [typesetter.bullet(line) for line in wording.lines(name)]
+    lists = []
+    for heading, paragraphs in ((msg("What you get"), equipment), (msg("Conditions"), conditions)):
+        if paragraphs:
+            lists.append([typesetter.heading(heading, _REASON_SIZE, Role.PRIMARY), *paragraphs])
+    return lists
+
+
+def _closing(request: Sequence[Text], wording: SlideWording, typesetter: SlideTypesetter) -> list[SlideText]:
+    paragraphs = [replace(typesetter.heading(line, DETAIL_SIZE), space_before=4) for line in request]
+    caveats = [typesetter.aside(line) for line in wording.lines("decision/caveats")]
+    return paragraphs + [replace(caveat, role=Role.FAILED, space_before=4) for caveat in caveats]
+
+
+def _notes(advice: ClientAdvice, wording: SlideWording, request: Sequence[Text]) -> list[Text]:
     notes = [*wording.as_in_document("summary/recommendation", advice.recommendation), *request]
+    notes += wording.as_in_document("summary/price", price_sentence(advice.evidence))
+    if not wording.has_own_text("slides/decision/equipment"):
+        notes += equipment_texts(advice.chosen)
+    notes += wording.as_in_document("summary/vendor-support", advice.vendor_doubt)
     for question in advice.to_confirm:
         notes += wording.as_in_document(f"summary/question-{question.name}", question.client_paragraph)
     for caveat in decision_caveats(advice):
         notes += wording.as_in_document("summary/reasons", caveat)
-    slide = typesetter.slide(SlideTopic.DECISION, title, (typesetter.area(room, paragraphs), *steps), notes)
-    return replace(slide, is_overfull=slide.is_overfull or is_too_long)
-
-
-def _decision_paragraphs(
-    advice: ClientAdvice, wording: SlideWording, request: list[Text], typesetter: SlideTypesetter
-) -> list[SlideText]:
-    """Say what is bought, what else the design depends on, what it costs, and what is asked."""
-    order = [
-        *wording.lines("decision/equipment"),
-        *wording.lines("decision/conditions"),
-        *wording.lines("decision/vendor-support"),
-        *wording.as_in_document("summary/price", price_sentence(advice.evidence)),
-        *wording.lines("decision/left-out"),
-        *wording.lines("decision/to-confirm"),
-    ]
-    paragraphs = [typesetter.bullet(text) for text in order]
-    if request != [advice.plain_approval]:  # which the title says
-        for number, line in enumerate(request):
-            paragraphs.append(
-                replace(typesetter.heading(line, DETAIL_SIZE + 2), space_before=4 if number else _WIDE_SPACE)
-            )
-    return paragraphs + [
-        replace(typesetter.aside(line), role=Role.FAILED) for line in wording.lines("decision/caveats")
-    ]
+    return notes

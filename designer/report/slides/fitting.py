@@ -55,14 +55,20 @@ def text_height(paragraphs: Sequence[SlideText], width: float, ruler: TextRuler)
 
 
 def fitted_text(area: SlideTextBox, ruler: TextRuler) -> SlideTextBox:
-    box = text_box(area)
+    return fitted_texts((area,), ruler)[0]
+
+
+def fitted_texts(areas: Sequence[SlideTextBox], ruler: TextRuler) -> list[SlideTextBox]:
+    """Shrink the texts alike, until each fits its box."""
     for share, least_size in _shrink_steps():
-        paragraphs = [_shrunk(paragraph, share, least_size) for paragraph in area.paragraphs]
+        shrunk = []
+        for area in areas:
+            paragraphs = tuple(_shrunk(paragraph, share, least_size) for paragraph in area.paragraphs)
+            shrunk.append(replace(area, paragraphs=paragraphs))
         may_break_words = share <= _SHRINK_STEPS[-1]
-        words_fit = may_break_words or all(_words_fit(paragraph, box.width, ruler) for paragraph in paragraphs)
-        if words_fit and text_height(paragraphs, box.width, ruler) <= box.height:
+        if all(_fits(area, ruler, may_break_words=may_break_words) for area in shrunk):
             break
-    return replace(area, paragraphs=tuple(paragraphs))
+    return shrunk
 
 
 def fitted_in(
@@ -109,6 +115,12 @@ def _shrink_steps() -> Iterator[tuple[float, int]]:
         yield share, READABLE_SIZE
     for size in range(READABLE_SIZE, 0, -1):
         yield 0.5 * size / READABLE_SIZE, size
+
+
+def _fits(area: SlideTextBox, ruler: TextRuler, *, may_break_words: bool) -> bool:
+    box = text_box(area)
+    words_fit = may_break_words or all(_words_fit(paragraph, box.width, ruler) for paragraph in area.paragraphs)
+    return words_fit and text_height(area.paragraphs, box.width, ruler) <= box.height
 
 
 def _words_fit(paragraph: SlideText, width: float, ruler: TextRuler) -> bool:

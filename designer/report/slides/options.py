@@ -10,8 +10,9 @@ from designer.base.texts import msg, sentences
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.lettering import Lettering
-from designer.report.content import Cell, Tone
+from designer.report.content import Cell, Text, Tone
 from designer.report.sections.story.advice import ClientAdvice, step_name
+from designer.report.sections.story.headlines import wins_on_cost_alone
 from designer.report.sections.story.storage_reason import storage_reason
 from designer.report.sections.story.variant_figures import VariantFigures, outcome_cell, targets_cell
 from designer.report.sections.variants import alt_text
@@ -45,7 +46,7 @@ def options_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
     chosen_column = 1 + [variant.design.id for variant in variants].index(advice.chosen.design.id)
 
     # Long labels make the table taller, but it must leave room for the deciding sentence.
-    remarks = [typesetter.body(line, _TEXT_SIZE) for line in wording.lines("options/reasons")]
+    remarks = [typesetter.body(line, _TEXT_SIZE) for line in _reasons(advice, wording)]
     asides = (*wording.lines("options/caveats"), *wording.lines("options/omitted"))
     remarks += [typesetter.aside(line, _NOTE_SIZE) for line in asides]
     reserved_height = ceil(typesetter.least_height(remarks, body.width)) + _GAP
@@ -69,6 +70,15 @@ def options_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
     notes += wording.as_in_document("summary/variants/note", sentences(figures.legend, *figures.notes))
     notes += wording.as_in_document("variants/why-storage", storage_reason(advice.evidence))
     return typesetter.slide(SlideTopic.OPTIONS, headline, (table, *miniatures, *texts), notes)
+
+
+def _reasons(advice: ClientAdvice, wording: SlideWording) -> list[Text]:
+    """Leave out a deciding sentence that only repeats the title. The last slide has it in any case."""
+    has_caveats = bool(advice.chosen.errors or advice.ranking_caveats)
+    is_worded = wording.has_own_text("slides/options/title") or wording.has_own_text("slides/options/reasons")
+    if wins_on_cost_alone(advice.evidence) and not has_caveats and not is_worded:
+        return []
+    return wording.lines("options/reasons")
 
 
 def _rows(figures: VariantFigures, variants: Sequence[Assessment]) -> list[list[Cell]]:

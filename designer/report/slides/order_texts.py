@@ -10,10 +10,11 @@ from designer.assessment.hardware import ServerLot
 from designer.backup.plan import backup_plan
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n
-from designer.base.units import gib_text, memory_text
+from designer.base.units import gib_text, memory_text, rate_text
 from designer.comparison.proposal.start import product_of
 from designer.costs.bill import excluded_text
 from designer.costs.parts import listed_parts
+from designer.model.design import Design
 from designer.planning.sizing.distance import is_own_fibre
 from designer.report.left_out import bill_has_own_items, further_needs
 from designer.report.sections.hld.circuits import backup_line_text, circuit_orders, circuits_text
@@ -23,32 +24,35 @@ from designer.report.sections.story.storage_reason import storage_text
 _MOST_LEFT_OUT = 3
 
 
-def equipment_texts(chosen: Assessment) -> Iterator[Message]:
-    """Name the large items; the document has the bill."""
+def equipment_items(chosen: Assessment) -> Iterator[Message]:
+    """List the large items in a few words each; the document has the bill."""
     design = chosen.design
-    servers = [_servers_text(lot) for lot in chosen.hardware.lots]
-    capacities = Counter(ordered_gib(design, array) for array in design.arrays)
-    arrays = [
-        msg_n("{n} array ({size})", "{n} arrays ({size} each)", count, size=gib_text(gib))
-        for gib, count in capacities.items()
-    ]
-    items = [*servers, *arrays]
-    if plan := backup_plan(design):
-        items.append(msg_n("{n} backup repository", "{n} backup repositories", len(plan.repositories)))
-    yield msg("The design has {items}.", items=tuple(items))
+    for items in (_servers(chosen), _storage(design)):
+        if items:
+            yield msg("{items}", items=items)
+    if circuits := _circuits(design):
+        medium = msg("Own fibre") if is_own_fibre(design) else msg("Circuits")
+        yield msg("{field}: {reason}", field=medium, reason=circuits)
+    plan = backup_plan(design)
+    if plan and plan.has_outside_copy and not plan.policy.owned:
+        yield msg("A line of {rate} for the backup copy", rate=rate_text(plan.link_mbit))
+    yield from _owned_note(design)
+
+
+def equipment_texts(chosen: Assessment) -> Iterator[Message]:
+    """Tell the same in sentences, for the speaker. Release 0.8 had these on the slide, so do not reword them."""
+    design = chosen.design
+    yield msg("The design has {items}.", items=(*_servers(chosen), *_storage(design)))
     if product := product_of(design):
         yield storage_text(design, product)
-    to_order = [order for order in circuit_orders(design) if not order.owned]
-    alike = group_by(to_order, lambda order: (order.kind, order.rate_mbit))
-    if circuits := tuple(circuits_text(orders) for orders in alike.values()):
+    if circuits := _circuits(design):
         if is_own_fibre(design):
             yield msg("On your own fibre it needs {circuits}.", circuits=circuits)
         else:
             yield msg("From the carrier it needs {circuits}.", circuits=circuits)
     if line := backup_line_text(design):
         yield line
-    if any(part.owned for part in listed_parts(design)):
-        yield msg("Equipment that you already own is not in the price.")
+    yield from _owned_note(design)
 
 
 def left_out_texts(chosen: Assessment) -> tuple[Message, ...]:
@@ -63,6 +67,31 @@ def left_out_texts(chosen: Assessment) -> tuple[Message, ...]:
 
 def decision_caveats(advice: ClientAdvice) -> tuple[Message, ...]:
     return advice.design_caveats or tuple(filter(None, (open_errors_text((advice.chosen,)),)))
+
+
+def _servers(chosen: Assessment) -> tuple[Message, ...]:
+    return tuple(_servers_text(lot) for lot in chosen.hardware.lots)
+
+
+def _storage(design: Design) -> tuple[Message, ...]:
+    items = []
+    capacities = Counter(ordered_gib(design, array) for array in design.arrays)
+    for gib, count in capacities.items():
+        items.append(msg_n("{n} array ({size})", "{n} arrays ({size} each)", count, size=gib_text(gib)))
+    if plan := backup_plan(design):
+        items.append(msg_n("{n} backup repository", "{n} backup repositories", len(plan.repositories)))
+    return tuple(items)
+
+
+def _circuits(design: Design) -> tuple[Message, ...]:
+    to_order = [order for order in circuit_orders(design) if not order.owned]
+    alike = group_by(to_order, lambda order: (order.kind, order.rate_mbit))
+    return tuple(circuits_text(orders) for orders in alike.values())
+
+
+def _owned_note(design: Design) -> Iterator[Message]:
+    if any(part.owned for part in listed_parts(design)):
+        yield msg("Equipment that you already own is not in the price.")
 
 
 def _servers_text(lot: ServerLot) -> Message:

@@ -23,6 +23,7 @@ from designer.report.slides.fitting import (
     fitted_in,
     fitted_table,
     fitted_text,
+    fitted_texts,
     least_text_height,
     text_height,
 )
@@ -59,7 +60,7 @@ class SlideTypesetter:
         return SlideText(self.line(text), size, Role.DIM, space_before=size / 2)
 
     def bullet(self, text: Text) -> SlideText:
-        return SlideText(self.line(text), BODY_SIZE, space_before=BODY_SIZE / 2, has_bullet=True)
+        return SlideText(self.line(text), DETAIL_SIZE, space_before=DETAIL_SIZE / 2, has_bullet=True)
 
     def cell(self, cell: Cell, size: float) -> SlideText:
         return SlideText(self.line(cell.text), size, _ROLE_BY_TONE.get(cell.tone, Role.TEXT), cell.strong)
@@ -80,12 +81,23 @@ class SlideTypesetter:
         heading = SlideText(self.line(text), place.size, is_bold=place.is_bold)
         return fitted_in(place, (heading,), self.ruler, anchor)
 
+    def panel(self, box: Rect, paragraphs: Iterable[SlideText]) -> SlideTextBox:
+        panel = SlideTextBox(box, tuple(paragraphs), VerticalAnchor.MIDDLE, is_centred=True, fill=Role.PRIMARY_TINT)
+        return fitted_text(panel, self._body_ruler)
+
+    def columns(self, row: Rect, gap: float, contents: Sequence[Sequence[SlideText]]) -> list[SlideTextBox]:
+        """Return a row of equal columns. All shrink as much as the fullest."""
+        if not contents:
+            return []
+        boxes = side_by_side(row, len(contents), gap)
+        columns = [SlideTextBox(box, tuple(paragraphs)) for box, paragraphs in zip(boxes, contents, strict=True)]
+        return fitted_texts(columns, self._body_ruler)
+
     def panels(self, row: Rect, gap: float, contents: Sequence[Sequence[SlideText]]) -> list[SlideTextBox]:
         """Return a row of equal panels, each with as many paragraphs. All take the sizes that the fullest needs."""
         panels = []
         for box, paragraphs in zip(side_by_side(row, len(contents), gap), contents, strict=True):
-            panel = SlideTextBox(box, tuple(paragraphs), VerticalAnchor.MIDDLE, is_centred=True, fill=Role.PRIMARY_TINT)
-            panels.append(fitted_text(panel, self._body_ruler))
+            panels.append(self.panel(box, paragraphs))
         fullest = min(panels, key=lambda panel: panel.paragraphs[0].size)
         return [_sized_like(panel, fullest) for panel in panels]
 

@@ -183,6 +183,6 @@ def test_a_lone_node_that_carries_the_replication_is_told_with_what_it_risks(pro
     evidence = evidence_of(build(replace(blueprint, no_votes=("p2",))))
     chapter = text_of(outages_chapter(evidence))
 
-    assert ("whenever S1 is down" in str(told_risks(evidence.chosen.assessment).remarks)) == is_exposed
+    assert ("whenever S1 is down" in " ".join(map(str, told_risks(evidence.chosen.assessment).further))) == is_exposed
     assert ("whenever S1 is down" in chapter) == is_exposed
     assert ("recent writes, if the site is destroyed" in chapter) == is_exposed

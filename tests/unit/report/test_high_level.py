@@ -113,7 +113,7 @@ def test_security_follows_the_windows_version_and_the_witness():
     current = text_of(security_section(build(Blueprint(2, 2, WitnessPlace.CLOUD, era=Era.W2025))))
     old = text_of(security_section(SMALL))
 
-    assert all(word in current and word not in old for word in ("is encrypted for each VM", "access key"))
+    assert all(word in current and word not in old for word in ("is set to encrypt its live migration", "access key"))
     assert "cannot encrypt" in old
 
 

@@ -56,8 +56,8 @@ def text_of(block):
 
 def last_slide_text(evidence):
     advice = ClientAdvice(evidence)
-    area = decision_slide(advice, SlideWording(advice), TYPESETTER).parts[0]
-    return " ".join(paragraph.text for paragraph in area.paragraphs)
+    areas = decision_slide(advice, SlideWording(advice), TYPESETTER).parts
+    return " ".join(paragraph.text for area in areas for paragraph in area.paragraphs)
 
 
 @pytest.mark.every_case

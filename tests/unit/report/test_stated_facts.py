@@ -74,7 +74,7 @@ def test_the_capacity_table_has_the_sums_of_today_and_after_growth():
 
     assert ["2", "64.9", "32.4", "50.0 %", "48.7", "25.0 %", "at least 10 %"] in table
     assert ["2", "8", "16", "2", "24", "3", "at most 3"] in table
-    assert ["", "1,600", "800", "50.0 %", "1,200", "75.0 %", "at most 100 %"] in table
+    assert ["", "1,600", "800", "50.0 %", "1,200", "75.0 %", "within capacity"] in table
 
 
 @pytest.mark.parametrize(("stored", "growths"), [([], ["none planned"]), ([20], [])])

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from math import ceil, inf
 
+from designer.analysis.rules.backup import PROTECT_A_BACKUP
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.ransomware import RANSOMWARE, Attack
@@ -75,6 +76,7 @@ def _protection(plan: BackupPlan) -> Iterator[Message]:
         )
     if not policy.survives_ransomware:
         yield msg("No backup is immutable or offline, so ransomware can destroy them all.")
+        yield PROTECT_A_BACKUP
 
 
 def _topics(design: Design, plan: BackupPlan) -> Iterator[Topic]:

@@ -15,7 +15,7 @@ def current_state_chapter(evidence: Evidence) -> Section | None:
     inventory = current_state_section(estate, removed_since_issue(evidence))
     blocks: list[Block] = list(inventory.blocks) if inventory else []
     if inventory and estate and estate.source != HYPER_V:
-        text = msg("Converting VMs from VMware or another platform to Hyper-V is a separate job, outside this design.")
+        text = msg("VMs from VMware or another platform are converted as they move; the tool is yet to be chosen.")
         blocks.append(Paragraph(text, name="conversion"))
     rows = [(finding.message, finding.remedy) for rule in MOVE_RULES for finding in rule.findings(design)]
     rows += [(excess.message, excess.remedy) for excess in too_large_for_hosts(design)]

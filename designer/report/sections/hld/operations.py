@@ -120,7 +120,7 @@ def _migration_exposure(design: Design) -> Message:
     if 2 not in generations or not any(map(encrypts_migrations, each_cluster(design))):
         return msg("Live migration is not encrypted, so it needs an isolated or encrypted network.")
     return sentences(
-        msg("Live migration is encrypted for each VM, unless the link itself is encrypted."),
+        msg("Each VM is set to encrypt its live migration. Encrypted links would make that unnecessary."),
         msg("Generation 1 VMs are the exception, and need a private or encrypted link.") if 1 in generations else None,
     )
 

@@ -4,7 +4,7 @@ The documented variant is the architect's choice, or else the one that ranks fir
 Compare's own.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from designer.analysis.lookups import oldest_era
 from designer.analysis.rules.products import figures_note
@@ -191,16 +191,20 @@ class ClientAdvice:
 
     @property
     def vendor_doubt(self) -> Message | None:
-        """Why a vendor must confirm its support, and which variant is left if it does not."""
+        """Why a vendor must confirm its support, what to do, and what is left if it does not."""
         causes = [finding.message for finding in self.chosen.unconfirmed_support]
         if not causes:
             return None
+        return sentences(*causes, msg("Get it confirmed in writing."), self.vendor_fallback)
+
+    @property
+    def vendor_fallback(self) -> Message:
         variants = [variant.assessment for variant in self.evidence.designs] if self.evidence.is_comparison else []
         sound = [each for each in variants if can_be_ranked(each) and each.meets_targets and not each.errors]
         supported = ranked([variant for variant in sound if not variant.unconfirmed_support])
         if not supported:
-            return sentences(*causes, msg("If the vendor declines, the design must change."))
-        return sentences(*causes, msg("If the vendor declines, {label} is next.", label=supported[0].design.label))
+            return msg("If the vendor declines, the design must change.")
+        return msg("If the vendor declines, {label} is next.", label=supported[0].design.label)
 
     @property
     def ranking_caveats(self) -> tuple[Message, ...]:
@@ -237,6 +241,9 @@ class ClientAdvice:
 
     @property
     def approval(self) -> Message:
+        return self.approval_with(())
+
+    def approval_with(self, conditions: Sequence[Message]) -> Message:
         """The document describes the variant without the suggested change, so only that can be approved."""
         label, missed = self.chosen.design.label, len(self.chosen.missed_targets)
         if not self.chosen.design.vms:
@@ -246,8 +253,7 @@ class ClientAdvice:
             parts = [msg("Approve variant {label}, provided that quotations confirm the ranking.", label=label)]
         else:
             parts = [self.plain_approval]
-        if self.ranking is None or self.is_overruled:  # otherwise the ranking's conditions have them
-            parts += self.chosen.vendor_conditions
+        parts += conditions
         if missed:
             parts.append(msg_n("Accept that it misses {n} target.", "Accept that it misses {n} targets.", missed))
         if self.suggestion is not None:

@@ -4,19 +4,23 @@ Each is a conclusion, such as "If Praha is lost, all VMs keep running", and has 
 figures from the assessment, as Compare does. It is None where the design has nothing to conclude.
 """
 
+from math import inf
+
 from designer.assessment.assess import Assessment
 from designer.assessment.by_architecture import failure_words_of
-from designer.assessment.effect import Effect
+from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
 from designer.assessment.main_failures import failure_clause, telling_failure
+from designer.assessment.recovery_texts import outage_cell
 from designer.base.texts import Message, capitalised, msg, msg_in, msg_n
-from designer.base.units import duration_text, microseconds
+from designer.base.units import duration_text, microseconds, rounded_s
 from designer.comparison.ranking.common_targets import have_different_targets
 from designer.comparison.ranking.order import difference_of, missed_counts
 from designer.engine.kernel.timeline import RunOutcome
 from designer.model.design import Design
 from designer.model.policy import FailureCase
+from designer.model.site import Site
 from designer.model.tiers import ranked_tiers, tier_of, tier_targets
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
@@ -78,12 +82,24 @@ def options_headline(evidence: Evidence) -> Message | None:
     if not sound:
         return msg("Of these variants, only {label} meets every target", label=label)
     tied = [rival for rival in rivals if rival.design.id in ranking.tied_with]
-    if not tied and all(difference_of(rival, chosen).amount > 0 for rival in sound):
+    if wins_on_cost_alone(evidence):
         return msg("{label} is the least costly of these variants to meet every target", label=label)
     if tied and all(difference_of(rival, chosen).is_close for rival in tied):
         labels = tuple(rival.design.label for rival in tied)
         return msg("{label} meets every target, at about the cost of {tied}", label=label, tied=labels)
     return msg("{label} meets every target and ranks first", label=label)
+
+
+def wins_on_cost_alone(evidence: Evidence) -> bool:
+    """Whether other variants meet the same targets as the documented one, and each of them clearly costs more."""
+    ranking, chosen = evidence.compared.recommendation, evidence.chosen.assessment
+    if ranking is None or ranking.design != chosen.design.id or ranking.tied_with or not chosen.meets_targets:
+        return False
+    if have_different_targets(variant.design for variant in evidence.designs):
+        return False
+    rivals = [variant.assessment for variant in evidence.designs if variant.design.id != chosen.design.id]
+    sound = [rival for rival in rivals if rival.meets_targets]
+    return bool(sound) and all(difference_of(rival, chosen).amount > 0 for rival in sound)
 
 
 def is_closest_to_targets(evidence: Evidence) -> bool:
@@ -118,7 +134,27 @@ def failure_headline(assessment: Assessment) -> Message | None:
     design, effect = assessment.design, telling_failure(assessment)
     if effect is None:
         return None
-    return msg("{condition}, {what}", condition=_condition(effect, design), what=failure_clause(design, effect))
+    headline = msg("{condition}, {what}", condition=_condition(effect, design), what=failure_clause(design, effect))
+    if longer := _longer_site_outage(assessment, effect):
+        return msg("{value} ({origin})", value=headline, origin=longer)
+    return headline
+
+
+def _longer_site_outage(assessment: Assessment, told: Effect) -> Message | None:
+    """Give the time of the summary and of Compare, where that is for the other site than the told one.
+
+    The told site is the one whose loss leaves VMs off, but more VMs may have to restart after the other's.
+    """
+    design, worst = assessment.design, assessment.singles.worst_case(FailureKind.SITE)
+    if worst is None or told not in worst.effects:
+        return None
+    slowest = max(worst.effects, key=lambda effect: effect.rto_s)
+    site = _lost_site(slowest, design)
+    if site is None or slowest.rto_s == inf or rounded_s(slowest.rto_s) <= rounded_s(told.rto_s):
+        return None
+    time = outage_cell(WorstCase((slowest,)).recovery)
+    of_site = msg("{time} of downtime if {site} is lost", time=time, site=site.name)
+    return worded_for(SiteText(of_site, msg("{time} of downtime if the other rack is lost", time=time)), design)
 
 
 def risks_headline(assessment: Assessment) -> Message:
@@ -141,8 +177,12 @@ def decision_headline(design: Design) -> Message:
     return msg("We ask you to approve {label}", label=design.label)
 
 
+def _lost_site(effect: Effect, design: Design) -> Site | None:
+    return next((site for site in design.sites if effect.event == f"site:{site.id}"), None)
+
+
 def _condition(effect: Effect, design: Design) -> Message:
-    site = next((site for site in design.sites if effect.event == f"site:{site.id}"), None)
+    site = _lost_site(effect, design)
     if site is None:
         return msg("If a server fails")
     named = msg_in("headline", "If {site} is lost", site=site.name)

@@ -52,21 +52,12 @@ class ImplementationPhase:
     exit_criteria: Message
 
 
-def phase_names(design: Design) -> tuple[Message, ...]:
-    """Return the names in their order. A design without nodes has no phases, and one without VMs has no move."""
-    if not design.nodes:
-        return ()
-    if any(vm.is_vm for vm in design.vms):
-        return _ORDER, _BUILD, _TEST, _MOVE, _HAND_OVER
-    return _ORDER, _BUILD, _TEST, _HAND_OVER
-
-
 def phases(design: Design, migration: Timeline | None) -> tuple[ImplementationPhase, ...]:
     """Return the phases with their content, which takes the time of writing the runbook's Build.
 
     ``migration`` is the run of the document's typical live migration, if there is one.
     """
-    names = phase_names(design)
+    names = _phase_names(design)
     if not names:
         return ()
     building = tuple(procedures_of(design, dialect_of(design)).building())
@@ -77,6 +68,15 @@ def phases(design: Design, migration: Timeline | None) -> tuple[ImplementationPh
 def reuses_equipment(design: Design) -> bool:
     """Whether the client already owns a server or an array of the design, which may run VMs today."""
     return any(node.owned for node in design.nodes) or any(array.owned for array in design.arrays)
+
+
+def _phase_names(design: Design) -> tuple[Message, ...]:
+    """Return the names in their order. A design without nodes has no phases, and one without VMs has no move."""
+    if not design.nodes:
+        return ()
+    if any(vm.is_vm for vm in design.vms):
+        return _ORDER, _BUILD, _TEST, _MOVE, _HAND_OVER
+    return _ORDER, _BUILD, _TEST, _HAND_OVER
 
 
 def _order(design: Design) -> ImplementationPhase:

@@ -157,6 +157,19 @@ def outcomes_text(chosen: Assessment, *, with_improvements: bool) -> Message | N
     return sentences(*texts) if texts else None
 
 
+def restored_tiers_text(chosen: Assessment) -> Message | None:
+    """Tell only of the lesser tiers that are restored from backup, with their outage and their loss of data."""
+    told = None if chosen.idle_count else _main_failure(chosen)
+    if told is None:
+        return None
+    design = chosen.design
+    clauses = [line.clause(design) for line in told.others if line.recovery.needs_backup]
+    if not clauses:
+        return None
+    first = msg("If {cause}, {what}.", cause=_cause(design, told.worst), what=clauses[0])
+    return sentences(first, *map(sentence_of, clauses[1:]))
+
+
 def _main_failure(chosen: Assessment) -> _ToldFailure | None:
     """Return the loss of a site if the design has two or must survive it, and otherwise the failure of a server."""
     design = chosen.design

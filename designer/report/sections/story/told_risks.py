@@ -7,6 +7,7 @@ a loss of data or a single failure. The architect may choose others instead, als
 from collections.abc import Sequence
 from math import inf
 
+from designer.analysis.rules.backup import PROTECT_A_BACKUP
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.ransomware import Attack
@@ -31,8 +32,10 @@ _MOST_RISKS = 3
 
 @record
 class ToldRisks:
+    """``further`` names the risks that are not told in full."""
+
     risks: tuple[Risk, ...]
-    remarks: Message | None
+    further: tuple[Message, ...]
 
 
 @record
@@ -72,9 +75,7 @@ def told_risks(assessment: Assessment, chosen_keys: Sequence[str] | None = None)
     remarks += [msg("VMs also stay down if {cause}.", cause=risk.cause) for risk in singles if not risk.data_rank]
     if exposure := lone_replicators_text(assessment.design, assessment.singles.of()):
         remarks.append(exposure)
-    if other_tiers := _other_tiers_remark(told):
-        remarks.append(other_tiers)
-    return ToldRisks(told, sentences(*remarks) if remarks else None)
+    return ToldRisks(told, tuple(remarks))
 
 
 def leading_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]:
@@ -99,12 +100,20 @@ def displaced_risks(project: Project, assessment: Assessment) -> list[OfferedRis
 
 def other_risks_text(project: Project, assessment: Assessment) -> Message | None:
     """Name the losses of data and the single failures that do not lead."""
-    return told_risks(assessment, _keys_with_passage(project, assessment)).remarks
+    further, other_tiers = further_risks(project, assessment), other_tiers_text(project, assessment)
+    return sentences(*further, other_tiers) if further or other_tiers else None
+
+
+def further_risks(project: Project, assessment: Assessment) -> tuple[Message, ...]:
+    return told_risks(assessment, _keys_with_passage(project, assessment)).further
 
 
 def other_tiers_text(project: Project, assessment: Assessment) -> Message | None:
     """Return the last sentence of ``other_risks_text``, without which the lesser tiers would seem to be spared."""
-    return _other_tiers_remark(told_risks(assessment, _keys_with_passage(project, assessment)).risks)
+    told = told_risks(assessment, _keys_with_passage(project, assessment)).risks
+    if any(risk.other_tiers for risk in told):
+        return msg("In each of these failures, less critical VMs can be down for longer.")
+    return None
 
 
 def offered_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]:
@@ -150,12 +159,6 @@ def _keys_with_passage(project: Project, assessment: Assessment) -> list[str]:
     return [risk.key for risk in (*leading_risks(project, assessment), *displaced_risks(project, assessment))]
 
 
-def _other_tiers_remark(told: Sequence[Risk]) -> Message | None:
-    if any(risk.other_tiers for risk in told):
-        return msg("The other tiers can be down for longer than stated here.")
-    return None
-
-
 def _of_design(risk: Risk) -> OfferedRisk:
     improvement = risk.advice if risk.needs_redesign else None  # the chapter on failures has the precautions
     return OfferedRisk(
@@ -178,6 +181,8 @@ def _of_attack(attack: Attack) -> OfferedRisk:
         )
     elif attack.source:
         text = sentences(text, msg("Changes since the last clean backup are lost."))
+    else:
+        text = sentences(text, PROTECT_A_BACKUP)
     return OfferedRisk(ATTACK_KEY, capitalised(ATTACK), text, sentence_of(ATTACK), text, loses_data=True)
 
 

@@ -31,6 +31,7 @@ from designer.report.sections.summary import summary_section
 from designer.report.slides.compose import build_deck
 from designer.report.slides.deck import SlideTable, SlideTextBox, SlideTopic
 from tests.support.designs import changed_all
+from tests.support.documented_projects import evidence_of
 from tests.support.shipped import compared, gathered, sample_project
 
 SAMPLES = ["three-variants", *(pytest.param(it, marks=pytest.mark.slow) for it in ("stretch-or-replicate", "article"))]
@@ -74,7 +75,11 @@ def test_slides_summary_and_compare_recommend_the_same_variant_for_the_same_reas
     assert slides[SlideTopic.DECISION].headline == f"We ask you to approve {label}"
     assert plain(ranking.client_reason) in summary
     assert plain(ranking.deciding).startswith(plain(ranking.client_reason).removesuffix("."))
-    assert plain(ranking.deciding) in body(slides[SlideTopic.OPTIONS])
+    assert body(slides[SlideTopic.DECISION]).startswith(plain(ranking.client_reason))
+    is_said_by_title = (
+        "least costly" in slides[SlideTopic.OPTIONS].headline and not gathered(name).chosen.assessment.errors
+    )
+    assert (plain(ranking.deciding) in body(slides[SlideTopic.OPTIONS])) != is_said_by_title
 
 
 @pytest.mark.every_case
@@ -126,8 +131,8 @@ def test_each_title_opens_its_chapter_of_the_document(name):
 
 @pytest.mark.slow
 def test_the_risk_slide_says_once_that_the_other_tiers_are_not_spared():
-    assert body(slides_of("stretch-or-replicate")[SlideTopic.RISKS]).count("other tiers can be down for longer") == 1
-    assert "tier" not in body(slides_of("three-variants")[SlideTopic.RISKS])
+    assert body(slides_of("stretch-or-replicate")[SlideTopic.RISKS]).count("VMs can be down for longer") == 1
+    assert "less critical" not in body(slides_of("three-variants")[SlideTopic.RISKS])
 
 
 @pytest.mark.every_case
@@ -263,6 +268,43 @@ def test_bill_compare_and_slides_give_one_sum(data):
     assert plain(in_compare[project.designs.index(design)].text) == expected
     assert expected in columns(slides[SlideTopic.OPTIONS])[design.label]
     assert expected in body(slides[SlideTopic.DECISION])
+
+
+@pytest.mark.slow
+def test_the_decision_gives_the_reason_the_price_the_equipment_and_the_conditions_in_large_type():
+    reason, price, equipment, conditions, _request = slides_of("active-active")[SlideTopic.DECISION].parts
+
+    assert "meet every target" in plain(reason.paragraphs[0].text)
+    assert re.fullmatch(r"[\d,]+ EUR", plain(price.paragraphs[0].text))
+    assert plain(equipment.paragraphs[1].text) == "6 servers (48 cores and 768 GiB each)"
+    assert "witness at a third site" in conditions.paragraphs[1].text
+    assert min(line.size for line in (*equipment.paragraphs, *conditions.paragraphs) if line.has_bullet) >= 18
+
+
+@pytest.mark.slow
+def test_the_vendors_support_is_asked_for_once_with_the_way_out():
+    evidence = evidence_of("unconfirmed-support")
+    decision = body(build_deck(evidence).slides[-1])
+    summary = " ".join(map(plain, texts_in((summary_section(evidence),))))
+
+    assert (decision.count("Before ordering"), decision.count("If the vendor declines")) == (1, 1)
+    assert "unconfirmed" not in decision
+    assert "Get it confirmed in writing. If the vendor declines" in summary
+    assert "Before ordering" not in summary
+
+
+@pytest.mark.slow
+def test_the_slides_give_the_outage_and_the_lost_data_of_the_tier_that_is_restored():
+    need = body(slides_of("stretch-or-replicate")[SlideTopic.NEED])
+
+    assert re.search(r"are restored from backup in about [\d.]+ h, and up to \d+ h of data is lost", need)
+
+
+@pytest.mark.slow
+def test_all_vms_running_again_is_best_beside_a_few_that_stay_off():
+    row = next(row for row in key_rows(compared("active-active")) if row.topic is OverviewTopic.SITE_THEN_NODE)
+
+    assert [plain(answer.text) for answer in row.answers if answer.is_best] == ["All VMs run again"]
 
 
 def test_the_notes_of_the_migration_tell_the_films_move_from_the_longest_one():
