@@ -34,12 +34,13 @@ def test_a_windows_version_newer_than_the_enabler_guide_is_unconfirmed(product, 
 
 @pytest.mark.every_case
 @pytest.mark.parametrize("waivers", [(), (Waiver(rule="ST58", reason="Confirmed", owner="Architect"),)])
-def test_the_approval_asks_for_the_vendor_until_the_finding_is_accepted(waivers):
+def test_the_summary_asks_for_the_vendor_until_the_finding_is_accepted(waivers):
     project = Project(title="SRDF", designs=(on("srdf-ce", (1, 1)).evolve(waivers=waivers),))
 
-    approval = str(ClientAdvice(gather(project, ENGLISH, BundledRuler())).approval)
+    advice = ClientAdvice(gather(project, ENGLISH, BundledRuler()))
 
-    assert ("have the vendor confirm SRDF/CE" in approval) == (not waivers)
+    assert ("Get it confirmed in writing." in str(advice.vendor_doubt)) == (not waivers)
+    assert "vendor" not in str(advice.approval)
 
 
 def test_a_controller_in_the_other_cluster_is_a_partner_outside_this_one():

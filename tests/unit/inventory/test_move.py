@@ -174,7 +174,9 @@ def test_import_and_update(tmp_path):
     in_process("report", file, "-o", tmp_path / "a.docx", "--design", "two-plus-two")
     with ZipFile(tmp_path / "a.docx") as document:
         text = document.read("word/document.xml").decode()
-    assert all(part in text for part in ("are converted as they move", "shared disk is attached", "does not list Windows"))
+    assert all(
+        part in text for part in ("are converted as they move", "shared disk is attached", "does not list Windows")
+    )
 
     inventory.write_bytes(export("poweredOff", shop_vlan=77))
     in_process("update", file, "-o", file, "--inventory", inventory)

@@ -159,13 +159,13 @@ def _cpu_use_rows(design: Design, stages: Sequence[int]) -> Iterator[Row]:
     yield GroupRow(msg("Measured CPU use in cores, and the share that is busy"))
     title = msg("After the worst failure") if worst.lost else msg("Normal operation")
     loads = ((_number(pool.busy_cores), pool.busy_text, pool.lacks_cores) for pool in map(worst.pool.grown, stages))
-    target = msg("at most {limit}", limit=percent_text(100))
+    target = msg("within capacity")
     yield title, str(len(worst.pool.nodes)), _number(worst.pool.cores), *_load_cells(loads), target
 
 
 def _disk_rows(design: Design, stages: Sequence[int]) -> Iterator[Row]:
     is_checked = design.cluster.requirements.workload_growth_percent is not None
-    target = msg("at most {limit}", limit=percent_text(100)) if is_checked else "–"
+    target = msg("within capacity") if is_checked else "–"
     if fullest := fullest_volume(design):
         yield GroupRow(msg("Disk in GiB, and the share that is used"))
         total = total_usage(design)

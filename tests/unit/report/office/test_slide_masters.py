@@ -90,7 +90,8 @@ def test_the_content_stays_in_the_masters_content_area(name):
 @pytest.mark.every_case
 def test_layouts_are_chosen_by_their_placeholders():
     names = [slide.slide_layout.name for slide in slides_on(classic())]
-    assert names[:4] == ["Title Slide", "Title and Content", "Two Content", "Title Only"]
+    assert names[:4] == ["Title Slide", "Title and Content", "Title and Content", "Title Only"]
+    assert names[-1] == "Two Content"
     assert [slide.slide_layout.name for slide in slides_on(custom())[:2]] == ["Titulka", "Obsah"]
 
 
@@ -117,7 +118,7 @@ def test_nothing_is_left_of_the_files_own_slides():
 def test_a_failure_is_red_and_text_has_the_masters_colour():
     on_light, on_dark = slides_on(classic())[2], slides_on(dark())[2]
     assert (colour_of(on_light, "Missed"), colour_of(on_dark, "Missed")) == (LIGHT[Role.FAILED], DARK[Role.FAILED])
-    assert colour_of(on_dark, "Of those") == "tx1"
+    assert colour_of(slides_on(dark())[-1], "Approve") == "tx1"
     assert DARK[Role.PRIMARY_TINT] in on_dark.element.xpath(".//p:grpSp//a:srgbClr/@val")
 
 
