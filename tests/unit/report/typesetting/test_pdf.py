@@ -369,6 +369,16 @@ def test_a_short_table_that_follows_a_waiting_figure_keeps_its_caption() -> None
     assert "row" in next(text for text in pages if "Table 1" in text)
 
 
+@pytest.mark.parametrize("height", [560, 600])
+def test_a_long_table_that_follows_a_waiting_figure_keeps_its_caption(height: float) -> None:
+    table = Table("Long", (Column("A"),), (("row\nb\nc\nd\ne\nf\ng\nh",),) * 6)
+    lines = [Paragraph("text")] * 14
+
+    pages = page_texts(drawn(tree(*[Paragraph("before")] * 18, _figure(height, 7), *lines, table, *lines)))
+
+    assert "row" in next(text for text in pages if "Table 1" in text)
+
+
 @pytest.mark.parametrize("height", [200, 400, 550])
 def test_a_chapter_that_opens_with_a_sentence_and_a_figure_begins_on_the_figure_s_page(height: float) -> None:
     chapter = Section("Architecture", (Paragraph("A sentence."), _figure(height, 7), Paragraph("end")))
