@@ -14,6 +14,7 @@ from designer.model.node import Node
 from designer.model.policy import FailureCase
 from designer.model.products import on_pools, unstretched_product, without_replication
 from designer.model.replica import ReplicaProduct
+from designer.model.scenario import Action, ActionKind
 from designer.model.site import SiteRole
 from designer.model.storage.product import StorageProduct
 from designer.model.workload import VirtualMachine
@@ -40,6 +41,8 @@ _OF_SECOND_COPY = frozenset(
 class Contender:
     plain_counts = (2, 2)
     moot_criteria = frozenset[str]()
+    needless_actions = frozenset[ActionKind]()
+    """What it leaves out of another variant's scenario without a word."""
     any_node: Mapping[SiteRole, Message] = {
         SiteRole.PRIMARY: msg("any primary node"),
         SiteRole.SECONDARY: msg("any secondary node"),
@@ -85,6 +88,10 @@ class Contender:
         """Whether no number of nodes would meet this missed target."""
         return check.id == "write-latency"
 
+    def with_own_way_home(self, sequence: Sequence[Action]) -> tuple[Action, ...]:
+        """Return a scenario's actions, with the return to the primary site as this architecture does it."""
+        return tuple(sequence)
+
     def _vms_for(self, design: Design, _node: Node) -> Sequence[VirtualMachine]:
         return design.vms
 
@@ -108,6 +115,19 @@ class _OneSite(Contender):
 
 
 class _Stretched(Contender):
+    needless_actions = frozenset({ActionKind.REVERSE})
+
+    def with_own_way_home(self, sequence: Sequence[Action]) -> tuple[Action, ...]:
+        """The planned failover by which two clusters return is a failback here."""
+        actions = []
+        is_at_standby = False
+        for action in sequence:
+            is_way_back = is_at_standby and action.kind is ActionKind.PLANNED_FAILOVER
+            actions.append(action.evolve(kind=ActionKind.FAILBACK) if is_way_back else action)
+            if action.kind in {ActionKind.FAILOVER, ActionKind.PLANNED_FAILOVER}:
+                is_at_standby = not is_way_back
+        return tuple(actions)
+
     def distinctions(self, _design: Design) -> tuple[Message, ...]:
         """Its label names the product."""
         return ()

@@ -28,7 +28,7 @@ from designer.engine.replica.run import TwoClusters
 from designer.engine.sequence.clusters import RunningClusters
 from designer.engine.sequence.entries import Entry, entry_of
 from designer.engine.sequence.older_form import last_start_us, outcome_of, timed_entries
-from designer.engine.sequence.results import results_of, sequence_outcome
+from designer.engine.sequence.results import PlannedOutages, results_of, sequence_outcome
 from designer.engine.sequence.rules import ActionRules
 from designer.engine.sequence.schedule import Schedule, TimedSchedule
 from designer.engine.totals import longest_outage_us, memory_sent, shorten_interrupted
@@ -57,6 +57,7 @@ class Simulation:
         self._step_count = 0
         self._steps: list[Step] = []
         self._violations: list[Violation] = []
+        self._planned = PlannedOutages(self._planned_off)
         self.results: list[ActionResult] = []
 
     def _new_clusters(self, last_action_us: int | None = None) -> RunningClusters:
@@ -138,13 +139,14 @@ class Simulation:
             self._steps.append(step)
             state = step.state
         self._schedule.end(self._step_count)
-        self.results += results_of(self._schedule.spans[len(self.results) :], clusters.start, self._steps)
+        spans = self._schedule.spans[len(self.results) :]
+        self.results += results_of(spans, clusters.start, self._steps, self._planned)
 
     def timeline(self) -> Timeline:
         """Return the run so far."""
         plan, start, steps = self._clusters.plan, self._clusters.start, self._steps
         end = steps[-1].state if steps else start
-        planned = self._planned_off(end)
+        planned = self._planned.note(end)
         rounds, sent_kib = memory_sent(plan, steps)
         total_us = self._total_us()
         timeline = Timeline(
@@ -161,6 +163,7 @@ class Simulation:
             tcp_tolerance_us=plan.design.cluster.migration.tcp_tolerance_ms * US_PER_MS,
             further=tuple(_further_resources(plan)),
             actions=tuple(self.results),
+            planned_outages=frozenset(self._planned.starts),
         )
         return replace(timeline, outcome=self._outcome(timeline))
 

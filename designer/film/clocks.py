@@ -3,6 +3,7 @@
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import duration_text
+from designer.engine.kernel.outages import OutageKind
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Timeline
 
@@ -28,17 +29,17 @@ def clock_readings(timeline: Timeline, step: int, time_us: int) -> tuple[ClockRe
     if not timeline.rounds:
         return (elapsed,)
     state = timeline.state_after(step)
-    if len(timeline.actions) > 1 and (since_us := _lasting_since_us(state, timeline.end)) is not None:
+    if len(timeline.actions) > 1 and (since_us := _lasting_since_us(timeline, state)) is not None:
         return elapsed, ClockReading(_DOWNTIME, max(time_us - since_us, 0))
-    return elapsed, ClockReading(outage_name(timeline), blackout_so_far_us(state, time_us, timeline.planned_off))
+    return elapsed, ClockReading(outage_name(timeline), downtime_so_far_us(timeline, state, time_us))
 
 
-def _lasting_since_us(state: ClusterState, end: ClusterState) -> int | None:
+def _lasting_since_us(timeline: Timeline, state: ClusterState) -> int | None:
     """Return when the first outage began that lasts beyond the run. Beside it, an earlier and shorter one misleads."""
-    lasting = (now for now, last in zip(state.vms, end.vms, strict=True) if now.down_since_us == last.down_since_us)
-    return min(
-        (vm.down_since_us for vm in lasting if vm.down_since_us is not None and not vm.is_shut_down), default=None
-    )
+    left_down = set(timeline.left_down)
+    pairs = zip(state.vms, timeline.end.vms, strict=True)
+    lasting = (now for now, last in pairs if now.id in left_down and now.down_since_us == last.down_since_us)
+    return min((vm.down_since_us or 0 for vm in lasting), default=None)
 
 
 def outage_name(timeline: Timeline) -> Message:
@@ -46,11 +47,26 @@ def outage_name(timeline: Timeline) -> Message:
     return _DOWNTIME if timeline.is_lasting or any(vm.restarted for vm in timeline.end.vms) else BLACKOUT
 
 
-def blackout_so_far_us(state: ClusterState, time_us: int, planned_off: frozenset[str] = frozenset()) -> int:
+def blackout_so_far_us(state: ClusterState, time_us: int) -> int:
     """Return the longest interruption of any VM up to this time. At the end of a run it is the run's blackout."""
     longest_us = 0
     for vm in state.vms:
         longest_us = max(longest_us, vm.outage_us)
-        if vm.down_since_us is not None and vm.id not in planned_off and not vm.is_shut_down:
+        if vm.down_since_us is not None and not vm.is_shut_down:
+            longest_us = max(longest_us, time_us - vm.down_since_us)
+    return longest_us
+
+
+def downtime_so_far_us(timeline: Timeline, state: ClusterState, time_us: int) -> int:
+    """Return the blackout so far, without the outages in which a VM is off as planned."""
+    if not timeline.planned_outages:
+        return blackout_so_far_us(state, time_us)
+    longest_us = 0
+    for outage in timeline.ended_outages:
+        if outage.end_us <= time_us and outage.kind is not OutageKind.PLANNED_OFF:
+            longest_us = max(longest_us, outage.length_us)
+    for vm in state.vms:
+        is_planned = vm.is_shut_down or (vm.id, vm.down_since_us) in timeline.planned_outages
+        if vm.down_since_us is not None and not is_planned:
             longest_us = max(longest_us, time_us - vm.down_since_us)
     return longest_us

@@ -23,12 +23,10 @@ def protection_texts(state: ClusterState) -> tuple[Message, ...]:
     """Say what data was lost, and which VMs are not protected."""
     if (replica := state.replica) is None:
         return ()
-    behind, due, size = len(replica.behind), len(replica.resync_due), backlog_text(replica.backlog_mb[1] / 1000)
+    due = len(replica.resync_due)
     texts = (
         lost_text(replica.most_lost_us) if replica.lost else None,
-        msg_n("{n} replica is behind by {size}.", "{n} replicas are behind by {size}.", behind, size=size)
-        if behind
-        else None,
+        _behind_text(len(replica.behind), replica.backlog_mb[1]) if replica.behind else None,
         msg_n(
             "{n} restarted VM is unprotected until it has been resynchronized.",
             "{n} restarted VMs are unprotected until they have been resynchronized.",
@@ -46,6 +44,13 @@ def protection_texts(state: ClusterState) -> tuple[Message, ...]:
         *replica_warnings(replica),
     )
     return tuple(text for text in texts if text is not None)
+
+
+def _behind_text(count: int, backlog_mb: int) -> Message:
+    if not backlog_mb:
+        return msg_n("{n} replica begins to fall behind.", "{n} replicas begin to fall behind.", count)
+    size = backlog_text(backlog_mb / 1000)
+    return msg_n("{n} replica is behind by {size}.", "{n} replicas are behind by {size}.", count, size=size)
 
 
 def failover_ending(design: Design, timeline: Timeline, downtime: Message) -> Caption | None:

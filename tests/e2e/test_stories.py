@@ -74,7 +74,7 @@ def test_1_two_vms_cross_and_one_comes_back(play):
     assert nodes(run) == ["p1", "s2", *HOME[2:]]
     assert [run["pairs"][lun]["writable"] for lun in ("lun-01", "lun-02")] == ["array-p", "array-s"]
     assert run["outcome"] == "completed"
-    assert run["headline"].startswith("All VMs are running, 1 on another node. Longest outage: 8.8\u00a0s")
+    assert run["headline"].startswith("All VMs are running, 1 on another node. Longest pause: 8.8\u00a0s")
 
 
 def test_2_a_patched_node_stays_paused_until_it_is_resumed(play):

@@ -8,6 +8,7 @@ from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.engine.kernel.fingerprint import state_digest, states_digest
+from designer.engine.kernel.outages import EndedOutage, OutageKind, OutageStart, outages_ending
 from designer.engine.kernel.safety import Violation
 from designer.engine.kernel.state import ClusterState, Phase, Procedure, ProcedureKind, Stage, VmCondition, VmState
 from designer.engine.kernel.step_kind import StepKind
@@ -144,6 +145,9 @@ class ActionResult:
     and ``shut_down`` are those of them that an administrator has shut down.
     ``lost_us`` is the longest time of lost changes: 0 without a loss, and None if that has no bound.
     ``vm_pause_us`` is the longest outage of a VM that ran before the action and continued without a restart.
+
+    ``planned_off`` are those of ``vms_down`` that stay off as their tier plans. ``back_from_planned_off`` did so
+    before, and run again after at most ``planned_off_us``. ``protected_outage_us`` is ``outage_us`` without both.
     """
 
     action: Action
@@ -162,6 +166,22 @@ class ActionResult:
     why_stayed: tuple[Message, ...] = ()
     shut_down: tuple[str, ...] = ()
     vm_pause_us: int = 0
+    planned_off: tuple[str, ...] = ()
+    back_from_planned_off: tuple[str, ...] = ()
+    planned_off_us: int = 0
+    protected_outage_us: int = 0
+
+    @property
+    def left_down(self) -> tuple[str, ...]:
+        """Those of ``vms_down`` that should run."""
+        as_planned = {*self.planned_off, *self.shut_down}
+        return tuple(vm_id for vm_id in self.vms_down if vm_id not in as_planned)
+
+    @property
+    def protected_restarts(self) -> tuple[str, ...]:
+        """Those of ``restarted`` that had not been off as planned."""
+        as_planned = set(self.back_from_planned_off)
+        return tuple(vm_id for vm_id in self.restarted if vm_id not in as_planned)
 
 
 @dataclass(frozen=True)
@@ -174,7 +194,8 @@ class Timeline:
     additional resources of groups as (VM, id, name). ``planned_off`` are those of ``still_down`` that stay off as
     their tier plans; ``blackout_us`` leaves them out, and those that are ``shut_down`` too.
 
-    ``actions`` holds the result of each action, in the order in which they began.
+    ``actions`` holds the result of each action, in the order in which they began. ``planned_outages`` are those in
+    which a VM stayed off as its tier plans, whether or not it runs again.
     """
 
     design: str
@@ -190,6 +211,7 @@ class Timeline:
     further: tuple[tuple[str, str, str], ...] = ()
     planned_off: frozenset[str] = frozenset()
     actions: tuple[ActionResult, ...] = ()
+    planned_outages: frozenset[OutageStart] = frozenset()
 
     def resource_name(self, vm_id: str, key: str) -> str:
         """Return a resource's display name: its type, or its own name if it is an additional resource."""
@@ -219,6 +241,30 @@ class Timeline:
     def shut_down(self) -> tuple[str, ...]:
         """The VMs that an administrator has shut down and not started again."""
         return tuple(vm.id for vm in self.end.vms if vm.is_shut_down)
+
+    @cached_property
+    def ended_outages(self) -> tuple[EndedOutage, ...]:
+        """Every outage of a VM that is over, in the order of their ends."""
+        outages = []
+        booted: set[str] = set()
+        before = self.start
+        for step in self.steps:
+            if step.kind is StepKind.VM_BOOTING:
+                booted.add(step.subject)
+            for vm_id, start_us in outages_ending(before.vms, step.state.vms, step.time_us):
+                if (vm_id, start_us) in self.planned_outages:
+                    kind = OutageKind.PLANNED_OFF
+                elif vm_id in booted or step.time_us - start_us > self.tcp_tolerance_us:
+                    kind = OutageKind.OUTAGE
+                else:
+                    kind = OutageKind.PAUSE
+                outages.append(EndedOutage(vm_id, start_us, step.time_us, kind))
+                booted.discard(vm_id)
+            before = step.state
+        return tuple(outages)
+
+    def ended(self, kind: OutageKind) -> list[EndedOutage]:
+        return [outage for outage in self.ended_outages if outage.kind is kind]
 
     @cached_property
     def dropped_sessions(self) -> tuple[str, ...]:

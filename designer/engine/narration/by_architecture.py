@@ -87,8 +87,15 @@ def missing_replicas(state: ClusterState) -> Iterator[Message]:
             "{n} VMs have no replica until replication is reversed.",
             len(replica.unreversed),
         )
-    if outdated := {*replica.behind, *replica.resync_due, *replica.copying}.difference(replica.unreversed):
-        yield msg_n("{n} VM has no current replica.", "{n} VMs have no current replica.", len(outdated))
+    outdated = {*replica.behind, *replica.resync_due, *replica.copying}.difference(replica.unreversed)
+    if due := outdated.intersection(replica.resync_due):
+        yield msg_n(
+            "{n} VM has no current replica until it is resynchronized in the off-peak window.",
+            "{n} VMs have no current replica until they are resynchronized in the off-peak window.",
+            len(due),
+        )
+    if others := outdated - due:
+        yield msg_n("{n} VM has no current replica.", "{n} VMs have no current replica.", len(others))
     if replica.behind and (backlog_mb := replica.backlog_mb[1]):
         yield msg("The backlog is {size}.", size=backlog_text(backlog_mb / 1000))
 

@@ -8,8 +8,8 @@ from dataclasses import replace
 from enum import StrEnum
 
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n
-from designer.base.units import US_PER_MIN, duration_text
+from designer.base.texts import Message, capitalised, msg, msg_n, with_semicolons
+from designer.base.units import US_PER_MIN, US_PER_MS, duration_text
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
 from designer.help.role_texts import counted
@@ -20,6 +20,9 @@ from designer.model.workload import VirtualMachine
 _MOVES_OF_VMS = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE})
 _RECOVERIES = frozenset({ActionKind.REPAIR, ActionKind.START, ActionKind.FAILOVER, ActionKind.RESUME})
 _POWER = frozenset({ActionKind.SHUTDOWN, ActionKind.START})
+_MOVING_ALL = frozenset({ActionKind.DRAIN, ActionKind.EVACUATE, ActionKind.FAILBACK})
+_NOTICED_PAUSE_US = 2_000_000
+"""The usual blackouts of a live migration are shorter, and a line that tells a move leaves them out."""
 
 
 class Harm(StrEnum):
@@ -27,9 +30,9 @@ class Harm(StrEnum):
     UNFINISHED = "unfinished"
     """The action was refused, or something stayed behind."""
     INTERRUPTED = "interrupted"
-    """A VM restarted, was shut down, or paused for longer than its connections last."""
+    """A VM restarted, is off as planned, or paused for longer than its connections last."""
     DOWN = "down"
-    """A VM is down at the end other than by an administrator's hand, or changes were lost."""
+    """A VM is down at the end other than as planned, or changes were lost."""
 
 
 @record
@@ -57,16 +60,40 @@ def brief_text(design: Design, line: ScenarioLine) -> Message | None:
     result = line.result
     if result.refusal is not None:
         return msg("Refused: {reason}", reason=result.refusal)
-    fact = _interruption(design, result) or _moves(design, result) or _pause(result)
+    fact = _interruption(design, result) or _moves(design, result) or _pause(design, result)
+    if planned := planned_off_fact(design, result):
+        fact = capitalised(with_semicolons(fact, planned))
     if result.lost_us != 0:
         return msg("Changes are lost") if fact is None else msg("{fact}; changes are lost", fact=fact)
     if fact is not None or result.action.kind is ActionKind.WAIT:
         return fact
     if result.shut_down:
         return msg("Off as planned: {what}", what=_vms(design, result.shut_down))
+    if had_nothing_to_move(result):
+        return msg("Nothing to move")
     if (took_us := result.end_us - result.start_us) >= US_PER_MIN:
         return msg("No interruption; takes {time}", time=duration_text(took_us))
     return msg("No interruption")
+
+
+def had_nothing_to_move(result: ActionResult) -> bool:
+    return result.action.kind in _MOVING_ALL and not (result.moved or result.stayed)
+
+
+def is_only_pause(design: Design, result: ActionResult) -> bool:
+    """Whether the VMs that were interrupted continued without a restart, and their users' connections survived."""
+    tolerance_us = design.cluster.migration.tcp_tolerance_ms * US_PER_MS
+    return not (result.protected_restarts or result.left_down) and result.protected_outage_us <= tolerance_us
+
+
+def planned_off_fact(design: Design, result: ActionResult) -> Message | None:
+    """Tell of the VMs that are or were off as their tier plans. Their time is no part of the outage."""
+    if result.back_from_planned_off:
+        vms, time = _vms(design, result.back_from_planned_off), duration_text(result.planned_off_us)
+        return msg("{vms} back after {time} off as planned", vms=vms, time=time)
+    if result.planned_off:
+        return msg("{vms} off as planned", vms=_vms(design, result.planned_off))
+    return None
 
 
 def other_vms_pause(result: ActionResult) -> Message | None:
@@ -77,17 +104,17 @@ def other_vms_pause(result: ActionResult) -> Message | None:
 
 
 def _interruption(design: Design, result: ActionResult) -> Message | None:
-    if down := [vm_id for vm_id in result.vms_down if vm_id not in result.shut_down]:
-        return msg("Down: {what}", what=_vms(design, down))
+    if result.left_down:
+        return msg("Down: {what}", what=_vms(design, result.left_down))
     if result.stayed:
         staying = _counted(design, result.stayed)
         if not result.moved:
             return msg("Not moved: {what}", what=staying)
-        return msg("Moved {moved}, but not {what}", moved=_counted(design, result.moved), what=staying)
-    if result.restarted:
-        what, time = _vms(design, result.restarted), duration_text(result.outage_us)
+        return msg("Moved {moved}; {what} could not move", moved=_counted(design, result.moved), what=staying)
+    if result.protected_restarts:
+        what, time = _vms(design, result.protected_restarts), duration_text(result.protected_outage_us)
         if result.action.kind in _RECOVERIES:  # the outage began earlier
-            return msg("Running again after up to {time}: {what}", what=what, time=time)
+            return msg("{what} back after an outage of up to {time}", what=what, time=time)
         outage = msg("Outage of {what}: up to {time}", what=what, time=time)
         pause = other_vms_pause(result)
         return outage if pause is None else msg("{first}; {second}", first=outage, second=pause)
@@ -98,7 +125,18 @@ def _moves(design: Design, result: ActionResult) -> Message | None:
     if not result.moved:
         return None
     time = duration_text(result.end_us - result.start_us)
-    return msg("Moved {what} in {time}", what=_counted(design, result.moved), time=time)
+    moved = msg("Moved {what} in {time}", what=_counted(design, result.moved), time=time)
+    if result.protected_outage_us < _NOTICED_PAUSE_US:
+        return moved
+    return with_semicolons(moved, stop_fact(design, result))
+
+
+def stop_fact(design: Design, result: ActionResult) -> Message:
+    """Say for how long VMs stood still that did not restart."""
+    time = duration_text(result.protected_outage_us)
+    if is_only_pause(design, result):
+        return msg("pause of {time}", time=time)
+    return msg("outage of {time}", time=time)
 
 
 def _counted(design: Design, ids: Sequence[str]) -> Message | str:
@@ -108,10 +146,10 @@ def _counted(design: Design, ids: Sequence[str]) -> Message | str:
     return msg_n("{n} volume", "{n} volumes", len(ids))
 
 
-def _pause(result: ActionResult) -> Message | None:
-    if result.io_pause_us > result.outage_us:
+def _pause(design: Design, result: ActionResult) -> Message | None:
+    if result.io_pause_us > result.protected_outage_us:
         return msg("I/O pauses for {time}", time=duration_text(result.io_pause_us))
-    return msg("Outage of {time}", time=duration_text(result.outage_us)) if result.outage_us else None
+    return capitalised(stop_fact(design, result)) if result.protected_outage_us else None
 
 
 def _vms(design: Design, vm_ids: Sequence[str]) -> Message | str:
@@ -174,16 +212,19 @@ def _combined(results: Sequence[ActionResult]) -> ActionResult:
         outage_us=max(result.outage_us for result in results),
         io_pause_us=max(result.io_pause_us for result in results),
         vm_pause_us=max(result.vm_pause_us for result in results),
+        back_from_planned_off=_unique(key for result in results for key in result.back_from_planned_off),
+        planned_off_us=max(result.planned_off_us for result in results),
+        protected_outage_us=max(result.protected_outage_us for result in results),
         lost_us=None if None in losses_us else max(lost_us or 0 for lost_us in losses_us),
     )
 
 
 def _harm(result: ActionResult, tcp_tolerance_us: int) -> Harm:
-    if result.lost_us != 0 or set(result.vms_down) - set(result.shut_down):
+    if result.lost_us != 0 or result.left_down:
         return Harm.DOWN
     if result.refusal is not None or result.stayed:
         return Harm.UNFINISHED
-    if result.restarted or result.shut_down or max(result.outage_us, result.io_pause_us) > tcp_tolerance_us:
+    if result.restarted or result.vms_down or max(result.outage_us, result.io_pause_us) > tcp_tolerance_us:
         return Harm.INTERRUPTED
     return Harm.NONE
 

@@ -7,17 +7,23 @@ detail tells the worst on the way, and what is left to put right::
     The outage began during “Failure: node S1”. VM-01 stays off: P1 is paused. P1 is still paused. S1 is still down.
 """
 
-from bisect import bisect_left
 from collections.abc import Collection, Iterator, Sequence
 
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
 from designer.base.units import duration_text
+from designer.engine.kernel.outages import EndedOutage, OutageKind
 from designer.engine.kernel.state import ClusterState, NodeCondition, VmCondition, VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.narration.by_architecture import missing_replicas
-from designer.engine.narration.lines import lines_of, other_vms_pause
+from designer.engine.narration.lines import (
+    had_nothing_to_move,
+    is_only_pause,
+    lines_of,
+    other_vms_pause,
+    planned_off_fact,
+)
 from designer.engine.narration.replica import lost_text
 from designer.help.role_texts import counted
 from designer.model.array import LunPair, PairState
@@ -31,7 +37,6 @@ from designer.storage.capacity.logs import log_volumes
 _MOST_NAMES = 3
 _PROTECTED = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
 _WHY_DOWN = frozenset({StepKind.VM_STAYS_OFF, StepKind.DECISION_NEEDED, StepKind.VM_AWAITS_RESYNC})
-_MOVING_ALL = frozenset({ActionKind.DRAIN, ActionKind.EVACUATE, ActionKind.FAILBACK})
 
 _Names = tuple[str | Message, ...]
 
@@ -101,7 +106,7 @@ def _moves(design: Design, result: ActionResult) -> Iterator[Message]:
         moved.append(_counted(design, vm_ids))
     if moved:
         yield msg("Moved: {what}.", what=tuple(moved))
-    elif result.action.kind in _MOVING_ALL and not result.stayed:
+    elif had_nothing_to_move(result):
         yield msg("There was nothing to move.")
 
 
@@ -123,16 +128,20 @@ def _restarts(design: Design, result: ActionResult) -> Message | None:
 
 
 def _interruptions(design: Design, result: ActionResult) -> Iterator[Message]:
-    down = [vm_id for vm_id in result.vms_down if vm_id not in result.shut_down]
-    if down:
+    time = duration_text(result.protected_outage_us)
+    if result.left_down:
         # The time is left out: an outage that goes on is only as long as the action happens to be.
-        yield msg("Down: {names}.", names=_names(design, down))
-    elif result.outage_us:
-        yield msg("Longest outage: {time}.", time=duration_text(result.outage_us))
+        yield msg("Down: {names}.", names=_names(design, result.left_down))
+    elif not is_only_pause(design, result):
+        yield msg("Longest outage: {time}.", time=time)
+    elif result.protected_outage_us:
+        yield msg("Longest pause: {time}.", time=time)
     if pause := other_vms_pause(result):
         yield sentence_of(pause)
-    if result.io_pause_us > result.outage_us:
+    if result.io_pause_us > result.protected_outage_us:
         yield msg("Longest I/O pause: {time}.", time=duration_text(result.io_pause_us))
+    if planned := planned_off_fact(design, result):
+        yield sentence_of(planned)
     if result.shut_down:
         yield msg("Shut down as planned: {names}.", names=_names(design, result.shut_down))
     if not (result.vms_down or result.outage_us or result.io_pause_us):
@@ -202,29 +211,42 @@ def _down_longest(timeline: Timeline) -> VmState | None:
 
 
 def _worst_interruptions(design: Design, timeline: Timeline) -> Iterator[Message]:
-    """Give the longest outage that has ended, unless a longer one still lasts."""
-    down_longest = _down_longest(timeline)
-    lasting_us = 0 if down_longest is None else timeline.total_us - (down_longest.down_since_us or 0)
-    ended_us = max((vm.outage_us for vm in timeline.end.vms), default=0)
-    if ended_us > lasting_us:
-        time = duration_text(ended_us)
-        cause = _action_at(design, timeline, _end_of_outage_us(timeline, ended_us) - ended_us)
-        if down_longest is not None:  # the one that lasts has no length yet, and may well become the longest
-            yield msg("An earlier outage lasted {time}.", time=time)
-        elif cause is None or len(timeline.actions) == 1:
-            yield msg("Longest outage: {time}.", time=time)
-        else:
-            yield msg("Longest outage: {time}, which began during “{action}”.", time=time, action=cause)
+    """Lead with the outage of the VMs that should have run, and tell apart those that were off as planned."""
+    if longest := _longest_interruption(design, timeline):
+        yield longest
     io_pause_us = max((result.io_pause_us for result in timeline.actions), default=0)
-    if io_pause_us > timeline.blackout_us:
+    if io_pause_us > max((result.protected_outage_us for result in timeline.actions), default=0):
         yield msg("Longest I/O pause: {time}.", time=duration_text(io_pause_us))
+    if planned := timeline.ended(OutageKind.PLANNED_OFF):
+        yield msg_n(
+            "Apart from that, {n} VM was off as planned for {time}.",
+            "Apart from that, {n} VMs were off as planned for {time}.",
+            len({outage.vm for outage in planned}),
+            time=duration_text(max(outage.length_us for outage in planned)),
+        )
 
 
-def _end_of_outage_us(timeline: Timeline, outage_us: int) -> int:
-    """Return when the longest outage ended. A VM's ``outage_us`` only grows, so the step can be found by bisection."""
-    place = next(place for place, vm in enumerate(timeline.end.vms) if vm.outage_us == outage_us)
-    index = bisect_left(timeline.steps, outage_us, key=lambda step: step.state.vms[place].outage_us)
-    return timeline.steps[index].time_us
+def _longest_interruption(design: Design, timeline: Timeline) -> Message | None:
+    """Give the longest outage that has ended, unless a longer one still lasts. Without any, give the longest pause."""
+    outage = _longest(timeline.ended(OutageKind.OUTAGE))
+    down_longest = _down_longest(timeline)
+    if down_longest is not None:  # the one that lasts has no length yet, and may well become the longest
+        lasting_us = timeline.total_us - (down_longest.down_since_us or 0)
+        if outage is None or outage.length_us <= lasting_us:
+            return None
+        return msg("An earlier outage lasted {time}.", time=duration_text(outage.length_us))
+    if outage is None:
+        pause = _longest(timeline.ended(OutageKind.PAUSE))
+        return None if pause is None else msg("Longest pause: {time}.", time=duration_text(pause.length_us))
+    time = duration_text(outage.length_us)
+    cause = _action_at(design, timeline, outage.start_us)
+    if cause is None or len(timeline.actions) == 1:
+        return msg("Longest outage: {time}.", time=time)
+    return msg("The longest outage, {time}, began with “{action}”.", time=time, action=cause)
+
+
+def _longest(outages: Sequence[EndedOutage]) -> EndedOutage | None:
+    return max(outages, key=lambda outage: outage.length_us, default=None)
 
 
 def _action_at(design: Design, timeline: Timeline, time_us: int) -> Message | None:

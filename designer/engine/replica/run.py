@@ -1,6 +1,7 @@
 """Run a scenario on two clusters: give each event to the cluster that it concerns."""
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
 from designer.base.texts import Message
 from designer.engine.cluster.recovery import beyond_recovery
@@ -30,7 +31,7 @@ from designer.engine.narration.maintenance import explain_refused_action
 from designer.engine.narration.movement import explain_refusal
 from designer.engine.operations.faults import changed_parts
 from designer.engine.replica.failover import ReplicaFailovers
-from designer.engine.replica.joined import JoinedRun, Side
+from designer.engine.replica.joined import JoinedRun, Side, replication_in
 from designer.engine.replica.protection import PROTECTIONS
 from designer.engine.replica.rules import TwoClusterRules, cancelling_sides, failback_sides
 from designer.engine.replica.situation import ReplicaSituation
@@ -114,11 +115,14 @@ class TwoClusters:
 
     def planned_off(self, end: ClusterState) -> set[str]:
         run = self._run
-        off = {vm_id for side in run.sides for vm_id in beyond_recovery(side.plan, side.state)}
+        replication = replication_in(end)
+        primary = replace(run.primary, state=replication.clusters[0])
+        standby = replace(run.standby, state=replication.clusters[1])
+        off = {vm_id for side in (primary, standby) for vm_id in beyond_recovery(side.plan, side.state)}
         planned = off_as_planned(run.design, down_of(end), off)
-        if run.failed_over or run.primary.quorum.living or off:  # or else forcing quorum could bring them back
-            planned |= ReplicaSituation.of(run).planned_off
-        return planned - run.failed_over
+        if replication.at_standby or primary.quorum.living or off:  # or else forcing quorum could bring them back
+            planned |= ReplicaSituation(run.plan, end, (primary, standby)).planned_off
+        return planned.difference(replication.at_standby)
 
     def _outline(self) -> tuple[object, ...]:
         """Return what the replicas' protection depends on, leaving out the progress of single VMs."""

@@ -41,6 +41,6 @@ class RunningClusters(Protocol):
         """Empty the state's ``moved``, so that a long run does not carry every earlier move along."""
 
     def planned_off(self, end: ClusterState) -> set[str]:
-        """Return the VMs that stay off as their tier plans."""
+        """Return the VMs that stay off as their tier plans, in any state of the run."""
 
     def violations(self, before: ClusterState, step: Step) -> tuple[Violation, ...]: ...

@@ -1,12 +1,12 @@
 """Give each action its own result, in one pass over the steps, and a sequence its outcome."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 
 from designer.base.texts import Message
-from designer.engine.kernel.state import ClusterState, Moved, VmState
+from designer.engine.kernel.outages import OutageStart, outages_ending
+from designer.engine.kernel.state import ClusterState, Moved
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step
-from designer.engine.kernel.tracking.differences import changed_places
 from designer.engine.sequence.schedule import ActionSpan
 from designer.model.scenario import MOVEMENT_KINDS, ActionKind
 
@@ -14,20 +14,41 @@ _SINGLE_MOVES = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE
 _MOVING = frozenset({*MOVEMENT_KINDS, ActionKind.EVACUATE, ActionKind.RESUME})
 
 
+class PlannedOutages:
+    """Remembers the outages in which a VM was off as planned when an action ended."""
+
+    def __init__(self, planned_off_in: Callable[[ClusterState], frozenset[str]]) -> None:
+        self._planned_off_in = planned_off_in
+        self.starts: set[OutageStart] = set()
+
+    def note(self, state: ClusterState) -> frozenset[str]:
+        """Return the VMs that are off as planned in this state."""
+        down = {vm.id: vm.down_since_us for vm in state.vms if vm.down_since_us is not None}
+        if not down:
+            return frozenset()
+        planned_off = self._planned_off_in(state)
+        self.starts.update(start for start in down.items() if start[0] in planned_off)
+        return planned_off
+
+
 class _Tally:
     """What has happened so far during one action."""
 
-    def __init__(self, span: ActionSpan, before: ClusterState) -> None:
+    def __init__(self, span: ActionSpan, before: ClusterState, planned: PlannedOutages) -> None:
         self.span, self.before = span, before
+        self._planned = planned
+        self.planned_outages_us: dict[str, int] = {}
         self.outages_us: dict[str, int] = {}
         self.moves: dict[str, RunOutcome] = {}
         self.reasons: dict[str, Message] = {}
         self.booted: dict[str, None] = {}
         self.io_pause_us = 0
 
-    def note(self, step: Step, outages_us: dict[str, int], moves: Sequence[Moved]) -> None:
-        for vm_id, outage_us in outages_us.items():
-            self.outages_us[vm_id] = max(outage_us, self.outages_us.get(vm_id, 0))
+    def note(self, step: Step, ended: Sequence[OutageStart], moves: Sequence[Moved]) -> None:
+        for vm_id, start_us in ended:
+            is_planned = (vm_id, start_us) in self._planned.starts
+            outages_us = self.planned_outages_us if is_planned else self.outages_us
+            outages_us[vm_id] = max(step.time_us - start_us, outages_us.get(vm_id, 0))
         action = self.span.action
         for moved in moves:
             if action.kind not in _SINGLE_MOVES or moved.vm == action.target:
@@ -48,7 +69,11 @@ class _Tally:
     def result(self, end: ClusterState) -> ActionResult:
         span = self.span
         down = {vm.id: vm for vm in end.vms if vm.down_since_us is not None}
-        lasting_us = (span.end_us - (vm.down_since_us or 0) for vm in down.values() if not vm.is_shut_down)
+        planned_off = self._planned.note(end)
+        lasting_us = {vm.id: span.end_us - (vm.down_since_us or 0) for vm in down.values() if not vm.is_shut_down}
+        protected_us = [time_us for vm_id, time_us in lasting_us.items() if vm_id not in planned_off]
+        protected_us += self.outages_us.values()
+        planned_off_us = max(self.planned_outages_us.values(), default=0)
         has_own_moves = span.action.kind in _MOVING or span.action.kind is ActionKind.SHUTDOWN
         moves = self.moves if has_own_moves else {}
         stayed = tuple(key for key, outcome in moves.items() if outcome is not RunOutcome.COMPLETED)
@@ -62,13 +87,17 @@ class _Tally:
             moved=tuple(key for key, outcome in moves.items() if outcome is RunOutcome.COMPLETED),
             stayed=stayed,
             restarted=tuple(self.booted),
-            outage_us=max((*self.outages_us.values(), *lasting_us), default=0),
+            outage_us=max((planned_off_us, *protected_us, *lasting_us.values())),
             io_pause_us=self.io_pause_us,
             vms_down=tuple(down),
             lost_us=_lost_us(self.before, end),
             why_stayed=tuple(self.reasons[key] for key in stayed),
             shut_down=tuple(vm.id for vm in down.values() if vm.is_shut_down),
             vm_pause_us=self._vm_pause_us(),
+            planned_off=tuple(vm_id for vm_id in down if vm_id in planned_off),
+            back_from_planned_off=tuple(self.planned_outages_us),
+            planned_off_us=planned_off_us,
+            protected_outage_us=max(protected_us, default=0),
         )
 
     def _vm_pause_us(self) -> int:
@@ -86,7 +115,9 @@ class _Tally:
         return RunOutcome.FAILED if is_interrupted or RunOutcome.FAILED in unfinished.values() else RunOutcome.CANCELLED
 
 
-def results_of(spans: Sequence[ActionSpan], start: ClusterState, steps: Sequence[Step]) -> list[ActionResult]:
+def results_of(
+    spans: Sequence[ActionSpan], start: ClusterState, steps: Sequence[Step], planned: PlannedOutages
+) -> list[ActionResult]:
     """Return the results of closed spans, in their order. ``start`` and ``steps`` are those of the whole run."""
     if not spans:
         return []
@@ -97,29 +128,18 @@ def results_of(spans: Sequence[ActionSpan], start: ClusterState, steps: Sequence
     state = steps[first - 1].state if first else start
     for index in range(first, max(span.end_step for span in spans) + 1):
         while begun < len(spans) and spans[begun].first_step == index:
-            tallies[begun] = _Tally(spans[begun], state)
+            tallies[begun] = _Tally(spans[begun], state, planned)
             begun += 1
         for number in [number for number, tally in tallies.items() if tally.span.end_step == index]:
             results[number] = tallies.pop(number).result(state)
         if index < len(steps):
             step = steps[index]
-            outages_us, moves = _ended_outages_us(state.vms, step), _new_moves(state.moved, step.state.moved)
+            ended = list(outages_ending(state.vms, step.state.vms, step.time_us))
+            moves = _new_moves(state.moved, step.state.moved)
             for tally in tallies.values():
-                tally.note(step, outages_us, moves)
+                tally.note(step, ended, moves)
             state = step.state
     return [results[number] for number in range(len(spans))]
-
-
-def _ended_outages_us(before: Sequence[VmState], step: Step) -> dict[str, int]:
-    """Return the outages that end with the step. A long I/O pause is only added to its VMs afterwards."""
-    ended = {}
-    for place in changed_places(before, step.state.vms):
-        old, new = before[place], step.state.vms[place]
-        if old.down_since_us is not None and new.down_since_us is None:
-            ended[new.id] = step.time_us - old.down_since_us
-        elif new.outage_us > old.outage_us:
-            ended[new.id] = new.outage_us
-    return ended
 
 
 def _new_moves(before: tuple[Moved, ...], after: tuple[Moved, ...]) -> Sequence[Moved]:

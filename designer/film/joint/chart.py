@@ -8,7 +8,7 @@ out of scale, as ``outages.py`` explains, and each outage has its own label.
 from collections.abc import Iterator, Sequence
 from itertools import count, pairwise
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, capitalised, msg, msg_n, with_semicolons
 from designer.base.units import US_PER_H, US_PER_MIN, US_PER_S, duration_text
 from designer.drawing.graphics.geometry import Point, Rect, distance, polyline, scaling
 from designer.drawing.graphics.ink import Face, Role
@@ -19,6 +19,7 @@ from designer.film.joint.cards import TONE_ROLES
 from designer.film.joint.courses import JointCourses
 from designer.film.joint.outages import Outage, TimeScale, outages_of
 from designer.film.joint.variant_course import VariantCourse
+from designer.help.role_texts import counted
 
 _AXIS, _NAME, _RESULT = Style(12, role=Role.DIM), Style(13, Face.SEMIBOLD), Style(12, Face.SEMIBOLD)
 _TITLE = msg("VMs running")
@@ -151,7 +152,7 @@ class RunningChart:
         taken: list[tuple[float, float]] = []
         for outage in sorted(outages, key=lambda outage: (-outage.left_count, -outage.vm_count * outage.longest_us)):
             begins, ends = (self._point(strip, outage.turns_us[place], 0).x for place in (0, -1))
-            briefly = () if outage.left_count else (duration_text(outage.longest_us),)
+            briefly = () if outage.left_count or not outage.longest_us else (duration_text(outage.longest_us),)
             for text in (_outage_text(outage), *briefly):
                 width = min(self._lettering.width(text, _RESULT) + 1, strip.width)
                 left = min(max((begins + ends - width) / 2, strip.x + 4), self._rect.right - width)
@@ -201,6 +202,21 @@ def _is_free(left: float, right: float, taken: Sequence[tuple[float, float]]) ->
 
 
 def _outage_text(outage: Outage) -> Message:
+    """Lead with the VMs that should run, and then name those that are off as their tier plans."""
+    if not outage.planned_off_count:
+        return _missing_text(outage)
+    planned = counted(outage.planned_off_count, roles=False)
+    if outage.planned_off_us:
+        off = msg("{vms} off as planned for {time}", vms=planned, time=duration_text(outage.planned_off_us))
+    else:
+        off = msg("{vms} off as planned", vms=planned)
+    if outage.left_count:
+        return with_semicolons(_missing_text(outage), off)
+    longest = msg("outage of up to {time}", time=duration_text(outage.longest_us)) if outage.longest_us else None
+    return capitalised(with_semicolons(longest, off))
+
+
+def _missing_text(outage: Outage) -> Message:
     vm_count, time = outage.vm_count, duration_text(outage.longest_us)
     if outage.left_count and outage.is_planned:
         return msg_n("{n} VM shut down as planned", "{n} VMs shut down as planned", outage.left_count)

@@ -11,6 +11,7 @@ from dataclasses import replace
 from designer.base.errors import SimulationRefused, UnknownElement
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
+from designer.comparison.by_architecture import contender_of
 from designer.engine.narration.actions import action_title
 from designer.engine.sequence.entries import movement_of
 from designer.model.design import Design, Element
@@ -39,6 +40,8 @@ def scenario_counterpart(scenario: Scenario, design: Design, designs: Sequence[D
     if scenario.from_runbook is not None:
         return ScenarioCounterpart(scenario.evolve(design=design.id, site=_own_site(scenario.site, design, sources)))
 
+    contender = contender_of(design)
+    scenario = scenario.evolve(sequence=contender.with_own_way_home(scenario.sequence))
     own: dict[Action, Action] = {}
     errors: dict[Action, UnknownElement] = {}
     for action in dict.fromkeys(scenario.every_action()):
@@ -56,7 +59,8 @@ def scenario_counterpart(scenario: Scenario, design: Design, designs: Sequence[D
         actions=tuple(own[action] for action in scenario.actions if action in own),
         sequence=_own_sequence(scenario.sequence, own),
     )
-    skipped = dict.fromkeys(_title(action, sources) for action in errors)
+    missed = [action for action in errors if action.kind not in contender.needless_actions]
+    skipped = dict.fromkeys(_title(action, sources) for action in missed)
     return ScenarioCounterpart(played, tuple(skipped))
 
 

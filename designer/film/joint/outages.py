@@ -25,7 +25,8 @@ class Outage:
 
     ``vm_count`` is the most that are missing at once, and ``left_count`` those still missing when the scenario ends.
     ``longest_us`` is the longest outage of one VM in it, as the lines of the scenario tell it. If it ``is_level``,
-    all its VMs stop and return together.
+    all its VMs stop and return together. ``planned_off_count`` VMs are off as their tier plans. They are no part of
+    ``left_count`` and ``longest_us``, and have returned after ``planned_off_us``, unless that is 0.
     """
 
     turns_us: tuple[int, ...]
@@ -34,6 +35,8 @@ class Outage:
     is_planned: bool
     is_level: bool
     left_count: int
+    planned_off_count: int = 0
+    planned_off_us: int = 0
 
 
 def outages_of(course: VariantCourse) -> Iterator[Outage]:
@@ -53,16 +56,23 @@ def outages_of(course: VariantCourse) -> Iterator[Outage]:
                 turns_us |= {census.time_us, until_us}
         lowest = min((census for census, _ in levels), key=lambda census: census.running)
         last = course.at(end_us)
-        left_count = max(0, usual - last.running)
-        results = (line.result for line in course.lines)
-        told_us = [result.outage_us for result in results if result.start_us <= end_us and result.end_us > start_us]
+        missing_count = max(0, usual - last.running)
+        results = [line.result for line in course.lines]
+        during = [result for result in results if result.start_us <= end_us and result.end_us > start_us]
+        planned_off = {vm_id for result in during for vm_id in result.planned_off}
+        still_planned_count = len(during[-1].planned_off) if during else 0
+        longest_us = min(max((result.protected_outage_us for result in during), default=0), end_us - start_us)
+        if not longest_us and not planned_off:
+            longest_us = end_us - start_us
         yield Outage(
             tuple(sorted(turns_us)),
             vm_count=usual - lowest.running,
-            longest_us=min(max(told_us, default=0), end_us - start_us) or end_us - start_us,
-            is_planned=(last if left_count else lowest).is_as_planned(usual),
+            longest_us=longest_us,
+            is_planned=(last if missing_count else lowest).is_as_planned(usual),
             is_level=len(levels) == 1,
-            left_count=left_count,
+            left_count=max(0, missing_count - still_planned_count),
+            planned_off_count=len(planned_off),
+            planned_off_us=max((result.planned_off_us for result in during), default=0),
         )
 
 

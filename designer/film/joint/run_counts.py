@@ -7,6 +7,7 @@ from designer.drawing.by_architecture import architecture_look
 from designer.drawing.overlays.storage_state import pair_look
 from designer.drawing.symbols.volume_look import look_of
 from designer.engine.kernel.compile import down_of
+from designer.engine.kernel.outages import OutageKind, OutageStart
 from designer.engine.kernel.state import ClusterState, VmCondition, VmState
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.kernel.tracking.differences import GroupIndex
@@ -20,16 +21,15 @@ _DRAWN = ("nodes", "arrays", "sites", "links", "switches", "drives", "paths", "f
 _NOT_UP = frozenset({VmCondition.OFF, VmCondition.FAILED, VmCondition.SAVED, VmCondition.STARTING})
 _STARTING, _SHUT_DOWN, _DOWN = "(starting)", "(shut down)", "(down)"
 """Where a VM is counted that runs on no node. No id has brackets."""
-_Blackout = tuple[str, int]
-"""A VM, and the time at which its live migration paused it."""
 
 
-def counts_of_run(design: Design, timeline: Timeline, *, least_blackout_us: int = 0) -> tuple[Census, ...]:
+def counts_of_run(design: Design, timeline: Timeline, *, counts_pauses: bool = True) -> tuple[Census, ...]:
     """Return the census before the run, and whenever it changes.
 
-    A VM counts as running throughout a live migration whose blackout is shorter than ``least_blackout_us``.
+    Without ``counts_pauses``, a VM counts as running throughout a pause that its users' connections survive.
     """
-    index = GroupIndex(partial(_place, _blackouts_under(timeline, least_blackout_us)))
+    ignored = [] if counts_pauses else timeline.ended(OutageKind.PAUSE)
+    index = GroupIndex(partial(_place, {(pause.vm, pause.start_us) for pause in ignored}))
     counts: list[Census] = []
     pairs, pair_copies = None, frozenset[str]()
     states: dict[int, ClusterState] = {-1: timeline.start} | {step.time_us: step.state for step in timeline.steps}
@@ -91,27 +91,12 @@ def _unwritten_sites(design: Design, state: ClusterState) -> frozenset[str]:
     return frozenset(design.site_of(store) for store in stores) - written_sites
 
 
-def _place(brief_blackouts: set[_Blackout], vm: VmState) -> str:
+def _place(ignored_pauses: set[OutageStart], vm: VmState) -> str:
     """Return the node on which the VM serves its users, or else why it does not."""
     if vm.down_since_us is None and vm.condition not in _NOT_UP:
         return vm.node
-    if vm.condition is VmCondition.PAUSED and (vm.id, vm.down_since_us) in brief_blackouts:
+    if (vm.id, vm.down_since_us) in ignored_pauses:
         return vm.node
     if vm.condition is VmCondition.STARTING:
         return _STARTING
     return _SHUT_DOWN if vm.is_shut_down else _DOWN
-
-
-def _blackouts_under(timeline: Timeline, limit_us: int) -> set[_Blackout]:
-    places = {vm.id: place for place, vm in enumerate(timeline.start.vms)}
-    lasting: dict[str, int] = {}
-    brief: set[_Blackout] = set()
-    for step in timeline.steps:
-        if step.subject not in places:
-            continue
-        vm = step.state.vms[places[step.subject]]
-        if vm.condition is VmCondition.PAUSED and vm.down_since_us is not None:
-            lasting[vm.id] = vm.down_since_us
-        elif (since_us := lasting.pop(vm.id, None)) is not None and step.time_us - since_us < limit_us:
-            brief.add((vm.id, since_us))
-    return brief

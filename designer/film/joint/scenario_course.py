@@ -15,14 +15,11 @@ from designer.film.joint.variant_course import VariantCourse
 from designer.film.next_action import omitted_recovery
 from designer.model.design import Design
 
-_LEAST_BLACKOUT_US = 2_000_000
-"""The usual blackouts of a drain are shorter. Each would be an outage on the chart, and crowd out the real ones."""
-
 
 def scenario_course(design: Design, played: PlayedScenario, skipped: Sequence[Message] = ()) -> VariantCourse:
     """``skipped`` has the titles of the actions without a counterpart in this design."""
     timeline = played.timeline
-    counts = counts_of_run(design, timeline, least_blackout_us=_LEAST_BLACKOUT_US)
+    counts = counts_of_run(design, timeline, counts_pauses=False)
     if counts[-1].time_us < timeline.total_us:
         counts = (*counts, replace(counts[-1], time_us=timeline.total_us))
     lines = lines_of(design, timeline)

@@ -21,13 +21,13 @@ def briefs(design, *actions):
 
 
 def test_an_evacuation_counts_what_moved_and_what_stayed():
-    assert briefs(variant("three-plus-three"), "evacuate site-p") == ["Moved 40 VMs, but not 40 VMs"]
+    assert briefs(variant("three-plus-three"), "evacuate site-p") == ["Moved 40 VMs; 40 VMs could not move"]
 
 
 def test_a_repair_is_not_blamed_for_the_outage_that_it_ends():
     *_, repair = briefs(variant("three-plus-three"), "fail site:site-p", "wait 28800", "repair site:site-p")
 
-    assert repair == "Running again after up to 8.1\N{NO-BREAK SPACE}h: 40 VMs"
+    assert repair == "40 VMs back after 8.1\N{NO-BREAK SPACE}h off as planned"
 
 
 def test_the_headline_counts_the_vms_that_rely_on_backup_among_those_down():
@@ -52,7 +52,7 @@ def test_an_outage_belongs_to_the_line_at_whose_last_instant_it_began():
 
     _, detail = headline(design, played(design, "evacuate site-p", "shutdown site-p", "start site-p"))
 
-    assert "which began during “Shut down the primary site”" in str(detail)
+    assert "began with “Shut down the primary site”" in str(detail)
 
 
 def test_a_blackout_is_not_called_the_longest_outage_while_every_vm_is_down():
@@ -73,3 +73,28 @@ def test_a_line_tells_of_a_vm_that_pauses_while_the_others_restart():
 
     assert failure.startswith("Outage of 9 VMs")
     assert "other VMs pause" in failure
+
+
+def test_a_line_counts_as_down_only_the_vms_that_should_run():
+    assert briefs(variant("three-plus-two"), "fail site:site-p") == ["Down: 80 VMs; 40 VMs off as planned"]
+
+
+def test_a_failback_says_that_it_had_nothing_to_move():
+    assert briefs(variant("three-plus-three"), "failback") == ["Nothing to move"]
+
+
+def test_the_downtime_clock_leaves_out_the_vms_that_were_off_as_planned():
+    timeline = played(variant("three-plus-three"), "fail site:site-p", "wait 28800", "repair site:site-p", "failback")
+
+    _, downtime = clock_readings(timeline, len(timeline.steps) - 1, timeline.total_us)
+
+    assert 60_000_000 < downtime.time_us < 300_000_000
+    assert timeline.blackout_us > 28_800_000_000
+
+
+def test_the_headline_says_when_the_replicas_of_crashed_vms_are_resynchronized():
+    design = variant("three-plus-two")
+
+    _, detail = headline(design, played(design, "fail site:site-p", "wait 600", "repair site:site-p"))
+
+    assert "80 VMs have no current replica until they are resynchronized in the off-peak window." in str(detail)

@@ -30,7 +30,7 @@ def test_the_longest_outage_belongs_to_the_action_during_which_it_began():
     *_, title, detail = told(DESIGN, "migrate vm-01 s1", "shutdown vm-02", "wait 8h", "start vm-02")
 
     assert title == "All VMs are running, 1 on another node"
-    assert detail == "Longest outage: 8 h, which began during “Shut down VM-02”."
+    assert detail == "The longest outage, 8 h, began with “Shut down VM-02”."
 
 
 @pytest.mark.slow

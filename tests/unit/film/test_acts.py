@@ -132,7 +132,7 @@ def test_the_last_frame_has_room_for_all_notes():
     notes = [msg("These VMs are to return to their home nodes: {vms}.", vms=f"note-{number}") for number in range(12)]
     film = played(*PATCH[:2], notes=notes)
     shown = " ".join(texts_of(film.captioned(film.cue_at(film.length_s))))
-    assert "Longest outage" in shown
+    assert "Longest pause" in shown
     assert "note-11." in shown
 
 

@@ -9,6 +9,7 @@ from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Group, Path
 from designer.editing.support.stale_scenarios import why_not_playable
+from designer.engine.narration.lines import brief_text
 from designer.engine.narration.results import headline
 from designer.film.joint.chart import joint_chart
 from designer.film.joint.counterparts import scenario_counterpart
@@ -202,3 +203,33 @@ def test_a_variant_says_which_recovery_the_scenario_lacks(between, is_remarked):
     (course,) = played(Scenario(id="a", name="A", sequence=actions), (design,)).courses
 
     assert ["Fail over to the replicas" in str(remark) for remark in course.remarks] == [True] * is_remarked
+
+
+@pytest.mark.slow
+def test_the_protected_vms_lead_after_a_lost_site_and_a_stretched_cluster_returns_home():
+    designs = sample_project("stretch-or-replicate").designs
+    loss = do("fail", "site:site-p"), do("failover", "", 1_800_000), do("repair", "site:site-p", 28_800_000)
+    scenario = Scenario(id="a", name="A", sequence=(*loss, do("reverse", ""), do("planned-failover", "")))
+
+    courses = played(scenario, designs).courses
+
+    for course, time in zip(courses, ("2.8 min", "49 min", "8.6 h"), strict=True):
+        note = str(course.note).replace("\N{NO-BREAK SPACE}", " ")
+        assert note.startswith(f"The longest outage, {time}, began")
+        assert "40 VMs were off as planned for 8." in note
+        assert next(outages_of(course)).planned_off_count == 40
+    stretched = courses[0]
+    assert next(outages_of(stretched)).longest_us < 3 * US_PER_MIN
+    assert str(stretched.ending) == "All VMs are running on their original nodes"
+    assert "Reverse" not in str(stretched.skipped)
+
+
+@pytest.mark.slow
+def test_a_pause_that_connections_survive_is_told_but_is_no_outage():
+    designs = sample_project("three-variants").designs[:1]
+
+    (course,) = played(scenario_of(do("evacuate", "site-p"), WAIT), designs).courses
+
+    assert {census.running for census in course.counts} == {10}
+    assert str(course.note).startswith("Longest pause: 5\N{NO-BREAK SPACE}s.")
+    assert str(brief_text(course.design, course.lines[0])).endswith("; pause of 5\N{NO-BREAK SPACE}s")

@@ -5,7 +5,14 @@ from collections.abc import Iterator, Sequence
 from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import US_PER_MIN, duration_text, exact_duration_text
 from designer.engine.kernel.timeline import ActionResult
-from designer.engine.narration.lines import Harm, ScenarioLine, other_vms_pause
+from designer.engine.narration.lines import (
+    Harm,
+    ScenarioLine,
+    is_only_pause,
+    other_vms_pause,
+    planned_off_fact,
+    stop_fact,
+)
 from designer.engine.narration.results import headline
 from designer.help.role_texts import counted
 from designer.model.design import Design
@@ -33,7 +40,7 @@ _MEANINGS = {
 def scenario_result(told: ToldScenario) -> Message:
     """Tell the final state, and the worst on the way."""
     final_state, detail = headline(told.design, told.timeline)
-    return sentences(msg("At the end: {state}.", state=final_state), detail)
+    return sentences(msg("{state} when the scenario ends.", state=final_state), detail)
 
 
 def chart_caption(told: ToldScenario) -> Message:
@@ -96,7 +103,7 @@ def loss_cell(told: ToldScenario, line: ScenarioLine) -> Cell:
     earlier = told.timeline.actions[: line.places.start]
     if any(result.lost_us != 0 for result in earlier):
         return Cell(msg("nothing more"))
-    if line.harm is Harm.DOWN:  # what it costs to get the VMs back is not known yet
+    if line.harm is Harm.DOWN or line.result.planned_off:  # what it costs to get the VMs back is not known yet
         return Cell(msg("none so far"))
     return Cell(msg_in("loss of data", "none"))
 
@@ -118,24 +125,28 @@ def _severity(line: ScenarioLine) -> tuple[bool, bool, int, int]:
 
 
 def _interruption_us(result: ActionResult) -> int:
-    return max(result.outage_us, result.io_pause_us)
+    return max(result.protected_outage_us, result.io_pause_us)
 
 
 def _interruptions(told: ToldScenario, result: ActionResult) -> Iterator[Message]:
     design = told.design
-    down = [vm_id for vm_id in result.vms_down if vm_id not in result.shut_down]
-    if result.restarted:
+    down = result.left_down
+    if result.protected_restarts:
         time = duration_text(_restart_outage_us(told, result))
-        yield msg("{time}, restart of {vms}", time=time, vms=_counted(design, result.restarted))
-    elif result.outage_us and not down:
-        yield duration_text(result.outage_us)
+        yield msg("{time}, restart of {vms}", time=time, vms=_counted(design, result.protected_restarts))
+    elif result.protected_outage_us and is_only_pause(design, result):
+        yield stop_fact(design, result)
+    elif result.protected_outage_us and not down:
+        yield duration_text(result.protected_outage_us)
     if pause := other_vms_pause(result):
         yield pause
     if down:
         # The time is left out: an outage that goes on is only as long as the action happens to be.
         yield msg("{vms} down", vms=_counted(design, down))
-    if result.io_pause_us > result.outage_us:
+    if result.io_pause_us > result.protected_outage_us:
         yield msg("disks pause for {time}", time=duration_text(result.io_pause_us))
+    if planned := planned_off_fact(design, result):
+        yield planned
     if result.shut_down:
         yield msg("{vms} off as planned", vms=_counted(design, result.shut_down))
 
@@ -143,8 +154,8 @@ def _interruptions(told: ToldScenario, result: ActionResult) -> Iterator[Message
 def _restart_outage_us(told: ToldScenario, result: ActionResult) -> int:
     """The action's outage also covers the VMs that stay down, which may have stopped long before those that restart."""
     state = told.timeline.steps[result.steps[-1]].state
-    restarted = set(result.restarted)
-    return min(result.outage_us, max(vm.outage_us for vm in state.vms if vm.id in restarted))
+    restarted = set(result.protected_restarts)
+    return min(result.protected_outage_us, max(vm.outage_us for vm in state.vms if vm.id in restarted))
 
 
 def _counted(design: Design, vm_ids: Sequence[str]) -> Message:

@@ -225,6 +225,18 @@ def test_the_search_finds_one_of_a_thousand_vms_without_listing_the_actions_of_a
     assert len({vm.id for vm in design.vms}.intersection(asked)) < 20
 
 
+def test_the_exact_title_comes_before_the_suggestion(context):
+    design = build(Blueprint(1, 1))
+    simulation = Simulation(design)
+    simulation.play(*(Action(kind=ActionKind.FAIL, target=target) for target in ("node:s1", "node:p1")))
+    choices = StateChoices(design, rules_for(design), FaultTargets(design), simulation.state)
+    both = Action(kind=ActionKind.REPAIR, target="node:s1+node:p1")
+
+    first = next(search.ActionSearch(context, choices, both).matches("repair node p1"))
+
+    assert first.action.command == "repair node:p1"
+
+
 @pytest.mark.parametrize(
     ("query", "waits_ms"),
     [("8h", [28_800_000]), ("wait 90", [5_400_000, 324_000_000, 90_000]), ("wait 0 s", []), ("wait 400 days", [])],

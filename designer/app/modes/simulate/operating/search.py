@@ -16,6 +16,7 @@ from designer.model.scenario import LONGEST_MS, Action, ActionKind
 _MOST_SEARCHED = 12
 """Each VM and volume has an action for every node, so only those whose names fit best are searched."""
 _TIME = re.compile(r"(?:^|\s)(?P<number>\d{1,11}(?:[.,]\d{1,6})?)\s*(?P<unit>[a-z]*)\s*$", re.ASCII)
+_WORD = re.compile(r"\w+")
 _MS_PER_UNIT = {"ms": 1, "m": 60_000, "h": 3_600_000, "s": 1000, "d": 86_400_000}
 """A unit is known by its first letters, which English and Czech share."""
 _USUAL_UNITS = ("m", "h", "s")
@@ -57,6 +58,7 @@ class ActionSearch:
 
     def _candidates(self, words: Sequence[str]) -> Iterator[_Entry]:
         named = self._named_exactly(words)
+        yield from self._titled_exactly(words)
         yield from self._suggested
         yield from (entry for entry in self._equipment if entry[0].action.kind is ActionKind.REPAIR)
         if not any(word[0].isdigit() for word in words):
@@ -69,6 +71,14 @@ class ActionSearch:
             for element_id in self._best_named(names, words):
                 yield from self._entries_of(element_id)
         yield from self._combined
+
+    def _titled_exactly(self, words: Sequence[str]) -> Iterator[_Entry]:
+        """The query "repair Praha" means "Repair: Praha", even if the suggestion repairs the witness too."""
+        typed = _WORD.findall(" ".join(words))
+        for entry in self._equipment:
+            title = _folded(self._context.text(entry[0].title))
+            if _WORD.findall(title) == typed:
+                yield entry
 
     def _named_exactly(self, words: Sequence[str]) -> list[str]:
         """A VM called "db" comes before everything that only contains these letters."""

@@ -36,7 +36,7 @@ from designer.engine.kernel.state import (
 )
 from designer.engine.kernel.timeline import Moment, RunOutcome, Step, Timeline
 from designer.engine.narration.results import headline
-from designer.film.clocks import blackout_so_far_us
+from designer.film.clocks import downtime_so_far_us
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.model.policy import MigrationTransport
@@ -144,7 +144,7 @@ class RunFacts:
 
     def _blackout(self, moment: Moment) -> StripMetric:
         vms = [vm for vm in moment.state.vms if vm.id not in self.timeline.planned_off and not vm.is_shut_down]
-        longest = blackout_so_far_us(moment.state, moment.time_us, self.timeline.planned_off)
+        longest = downtime_so_far_us(self.timeline, moment.state, moment.time_us)
         is_down = any(vm.down_since_us is not None for vm in vms)
         if is_down and moment.time_us >= self.timeline.total_us:
             origin = msg("VMs are still down at the end of the run; recovery needs manual intervention or a repair.")

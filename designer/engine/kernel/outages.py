@@ -1,0 +1,44 @@
+"""The single outages of a run's VMs, of which there are three kinds.
+
+A VM that continues without a restart before its users' connections time out has only paused. One whose tier relies on
+backup is off as planned while its site is lost, and that outage stays planned when a repair ends it. All the others
+are the outages by which a design is judged.
+"""
+
+from collections.abc import Iterator, Sequence
+from enum import StrEnum
+
+from designer.base.record import record
+from designer.engine.kernel.state import VmState
+from designer.engine.kernel.tracking.differences import changed_places
+
+OutageStart = tuple[str, int]
+"""A VM, and the time at which it stopped."""
+
+
+class OutageKind(StrEnum):
+    PAUSE = "pause"
+    PLANNED_OFF = "planned-off"
+    OUTAGE = "outage"
+
+
+@record
+class EndedOutage:
+    vm: str
+    start_us: int
+    end_us: int
+    kind: OutageKind
+
+    @property
+    def length_us(self) -> int:
+        return self.end_us - self.start_us
+
+
+def outages_ending(before: Sequence[VmState], after: Sequence[VmState], time_us: int) -> Iterator[OutageStart]:
+    """Yield the outages that end between two states. A long I/O pause is only added to its VMs afterwards."""
+    for place in changed_places(before, after):
+        old, new = before[place], after[place]
+        if old.down_since_us is not None and new.down_since_us is None:
+            yield new.id, old.down_since_us
+        elif new.outage_us > old.outage_us:
+            yield new.id, time_us - new.outage_us
