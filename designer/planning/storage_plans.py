@@ -320,7 +320,7 @@ class _Stretch(_ReplicatedByNodes, _AtEachSite):
 
     copy_counts = (2, 3)
     has_equal_sites = True
-    nodes_goal = msg("Equal sites, 2+2 or larger")
+    nodes_goal = msg("Equal sites, from 2+2")
 
     def site_nodes(self, era: Era) -> range:
         return STRETCH_SITE_NODES

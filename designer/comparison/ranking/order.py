@@ -36,6 +36,7 @@ from designer.resilience.evaluation.matrix import events_of
 _GRAVEST_FIRST = (FailureCase.COMPONENT, FailureCase.SITE, "restart-on-site", None)
 """Targets by their id, or else their case."""
 _DISTANCE_ERRORS = tuple(rule.title for rule in RULES if rule.id in {"ST14", "ST15", "SD23"})
+_LAYOUT_ERRORS = tuple(rule.title for rule in RULES if rule.id in {"SD03", "SD13", "SD16"})
 
 
 @dataclass(frozen=True, order=True)
@@ -52,7 +53,7 @@ class VariantStanding:
     idle_count: int
     """The number of VMs that cannot run even before a failure."""
     is_ruled_out: bool
-    """Whether its storage is unsuitable, or cannot replicate over the distance or the available bandwidth."""
+    """Whether its storage is unsuitable, does not support its nodes, or cannot replicate between the sites."""
     missed_counts: tuple[int, ...]
     """The missed targets for a component failure, for a lost site, for restart on site, and for anything else."""
     lacks_local_node: bool
@@ -154,8 +155,14 @@ def standing(variant: Assessment) -> VariantStanding:
 
 
 def is_ruled_out(variant: Assessment) -> bool:
-    """Whether the variant's storage cannot be used, or cannot replicate between these sites."""
-    return has_unsuitable_storage(variant) or is_too_far(variant) or variant.cannot_mirror
+    """Whether the variant's storage cannot be used, cannot be built, or cannot replicate between these sites."""
+    cannot_replicate = is_too_far(variant) or variant.cannot_mirror
+    return has_unsuitable_storage(variant) or has_unsupported_nodes(variant) or cannot_replicate
+
+
+def has_unsupported_nodes(variant: Assessment) -> bool:
+    """Whether the storage product cannot be built of these nodes, such as a stretched pool on 2+1."""
+    return any(title in variant.errors for title in _LAYOUT_ERRORS)
 
 
 def has_unsuitable_storage(variant: Assessment) -> bool:

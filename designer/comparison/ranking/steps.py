@@ -17,6 +17,7 @@ from designer.comparison.ranking.order import (
     difference_of,
     first_lead,
     has_unsuitable_storage,
+    has_unsupported_nodes,
     is_ruled_out,
     is_too_far,
     lacks_local_node,
@@ -184,6 +185,8 @@ def _obstacle(rival: Assessment, first: Assessment) -> Message | None:
     """Say, without a subject, why the rival cannot work as designed where the first can."""
     if rival.idle_count > first.idle_count:
         return msg("has VMs that cannot run")
+    if has_unsupported_nodes(rival) and not has_unsupported_nodes(first):
+        return msg("has nodes that its storage product does not support")
     if is_too_far(rival) and not is_too_far(first):
         if exceeds_one_location(rival.design):
             return msg("needs both sites in one location")

@@ -24,6 +24,7 @@ from designer.comparison.ranking.order import (
     exact_figures,
     has_excluded_storage,
     has_unsuitable_storage,
+    has_unsupported_nodes,
     is_clearly_cheaper,
     is_close_call,
     is_ruled_out,
@@ -59,12 +60,14 @@ def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Messa
 
 def _ruling_out(ruled_out: Sequence[Assessment]) -> Iterator[Message]:
     """Say what rules these variants out, with one cause for each."""
-    excluded, too_new, far, narrow = [], [], [], []
+    excluded, too_new, unsupported, far, narrow = [], [], [], [], []
     for variant in ruled_out:
         if has_excluded_storage(variant):
             excluded.append(variant.design.label)
         elif needs_later_windows(variant):
             too_new.append(variant.design.label)
+        elif has_unsupported_nodes(variant):
+            unsupported.append(variant.design.label)
         elif is_too_far(variant):
             far.append(variant.design.label)
         else:
@@ -73,6 +76,8 @@ def _ruling_out(ruled_out: Sequence[Assessment]) -> Iterator[Message]:
         yield msg("The requirements exclude the storage of {labels}.", labels=tuple(excluded))
     if too_new:
         yield msg("The Windows version rules out {labels}.", labels=tuple(too_new))
+    if unsupported:
+        yield msg("The storage product does not support the nodes of {labels}.", labels=tuple(unsupported))
     if far:
         yield msg("The distance or latency between the sites rules out {labels}.", labels=tuple(far))
     if narrow:

@@ -33,7 +33,7 @@ from designer.model.reference.limits import Standing
 from designer.planning.sizing.distance import is_own_fibre
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.reasons import never_running_text
-from designer.storage.racks import SiteText, worded_for
+from designer.storage.racks import SiteText, spans_racks, worded_for
 
 _CASES: dict[FailureCase, Message | SiteText] = {
     FailureCase.COMPONENT: msg("if a component fails"),
@@ -172,13 +172,19 @@ def headroom(variant: Assessment) -> OverviewAnswer:
     text = msg("{percent} free", percent=percent_text(free)) if free else msg("No free memory")
     text, reason = after_growth(variant.design, text), verdict_text(variant.design, room)
     if room.meets(target):
-        return OverviewAnswer(text, reason)
+        return OverviewAnswer(text, reason, _worst_loss_note(variant, room.lost))
     note = None if target is None else msg("target of {target} missed", target=percent_text(target))
     if target is None and memory_fit(variant) is Fit.ENOUGH and not room.today.meets(None):
         note = msg("the VMs run with less memory")
     if memory_fit(variant) in {Fit.SQUEEZED, Fit.STARVED}:
         note = msg("VMs get less than they demand")
     return OverviewAnswer(text, reason, note, Judgement.DOUBTFUL if target is None else Judgement.BAD)
+
+
+def _worst_loss_note(variant: Assessment, lost_id: str) -> Message:
+    if lost_id in variant.design.node_ids:
+        return msg("worst case: a failed node")
+    return msg("worst case: a lost rack") if spans_racks(variant.design) else msg("worst case: a lost site")
 
 
 def downtime(variant: Assessment) -> OverviewAnswer:

@@ -6,12 +6,14 @@ from designer.assessment.assess import Assessment
 from designer.comparison.ranking.measures import OUTCOMES_IN_KIND
 from designer.comparison.ranking.order import leaders
 from designer.comparison.recommend import recommendation_of
+from designer.editing.commands.elements import RemoveElements
 from designer.model.array import ReplicationMode
 from designer.model.era import Era
 from designer.model.note import Waiver
+from designer.model.project import Project
 from designer.planning.storage_choice import excluded_storage
 from designer.report.sections.story.told_risks import told_risks
-from designer.requirements.table import ACCEPTED_STORAGE, DISTANCE
+from designer.requirements.table import ACCEPTED_STORAGE, DISTANCE, RESTART_ON_SITE
 from tests.support.designs import changed_all, with_settings
 from tests.support.storage_findings import on
 
@@ -103,3 +105,17 @@ def test_s2d_stretch_depends_on_the_server_vendor_until_that_is_confirmed(waiver
     advice = recommendation_of([Assessment(on("s2d-stretch").evolve(waivers=waivers))])
 
     assert ("server vendor's written support" in str(advice.depends_on)) == (not waivers)
+
+
+@pytest.mark.slow
+def test_node_counts_that_the_storage_does_not_support_rank_behind_a_missed_target():
+    """Microsoft supports a stretched pool only on equal sites. 1+1 can be built, though it cannot restart on site."""
+    stretched = on("s2d-stretch").evolve(id="pools", label="pools")
+    unequal = RemoveElements("pools", ("s2",)).apply(Project(designs=(stretched,))).designs[0]
+    small = on("activecluster", (1, 1)).evolve(id="arrays", label="arrays")
+    small = RESTART_ON_SITE.write(small, {"": True})
+
+    advice = recommendation_of([Assessment(RESTART_ON_SITE.write(unequal, {"": True})), Assessment(small)])
+
+    assert advice.design == "arrays"
+    assert str(advice.deciding).startswith("The storage product does not support the nodes of ")
