@@ -99,7 +99,7 @@ def _lists(wording: SlideWording, typesetter: SlideTypesetter) -> list[list[Slid
     for name in ("decision/conditions", "decision/vendor-support", "decision/to-confirm"):
         conditions += [typesetter.bullet(line) for line in wording.lines(name)]
     lists = []
-    for heading, paragraphs in ((msg("What you get"), equipment), (msg("Conditions"), conditions)):
+    for heading, paragraphs in ((msg("Equipment"), equipment), (msg("Conditions"), conditions)):
         if paragraphs:
             lists.append([typesetter.heading(heading, _REASON_SIZE, Role.PRIMARY), *paragraphs])
     return lists
