@@ -27,7 +27,7 @@ _Values = tuple[_Text, ...]
 def main_changes(before: Design, after: Design) -> tuple[Message, ...]:
     """Return what a notice says of another product: the product, and what else there is to buy."""
     old, new = equipment_of(before), equipment_of(after)
-    told = [msg("Storage product"), msg("Nodes"), msg("Arrays"), msg("Witness")]
+    told: list[_Text] = [msg("Storage product"), msg("Nodes"), msg("Arrays"), msg("Witness")]
     if before.arrays and after.arrays:
         told.append(field_label("san"))
     equipment = (_line(what, old[what], new[what]) for what in told if old[what] != new[what])

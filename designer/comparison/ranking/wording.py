@@ -1,6 +1,6 @@
 """The ranking in sentences: why a variant is first, how firm that is, and what would settle a tie."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
 from designer.assessment.assess import Assessment
@@ -60,28 +60,24 @@ def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Messa
 
 def _ruling_out(ruled_out: Sequence[Assessment]) -> Iterator[Message]:
     """Say what rules these variants out, with one cause for each."""
-    excluded, too_new, unsupported, far, narrow = [], [], [], [], []
-    for variant in ruled_out:
-        if has_excluded_storage(variant):
-            excluded.append(variant.design.label)
-        elif needs_later_windows(variant):
-            too_new.append(variant.design.label)
-        elif has_unsupported_nodes(variant):
-            unsupported.append(variant.design.label)
-        elif is_too_far(variant):
-            far.append(variant.design.label)
-        else:
-            narrow.append(variant.design.label)
-    if excluded:
-        yield msg("The requirements exclude the storage of {labels}.", labels=tuple(excluded))
-    if too_new:
-        yield msg("The Windows version rules out {labels}.", labels=tuple(too_new))
-    if unsupported:
-        yield msg("The storage product does not support the nodes of {labels}.", labels=tuple(unsupported))
-    if far:
-        yield msg("The distance or latency between the sites rules out {labels}.", labels=tuple(far))
-    if narrow:
-        yield msg("The available bandwidth rules out {labels}.", labels=tuple(narrow))
+    unexplained = list(ruled_out)
+
+    def labels_of(has_cause: Callable[[Assessment], bool]) -> tuple[str, ...]:
+        """Take the variants with this cause off the list."""
+        labels = tuple(variant.design.label for variant in unexplained if has_cause(variant))
+        unexplained[:] = [variant for variant in unexplained if not has_cause(variant)]
+        return labels
+
+    if excluded := labels_of(has_excluded_storage):
+        yield msg("The requirements exclude the storage of {labels}.", labels=excluded)
+    if too_new := labels_of(needs_later_windows):
+        yield msg("The Windows version rules out {labels}.", labels=too_new)
+    if unsupported := labels_of(has_unsupported_nodes):
+        yield msg("The storage product does not support the nodes of {labels}.", labels=unsupported)
+    if far := labels_of(is_too_far):
+        yield msg("The distance or latency between the sites rules out {labels}.", labels=far)
+    if narrow := tuple(variant.design.label for variant in unexplained):
+        yield msg("The available bandwidth rules out {labels}.", labels=narrow)
 
 
 def _deciding(order: Sequence[Assessment], ruled_out: Sequence[Assessment] = ()) -> tuple[OverviewTopic, Message]:
