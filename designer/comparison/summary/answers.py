@@ -33,7 +33,7 @@ from designer.model.reference.limits import Standing
 from designer.planning.sizing.distance import is_own_fibre
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.resilience.evaluation.reasons import never_running_text
-from designer.storage.racks import SiteText, spans_racks, worded_for
+from designer.storage.racks import SiteText, worded_for
 
 _CASES: dict[FailureCase, Message | SiteText] = {
     FailureCase.COMPONENT: msg("if a component fails"),
@@ -184,7 +184,7 @@ def headroom(variant: Assessment) -> OverviewAnswer:
 def _worst_loss_note(variant: Assessment, lost_id: str) -> Message:
     if lost_id in variant.design.node_ids:
         return msg("worst case: a failed node")
-    return msg("worst case: a lost rack") if spans_racks(variant.design) else msg("worst case: a lost site")
+    return worded_for(SiteText(msg("worst case: a lost site"), msg("worst case: a lost rack")), variant.design)
 
 
 def downtime(variant: Assessment) -> OverviewAnswer:
