@@ -14,6 +14,7 @@ simulation start again.
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
+from functools import partial
 
 from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg
@@ -57,7 +58,7 @@ class Simulation:
         self._step_count = 0
         self._steps: list[Step] = []
         self._violations: list[Violation] = []
-        self._planned = PlannedOutages(self._planned_off)
+        self._planned = PlannedOutages(partial(_planned_off, self._clusters))
         self.results: list[ActionResult] = []
 
     def _new_clusters(self, last_action_us: int | None = None) -> RunningClusters:
@@ -167,15 +168,6 @@ class Simulation:
         )
         return replace(timeline, outcome=self._outcome(timeline))
 
-    def _planned_off(self, end: ClusterState) -> frozenset[str]:
-        """No backup is restored for what was only switched off."""
-        has_failed_node = any(node.condition is NodeCondition.DOWN and not node.is_switched_off for node in end.nodes)
-        parts = (*end.sites, *end.arrays)
-        has_failed_part = any(part.health is PartHealth.DOWN and not part.is_switched_off for part in parts)
-        if any(node.is_switched_off for node in end.nodes) and not (has_failed_node or has_failed_part):
-            return frozenset()
-        return frozenset(self._clusters.planned_off(end)).difference(vm.id for vm in end.vms if vm.is_shut_down)
-
     def _total_us(self) -> int:
         return self.now_us
 
@@ -215,6 +207,16 @@ class TimedSimulation(Simulation):
 
     def entries_of(self, scenario: Scenario) -> list[Entry]:
         return timed_entries(self._clusters.plan, scenario)
+
+
+def _planned_off(clusters: RunningClusters, end: ClusterState) -> frozenset[str]:
+    """No backup is restored for what was only switched off."""
+    has_failed_node = any(node.condition is NodeCondition.DOWN and not node.is_switched_off for node in end.nodes)
+    parts = (*end.sites, *end.arrays)
+    has_failed_part = any(part.health is PartHealth.DOWN and not part.is_switched_off for part in parts)
+    if any(node.is_switched_off for node in end.nodes) and not (has_failed_node or has_failed_part):
+        return frozenset()
+    return frozenset(clusters.planned_off(end)).difference(vm.id for vm in end.vms if vm.is_shut_down)
 
 
 def _further_resources(plan: Plan) -> Iterator[tuple[str, str, str]]:
