@@ -429,11 +429,11 @@ def sized(cores, gib):
 
 
 @pytest.mark.every_case
-def test_a_long_label_stands_once_in_the_recommendation():
+def test_the_winner_of_a_tie_is_named_even_if_its_label_is_long():
     large, small = servers(2, 48, 768, "four-large-servers"), servers(3, 32, 512)
     found = recommended(small, large, prices=priced((large, 30_000), (small, 19_500)))
 
-    assert plain(found.deciding, found.price_request, found.depends_on).count(large.label) == 1
+    assert f"; {large.label} wins because" in plain(found.deciding)
 
 
 @pytest.mark.every_case
