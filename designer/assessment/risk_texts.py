@@ -148,10 +148,31 @@ def _recoveries(design: Design, effect: Effect) -> Iterator[Message]:
         )
     if count := effect.migrated_count:
         yield msg_n("{n} VM is unreachable until it is moved.", "{n} VMs are unreachable until they are moved.", count)
-    if count := effect.moved_count:
+    if effect.moved_count and effect.on_site_count:
+        yield worded_for(_restarts_in_all(effect), design)
+    elif count := effect.moved_count:
         yield worded_for(_restart(count, is_on_site=False), design)
-    if count := effect.on_site_count:
+    elif count := effect.on_site_count:
         yield worded_for(_restart(count, is_on_site=True), design)
+
+
+def _restarts_in_all(effect: Effect) -> SiteText:
+    """A VM that two failures restart is counted once, so the counts are not those of each failure."""
+    count = effect.moved_count + effect.on_site_count
+    return SiteText(
+        msg_n(
+            "In all, {n} VM restarts, {moved} of them at the other site.",
+            "In all, {n} VMs restart, {moved} of them at the other site.",
+            count,
+            moved=effect.moved_count,
+        ),
+        msg_n(
+            "In all, {n} VM restarts, {moved} of them in the other rack.",
+            "In all, {n} VMs restart, {moved} of them in the other rack.",
+            count,
+            moved=effect.moved_count,
+        ),
+    )
 
 
 def _restart(count: int, *, is_on_site: bool) -> SiteText:

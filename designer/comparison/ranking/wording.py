@@ -13,6 +13,7 @@ from designer.comparison.ranking.common_targets import have_different_targets, o
 from designer.comparison.ranking.cost_wording import explained_difference
 from designer.comparison.ranking.measures import (
     DOWNTIME,
+    OUTCOMES,
     SERVERS,
     OverviewTopic,
 )
@@ -176,6 +177,10 @@ def _tie(first: Assessment, tied: Sequence[Assessment]) -> tuple[OverviewTopic, 
     leads = [(rival, measure) for rival in tied if (measure := deciding_measure(first, rival))]
     if not leads:
         return OverviewTopic.COST, _tie_without_lead(first, tied)
+
+    # The weightiest reason comes first: a rival that loses by it may well look better in every row.
+    by_weight = (*OUTCOMES, SERVERS)
+    leads.sort(key=lambda lead: by_weight.index(lead[1]))
     rival, measure = leads[0]
     label = first.design.label
     claim = measure.advantage(first, rival)

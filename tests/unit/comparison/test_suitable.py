@@ -3,6 +3,7 @@
 import pytest
 
 from designer.assessment.assess import Assessment
+from designer.comparison.ranking import wording
 from designer.comparison.ranking.measures import OUTCOMES_IN_KIND
 from designer.comparison.ranking.order import leaders
 from designer.comparison.recommend import recommendation_of
@@ -85,6 +86,16 @@ def test_a_far_mirror_loses_a_tie_although_it_recovers_better():
 
     assert leaders([mirror, replica], OUTCOMES_IN_KIND) == [replica]
     assert leaders([near_mirror, replica], OUTCOMES_IN_KIND) == [near_mirror]
+
+
+def test_a_tie_of_three_is_explained_by_its_weightiest_reason():
+    first = Assessment(on("hyper-v-replica", (2, 1)).evolve(id="first", label="First"))
+    larger = Assessment(on("hyper-v-replica", (3, 1)).evolve(id="larger", label="Larger"))
+    mirror = Assessment(far("storage-replica").evolve(id="mirror", label="Mirror"))
+
+    _, sentence = wording._tie(first, [larger, mirror])
+
+    assert "ahead of Mirror because it writes faster" in str(sentence)
 
 
 def test_in_a_tie_an_automatic_failover_of_a_site_weighs_more_than_a_restart_on_site():
