@@ -18,7 +18,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
 from designer.comparison.compare import Comparison, Ranking
 from designer.comparison.proposal.assessor import Assessor
-from designer.comparison.proposal.cheaper_counts import cheaper_count
+from designer.comparison.proposal.cheaper_counts import cheaper_count, is_too_small
 from designer.comparison.proposal.start import product_of
 from designer.comparison.ranking.order import (
     can_be_ranked,
@@ -159,12 +159,13 @@ def _release_suggestion(release: _Release) -> Suggestion:
 def _on_other_counts(
     assessor: Assessor, order: Sequence[Assessment], words: DefaultNames, step: Callable[[], None]
 ) -> Suggestion | None:
-    """Try each product's best variant, unless it is behind for another reason than its cost."""
+    """Try each product's best variant, unless it is behind for another reason than its cost or its size."""
     project = assessor.project
     first = order[0]
-    equals = [variant for variant in order if standing(variant) == standing(first) and can_be_sized(variant.design)]
+    sizable = [variant for variant in order if can_be_sized(variant.design)]
+    hopeful = [variant for variant in sizable if standing(variant) == standing(first) or is_too_small(variant)]
     suggestion = None
-    for variant, *_ in group_by(equals, lambda variant: product_of(variant.design)).values():
+    for variant, *_ in group_by(hopeful, lambda variant: product_of(variant.design)).values():
         rival = first if suggestion is None else suggestion.assessment
         cheaper = cheaper_count(assessor, variant, rival, words, step=step)
         if cheaper is not None and first_ranked([*order, cheaper]) is cheaper:

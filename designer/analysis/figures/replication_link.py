@@ -325,7 +325,8 @@ def _far_load(
     if not any(circuits_mbit):
         return None
     normal, lost = map(megabits, rates)
-    return FarLoad(normal, lost, need.far_worst, sum(circuits_mbit), is_shared, need.far_normal, len(circuits_mbit))
+    capacity_mbit = round(sum(circuits_mbit))
+    return FarLoad(normal, lost, need.far_worst, capacity_mbit, is_shared, need.far_normal, len(circuits_mbit))
 
 
 def full_copy_text(design: Design, load: LinkLoad) -> Message:

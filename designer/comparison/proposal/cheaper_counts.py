@@ -3,6 +3,7 @@
 from collections.abc import Callable
 
 from designer.assessment.assess import Assessment
+from designer.assessment.shortages import PART_BY_TARGET
 from designer.base.errors import DesignerError
 from designer.base.grouping import group_by
 from designer.base.texts import Message, msg
@@ -13,6 +14,7 @@ from designer.comparison.proposal.products import is_accepted, obstacle
 from designer.comparison.proposal.search import CountSearch, SearchTerms, best_of
 from designer.comparison.proposal.start import agreeing_designs, counts_of, product_of, sizable_designs
 from designer.comparison.ranking.order import difference_of, first_ranked, is_clearly_cheaper, is_too_far, standing
+from designer.editing.quick_fixes.capacity import SizedPart
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.project import Project
@@ -69,8 +71,13 @@ def cheaper_count(
         other_saving = max(variant.total.amount - on_same_nodes.total.amount, 0)
         if on_same_nodes.total.currency != rival.total.currency:
             return None
-        cheapest = search.cheapest_below(min(rival.total.amount - other_saving, on_same_nodes.total.amount))
-        if cheapest is None or counts_of(cheapest.design) in present or not is_clearly_cheaper(cheapest, on_same_nodes):
+        # A variant that is too small may need more nodes, and so a higher total than its own.
+        must_save = not is_too_small(variant) or variant is rival
+        limit = rival.total.amount - other_saving
+        cheapest = search.cheapest_below(min(limit, on_same_nodes.total.amount) if must_save else limit)
+        if cheapest is None or counts_of(cheapest.design) in present:
+            return None
+        if must_save and not is_clearly_cheaper(cheapest, on_same_nodes):
             return None
         best = best_of([search])
         if other_saving:
@@ -80,6 +87,12 @@ def cheaper_count(
     is_new = counts_of(best.design) not in present
     is_sound = standing(best) <= standing(rival) and not is_too_far(best)
     return best if is_new and is_sound and is_clearly_cheaper(best, rival) else None
+
+
+def is_too_small(variant: Assessment) -> bool:
+    """Whether it misses targets, and only those that more memory or more cores would meet."""
+    missed_parts = {PART_BY_TARGET.get(check.id) for check in variant.missed_targets}
+    return bool(missed_parts) and missed_parts <= {SizedPart.MEMORY, SizedPart.CPU}
 
 
 def _with_counts_of(proposal: Design, design: Design, words: DefaultNames) -> Design:

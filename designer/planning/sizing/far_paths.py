@@ -58,10 +58,10 @@ def has_far_writers(design: Design, link: ReplicationLink) -> bool:
 def far_bandwidth(design: Design, links: Sequence[ReplicationLink]) -> tuple[int, bool]:
     """Return the Mbit/s of the routes or inter-switch links with the far paths, and whether ``links`` use them too."""
     rates_mbit, is_shared = far_circuits(design, links)
-    return sum(rates_mbit), is_shared
+    return round(sum(rates_mbit)), is_shared
 
 
-def far_circuits(design: Design, links: Sequence[ReplicationLink]) -> tuple[list[int], bool]:
+def far_circuits(design: Design, links: Sequence[ReplicationLink]) -> tuple[list[float], bool]:
     """Return the same, with the rate of each circuit."""
     if design.uses_iscsi:
         fabrics, sites = (
@@ -74,6 +74,10 @@ def far_circuits(design: Design, links: Sequence[ReplicationLink]) -> tuple[list
         return [line.rate_mbit for line in routes], is_shared
     carrying = {path.carried_by for path in design.san_links} & {link.id for link in links}
     if not design.switches:
-        return [link.rate_mbit for link in links if link.id in carrying], bool(carrying)
+        paths_mbit: list[float] = []
+        for link in links:
+            if link.id in carrying:
+                paths_mbit += [link.rate_mbit / link.paths] * link.paths
+        return paths_mbit, bool(carrying)
     circuits = [circuit for circuit in inter_switch_links(design) if circuit.link in carrying]
     return [circuit.rate_mbit for circuit in circuits], any(circuit.replicates for circuit in circuits)

@@ -14,12 +14,16 @@ from designer.comparison.sweep import evaluate_shape
 from designer.costs.parts import parts_of
 from designer.editing.commands.properties import SetProperty
 from designer.editing.commands.reshape import AddDerivedDesign
+from designer.model.equipment import Equipment, EquipmentKind
 from designer.model.project import Project
-from designer.planning.advice import todays_blueprint
+from designer.model.site import SiteRole
+from designer.model.storage.catalogue import ACTIVECLUSTER, STORAGE_REPLICA
+from designer.planning.advice import advised, todays_blueprint
 from designer.planning.blueprint import build
 from designer.planning.generate import generate
 from designer.planning.reshape import shape_of
-from designer.requirements.commands import SetFact
+from designer.planning.storage_choice import usual_choice
+from designer.requirements.commands import SetFact, SetOwnedEquipment
 from designer.revision.regenerate import Regenerate
 from designer.revision.revise import revise
 from tests.support.client_facts import GIB, edited
@@ -113,3 +117,21 @@ def test_propose_and_the_sweep_leave_the_lone_standby_empty():
     terms = search.SearchTerms(Assessor(Project()), [by_hand])
     assert not search.CountSearch(terms, product_of(by_hand)).built((2, 1)).design.vms_on("s1")
     assert evaluate_shape(by_hand, shape_of(automatic)).value("node-loss") == "L"
+
+
+@pytest.mark.slow
+def test_a_variant_whose_owned_servers_are_too_small_is_suggested_with_more_nodes():
+    def variant(design_id, product, nodes):
+        blueprint = replace(todays_blueprint(), primary=nodes, secondary=nodes, vms=40, vm_memory_mib=16 * GIB)
+        blueprint = replace(blueprint, storage=usual_choice(product, nodes, nodes))
+        return generate(build(advised(blueprint))).evolve(id=design_id, label=design_id)
+
+    project = Project(designs=(variant("small", STORAGE_REPLICA, 2), variant("dear", ACTIVECLUSTER, 8)))
+    server = Equipment(kind=EquipmentKind.SERVER, site=SiteRole.SECONDARY, memory_mib=276 * GIB, cores_per_socket=16)
+    project = edited(project, SetOwnedEquipment("small", (server, server)))
+    ranking = ranking_of(project)
+    assert ranking.recommendation.design == "dear"
+
+    assert ranking.suggestion.based_on == "small"
+    assert len(ranking.suggestion.design.nodes) > 4
+    assert ranking.suggestion.assessment.meets_targets
