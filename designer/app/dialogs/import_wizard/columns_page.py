@@ -40,8 +40,6 @@ from designer.model.requirements import MOST_TIERS
 
 _FIELD, _UNIT, _PREVIEW = 0, 1, 2
 """The rows of the grid: two of choices, then the values."""
-_BELOW_GRID = 1
-"""The place of the lists in the page's layout."""
 
 
 class ColumnsPage(QWidget):
@@ -98,8 +96,7 @@ class ColumnsPage(QWidget):
         )
         layout = layouts.column(grows(self.grid, 3), self.questions, self.totals, spacing=PADDING)
         self.setLayout(layout)
-        self._page_layout = layout
-        layout.insertLayout(_BELOW_GRID, below, 3)  # afterwards, so that Tab reaches the warnings before the lists
+        layout.insertLayout(1, below, 3)  # afterwards, so that Tab reaches the warnings before the lists
 
     def choices(self) -> ColumnChoices:
         return self._choices
@@ -133,9 +130,6 @@ class ColumnsPage(QWidget):
         self.unused.facts.show(headings, [FactRow(tuple(map(self._cell, texts))) for texts in _unused(source)])
         self.unused.set_widths((80, 140, 0), stretch=2)
         self._unused_field.setVisible(bool(self.unused.facts.rows))
-        side_lists = (self._scope_field, self.tier_order, self._unused_field)
-        has_lists = len(rows) > 1 or not all(widget.isHidden() for widget in side_lists)
-        self._page_layout.setStretch(_BELOW_GRID, 3 if has_lists else 0)
 
     def _show_scope(self) -> None:
         columns, read = self._mapping.scope, self._tier_headings()
