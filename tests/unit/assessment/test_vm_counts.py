@@ -71,6 +71,5 @@ def test_vms_of_one_node_are_counted_at_the_site_where_each_restarts():
     lost, count = worst(design, "node:p1"), len(design.vms)
     said = str(what_happens(design, FailureClass((), lost.gravest.title, lost, None, (), None)))
 
-    assert said.startswith(f"1 VM restarts at the other site. {count - 1} VM")
-    assert said.endswith("at the same site.")
+    assert said == f"In all, {count} VMs restart, 1 of them at the other site."
     assert str(failure_answer(design, FailureKind.NODE, lost).note).startswith(f"1 of {count} VMs")
