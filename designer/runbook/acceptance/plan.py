@@ -230,7 +230,7 @@ def _failure(design: Design, row: Row) -> tuple[str, Message, Message, Message, 
     others = [vm.vm for vm in row.verdict.vms if vm.uncovered and not vm.never_ran]
     limit = _pass_limit(design, effect, others)
     if _cuts_sites_apart(design, instants[0]) and (reachable := reachable_text(design)):
-        limit = sentences(limit, reachable)
+        limit = sentences(reachable, limit)
     return row.event, step, _expected_by_tier(design, effect), limit, method
 
 
