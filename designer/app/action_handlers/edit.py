@@ -59,6 +59,7 @@ class EditHandlers(QObject):
         self._is_isl_clicked = False
         """Whether the replication link was selected by a click on one of its inter-switch links."""
         canvas.host.part_opened.connect(self._note_part)
+        canvas.part_pointed_at.connect(self._note_part)
         controller.selection_changed.connect(self._forget_part)
 
     def _note_part(self, part: ClickedPart) -> None:

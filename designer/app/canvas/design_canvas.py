@@ -47,6 +47,8 @@ class DesignCanvas(QWidget):
     insert_offered = Signal(object, object)
     """The insert menu is requested: :class:`Point`, id of the element to connect to or None."""
     properties_asked = Signal()
+    part_pointed_at = Signal(object)
+    """The ``ClickedPart`` under a right-click, just before its menu is asked for."""
     menu_asked = Signal(object, object)
     """A context menu is requested: global position, :class:`Point` in scene coordinates."""
     hint_shown = Signal(str)
@@ -317,6 +319,8 @@ class DesignCanvas(QWidget):
             self._controller.select(())
         elif element_id not in self._controller.selection:
             self._controller.select((element_id,))
+        if part := self.host.part_at(at):
+            self.part_pointed_at.emit(part)
         self.menu_asked.emit(position, at)
 
     def _request_selection_menu(self) -> None:

@@ -15,6 +15,7 @@ from designer.app.services.notices import Notice
 from designer.app.window.main_window import MainWindow
 from designer.base.texts import msg
 from designer.drawing.diagram.placement import places_of
+from designer.drawing.graphics.geometry import Point
 from designer.editing.commands.properties import SetProperty
 from designer.model.project import Project
 from designer.model.view import View
@@ -204,6 +205,20 @@ def test_delete_on_an_isl_keeps_the_replication_and_on_its_arrow_ends_it(open_wi
     delete_at(":arrow")
     assert not canvas.design.replication_links
     assert "not replicated" in words_of(canvas.picture)
+
+
+def test_delete_in_the_context_menu_of_an_isl_keeps_the_replication(open_window) -> None:
+    window = open_window(Project(designs=(switched("srdf-metro"),)))
+    window.actions_set.trigger("view.storage")
+    canvas, before = window.canvas, window.canvas.design
+    isl = next(item for item in canvas.picture.items if item.key.endswith("@across-A"))
+    canvas.menu_asked.disconnect()
+
+    canvas.view.menu_asked.emit(QPoint(), Point(isl.bounds.x + 20, isl.bounds.centre.y))
+    window.actions_set.trigger("edit.delete")
+
+    assert canvas.design is before
+    assert "ISL" in str(window.strip.notice.message)
 
 
 def test_a_notice_goes_when_the_user_changes_the_mode(window: MainWindow, workspace) -> None:
