@@ -59,7 +59,7 @@ class SetPassage(BaseCommand):
             if (old.name, old.language) == (self.name, self.language)
         }
         details = details.evolve(text_bases=tuple(old for old in details.text_bases if old.key not in replaced_keys))
-        if self.passage is not None and self.basis and can_become_outdated(self.passage.text or "", project):
+        if self.passage and self.basis and can_become_outdated(self.name, self.passage.text or "", project):
             details = details.with_bases({passage_text_key(self.passage): self.basis})
         return project if details == project.document else project.evolve(document=details)
 

@@ -12,6 +12,11 @@ from designer.model.project_data.authoring import ChapterText, OwnPassage
 from designer.model.project_data.register import DocumentDetails
 from designer.model.storage.catalogue import CHOICES, PRODUCTS
 
+REASON_PLACE = "reason"
+"""Where the architect says why they recommend a variant."""
+
+_CONCLUSIONS = ("summary/", "slides/", REASON_PLACE)
+"""A sentence here, such as "Nobody has to step in", can stop being true without a figure or a name."""
 _KEY_LENGTH = 16
 _DIGIT = re.compile(r"\d")
 _BLANK_LINE = re.compile(r"(\n[ \t\r]*\n)")
@@ -22,9 +27,12 @@ def has_digit(text: str) -> bool:
     return _DIGIT.search(text) is not None
 
 
-def can_become_outdated(text: str, project: Project) -> bool:
-    """Whether the text holds a digit, or the name of a variant, a tier or a product."""
-    if has_digit(text):
+def can_become_outdated(place: str, text: str, project: Project) -> bool:
+    """Whether the text stands among the conclusions, or holds a digit or the name of a variant, a tier or a product.
+
+    ``place`` is the name of a passage, or of another place in which the architect types.
+    """
+    if (text and place.startswith(_CONCLUSIONS)) or has_digit(text):
         return True
     names = {design.label for design in project.designs} | _STORAGE_NAMES
     names.update(name for design in project.designs for name in typed_product_names(design))

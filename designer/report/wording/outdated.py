@@ -1,7 +1,8 @@
 """The one rule that finds outdated figures in the architect's texts (docs/own-wording.md).
 
-A text that holds a digit, or the name of a variant, a tier or a product, is to check once the client's facts or the
-documented variant's bill have changed since it was written or confirmed. Nothing here tries to understand the text.
+A text is to check once the client's facts or the documented variant's bill have changed since it was written or
+confirmed, if it stands in the summary or the slides, or holds a digit or the name of a variant, a tier or a product.
+Nothing here tries to understand the text.
 
 The project keeps each such text's ``basis``. Finding the documented variant can take a ranking, which is too slow for
 typing, so a new text has no basis at first and counts as current. It gets one just before the next edit that could
@@ -47,7 +48,8 @@ def can_outdate_texts(before: Project, after: Project) -> bool:
 
 def texts_without_basis(project: Project) -> list[TypedText]:
     stored = project.document.basis_by_key
-    return [text for text in typed_texts(project) if text.key not in stored and can_become_outdated(text.text, project)]
+    new = (text for text in typed_texts(project) if text.key not in stored)
+    return [text for text in new if can_become_outdated(text.name, text.text, project)]
 
 
 def missing_bases(project: Project, documented_id: str | None = None) -> dict[str, str]:
@@ -99,7 +101,7 @@ class ConfirmTexts(BaseCommand):
         details = project.document
         for text in typed_texts(project):
             is_checked = text.key in confirmed or text.key not in earlier_keys
-            if is_checked and can_become_outdated(text.text, project):
+            if is_checked and can_become_outdated(text.name, text.text, project):
                 details = details.with_bases({text.key: basis})
             if is_checked and text.passage is not None:
                 details = details.with_passage(text.name, text.passage.language, text.passage.evolve(facts=""))

@@ -13,6 +13,7 @@ from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.editing.support.sizing_sentences import SIZED_FOR
 from designer.editing.support.text_bases import (
+    REASON_PLACE,
     chapter_place,
     paragraphs_of,
     passage_place,
@@ -111,7 +112,8 @@ def _statements(project: Project) -> Iterator[TypedText]:
         field = STORED_FIELDS[name]
         yield from _Place(name, field_label(field)).texts(details, ("document",), field)
     if project.recommended is not None:
-        yield from _Place("reason", field_label("recommendation_reason")).texts(project, (), "recommendation_reason")
+        place = _Place(REASON_PLACE, field_label("recommendation_reason"))
+        yield from place.texts(project, (), "recommendation_reason")
 
 
 def _chapter_texts(project: Project) -> Iterator[TypedText]:

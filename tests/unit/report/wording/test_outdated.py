@@ -1,4 +1,4 @@
-"""A text with a digit or a name is to check once the client's facts or the documented variant's bill have changed."""
+"""Which own texts are to check once the client's facts or the documented variant's bill have changed."""
 
 import gzip
 from functools import cache
@@ -293,3 +293,14 @@ def test_the_name_of_a_tier_can_become_outdated():
 
     assert flagged(grown(noted(with_scope(text)))) == []
     assert flagged(grown(noted(with_scope(text, with_tier)))) == [text]
+
+
+@pytest.mark.parametrize(("name", "is_flagged"), [("summary/terms", True), ("scope/covered", False)])
+def test_a_sentence_without_a_figure_is_to_check_only_in_the_summary(name, is_flagged):
+    project = noted(reworded(variants(), {name: "Nobody has to step in."}))
+
+    state = states_of(grown(project))[name]
+
+    assert not states_of(project)[name].is_to_check
+    assert state.is_to_check is is_flagged
+    assert not stops_issue(state)
