@@ -6,9 +6,17 @@ target" alone would then mislead. So every output takes the conclusion from here
 
 from collections.abc import Iterable, Iterator
 
+from designer.analysis.run import RULES
 from designer.assessment.assess import Assessment
 from designer.assessment.target_texts import result_sentence, target_names, the_targets_text
-from designer.base.texts import Message, msg, msg_n, sentences, with_clause
+from designer.base.texts import Message, msg, msg_in, msg_n, sentences, with_clause
+
+_LAYOUT_ERRORS = tuple(rule.title for rule in RULES if rule.id in {"SD03", "SD13", "SD16"})
+
+
+def has_unsupported_nodes(variant: Assessment) -> bool:
+    """Whether the storage product cannot be built of these nodes, such as a stretched pool on 2+1."""
+    return any(title in variant.errors for title in _LAYOUT_ERRORS)
 
 
 def status_sentence(variant: Assessment) -> Message:
@@ -59,6 +67,8 @@ def targets_label(variant: Assessment) -> Message:
         return msg("VMs cannot run")
     if variant.missed_targets:
         return msg_n("{n} missed", "{n} missed", len(variant.missed_targets))
+    if has_unsupported_nodes(variant):
+        return msg_in("a variant", "Not supported")
     if variant.errors:
         return msg_n("Met, {n} error", "Met, {n} errors", len(variant.errors))
     return msg("All met")

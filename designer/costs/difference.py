@@ -74,13 +74,17 @@ class CostDifference:
     @property
     def is_tie(self) -> bool:
         differing_cost = _sum(self.added) + _sum(self.omitted)
-        is_small = abs(self.amount) + self._rounding < TIE_SHARE * differing_cost
-        return not self.amount or is_small or bool(self.deciding_kinds)
+        is_negligible = abs(self.amount) + self._rounding < TIE_SHARE * differing_cost
+        return not self.amount or is_negligible or bool(self.deciding_kinds)
+
+    @property
+    def is_small(self) -> bool:
+        return abs(self.percent) < _CLOSE_PERCENT
 
     @property
     def is_close(self) -> bool:
         """Whether a reader would call the totals similar. Uncertain estimates can also tie two that are far apart."""
-        return self.is_tie and (not self.deciding_kinds or abs(self.percent) < _CLOSE_PERCENT)
+        return self.is_tie and (not self.deciding_kinds or self.is_small)
 
     @property
     def percent_text(self) -> Message:

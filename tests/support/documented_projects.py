@@ -15,7 +15,9 @@ from designer.model.link import SanProtocol
 from designer.model.project import Project
 from designer.model.project_data.estate import ClusterSummary, Count, EstateSummary, LeftOut, LeftOutReason
 from designer.model.project_data.register import DocumentDetails, DocumentStatus, Option, RegisterEntry, RegisterKind
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.generate import generate
+from designer.planning.reshape import Shape, with_quorum
 from designer.report.assemble import AssembledDocument, assemble_chapters
 from designer.report.chapter import Chapter, chapters_of
 from designer.report.document import DocumentWriter
@@ -26,7 +28,9 @@ from designer.report.versions.issuing import issue_command
 from designer.report.wording.states import PassageState
 from designer.requirements.commands import SetFact
 from tests.support.added_roles import project_with_roles
+from tests.support.blueprints import built
 from tests.support.client_facts import edited
+from tests.support.designs import with_settings
 from tests.support.estates import PRODUCTS, estate, three_architectures
 from tests.support.open_questions import variant_on
 from tests.support.pool_designs import on_site_pools
@@ -97,6 +101,13 @@ def _unconfirmed_support() -> Project:
     return Project(designs=tuple(variant_on(product, vms=4) for product in products), recommended=products[0])
 
 
+def _cheap_step_up() -> Project:
+    """The client accepts a manual failover, but a witness would make it automatic."""
+    plain = with_settings(built(Blueprint(2, 1, vms=4)), "quorum", automatic_failover_wanted=False)
+    witnessed = with_quorum(plain, Shape(2, 1, WitnessPlace.THIRD, silent_primary=1))
+    return Project(designs=(plain, witnessed.evolve(id="witnessed", label="2+1 with a witness")))
+
+
 def _two_products() -> Project:
     design = estate("activecluster", (2, 2), 4, spread=True)
     return Project(designs=(with_two_kinds(design, ReplicationTechnology.POWERSTORE_METRO),))
@@ -113,6 +124,7 @@ def _many_variants() -> Project:
 GUARDED: dict[str, Callable[[], Project]] = {
     **{f"second-offer-{name}": partial(second_offer, name) for name in ARCHITECTURES},
     "ranked": _ranked,
+    "cheap-step-up": _cheap_step_up,
     "faulty": _faulty,
     "article": partial(sample_project, "article"),
     "differing-requirements": partial(sample_project, "small-survivor"),

@@ -17,6 +17,7 @@ from dataclasses import dataclass
 from designer.analysis.run import RULES
 from designer.assessment.assess import Assessment
 from designer.assessment.available_bandwidth import AVAILABLE_BANDWIDTH
+from designer.assessment.conclusion import has_unsupported_nodes
 from designer.assessment.targets import TargetCheck
 from designer.comparison.ranking.common_targets import on_common_targets
 from designer.comparison.ranking.measures import (
@@ -36,7 +37,6 @@ from designer.resilience.evaluation.matrix import events_of
 _GRAVEST_FIRST = (FailureCase.COMPONENT, FailureCase.SITE, "restart-on-site", None)
 """Targets by their id, or else their case."""
 _DISTANCE_ERRORS = tuple(rule.title for rule in RULES if rule.id in {"ST14", "ST15", "SD23"})
-_LAYOUT_ERRORS = tuple(rule.title for rule in RULES if rule.id in {"SD03", "SD13", "SD16"})
 
 
 @dataclass(frozen=True, order=True)
@@ -158,11 +158,6 @@ def is_ruled_out(variant: Assessment) -> bool:
     """Whether the variant's storage cannot be used, cannot be built, or cannot replicate between these sites."""
     cannot_replicate = is_too_far(variant) or variant.cannot_mirror
     return has_unsuitable_storage(variant) or has_unsupported_nodes(variant) or cannot_replicate
-
-
-def has_unsupported_nodes(variant: Assessment) -> bool:
-    """Whether the storage product cannot be built of these nodes, such as a stretched pool on 2+1."""
-    return any(title in variant.errors for title in _LAYOUT_ERRORS)
 
 
 def has_unsuitable_storage(variant: Assessment) -> bool:

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import islice
 
 from designer.assessment.assess import Assessment
+from designer.assessment.conclusion import has_unsupported_nodes
 from designer.assessment.drawbacks import case_clause, tier_miss
 from designer.assessment.effects import FailureKind
 from designer.assessment.stopped_replication import lone_replicators_text
@@ -17,7 +18,6 @@ from designer.comparison.ranking.order import (
     difference_of,
     first_lead,
     has_unsuitable_storage,
-    has_unsupported_nodes,
     is_ruled_out,
     is_too_far,
     lacks_local_node,
@@ -32,11 +32,12 @@ _MOST_GAINS = 2
 
 @record
 class CostStep:
-    """Another variant beside the recommended one."""
+    """Another variant beside the recommended one. A step up that costs little has a ``brief`` form for the summary."""
 
     design: str
     title: Message
     text: Message
+    brief: Message | None = None
 
 
 def step_down(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
@@ -59,7 +60,20 @@ def step_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
     if rival is None:
         return None
     title = msg("One step up: {label}", label=rival.design.label)
-    return CostStep(rival.design.id, title, _gains_text(rival, first))
+    brief = _main_gain_text(rival, first) if difference_of(rival, first).is_small else None
+    return CostStep(rival.design.id, title, _gains_text(rival, first), brief)
+
+
+def _main_gain_text(rival: Assessment, first: Assessment) -> Message:
+    gain = next(better_outcomes(rival, first)).advantage(rival, first)
+    cost = difference_of(rival, first).text
+    text = msg("{label} costs {difference}, and {gain}.", label=rival.design.label, difference=cost, gain=gain)
+    return sentences(text, _drawback_text(rival, first))
+
+
+def _drawback_text(rival: Assessment, first: Assessment) -> Message | None:
+    lead = first_lead(first, rival)
+    return msg("But the cheaper variant {claim}.", claim=lead.advantage(first, rival)) if lead else None
 
 
 def _is_step_up(rival: Assessment, first: Assessment) -> bool:
@@ -76,9 +90,7 @@ def _gains_text(rival: Assessment, first: Assessment) -> Message:
     gains = [measure.advantage(rival, first) for measure in islice(better_outcomes(rival, first), _MOST_GAINS)]
     text = msg("It {cost}. In return, it {gain}.", cost=_cost_clause(rival, first), gain=gains[0])
     further = [msg("It also {gain}.", gain=gain) for gain in (*gains[1:], *_protection_gains(rival, first))]
-    if lead := first_lead(first, rival):
-        further.append(msg("But the cheaper variant {claim}.", claim=lead.advantage(first, rival)))
-    return sentences(text, *further)
+    return sentences(text, *further, _drawback_text(rival, first))
 
 
 def _protection_gains(rival: Assessment, first: Assessment) -> Iterator[Message]:
@@ -118,12 +130,10 @@ def runner_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | Non
     if recovers_better(rival, first):
         return CostStep(rival.design.id, title, _gains_text(rival, first))
     cost = _cost_clause(rival, first)
-    lead = first_lead(first, rival)
     if gain := _array_gain(rival, first):
         gained = msg("It {cost}. In return, it {gain}.", cost=cost, gain=gain)
-        lost = msg("But the cheaper variant {claim}.", claim=lead.advantage(first, rival)) if lead else None
-        return CostStep(rival.design.id, title, sentences(gained, lost))
-    if lead:
+        return CostStep(rival.design.id, title, sentences(gained, _drawback_text(rival, first)))
+    if lead := first_lead(first, rival):
         advantage = msg("The cheaper variant also {claim}.", claim=lead.advantage(first, rival))
         return CostStep(rival.design.id, title, sentences(msg("It {cost}.", cost=cost), advantage))
     return CostStep(rival.design.id, title, msg("It {cost}, yet does not recover noticeably better.", cost=cost))

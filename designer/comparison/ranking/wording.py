@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
 from designer.assessment.assess import Assessment
-from designer.assessment.conclusion import targets_sentence
+from designer.assessment.conclusion import has_unsupported_nodes, targets_sentence
 from designer.assessment.shortages import PART_BY_TARGET
 from designer.assessment.target_texts import target_claim, target_name
 from designer.assessment.targets import TargetCheck
@@ -25,7 +25,6 @@ from designer.comparison.ranking.order import (
     exact_figures,
     has_excluded_storage,
     has_unsuitable_storage,
-    has_unsupported_nodes,
     is_clearly_cheaper,
     is_close_call,
     is_ruled_out,

@@ -7,7 +7,13 @@ from designer.analysis.availability.texts import nines_text
 from designer.analysis.figures.replication_link import estimated_rate_text
 from designer.analysis.headroom import after_growth, verdict_text
 from designer.assessment.assess import Assessment
-from designer.assessment.conclusion import errors_to_name, open_errors_text, status_sentence, targets_label
+from designer.assessment.conclusion import (
+    errors_to_name,
+    has_unsupported_nodes,
+    open_errors_text,
+    status_sentence,
+    targets_label,
+)
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_answers import OverviewAnswer, blank_answer
 from designer.assessment.failure_names import happening
@@ -55,6 +61,8 @@ def targets(variant: Assessment, variants: Sequence[Assessment] = ()) -> Overvie
     reason = sentences(*map(result_sentence, missed or checks))
     if not missed:
         tone = Judgement.DOUBTFUL if variant.errors else Judgement.GOOD
+        if has_unsupported_nodes(variant):
+            tone = Judgement.BAD
         note = joined(*variant.errors) or removed_votes_text(variant.design)
         return OverviewAnswer(label, sentences(reason, open_errors_text((variant,))), note, tone)
     failures = {_failure_name(variant, check) for check in missed}

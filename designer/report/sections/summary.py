@@ -70,6 +70,8 @@ def _reasons(advice: ClientAdvice, given_reasons: tuple[Text, ...]) -> Iterator[
     yield Paragraph(sentences(*reasons, remedy, advice.support_note), name="reasons")
     if errors := advice.open_errors:
         yield Paragraph(errors.explanation, label=errors.statement, name="reasons")
+    if advice.cheap_step_up:
+        yield Paragraph(advice.cheap_step_up, label=msg("Worth considering."), name="step-up")
     if advice.ranking_caveats:
         yield Paragraph(sentences(*advice.ranking_caveats), name="caveats")
 

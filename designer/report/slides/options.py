@@ -46,7 +46,8 @@ def options_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
     chosen_column = 1 + [variant.design.id for variant in variants].index(advice.chosen.design.id)
 
     # Long labels make the table taller, but it must leave room for the deciding sentence.
-    remarks = [typesetter.body(line, _TEXT_SIZE) for line in _reasons(advice, wording)]
+    reasons = (*_reasons(advice, wording), *wording.lines("options/step-up"))
+    remarks = [typesetter.body(line, _TEXT_SIZE) for line in reasons]
     asides = (*wording.lines("options/caveats"), *wording.lines("options/omitted"))
     remarks += [typesetter.aside(line, _NOTE_SIZE) for line in asides]
     reserved_height = ceil(typesetter.least_height(remarks, body.width)) + _GAP

@@ -167,6 +167,8 @@ def _of_options(advice: ClientAdvice) -> Iterator[_ShortForm]:
     if own_reasons:
         yield _ShortForm("options/own-reasons", "summary/reasons", (sentences(*own_reasons),))
     yield _ShortForm("options/reasons", "summary/reasons", (sentences(deciding, *advice.ranking_caveats),))
+    if advice.cheap_step_up:
+        yield _ShortForm("options/step-up", "summary/step-up", (advice.cheap_step_up,))
     if caveats := VariantFigures(advice).caveats:
         yield _ShortForm("options/caveats", "summary/variants/note", (sentences(*caveats),))
     if omitted := VariantFigures(advice).omitted:

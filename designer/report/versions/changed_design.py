@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 
 from designer.analysis.lookups import ordered_gib
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, with_commas
 from designer.base.units import gib_text, memory_text, rate_text
 from designer.comparison.diff.change_texts import element_text
 from designer.comparison.diff.difference import Altered, difference
@@ -144,7 +144,9 @@ def _server(before: Design, after: Design) -> Iterator[Message]:
 
 
 def _models(counts: Counter[tuple[int, int, int]]) -> tuple[Message | str, ...]:
-    models = [msg("{count} with {sizes}", count=count, sizes=_sizes(*size)) for size, count in counts.items()]
+    models = [
+        msg("{count} with {sizes}", count=count, sizes=with_commas(*_sizes(*size))) for size, count in counts.items()
+    ]
     return abbreviated_list(models)
 
 

@@ -1,5 +1,6 @@
 """What the client asks for differently than in an earlier version."""
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 
 from designer.base.texts import Message, msg, msg_n
@@ -15,6 +16,7 @@ from designer.requirements.equipment_texts import equipment_text, owned_items
 from designer.requirements.fact import ClientFact
 from designer.requirements.update import counts_text
 from designer.requirements.vms import by_name, differs
+from designer.resilience.evaluation.name_lists import abbreviated_list
 
 _SIZING = (*table.SIZING, table.CHANGE_RATE, table.HOST_PEAK, table.EVACUATION, table.VM_TRAFFIC)
 _SITES = (table.SITE_NAME, table.SITE_PLACE)
@@ -87,6 +89,8 @@ def _workload(before: Design, after: Design) -> Iterator[Message]:
     counts = counts_text(len(new) - len(kept), len(old) - len(kept), changed)
     if changed or old.keys() != new.keys():
         yield change_row(msg("VMs"), len(old), msg("{title} ({subject})", title=len(new), subject=counts))
+    if added := [vm.name for key, vm in new.items() if key not in old]:
+        yield msg("New in the scope: {names}.", names=abbreviated_list(added))
 
 
 def _writes(before: Design, after: Design) -> Iterator[Message]:
@@ -109,10 +113,19 @@ def _tiers(before: Design, after: Design) -> Iterator[Message]:
     if old.keys() == new.keys() or old.keys() - new.keys():
         yield from _facts((table.TIERS,), before, after)
     yield from _facts(table.TIER_TARGETS, before, after)
+    yield from _tier_moves(before, after, {"", *(old.keys() & new.keys())})
+
+
+def _tier_moves(before: Design, after: Design, lasting_tiers: set[str]) -> Iterator[Message]:
+    """Name the VMs that went from one of these tiers to another. The VMs of a new tier are counted with it."""
     known = by_name(before.vms)
-    moves = ({known.get(key, vm).tier, vm.tier} for key, vm in by_name(after.vms).items())
-    if moved := sum(len(move & {"", *(old.keys() & new.keys())}) > 1 for move in moves):
-        yield msg_n("{n} VM is in another tier.", "{n} VMs are in another tier.", moved)
+    names_by_move = defaultdict[tuple[str, str], list[str]](list)
+    for key, vm in by_name(after.vms).items():
+        former_tier = known.get(key, vm).tier
+        if former_tier != vm.tier and {former_tier, vm.tier} <= lasting_tiers:
+            names_by_move[former_tier, vm.tier].append(vm.name)
+    for (former_tier, tier), names in names_by_move.items():
+        yield change_row(msg("Tier of {vms}", vms=abbreviated_list(names)), former_tier, tier)
 
 
 def _names(before: Design, after: Design) -> Iterator[Message]:

@@ -3,6 +3,7 @@
 import pytest
 
 from designer.assessment.assess import Assessment
+from designer.assessment.conclusion import targets_label
 from designer.comparison.ranking import wording
 from designer.comparison.ranking.measures import OUTCOMES_IN_KIND
 from designer.comparison.ranking.order import leaders
@@ -130,3 +131,12 @@ def test_node_counts_that_the_storage_does_not_support_rank_behind_a_missed_targ
 
     assert advice.design == "arrays"
     assert str(advice.deciding).startswith("The storage product does not support the nodes of ")
+
+
+@pytest.mark.slow
+def test_a_variant_that_its_storage_does_not_support_never_reads_as_having_met_the_targets():
+    stretched = with_settings(on("s2d-stretch", (3, 3)).evolve(id="pools"), "quorum", automatic_failover_wanted=False)
+    unequal = Assessment(RemoveElements("pools", ("p3",)).apply(Project(designs=(stretched,))).designs[0])
+
+    assert not unequal.missed_targets
+    assert str(targets_label(unequal)) == "Not supported"

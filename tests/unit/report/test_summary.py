@@ -26,6 +26,7 @@ from designer.report.sections.registers import registers_section
 from designer.report.sections.story.need import need_text
 from designer.report.sections.summary import summary_section
 from tests.support.designs import changed_all, with_settings
+from tests.support.documented_projects import project_named
 from tests.support.restores import with_policy
 from tests.support.shipped import gathered, sample_project
 from tests.support.storage_findings import on
@@ -264,3 +265,13 @@ def test_s2d_is_explained_where_a_label_has_it():
 
     assert "S2D is storage on the servers' own drives." in summary
     assert "S2D" not in text_of(summary_section(of(SMALL)))
+
+
+@pytest.mark.every_case
+def test_a_step_up_is_told_with_its_drawback_if_it_costs_little():
+    cheap = text_of(summary_section(of(*project_named("cheap-step-up").designs)))
+    a_server_more = text_of(summary_section(of(*sample_project("three-variants").designs)))
+
+    assert "2+1 with a witness costs " in cheap
+    assert "and fails over automatically when a site is lost. But the cheaper variant keeps all VMs running" in cheap
+    assert "Worth considering" not in a_server_more

@@ -183,6 +183,11 @@ class ClientAdvice:
         return tuple(filter(None, (self.ranking.step_down, dearer)))
 
     @property
+    def cheap_step_up(self) -> Message | None:
+        """What a little more money would buy. Whoever approves the cheapest variant should know."""
+        return next((step.brief for step in self.steps if step.brief is not None), None)
+
+    @property
     def to_confirm(self) -> tuple[OpenQuestion, ...]:
         """The open questions. Like the steps, they are about the variant that ranks first."""
         if self.ranking is None or self.is_overruled:

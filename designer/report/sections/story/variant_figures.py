@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 
 from designer.assessment.assess import Assessment
-from designer.assessment.conclusion import targets_label
+from designer.assessment.conclusion import has_unsupported_nodes, targets_label
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_answers import brief_answer
 from designer.assessment.failure_rating import rate_worst
@@ -125,7 +125,7 @@ def targets_cell(variant: Assessment) -> Cell:
     if variant.missed_targets and not variant.idle_count:
         names = target_names(variant.design, variant.missed_targets, plainly=True)
         text = msg("Missed: {targets}", targets=names)
-    if not variant.meets_targets:
+    if not variant.meets_targets or has_unsupported_nodes(variant):
         return Cell(text, Tone.BAD)
     return Cell(text, Tone.CAUTION if variant.errors else Tone.PLAIN)
 

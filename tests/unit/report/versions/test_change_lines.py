@@ -144,6 +144,17 @@ def test_of_many_decisions_none_is_dropped():
     assert "Cost: 20,000 EUR over 5 years → 40,000 EUR over 5 years." in found
 
 
+def test_vms_that_change_their_tier_or_are_new_are_named():
+    tiers = SetTier(ID, Tier(name="ERP")), SetTier(ID, Tier(name="Test")), AssignTier(ID, "VM-01,VM-02", "ERP")
+    kept = edited(offer(), *tiers, KeepBaseline("Offer"))
+
+    moved = edited(kept, AssignTier(ID, "VM-02,VM-03", "Test"))
+    added = edited(kept, AddElement(ID, ElementKind.VM, inside="p1"))
+
+    assert lines(moved) == ["Tier of VM-02: ERP → Test.", "Tier of VM-03: – → Test."]
+    assert "New in the scope: VM-05." in lines(added)
+
+
 FACTS = {
     "Windows version: Windows Server 2025 → Windows Server 2022.": SetFact("single", "era", "2022"),
     "Primary site: Brno → Vyskov.": SwapSites("single"),
