@@ -26,7 +26,7 @@ from designer.model.scenario import KINDS_WITH_DESTINATION, LONGEST_MS, MOST_ACT
 from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, parse_target
 from designer.resilience.cluster.second_site import nodes_near_data
-from designer.resilience.failover.durations import AWAY_MS
+from designer.resilience.failover.durations import AWAY_MS, NODE_OFF_MS
 from designer.storage.access import reachable_arrays, replication_up
 from designer.storage.failover_table import CopyAge
 from designer.storage.pair import handled_together
@@ -34,6 +34,7 @@ from designer.storage.pair import handled_together
 _RESUMABLE = frozenset({PairState.PARTITIONED, PairState.SUSPENDED, PairState.FAILED_OVER, PairState.R1_UPDATED})
 _DISRUPTIONS = frozenset({ActionKind.FAIL, ActionKind.SHUTDOWN})
 _DECISIONS = frozenset({LossKind.QUORUM, LossKind.PROMOTE, LossKind.FAILOVER})
+_RECOVERIES = _DECISIONS | {LossKind.VM}
 _LONGEST_TARGET = 400
 
 
@@ -45,11 +46,6 @@ class NextAction:
     actions: tuple[Action, ...]
     at_us: int
     scenario: Scenario
-
-    def sets_time_of(self, action: Action) -> bool:
-        """Whether an action that is chosen by hand is due at the same time: it is this one, or a decision like it."""
-        first = self.actions[0]
-        return action.command == first.command or (_is_decision(action) and _is_decision(first))
 
 
 def _is_decision(action: Action) -> bool:
@@ -73,20 +69,54 @@ def next_action(design: Design, scenario: Scenario, timeline: Timeline) -> NextA
     It comes after the run's last step and after the design's decision times, unless the run ends with a wait: that is
     the architect's own time for it. An action that would be refused is not offered, nor again one that did not help.
     """
+    proposal = _first_allowed(design, timeline)
+    if proposal is None:
+        return None
+    delay_ms = delay_after_run_ms(timeline, 0 if _ends_with_wait(timeline) else proposal.earliest_ms)
+    at_us = timeline.total_us if delay_ms is None else timeline.actions[-1].start_us + delay_ms * US_PER_MS
+    first, *others = proposal.actions
+    actions = (first.evolve(after_ms=delay_ms), *(action.evolve(after_ms=0) for action in others))
+    played = as_sequence(scenario, timeline.actions)
+    return NextAction(proposal.label, actions, at_us, played.evolve(sequence=(*played.sequence, *actions)))
+
+
+def due_ms(design: Design, timeline: Timeline, action: Action) -> int:
+    """Return when an action that is chosen by hand is due, counted from the start of the run; 0 if it needs no time.
+
+    A repair, a start or a decision takes as long as when it is the next action.
+    """
+    if not timeline.actions or _ends_with_wait(timeline):
+        return 0
+    if restored_ms := _Administrator(design, timeline).restored_ms(action):
+        return restored_ms
+    if (proposal := _first_allowed(design, timeline)) is None:
+        return 0
+    first = proposal.actions[0]
+    is_alike = action.command == first.command or (_is_decision(action) and _is_decision(first))
+    return proposal.earliest_ms if is_alike else 0
+
+
+def run_up_to(timeline: Timeline, count: int) -> Timeline:
+    """Return the part of a run in which the cluster settles after so many actions."""
+    results = timeline.actions[:count]
+    steps = timeline.steps[: max(result.steps.stop for result in results)]
+    return replace(timeline, steps=steps, actions=results, total_us=max(result.end_us for result in results))
+
+
+def _first_allowed(design: Design, timeline: Timeline) -> _Proposal | None:
+    """Return the first proposal of which the rules allow anything, with only what they allow."""
     if not timeline.actions:
         return None
     rules = rules_for(design)
-    ends_with_wait = timeline.actions[-1].action.kind is ActionKind.WAIT
     for proposal in _Administrator(design, timeline).proposals():
-        allowed = [action for action in proposal.actions if rules.refusal(timeline.end, action) is None]
-        if not allowed or len(timeline.actions) + len(allowed) > MOST_ACTIONS:
-            continue
-        delay_ms = delay_after_run_ms(timeline, 0 if ends_with_wait else proposal.earliest_ms)
-        at_us = timeline.total_us if delay_ms is None else timeline.actions[-1].start_us + delay_ms * US_PER_MS
-        actions = (allowed[0].evolve(after_ms=delay_ms), *(action.evolve(after_ms=0) for action in allowed[1:]))
-        played = as_sequence(scenario, timeline.actions)
-        return NextAction(proposal.label, actions, at_us, played.evolve(sequence=(*played.sequence, *actions)))
+        allowed = tuple(action for action in proposal.actions if rules.refusal(timeline.end, action) is None)
+        if allowed and len(timeline.actions) + len(allowed) <= MOST_ACTIONS:
+            return replace(proposal, actions=allowed)
     return None
+
+
+def _ends_with_wait(timeline: Timeline) -> bool:
+    return timeline.actions[-1].action.kind is ActionKind.WAIT
 
 
 def omitted_recovery(design: Design, timeline: Timeline) -> Message | None:
@@ -100,8 +130,7 @@ def omitted_recovery(design: Design, timeline: Timeline) -> Message | None:
         is_overtaken = following is not None and following.start_us < result.end_us
         if is_overtaken or not set(result.vms_down).difference(result.shut_down):
             continue
-        steps = timeline.steps[: result.steps.stop]
-        so_far = replace(timeline, steps=steps, actions=results[:count], total_us=result.end_us)
+        so_far = run_up_to(timeline, count)
         for proposal in _Administrator(design, so_far).recoveries():
             allowed = {action.command for action in proposal.actions if rules.refusal(so_far.end, action) is None}
             is_due = following is None or proposal.earliest_ms * US_PER_MS < following.start_us
@@ -152,6 +181,13 @@ class _Administrator:
         yield from self._resume()
         yield from self._fail_back()
         yield from self._return_to_primary()
+
+    def restored_ms(self, action: Action) -> int:
+        """Return when equipment is back that this action starts or repairs; 0 for any other action."""
+        if action.kind is ActionKind.START:
+            return self._switched_on_ms(action.target)
+        is_repair = action.kind is ActionKind.REPAIR and any(map(self._needs_repair, self._losses(action)))
+        return self._repaired_ms if is_repair else 0
 
     def _resume(self) -> Iterator[_Proposal]:
         """A site that was evacuated is resumed as a whole, which brings its volumes back too."""
@@ -225,17 +261,31 @@ class _Administrator:
         off = [part.id for part in state.sites if part.is_switched_off]
         off += [node.id for node in state.nodes if node.is_switched_off]
         for element_id in (*off, *self._timeline.shut_down):
-            yield self._plain(Action(kind=ActionKind.START, target=element_id))
+            start = self._plain(Action(kind=ActionKind.START, target=element_id))
+            yield replace(start, earliest_ms=self._switched_on_ms(element_id))
+
+    def _switched_on_ms(self, element_id: str) -> int:
+        """A site or a node stays off as long as in the runbook's scenarios, unless a wait has followed its shutdown."""
+        off_ms = {site.id: AWAY_MS for site in self._design.sites if site.id == element_id}
+        for node in self._design.nodes:
+            if node.id == element_id:
+                off_ms = {node.id: NODE_OFF_MS, node.site: AWAY_MS}
+        for result in takewhile(lambda result: result.action.kind is not ActionKind.WAIT, reversed(self._results)):
+            if result.action.kind is ActionKind.SHUTDOWN and result.action.target in off_ms:
+                return result.start_us // US_PER_MS + off_ms[result.action.target]
+        return 0
 
     def _repair(self) -> Iterator[_Proposal]:
         """Repair all remaining faults, after the outage that the runbook assumes."""
-        failures = (result for result in self._results if result.action.kind is ActionKind.FAIL)
-        named = dict.fromkeys(replace(loss, quality=None) for result in failures for loss in self._losses(result))
-        failed = FailedParts(self._design, self._state)
-        faults = self._untried(loss for loss in named if loss.kind is not LossKind.RACE and failed.needs_repair(loss))
+        failures = (result.action for result in self._results if result.action.kind is ActionKind.FAIL)
+        named = dict.fromkeys(replace(loss, quality=None) for action in failures for loss in self._losses(action))
+        faults = self._untried(filter(self._needs_repair, named))
         if faults:
             label = msg("Repair: {what}", what=describe(self._design, (faults,)))
-            yield _Proposal(label, _repairs(faults), max((self._disrupted_ms, *self._done_ms.values())) + AWAY_MS)
+            yield _Proposal(label, _repairs(faults), self._repaired_ms)
+
+    def _needs_repair(self, loss: Loss) -> bool:
+        return loss.kind is not LossKind.RACE and self._failed.needs_repair(loss)
 
     def _resynchronize(self) -> _Proposal:
         """Resume the stopped pairs whose arrays are connected, unless the design has them so and nothing has failed."""
@@ -299,6 +349,10 @@ class _Administrator:
         return Plan(self._design)
 
     @cached_property
+    def _failed(self) -> FailedParts:
+        return FailedParts(self._design, self._state)
+
+    @cached_property
     def _disruptions(self) -> list[ActionResult]:
         return [result for result in self._results if result.action.kind in _DISRUPTIONS]
 
@@ -311,18 +365,23 @@ class _Administrator:
     def _decided_ms(self) -> int:
         return self._disrupted_ms + self._timings.manual_decision_ms
 
+    @property
+    def _repaired_ms(self) -> int:
+        """It counts from the last failure or recovery, so that one repair does not delay another."""
+        recovered_ms = (at_ms for loss, at_ms in self._done_ms.items() if loss.kind in _RECOVERIES)
+        return max((self._disrupted_ms, *recovered_ms)) + AWAY_MS
+
     @cached_property
     def _done_ms(self) -> dict[Loss, int]:
         """The repairs and manual operations since the last failure or shutdown, with their times."""
         since = takewhile(lambda result: result.action.kind not in _DISRUPTIONS, reversed(self._results))
         done_ms: dict[Loss, int] = {}
         for result in since:
-            for loss in self._losses(result):
+            for loss in self._losses(result.action):
                 done_ms.setdefault(loss, result.start_us // US_PER_MS)
         return done_ms
 
-    def _losses(self, result: ActionResult) -> list[Loss]:
-        action = result.action
+    def _losses(self, action: Action) -> list[Loss]:
         if action.kind is ActionKind.FAILOVER:
             return [Loss(LossKind.FAILOVER)]
         if action.kind not in {ActionKind.FAIL, ActionKind.REPAIR}:

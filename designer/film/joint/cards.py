@@ -49,7 +49,7 @@ def card_content(
     yield from _sites(course.design, now, lettering, room)
     yield from connections(course.design, now, lettering, Rect(_INSET, _SITES_Y, room, _SITE_HEIGHT))
     count_y = _COUNT_Y + links_height
-    role = _count_role(now, course.counts[0].running) if doing else TONE_ROLES[course.tone]
+    role = _count_role(now, course.counts[0].running) if doing and not course.is_spared else TONE_ROLES[course.tone]
     running = msg("{value}", value=now.running)
     yield (count := lettering.line(running, Point(_INSET, count_y), Style(46, Face.SEMIBOLD, role)))
     x, has_time = _INSET + count.width + 10, bool(course.recovery_us and not doing)

@@ -166,7 +166,7 @@ class RunningChart:
         """Write the result above the last step, and point to the step if VMs return there."""
         step_us, is_recovery = _last_step(course)
         step = self._point(strip, step_us, course.counts[-1].running)
-        text = _recovery_text(course, step_us) if is_recovery else course.ending
+        text = _recovery_text(course, step_us) if is_recovery else course.label
         width = min(self._lettering.width(text, _RESULT) + 1, strip.width)
         x = min(step.x + 4, self._rect.right - width)
         # A text that begins before the step goes above the whole strip, where no part of the curve can cross it.

@@ -24,10 +24,11 @@ _MOST_NAMED = 5
 
 @record
 class ScenarioCounterpart:
-    """``skipped`` has the titles of the actions that ``scenario`` leaves out."""
+    """``skipped`` has the titles of the actions that ``scenario`` leaves out; with ``is_spared``, one is a failure."""
 
     scenario: Scenario
     skipped: tuple[Message, ...] = ()
+    is_spared: bool = False
 
 
 def scenario_counterpart(scenario: Scenario, design: Design, designs: Sequence[Design]) -> ScenarioCounterpart:
@@ -61,7 +62,7 @@ def scenario_counterpart(scenario: Scenario, design: Design, designs: Sequence[D
     )
     missed = [action for action in errors if action.kind not in contender.needless_actions]
     skipped = dict.fromkeys(_title(action, sources) for action in missed)
-    return ScenarioCounterpart(played, tuple(skipped))
+    return ScenarioCounterpart(played, tuple(skipped), any(action.kind is ActionKind.FAIL for action in missed))
 
 
 def skipped_text(titles: Sequence[Message]) -> Message | None:

@@ -26,7 +26,7 @@ from designer.engine.sequence.older_form import single_failure
 from designer.film.joint.counterparts import counterpart, scenario_counterpart
 from designer.film.joint.events import JointEvent, failure_name
 from designer.film.joint.run_counts import counts_of_run
-from designer.film.joint.scenario_course import scenario_course
+from designer.film.joint.scenario_course import as_spared, scenario_course
 from designer.film.joint.shared_failure import shared_failure
 from designer.film.joint.variant_course import VariantCourse
 from designer.film.joint.verdict_counts import counts_of_verdict
@@ -167,7 +167,8 @@ def _of_scenario(design: Design, scenario: Scenario, designs: Sequence[Design], 
     actions = scenario.every_action()
     if len(actions) == 1 and actions[0].kind in MOVEMENT_KINDS:
         return _played(design, own.scenario)
-    return scenario_course(design, play(design, own.scenario), own.skipped)
+    course = scenario_course(design, play(design, own.scenario), own.skipped)
+    return as_spared(course) if own.is_spared else course
 
 
 def _assessed(design: Design, kind: FailureKind, instants: tuple[Instant, ...], endings_of: _Endings) -> VariantCourse:

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from designer.assessment.outcome_words import Judgement
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, sentences
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.lines import Harm, ScenarioLine, lines_of
 from designer.engine.narration.results import headline
@@ -35,6 +35,14 @@ def scenario_course(design: Design, played: PlayedScenario, skipped: Sequence[Me
         remarks=played.notes or _omission(design, timeline),
         skipped=skipped_text(skipped),
     )
+
+
+def as_spared(course: VariantCourse) -> VariantCourse:
+    """A variant must not look better than the others for a failure that it skips."""
+    if course.tone is Judgement.BAD:
+        return course
+    note = sentences(msg("{title}.", title=course.ending), course.note)
+    return replace(course, ending=msg("Not comparable: a failure is skipped"), note=note, tone=None, is_spared=True)
 
 
 def _omission(design: Design, timeline: Timeline) -> tuple[Message, ...]:

@@ -19,7 +19,8 @@ class VariantCourse:
     and ``cause`` is its own name for what fails, if the title has another. ``data_note`` stands until ``note``
     replaces it. ``work`` says what goes on throughout a single move.
 
-    A whole scenario has ``lines``, the runbook's ``remarks``, and a sentence on what was ``skipped``.
+    A whole scenario has ``lines``, the runbook's ``remarks``, and a sentence on what was ``skipped``. With
+    ``is_spared`` that is a failure, and the course is not rated.
     """
 
     design: Design
@@ -36,6 +37,7 @@ class VariantCourse:
     lines: tuple[ScenarioLine, ...] = ()
     remarks: tuple[Message, ...] = ()
     skipped: Message | None = None
+    is_spared: bool = False
 
     @property
     def refusal(self) -> Message | None:
@@ -44,6 +46,11 @@ class VariantCourse:
     @property
     def settled_us(self) -> int:
         return max(0, self.counts[-1].time_us) if self.counts else 0
+
+    @property
+    def label(self) -> Message:
+        """The chart writes this along a level line, so it must not be only a scenario's final state."""
+        return msg("The VMs keep running") if self.lines and not self.is_spared else self.ending
 
     def at(self, time_us: int) -> Census:
         """A negative time is before the event."""

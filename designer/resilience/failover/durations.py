@@ -24,6 +24,8 @@ from designer.topology.reach import partitions
 
 AWAY_MS = 8 * 3_600_000
 """The assumed outage duration, which determines how much data a resync must copy."""
+NODE_OFF_MS = 10 * 60_000
+"""How long a node stays off for its updates (assumed)."""
 
 _WITHOUT_STORAGE = frozenset({Outcome.L, Outcome.Q})
 _WITH_SWAP = frozenset({Outcome.X, Outcome.M_X, Outcome.QX})

@@ -8,7 +8,7 @@ from designer.engine.run import PlayedScenario, run
 from designer.model.design import Design
 from designer.model.scenario import USUAL_START_MIN, Action, ActionKind, Scenario, ScenarioName
 from designer.model.site import Site
-from designer.resilience.failover.durations import AWAY_MS
+from designer.resilience.failover.durations import AWAY_MS, NODE_OFF_MS
 from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.by_architecture.procedures import DesignProcedures
 from designer.runbook.dialect import dialect_of
@@ -16,9 +16,6 @@ from designer.runbook.procedures.branch import Branch
 from designer.runbook.scenarios.administrator import Administrator
 from designer.runbook.step_actions import repair_site
 from designer.runbook.steps import RunbookProcedure
-
-NODE_OFF_MS = 10 * 60_000
-"""How long a node stays off for its updates (assumed)."""
 
 
 def names_for(design: Design) -> tuple[ScenarioName, ...]:

@@ -117,6 +117,22 @@ def test_no_administrator_is_added_to_a_scenario_and_the_skipped_action_is_named
     assert large.skipped is None
 
 
+def test_a_variant_that_skips_the_failure_is_not_rated():
+    small, large = played(scenario_of(do("drain", "p1"), do("fail", "node:p2"))).courses
+
+    assert (str(small.label), small.tone) == ("Not comparable: a failure is skipped", None)
+    assert large.tone is Judgement.DOUBTFUL
+
+
+def test_a_level_line_is_not_labelled_with_the_final_state():
+    course = played(scenario_of(do("drain", "p1"), do("resume", "p1"))).courses[1]
+
+    assert (str(course.ending), str(course.label)) == (
+        "All VMs are running on their original nodes",
+        "The VMs keep running",
+    )
+
+
 def roles_of(marks) -> set[Role]:
     roles = set()
     for mark in marks:

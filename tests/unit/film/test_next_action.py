@@ -7,7 +7,7 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.engine.kernel.state import VmCondition
 from designer.engine.run import run
-from designer.film.next_action import next_action
+from designer.film.next_action import due_ms, next_action
 from designer.model.array import PairState
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.workload import StartPriority
@@ -185,3 +185,41 @@ def test_a_wait_of_the_architects_replaces_the_eight_hours_until_the_repair():
     repair = run(DESIGN, offered.scenario).actions[-1]
     assert repair.action.kind is ActionKind.REPAIR
     assert 10 * MINUTE_US <= repair.start_us < 11 * MINUTE_US
+
+
+def played_by_hand(design, *actions):
+    return run(design, Scenario(id="story", name="Story", sequence=actions))
+
+
+def act(kind, target="", **more):
+    return Action(kind=ActionKind(kind), target=target, **more)
+
+
+@pytest.mark.parametrize(
+    ("before", "action", "minutes"),
+    [
+        ([act("fail", "site:site-p")], act("repair", "site:site-p"), 480),
+        ([act("fail", "node:p1+node:p2")], act("repair", "node:p2"), 480),
+        (
+            [act("fail", "node:p1+node:p2"), act("repair", "node:p1", after_ms=3_600_000)],
+            act("repair", "node:p2"),
+            480,
+        ),
+        ([act("fail", "node:p1"), act("wait", wait_ms=60_000)], act("repair", "node:p1"), 0),
+        ([act("fail", "node:p1")], act("drain", "p2"), 0),
+        ([act("fail", "race:site-p")], act("repair", "race:site-p"), 0),
+        ([act("shutdown", "p2")], act("start", "p2"), 10),
+        ([act("shutdown", "site-s"), act("fail", "node:p2")], act("start", "site-s"), 480),
+        ([act("shutdown", "site-s"), act("wait", wait_ms=60_000), act("fail", "node:p2")], act("start", "site-s"), 0),
+        ([act("shutdown", "vm-01")], act("start", "vm-01"), 0),
+    ],
+)
+def test_a_repair_or_a_start_takes_its_time_whatever_is_suggested(before, action, minutes):
+    assert due_ms(DESIGN, played_by_hand(DESIGN, *before), action) == minutes * 60_000
+
+
+def test_a_site_that_was_shut_down_is_suggested_to_start_after_eight_hours():
+    scenario = Scenario(id="story", name="Story", sequence=(act("shutdown", "site-s"),))
+    labels, runs = followed(DESIGN, scenario)
+
+    assert runs[labels.index("Start the secondary site") + 1].actions[-1].start_us == 480 * MINUTE_US

@@ -32,6 +32,7 @@ from designer.editing.support.stale_scenarios import why_not_playable
 from designer.engine.kernel.timeline import Moment, Timeline
 from designer.engine.narration.actions import action_title
 from designer.film.film import Film
+from designer.film.next_action import due_ms, next_action
 from designer.model.design import Design
 from designer.model.scenario import MOST_ACTIONS, MOVEMENT_KINDS, Action, Scenario
 
@@ -100,9 +101,7 @@ class SimulatePage(QWidget):
         if self.shows_run and (self.playback.is_playing or self.playback.pace.step_of(self.playback.cursor) < 0):
             self.playback.pause()
             self.playback.to_end()
-        suggestion = self.column.suggestion
-        actions = suggestion.actions if suggestion is not None and self._is_at_last_step() else ()
-        self.operator.ask_next(self.column.then, actions[0] if len(actions) == 1 else None)
+        self.operator.ask_next(self.column.then, self._suggested_at_playhead())
 
     def undo(self) -> None:
         if self._request is not None:
@@ -227,17 +226,18 @@ class SimulatePage(QWidget):
         facts, request = self._facts, self._request
         if facts is None or request is None or self._is_computing:
             return
-        timeline, cursor, suggestion = facts.timeline, self.playback.cursor, self.column.suggestion
+        timeline, cursor = facts.timeline, self.playback.cursor
         step, title = self.playback.pace.step_of(cursor), action_title(facts.design, action)
         if step < 0 and self.column.chooser.current is not None:  # a standard scenario that has not begun
             self._edit(title, edits.with_actions(request.scenario.evolve(name=AD_HOC_ID), (action,)), 0, plays=True)
-        elif suggestion is not None and suggestion.sets_time_of(action) and self._is_at_last_step():
-            self._add_at_end(title, (action.evolve(after_ms=suggestion.actions[0].after_ms),))
         elif len(timeline.actions) >= MOST_ACTIONS:
             self._controller.notify(Notice(msg("A scenario can have at most {most} actions.", most=MOST_ACTIONS)))
         else:
-            place = edits.begun_count(timeline, step)
-            scenario = edits.with_action_at(request.scenario, timeline, action, step=step, time_us=cursor.time_us)
+            place, so_far = edits.begun_count(timeline, step), edits.settled_run(timeline, step)
+            at_ms = 0 if so_far is None else due_ms(facts.design, so_far, action)
+            scenario = edits.with_action_at(
+                request.scenario, timeline, action, step=step, time_us=cursor.time_us, due_ms=at_ms
+            )
             fork = Fork(self._branches.shown, -(-cursor.time_us // US_PER_MS), title, place)
             self._edit(title, scenario, place, plays=True, fork=None if self._is_at_last_step() else fork)
 
@@ -245,14 +245,23 @@ class SimulatePage(QWidget):
         step = self.playback.pace.step_of(self.playback.cursor)
         return self._facts is not None and step >= len(self._facts.timeline.steps) - 1
 
+    def _suggested_at_playhead(self) -> Action | None:
+        """Return what the administrator would do after the line that is shown, if that is one action."""
+        facts, shown = self._facts, self._sequence()
+        if facts is None or shown is None:
+            return None
+        so_far = edits.settled_run(facts.timeline, self.playback.pace.step_of(self.playback.cursor))
+        if so_far is None:
+            return None
+        found = next_action(facts.design, edits.with_actions(shown, shown.sequence[: len(so_far.actions)]), so_far)
+        return found.actions[0].evolve(after_ms=None) if found is not None and len(found.actions) == 1 else None
+
     def _add_suggested(self) -> None:
         """Play what the runbook has the administrator do after the last line."""
-        if (suggestion := self.column.suggestion) is not None:
-            self._add_at_end(suggestion.label, suggestion.actions)
-
-    def _add_at_end(self, label: Message, actions: tuple[Action, ...]) -> None:
-        if (shown := self._sequence()) is not None:
-            self._edit(label, edits.with_actions(shown, (*shown.sequence, *actions)), len(shown.sequence), plays=True)
+        suggestion, shown = self.column.suggestion, self._sequence()
+        if suggestion is not None and shown is not None:
+            scenario = edits.with_actions(shown, (*shown.sequence, *suggestion.actions))
+            self._edit(suggestion.label, scenario, len(shown.sequence), plays=True)
 
     def _delete_line(self, line: LineRow) -> None:
         if (sequence := self._sequence()) is not None:

@@ -27,6 +27,7 @@ _TONES = {Harm.NONE: Tone.PLAIN, Harm.UNFINISHED: Tone.CAUTION, Harm.INTERRUPTED
 _INTACT = msg(
     "What is repaired here still has its data. If it were destroyed, the outage and the loss could be greater."
 )
+_REACTION = msg("The duration of a shutdown, start or repair is only the cluster's reaction to it, not the work.")
 _MEANINGS = {
     ActionKind.DRAIN: msg("Draining a server moves its VMs to the others."),
     ActionKind.EVACUATE: msg("Evacuating a site moves its VMs and their storage to the other site."),
@@ -60,6 +61,7 @@ def table_note(told: ToldScenario) -> Message:
         msg("The times are estimates from a simulation of this one course of events."),
         msg("An outage is the longest time for which a VM does not answer, counted from when it stopped."),
         msg("Users' connections are assumed to survive up to {time}.", time=tolerance) if has_pause else None,
+        _REACTION if kinds & {ActionKind.SHUTDOWN, ActionKind.START, ActionKind.REPAIR} else None,
         _INTACT if {ActionKind.FAIL, ActionKind.REPAIR} <= kinds else None,
         *(meaning for kind, meaning in _MEANINGS.items() if kind in kinds),
     )

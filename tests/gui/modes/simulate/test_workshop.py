@@ -11,7 +11,7 @@ from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.narration.lines import Harm
-from designer.model.scenario import ActionKind
+from designer.model.scenario import Action, ActionKind, Scenario
 from tests.support.scenario_list import click_entry, line_titles
 
 pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("This plugin does not support")]
@@ -178,3 +178,20 @@ def test_then_follows_the_migration_that_has_not_been_played(page):
     then(page, "drain p2")
 
     assert [result.action.kind.value for result in page.facts.timeline.actions] == ["migrate", "drain"]
+
+
+# After a step back
+
+
+@pytest.mark.every_case
+def test_after_a_step_back_the_suggestion_and_its_time_are_those_of_that_line(page):
+    failure, repair = (Action(kind=kind, target="node:p1") for kind in (ActionKind.FAIL, ActionKind.REPAIR))
+    page.run_scenario(Scenario(id="run", name="x", sequence=(failure, Action(kind=ActionKind.DRAIN, target="p2"))))
+    page.column.go_to_line(0)
+
+    assert page._suggested_at_playhead() == repair
+    page.add_action(repair)
+
+    _, repaired, drained = page.facts.timeline.actions
+    assert repaired.start_us == 8 * 3600 * 10**6
+    assert drained.start_us >= repaired.end_us

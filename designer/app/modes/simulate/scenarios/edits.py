@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.sequence.older_form import actions_in_order, as_sequence
-from designer.film.next_action import delay_after_run_ms
+from designer.film.next_action import delay_after_run_ms, run_up_to
 from designer.model.scenario import LONGEST_MS, Action, Scenario
 
 
@@ -27,28 +27,40 @@ def begun_count(timeline: Timeline, step: int) -> int:
     return sum(result.steps.start <= step for result in timeline.actions)
 
 
-def with_action_at(scenario: Scenario, timeline: Timeline, action: Action, *, step: int, time_us: int) -> Scenario:
-    """Add an action at the playhead. Later actions remain, and those with a time keep it.
+def settled_run(timeline: Timeline, step: int) -> Timeline | None:
+    """Return the run up to the step with this index, if the cluster has settled there after an action."""
+    count = begun_count(timeline, step)
+    if not count or any(result.steps.stop > step + 1 for result in timeline.actions[:count]):
+        return None
+    return timeline if step == len(timeline.steps) - 1 else run_up_to(timeline, count)
 
-    Where the cluster has settled, the action gets no time, so that it also fits a slower variant.
+
+def with_action_at(
+    scenario: Scenario, timeline: Timeline, action: Action, *, step: int, time_us: int, due_ms: int = 0
+) -> Scenario:
+    """Add an action at the playhead, or at ``due_ms`` since the start if that is later.
+
+    Where the cluster has settled, the action gets no time, so that it also fits a slower variant. Later actions remain,
+    and those with a time keep it, unless this one is due after them.
     """
     sequence = editable(scenario, timeline).sequence
     place = begun_count(timeline, step)
     earlier, later = sequence[:place], list(sequence[place:])
-    has_settled = all(result.steps.stop <= step + 1 for result in timeline.actions[:place])
+    is_due_later = due_ms * US_PER_MS > time_us
     next_after_ms = later[0].after_ms if later else None
     if not earlier:
         added = action
     elif step == len(timeline.steps) - 1:
-        added = action.evolve(after_ms=delay_after_run_ms(timeline))
-    elif has_settled and later and next_after_ms is None:
+        added = action.evolve(after_ms=delay_after_run_ms(timeline, due_ms))
+    elif later and next_after_ms is None and not is_due_later and settled_run(timeline, step):
         added = action
     else:
-        since_us = time_us - timeline.actions[place - 1].start_us
+        since_us = max(time_us, due_ms * US_PER_MS) - timeline.actions[place - 1].start_us
         after_ms = min(-(-since_us // US_PER_MS), LONGEST_MS)
-        added = action.evolve(after_ms=after_ms, injected=True)
+        added = action.evolve(after_ms=after_ms, injected=not is_due_later)
         if next_after_ms is not None:
-            later[0] = later[0].evolve(after_ms=max(next_after_ms - after_ms, 0))
+            is_overtaken = is_due_later and after_ms >= next_after_ms
+            later[0] = later[0].evolve(after_ms=None if is_overtaken else max(next_after_ms - after_ms, 0))
     return with_actions(scenario, (*earlier, added, *later))
 
 
