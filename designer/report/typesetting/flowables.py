@@ -36,6 +36,7 @@ from designer.report.typesetting.styles import (
 from designer.report.typesetting.text import Typesetter
 
 _BARS = {Tone.BAD: Role.FAILED, Tone.CAUTION: Role.REPLICATION, Tone.GOOD: Role.ONLINE}
+_TALLEST_WHOLE_CALLOUT = 250.0
 _FRAME_GAP, _COLUMN_GAP = 18.0, 22.0
 _DOT_STEP, _DOT_SIZE = 4.0, 0.7
 _ROUND_CAP = 1
@@ -278,11 +279,11 @@ def styled(table: PdfTable, *commands: tuple[object, ...]) -> Flowable:
 
 
 def callout(block: Callout, setter: Typesetter, width: float) -> Flowable:
-    """A tinted box with a bar at its left."""
+    """A tinted box with a bar at its left. Only a tall one breaks across pages."""
     content = [setter.paragraph(block.title, CALLOUT_TITLE), setter.paragraph(block.text, CALLOUT_TEXT)]
-    made = PdfTable([[content]], colWidths=[width], hAlign="LEFT", spaceBefore=6, spaceAfter=12, splitInRow=1)
+    made = PdfTable([[content]], colWidths=[width], hAlign="LEFT", spaceBefore=6, spaceAfter=12)
     tint = GROUNDS.get(block.tone, Role.SECONDARY_TINT if block.tone is Tone.GOOD else Role.PRIMARY_TINT)
-    return styled(
+    made = styled(
         made,
         ("BACKGROUND", (0, 0), (-1, -1), setter.fill(tint)),
         ("LINEBEFORE", (0, 0), (0, -1), 3, setter.fill(_BARS.get(block.tone, Role.PRIMARY)), "butt"),
@@ -291,6 +292,9 @@ def callout(block: Callout, setter: Typesetter, width: float) -> Flowable:
         ("TOPPADDING", (0, 0), (-1, -1), 9),
         ("BOTTOMPADDING", (0, 0), (-1, -1), 10),
     )
+    _, height = made.wrapOn(None, width, _TALLEST_WHOLE_CALLOUT)
+    made.splitInRow = int(height > _TALLEST_WHOLE_CALLOUT)
+    return made
 
 
 class StoryPicture(PdfTable):  # type: ignore[misc]  # reportlab has no types
