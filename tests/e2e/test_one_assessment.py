@@ -73,11 +73,14 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
     in_json = [[squeezed(row["text"][id_]) + squeezed(row["note"][id_]) for id_ in ids] for row in shown_rows]
     assert in_json == in_compare
     greatest = next(risk for risk in assessment.risks if not risk.is_repetition)  # the summary always has room for it
-    expected = [as_in_summary(greatest), squeezed(greatest.advice)]
+    expected = [as_in_summary(greatest), squeezed(greatest.remedy)]
     expected += [compliance_row(check) for check in assessment.targets if check.target is not None]
     if len(ids) > 1:
         expected += ["".join(cells) for cells in in_json]
-        expected.append(squeezed(printed["recommendation"]["deciding"]))
+        # The summary tells the errors in a sentence of their own, so its reason is the beginning of Compare's.
+        reason = squeezed(comparison.recommendation.client_reason or comparison.recommendation.deciding)
+        assert squeezed(printed["recommendation"]["deciding"]).startswith(reason.removesuffix("."))
+        expected.append(reason)
         steps = (printed["recommendation"][key] for key in ("step_down", "step_up"))
         expected += [squeezed(step["text"]) for step in steps if step]
     for text in (pdf_text(pdf), word_text(word)):

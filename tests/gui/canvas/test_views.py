@@ -74,9 +74,9 @@ def test_placing_linking_and_arranging_return_to_the_overview(window: MainWindow
     assert window.findChild(QPushButton, "view:overview").isChecked()
 
 
-@pytest.mark.parametrize(("entry", "nodes", "view"), [(b"node", 3, View.STORAGE), (b"note", 2, View.OVERVIEW)])
-def test_a_dropped_node_joins_the_site_under_it_and_a_note_goes_to_the_overview(
-    window: MainWindow, entry: bytes, nodes: int, view: View
+@pytest.mark.parametrize(("entry", "nodes"), [(b"node", 3), (b"note", 2)])
+def test_a_dropped_node_joins_the_site_under_it_and_a_note_stays_in_the_view(
+    window: MainWindow, entry: bytes, nodes: int
 ) -> None:
     data = QMimeData()
     data.setData(MIME_TYPE, entry)
@@ -86,9 +86,10 @@ def test_a_dropped_node_joins_the_site_under_it_and_a_note_goes_to_the_overview(
     for event in (QDragEnterEvent(*drag), QDropEvent(*drag)):
         QApplication.sendEvent(window.canvas.view.viewport(), event)
 
-    assert window.canvas.shown_view is view
-    assert len(window.canvas.design.nodes_in("site-s")) == nodes
-    assert len(window.canvas.design.notes) == (entry == b"note")
+    design = window.canvas.design
+    assert window.canvas.shown_view is View.STORAGE
+    assert len(design.nodes_in("site-s")) == nodes
+    assert [design.view_of(note.id) for note in design.notes] == [View.STORAGE] * (entry == b"note")
 
 
 def test_each_view_keeps_its_zoom_and_zooming_does_not_change_the_layout(window: MainWindow) -> None:

@@ -123,7 +123,7 @@ def test_the_budget_is_offered_beside_missing_prices(ask, workspace):
     assert (dialog.version.text(), dialog.changes.text()) == ("2.0", "A zebra moved in.")
 
 
-@pytest.mark.parametrize("place", CheckPlace)
+@pytest.mark.parametrize("place", [place for place in CheckPlace if place is not CheckPlace.TEXTS])  # has a dialog
 def test_check_leads_to_the_place_and_keeps_what_was_typed(ask, workspace, monkeypatch, place):
     monkeypatch.setattr(export_jobs, "open_items", lambda *_: (OpenItem(msg("Changes"), place),))
     dialog = _issuing(ask())

@@ -68,9 +68,7 @@ def test_refusals(run, value, cause):
     assert cause in run(*UPDATE, "--service", value, code=2)
 
 
-@pytest.mark.parametrize(
-    ("words", "code"), [(("--do", "fail site:site-p", "--do", "failover"), 1), (("--fail", "site:site-p"), 0)]
-)
-def test_a_simulation_names_the_takeover(run, words, code):
+@pytest.mark.parametrize("words", [("--do", "fail site:site-p", "--do", "failover"), ("--fail", "site:site-p")])
+def test_a_simulation_names_the_takeover(run, words):
     run(*UPDATE, "--service", "S=sync-group")
-    assert "VM-02 takes over S, which is not simulated." in run("simulate", "p.geocluster", *words, code=code)
+    assert "VM-02 takes over S, which is not simulated." in run("simulate", "p.geocluster", *words, code=1)
