@@ -15,7 +15,7 @@ from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.events import Promote
 from designer.engine.kernel.machines.volume import PAIR, PairTrigger
 from designer.engine.kernel.queries import replicates
-from designer.engine.kernel.state import PairCondition, Phase, Waiting
+from designer.engine.kernel.state import PairCondition, Phase, VmCondition, Waiting
 from designer.engine.narration.pair import (
     explain_manual_promote,
     explain_manual_resume,
@@ -28,6 +28,7 @@ from designer.engine.transfer.resync import is_changing, lacks_changes, start_co
 from designer.model.array import PairState
 from designer.model.products import words_of
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe
+from designer.storage.access import reachable_arrays
 from designer.storage.failover_table import NO_COPY, CopyAge
 
 _T = PairTrigger
@@ -58,7 +59,7 @@ def why_rejected(context: EventContext, loss: Loss, *, is_repair: bool) -> Messa
         case LossKind.UPDATE:
             return _why_not_updated(context, loss)
         case _:
-            return _why_not_promoted(context, loss)
+            return _why_not_promoted(context, loss) or _why_in_use(context, loss)
 
 
 def stop_pair(context: EventContext, loss: Loss) -> None:
@@ -191,10 +192,13 @@ def promote(context: EventContext, loss: Loss) -> None:
 
 def _promotions(context: EventContext, loss: Loss) -> dict[str, tuple[PairTrigger, ...]]:
     """Return the transitions of each affected pair; if the promotion is impossible, record why and return none."""
-    if (reason := _why_not_promoted(context, loss)) is not None:
+    lun_id, _, array_id = loss.id.partition("/")
+    reason = _why_not_promoted(context, loss)
+    if reason is None and context.plan.luns[lun_id].csv:  # its VMs would run on, where those of a disk restart
+        reason = _why_in_use(context, loss)
+    if reason is not None:
         _record_rejection(context, loss, reason)
         return {}
-    lun_id, _, array_id = loss.id.partition("/")
     members = map(context.pair, context.plan.together(lun_id))
     return {pair.id: way for pair in members if (way := _promotion_triggers(context, pair, array_id))}
 
@@ -215,6 +219,23 @@ def _why_not_promoted(context: EventContext, loss: Loss) -> Message | None:
     if pair.copy is CopyAge.PARTIAL and array_id != pair.writable:
         return msg("The copy is incomplete, because its resync has not finished.")
     return msg("The state {state} does not allow it.", state=_state_name(context, pair))
+
+
+def _why_in_use(context: EventContext, loss: Loss) -> Message | None:
+    lun_id, _, array_id = loss.id.partition("/")
+    pairs = map(context.pair, context.plan.together(lun_id))
+    is_in_use = any(_is_newer_copy_in_use(context, pair, array_id) for pair in pairs)
+    return msg("VMs are running on the newer copy.") if is_in_use else None
+
+
+def _is_newer_copy_in_use(context: EventContext, pair: PairCondition, array_id: str) -> bool:
+    """Whether the promotion would put older disks under running VMs, in a cluster that reaches both copies."""
+    way, plan = _promotion_triggers(context, pair, array_id), context.plan
+    if array_id == pair.writable or pair.copy is not CopyAge.OLD or not way or _NEEDS_BOTH_ARRAYS.intersection(way):
+        return False
+    members = (plan.nodes[node_id] for node_id in context.state.quorum.living)
+    is_reached = any(array_id in reachable_arrays(plan.design, context.down, node) for node in members)
+    return is_reached and any(context.vm(vm_id).condition is VmCondition.RUNNING for vm_id in plan.vms_of_lun[pair.id])
 
 
 def _note_decision(context: EventContext, pair_id: str) -> None:
