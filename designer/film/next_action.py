@@ -311,7 +311,7 @@ class _Administrator:
                     yield self._plain(Action(kind=ActionKind.MOVE_VOLUME, target=lun_id, to=vm.node))
 
     def _fail_back(self) -> Iterator[_Proposal]:
-        """Migrate the VMs back to their preferred owners, unless they are where the administrator has put them."""
+        """Return the VMs and their volumes, unless the VMs are where the administrator has put them."""
         if not self._disruptions or self._results[-1].action.kind is ActionKind.FAILBACK:
             return
         requests = (result for result in self._results if result.action.kind in KINDS_WITH_DESTINATION)
@@ -319,9 +319,15 @@ class _Administrator:
         for group in self._design.groups:
             vm, home = self._state.vm(group.vm), (*group.preferred_owners, self._design.vm(group.vm).node)[0]
             is_away = vm.condition is VmCondition.RUNNING and vm.node != home and (vm.id, vm.node) not in placed
-            if is_away and any({vm.node, home} <= set(quorum.living) for quorum in self._state.quorums):
+            is_volume_away = vm.node == home and bool(vm.through) and self._can_return_volume(vm.id, home)
+            if (is_away or is_volume_away) and any(
+                {vm.node, home} <= set(quorum.living) for quorum in self._state.quorums
+            ):
                 yield self._plain(Action(kind=ActionKind.FAILBACK))
                 return
+
+    def _can_return_volume(self, vm_id: str, node_id: str) -> bool:
+        return any(can_change_sides(self._plan, self._state, lun_id, node_id) for lun_id in self._design.vm(vm_id).luns)
 
     def _return_to_primary(self) -> Iterator[_Proposal]:
         """After a failover between two clusters, protect the VMs again, and then bring them back."""

@@ -65,6 +65,7 @@ def headline(design: Design, timeline: Timeline) -> tuple[Message, Message | Non
         *_unfinished_actions(design, timeline.actions),
         *_off_on_purpose(design, timeline),
         *_missing_nodes(design, timeline.end),
+        *_redirection(design, timeline),
         *_missing_protection(design, timeline.end),
     )
     return _final_state(design, timeline), sentences(*details) if details else None
@@ -315,6 +316,14 @@ def unprotected_storage(design: Design, state: ClusterState) -> Message | None:
     replicated = (pair for pair in state.pairs if pair.target is not None and pair.id not in logs)
     count = sum(pair.state not in _PROTECTED for pair in replicated)
     return msg_n("{n} volume is unprotected.", "{n} volumes are unprotected.", count) if count else None
+
+
+def _redirection(design: Design, timeline: Timeline) -> Iterator[Message]:
+    """Name the nodes that carry the disk I/O of running VMs which had direct access at first."""
+    direct = {vm.id for vm in timeline.start.vms if not vm.through}
+    running = (vm for vm in timeline.end.vms if vm.id in direct and vm.condition is VmCondition.RUNNING)
+    if carriers := tuple(dict.fromkeys(vm.through for vm in running if vm.through)):
+        yield msg("Disk I/O is redirected through {nodes}.", nodes=_names(design, carriers))
 
 
 def _missing_protection(design: Design, end: ClusterState) -> Iterator[Message]:

@@ -5,7 +5,7 @@ secondary site. Where there is none, the action is skipped: 1+1 has no second no
 their times. One that was to begin 30 s after a skipped one begins 30 s after the skipped one would have begun.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from designer.base.errors import SimulationRefused, UnknownElement
@@ -24,11 +24,15 @@ _MOST_NAMED = 5
 
 @record
 class ScenarioCounterpart:
-    """``skipped`` has the titles of the actions that ``scenario`` leaves out; with ``is_spared``, one is a failure."""
+    """``skipped`` has the titles of the actions that ``scenario`` leaves out; with ``is_spared``, one is a failure.
+
+    ``substitutions`` has a sentence for each failure that hits an element of another name here.
+    """
 
     scenario: Scenario
     skipped: tuple[Message, ...] = ()
     is_spared: bool = False
+    substitutions: tuple[Message, ...] = ()
 
 
 def scenario_counterpart(scenario: Scenario, design: Design, designs: Sequence[Design]) -> ScenarioCounterpart:
@@ -62,7 +66,16 @@ def scenario_counterpart(scenario: Scenario, design: Design, designs: Sequence[D
     )
     missed = [action for action in errors if action.kind not in contender.needless_actions]
     skipped = dict.fromkeys(_title(action, sources) for action in missed)
-    return ScenarioCounterpart(played, tuple(skipped), any(action.kind is ActionKind.FAIL for action in missed))
+    is_spared = any(action.kind is ActionKind.FAIL for action in missed)
+    return ScenarioCounterpart(played, tuple(skipped), is_spared, tuple(_substitutions(own, design, sources)))
+
+
+def _substitutions(own: dict[Action, Action], design: Design, sources: Sequence[Design]) -> Iterator[Message]:
+    failures = {action.command: action for action in own if action.kind is ActionKind.FAIL}
+    for action in failures.values():
+        written, played = _title(action, sources), action_title(design, own[action])
+        if written != played:
+            yield msg("“{written}” is played as “{played}”.", written=written, played=played)
 
 
 def skipped_text(titles: Sequence[Message]) -> Message | None:

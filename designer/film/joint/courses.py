@@ -168,6 +168,7 @@ def _of_scenario(design: Design, scenario: Scenario, designs: Sequence[Design], 
     if len(actions) == 1 and actions[0].kind in MOVEMENT_KINDS:
         return _played(design, own.scenario)
     course = scenario_course(design, play(design, own.scenario), own.skipped)
+    course = replace(course, remarks=(*own.substitutions, *course.remarks))
     return as_spared(course) if own.is_spared else course
 
 

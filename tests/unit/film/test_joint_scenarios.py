@@ -124,6 +124,18 @@ def test_a_variant_that_skips_the_failure_is_not_rated():
     assert large.tone is Judgement.DOUBTFUL
 
 
+@pytest.mark.every_case
+def test_a_variant_names_the_element_that_fails_in_place_of_another():
+    designs = sample_project("stretch-or-replicate").designs[:2]
+    (wan,) = designs[1].network_links
+    scenario = Scenario(id="a", name="A", design=designs[1].id, sequence=(do("fail", f"link:{wan.id}"), WAIT))
+
+    stretched, replicated = played(scenario, designs).courses
+
+    assert list(map(str, stretched.remarks)) == ["“Failure: WAN link” is played as “Failure: LAN A link”."]
+    assert replicated.remarks == ()
+
+
 def test_a_level_line_is_not_labelled_with_the_final_state():
     course = played(scenario_of(do("drain", "p1"), do("resume", "p1"))).courses[1]
 

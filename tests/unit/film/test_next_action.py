@@ -6,6 +6,7 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.engine.kernel.state import VmCondition
+from designer.engine.narration.results import headline
 from designer.engine.run import run
 from designer.film.next_action import due_ms, next_action
 from designer.model.array import PairState
@@ -14,6 +15,7 @@ from designer.model.workload import StartPriority
 from tests.support.replica import replicated
 from tests.support.sample_projects import article, lan_cut
 from tests.support.sample_runs import sample_runs
+from tests.support.shipped import sample_project
 
 PROJECT = article()
 DESIGN = PROJECT.design("two-plus-one")
@@ -223,3 +225,29 @@ def test_a_site_that_was_shut_down_is_suggested_to_start_after_eight_hours():
     labels, runs = followed(DESIGN, scenario)
 
     assert runs[labels.index("Start the secondary site") + 1].actions[-1].start_us == 480 * MINUTE_US
+
+
+@pytest.fixture(scope="module")
+def storage_replica():
+    return sample_project("three-variants").design("two-plus-one")
+
+
+@pytest.mark.every_case
+def test_volumes_that_a_failed_array_left_at_the_other_site_are_told_and_failed_back(storage_replica):
+    labels, runs = followed(storage_replica, Scenario(id="a", name="A", sequence=(act("fail", "array:array-p"),)))
+
+    assert labels == ["Repair: Array P", "Fail the VMs back"]
+    assert "Disk I/O is redirected through S1." in str(headline(storage_replica, runs[1])[1])
+    assert not any(vm.through for vm in runs[-1].end.vms)
+
+
+@pytest.mark.every_case
+def test_an_older_copy_is_not_promoted_once_the_vms_run_again_on_the_newer(storage_replica):
+    lost = act("fail", "link:link-replication"), act("wait", wait_ms=7_200_000), act("fail", "site:site-p")
+    promotion = act("repair", "promote:lun-01/array-s")
+
+    *_, in_time = played_by_hand(storage_replica, *lost, promotion).actions
+    *_, too_late = played_by_hand(storage_replica, *lost, act("repair", "site:site-p"), promotion).actions
+
+    assert (in_time.refusal, bool(in_time.lost_us)) == (None, True)
+    assert (str(too_late.refusal), too_late.lost_us) == ("VMs are running on the newer copy", 0)

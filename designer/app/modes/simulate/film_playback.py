@@ -94,9 +94,31 @@ class FilmPace(Pace):
 class FilmPlayback(Playback):
     """A playback that follows a film, once one is loaded."""
 
+    steps_by_caption = False
+    """Whether a step leads to the end of a caption; the engine's steps within one can be told apart only in Details."""
+
     def set_film(self, film: Film, track: Track) -> None:
         """Load a run, paused at its opening."""
         self.load(FilmPace(track, self.pace.clock, film))
+
+    def step_forward(self) -> None:
+        if not self.steps_by_caption:
+            super().step_forward()
+            return
+        shown = self.pace.step_of(self.cursor)
+        later = [step for step in self._caption_ends() if step > shown]
+        self.go_to(self.track.start_of(later[0]) if later else self.pace.end)
+
+    def step_back(self) -> None:
+        if not self.steps_by_caption:
+            super().step_back()
+            return
+        shown = self.pace.step_of(self.cursor) + self.is_at_end
+        earlier = [step for step in self._caption_ends() if step < shown]
+        self.go_to(self.track.start_of(earlier[-1]) if earlier else self.pace.start)
+
+    def _caption_ends(self) -> list[int]:
+        return [] if self.film is None else [beat.steps[-1] for beat in self.film.beats if beat.steps]
 
     @property
     def film(self) -> Film | None:

@@ -49,6 +49,7 @@ class RunView(QWidget):
         self._stage.setHandleWidth(1)
         self._stage.setStretchFactor(0, 1)
         self.details.hide()
+        playback.steps_by_caption = True
         self.setLayout(column(grows(self._stage), controls, spacing=0))
         self.details_button.toggled.connect(self._show_details)
         context.settings.keep_checked("run details", self.details_button)
@@ -134,6 +135,7 @@ class RunView(QWidget):
 
     def _show_details(self, is_shown: bool) -> None:
         self.details.setVisible(is_shown)
+        self._playback.steps_by_caption = not is_shown
         self._stage.setSizes([self.width() - _DETAILS_WIDTH, _DETAILS_WIDTH])
 
     def _show_steps(self, steps: range) -> None:

@@ -194,11 +194,29 @@ def test_a_run_begins_healthy_and_the_first_step_brings_the_fault(page):
     page.play_event("site:site-p")
     assert all(vm.condition is VmCondition.RUNNING for vm in page.moment.state.vms)
 
+    page.view.details_button.setChecked(True)
     page.playback.step_forward()
     assert page.moment.state is page.facts.timeline.steps[0].state
 
     page.playback.step_back()
     assert page.moment.state is page.facts.timeline.start
+
+
+@pytest.mark.every_case
+def test_without_details_each_step_brings_another_caption(page):
+    page.play_event("site:site-p")
+    playback, forward, back = page.playback, [], []
+
+    while not playback.is_at_end:
+        playback.step_forward()
+        forward.append(playback.cue.beat)
+    for _ in forward:
+        playback.step_back()
+        back.append(playback.cue.beat)
+
+    assert forward == sorted(set(forward))
+    assert 2 < len(forward) < len(page.facts.timeline.steps)
+    assert back == [*reversed(forward[:-1]), 0]
 
 
 @pytest.mark.every_case

@@ -59,6 +59,7 @@ def test_a_press_on_the_failure_runs_the_chosen_event(qtbot, page):
 @pytest.mark.slow
 def test_stepping_moves_moment_table_and_card_together(page):
     page.run_scenario(MIGRATION)
+    page.view.details_button.setChecked(True)
     for _ in range(6):
         page.playback.step_forward()
 
@@ -106,6 +107,7 @@ def test_the_list_of_steps_follows_without_cutting_a_row_at_its_head(page):
 @pytest.mark.slow
 def test_stepping_back_shows_the_very_same_picture_again(page):
     page.run_scenario(MIGRATION)
+    page.view.details_button.setChecked(True)
     for _ in range(10):
         page.playback.step_forward()
     before, state = picture(page), page.moment.state
