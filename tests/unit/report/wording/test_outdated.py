@@ -34,6 +34,7 @@ from tests.support.price_lists import server, with_list
 from tests.support.tiers import TEST, tiered
 
 PRICE = "We deliver the cluster for 132,936 EUR."
+REASON = "The client wants it."
 RELEASED = Path(__file__).parents[3] / "released"
 
 
@@ -44,7 +45,7 @@ def variants():
         estate("active-active", (2, 2), 4).evolve(id="gold", label="Gold"),
         estate("active-active", (1, 1), 4).evolve(id="silver", label="Silver"),
     )
-    return Project(designs=designs, recommended="gold", recommendation_reason="The client wants it.")
+    return Project(designs=designs, recommended="gold", recommendation_reason=REASON)
 
 
 def with_scope(text, project=None):
@@ -65,8 +66,19 @@ def with_server_price(project, design_id, amount):
     return project.evolve(prices=project.prices.with_price(kind, Price(once=amount)))
 
 
+def outdated_but_reason(project, design_id="gold"):
+    return [text for text in outdated_texts(project, design_id) if text.text != REASON]
+
+
 def flagged(project, design_id="gold"):
-    return [text.text for text in outdated_texts(project, design_id)]
+    return [text.text for text in outdated_but_reason(project, design_id)]
+
+
+def test_the_reason_for_the_recommendation_is_to_check_without_a_figure():
+    project = noted(variants())
+
+    assert not outdated_texts(project, "gold")
+    assert [text.text for text in outdated_texts(grown(project), "gold")] == [REASON]
 
 
 @pytest.mark.parametrize(
@@ -180,7 +192,7 @@ def test_a_new_paragraph_does_not_confirm_the_others():
 
 def test_confirming_stores_the_corrections_and_holds_until_the_next_change():
     project = grown(noted(with_scope(f"- Our offer\n    - is firm\n\n{PRICE}\n\nSupport is 24/7.")))
-    price, support = outdated_texts(project, "gold")
+    price, support = outdated_but_reason(project)
 
     project = ConfirmTexts("gold", ((price, "It costs 148,484 EUR."), (support, support.text))).apply(project)
 
@@ -194,7 +206,7 @@ def test_a_correction_reaches_every_variant_that_shows_the_box_and_a_bad_one_is_
     box = ExternalBox(id="box-1", name="40 users")
     project = variants().evolve(designs=tuple(design.evolve(boxes=(box,)) for design in variants().designs))
     project = grown(noted(project))
-    (text,) = outdated_texts(project, "gold")
+    (text,) = outdated_but_reason(project)
 
     corrected = ConfirmTexts("gold", ((text, "70 users"),)).apply(project)
 
