@@ -49,7 +49,7 @@ def article(user: User) -> None:
     user.click("Recommend 2+2")
     user.click("Simulate")
     user.tab("2+1")
-    for _ in range(7):
+    for _ in range(4):
         user.menu("Step forward")
     user.shoot("article-migration")
     user.menu("Export…")
