@@ -194,7 +194,7 @@ def _promotions(context: EventContext, loss: Loss) -> dict[str, tuple[PairTrigge
     """Return the transitions of each affected pair; if the promotion is impossible, record why and return none."""
     lun_id, _, array_id = loss.id.partition("/")
     reason = _why_not_promoted(context, loss)
-    if reason is None and context.plan.luns[lun_id].csv:  # its VMs would run on, where those of a disk restart
+    if reason is None and context.plan.luns[lun_id].csv:  # on a plain disk, the VMs restart instead
         reason = _why_in_use(context, loss)
     if reason is not None:
         _record_rejection(context, loss, reason)

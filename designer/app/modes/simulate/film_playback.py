@@ -113,12 +113,17 @@ class FilmPlayback(Playback):
         if not self.steps_by_caption:
             super().step_back()
             return
-        shown = self.pace.step_of(self.cursor) + self.is_at_end
+        shown = self.pace.step_of(self.cursor)
+        if self.is_at_end:  # the closing comes after the last step
+            shown += 1
         earlier = [step for step in self._caption_ends() if step < shown]
         self.go_to(self.track.start_of(earlier[-1]) if earlier else self.pace.start)
 
     def _caption_ends(self) -> list[int]:
-        return [] if self.film is None else [beat.steps[-1] for beat in self.film.beats if beat.steps]
+        """Return the last step of each caption. The opening and the closing have no steps."""
+        if self.film is None:
+            return []
+        return [beat.steps[-1] for beat in self.film.beats if beat.steps]
 
     @property
     def film(self) -> Film | None:

@@ -134,7 +134,7 @@ class ThenDialog(Dialog):
 
     def _hint_for(self, choice: Choice | None) -> Message | str:
         if choice is None:
-            return msg("No such action is possible now.")
+            return msg("No available action has these words.")
         if choice.action.kind is ActionKind.WAIT:
             return msg("Type another time, such as 90 s or 8 h.")
         is_cut = len(self._listed) == _MOST_ROWS or self._finder.is_partial
