@@ -50,6 +50,7 @@ from designer.revision.regenerate import KeepValues, Regenerate
 from designer.revision.repositories import refuse_edited_repositories, with_drawn_repositories
 from designer.revision.repository_prices import with_kept_repository_prices
 from designer.revision.sharing import SharedFacts, share_facts
+from designer.revision.sufficient_quotations import with_sufficient_quotations
 from designer.revision.typed_distance import with_distance_from_link
 
 
@@ -173,7 +174,8 @@ def _split_swap(before: Project, after: Project, design_id: str) -> tuple[Projec
 def _finished(before: Project, project: Project) -> Project:
     """Draw the repositories, keep labels apart, and leave each price with its part."""
     project = with_kept_repository_prices(before, with_drawn_repositories(project))
-    return with_kept_quotations(before, with_distinct_labels(before, project))
+    project = with_kept_quotations(before, with_distinct_labels(before, project))
+    return with_sufficient_quotations(before, project)
 
 
 def _without_leftovers(project: Project) -> Project:
