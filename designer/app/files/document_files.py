@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QWidget
@@ -15,6 +16,9 @@ from designer.app.files.project_saver import ProjectSaver
 from designer.app.services.context import AppContext
 from designer.model.project import Project
 from designer.persistence.journal import Recoverable
+
+if TYPE_CHECKING:
+    from designer.app.modes.simulate.simulate_page import SimulatePage
 
 
 class DocumentFiles(QObject):
@@ -35,6 +39,8 @@ class DocumentFiles(QObject):
         self._context = context
         self.has_tabs = False
         """Whether another document opens in a new tab instead of replacing this one."""
+        self.simulate: Callable[[], SimulatePage | None] = lambda: None
+        """Returns the page whose scenario may be unsaved, or None while it is not built; set by the window."""
         self.external = ExternalChanges(controller, context, window, reload=self.reload, save_as=self.ask_save)
         self.saver = ProjectSaver(controller, context, window, self.external)
         self.saver.cancelled.connect(self.closing_cancelled)
@@ -99,13 +105,21 @@ class DocumentFiles(QObject):
     def ask_save(self) -> None:
         self.saver.ask_save()
 
+    def save_before(self, proceed: Callable[[], None]) -> None:
+        """Save all that closing would lose, then call ``proceed``."""
+        if (page := self._page_with_unsaved_scenario()) is not None:
+            page.save_scenario()
+        self.saver.save_before(proceed)
+
     # Closing
 
     def would_lose_work(self) -> bool:
         """Commit any pending field edit, poll the file, and return whether there are unsaved changes."""
         self._controller.open_field.take()
         self.external.poll()
-        return self._controller.is_open and not self._controller.is_clean
+        if not self._controller.is_open:
+            return False
+        return not self._controller.is_clean or self._page_with_unsaved_scenario() is not None
 
     def close_document(self) -> None:
         self._guard(self._controller.close)
@@ -127,10 +141,15 @@ class DocumentFiles(QObject):
             return
         self.saver.questions.ask_save_changes(
             self.shown_name(),
-            save=partial(self.saver.save_before, proceed),
+            has_scenario=self._page_with_unsaved_scenario() is not None,
+            save=partial(self.save_before, proceed),
             discard=partial(self._discard, proceed),
             given_up=self.closing_cancelled.emit,
         )
+
+    def _page_with_unsaved_scenario(self) -> "SimulatePage | None":
+        page = self.simulate()
+        return page if page is not None and page.has_unsaved_scenario else None
 
     def _discard(self, proceed: Callable[[], None]) -> None:
         self.discarding.emit()

@@ -256,9 +256,8 @@ class MainWindow(QMainWindow):
     def _bind_actions(self) -> None:
         bind = self.actions_set.bind
         RemovalGuard(self.actions_set, self)
-        self._history = HistoryHandlers(
-            self._controller, lambda: self.pages.simulate if self.pages.has("simulate") else None
-        )
+        self.files.simulate = self.pages.built_simulate
+        self._history = HistoryHandlers(self._controller, self.pages.built_simulate)
         self._history.bind(self.actions_set)
         self._edit = EditHandlers(self._controller, self._context, self.canvas, self)
         self._variant = VariantHandlers(self._controller, self._context, self)

@@ -107,6 +107,9 @@ class Pages(QStackedWidget):
         """Whether a page has been built."""
         return name in vars(self)
 
+    def built_simulate(self) -> "SimulatePage | None":
+        return self.simulate if self.has("simulate") else None
+
     @property
     def plays_jointly(self) -> bool:
         """Whether Compare is playing the film of all variants."""

@@ -381,7 +381,7 @@ class Shell(QObject):
         self._saved_last = first
         if first.controller.path is None or first.watch.is_changed:
             self.show(first)
-        first.window.files.saver.save_before(partial(self._save_rest, rest))
+        first.window.files.save_before(partial(self._save_rest, rest))
 
     def _on_closing_agreed(self) -> None:
         """Quit once the only unsaved project has been saved or discarded."""

@@ -60,11 +60,20 @@ class FileQuestions:
         box.ask(answers, given_up, default=Answer.Retry)
 
     def ask_save_changes(
-        self, name: str, *, save: Callable[[], None], discard: Callable[[], None], given_up: Callable[[], None]
+        self,
+        name: str,
+        *,
+        has_scenario: bool,
+        save: Callable[[], None],
+        discard: Callable[[], None],
+        given_up: Callable[[], None],
     ) -> None:
         """Ask whether to save changes that would otherwise be lost."""
         box = QuestionBox(self._window, self._context, "unsaved", msg("Unsaved changes"))
-        box.set_texts(msg("{name} has unsaved changes.", name=name), msg("Save them before continuing?"))
+        question = msg("Save them before continuing?")
+        if has_scenario:
+            question = msg("They include the scenario in Simulate. Save them before continuing?")
+        box.set_texts(msg("{name} has unsaved changes.", name=name), question)
         box.setIcon(QuestionBox.Icon.Question)
         answers = {Answer.Save: (msg_in("action", "Save"), save), Answer.Discard: (msg("Do not save"), discard)}
         box.ask(answers, given_up, default=Answer.Save)

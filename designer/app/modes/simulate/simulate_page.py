@@ -11,6 +11,7 @@ from designer.app.modes.simulate.animation_export import AnimationExport
 from designer.app.modes.simulate.film_playback import FilmPlayback
 from designer.app.modes.simulate.operating.operator import Operator
 from designer.app.modes.simulate.playback import Clock
+from designer.app.modes.simulate.run_request import RunRequest, adapted
 from designer.app.modes.simulate.run_view import RunView
 from designer.app.modes.simulate.scenario_column import ScenarioColumn
 from designer.app.modes.simulate.scenarios import edits
@@ -25,7 +26,7 @@ from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice
 from designer.app.widgets.parts import EmptyState, page_style, push_button
 from designer.base.errors import DesignerError
-from designer.base.record import evolve, record
+from designer.base.record import evolve
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import US_PER_MS
 from designer.editing.support.stale_scenarios import why_not_playable
@@ -33,27 +34,12 @@ from designer.engine.kernel.timeline import Moment, Timeline
 from designer.engine.narration.actions import action_title
 from designer.film.film import Film
 from designer.film.next_action import due_ms, next_action
-from designer.model.design import Design
 from designer.model.scenario import MOST_ACTIONS, MOVEMENT_KINDS, Action, Scenario
 
 CHANNEL = "simulation"
 _MANY_VMS = 150
 """Above this many VMs a run is computed in a worker process, to keep the window responsive."""
 _EMPTY = Scenario(id=AD_HOC_ID, name=AD_HOC_ID)
-
-
-@record
-class RunRequest:
-    """A requested run. ``fork`` says where it branches off the run that is shown.
-
-    After an edit, ``place`` is the index of the action that the film plays from, or else rests after.
-    """
-
-    design: Design
-    scenario: Scenario
-    plays: bool = False
-    fork: Fork | None = None
-    place: int | None = None
 
 
 class SimulatePage(QWidget):
@@ -105,11 +91,11 @@ class SimulatePage(QWidget):
 
     def undo(self) -> None:
         if self._request is not None:
-            self._go_back(self._request, self.history.undo(self._request.scenario))
+            self._go_back(self._request, self.history.undo(self._request.written))
 
     def redo(self) -> None:
         if self._request is not None:
-            self._go_back(self._request, self.history.redo(self._request.scenario))
+            self._go_back(self._request, self.history.redo(self._request.written))
 
     def play_event(self, target: str) -> None:
         """Simulate the failure of a target given as a fault expression."""
@@ -133,7 +119,13 @@ class SimulatePage(QWidget):
                 self.playback.play()
         elif former.request is not None and former.is_chosen:  # it was refused, or is being computed again
             self.is_chosen = True
-            self._compute(RunRequest(former.request.design, former.request.scenario))
+            self._compute(RunRequest(former.request.design, former.request.written))
+
+    def save_scenario(self) -> None:
+        """Save the scenario in the project with all its actions, and without a question."""
+        if self._request is not None:
+            written = self._request.original or self._request
+            self.column.saving.save_at_once(written.design, written.scenario)
 
     def cancel(self) -> None:
         """Cancel the computation in progress."""
@@ -144,6 +136,12 @@ class SimulatePage(QWidget):
     def request(self) -> RunRequest | None:
         """The last requested run, or None."""
         return self._request
+
+    @property
+    def has_unsaved_scenario(self) -> bool:
+        """Whether closing the project would lose a scenario that the user has composed."""
+        request = self._request
+        return request is not None and self.history.has_edits and self.column.saving.is_unsaved(request.written)
 
     @property
     def facts(self) -> RunFacts | None:
@@ -301,22 +299,25 @@ class SimulatePage(QWidget):
 
     def _remember(self, label: Message, place: int | None) -> None:
         if self._request is not None:
-            self.history.add(HistoryStep(label, self._request.scenario, place, self._controller.project.scenarios))
+            self.history.add(HistoryStep(label, self._request.written, place, self._controller.project.scenarios))
 
     def _go_back(self, shown: RunRequest, step: HistoryStep) -> None:
         self._compute(RunRequest(shown.design, step.scenario, place=step.place))
 
     def _rename(self, scenario: Scenario) -> None:
-        if self._request is not None:
-            self.is_chosen = True
+        if self._request is None:
+            return
+        self.is_chosen = True
+        if self._request.original is None:
             self._request = evolve(self._request, scenario=scenario)
             self._name_scenario(self._request)
+        else:
+            self._compute(RunRequest(self._request.design, scenario))
 
     # Runs
 
     def _compute(self, request: RunRequest) -> None:
-        if request.scenario.design not in {None, request.design.id}:  # it was saved for the variant shown before
-            request = evolve(request, scenario=request.scenario.evolve(design=None))
+        request = adapted(request, self._controller.project.designs)
         design, scenario = request.design, request.scenario
         self.playback.pause()
         order = RunOrder(design, scenario, self._known_count(request))
@@ -360,7 +361,9 @@ class SimulatePage(QWidget):
             self._show_error(outcome.refusal)
             return
         timeline = news.timeline(() if self._facts is None else self._facts.timeline.steps)
-        run = ForkedRun(request.scenario, RunFacts(request.design, timeline), request.fork, news.notes)
+        run = ForkedRun(
+            request.scenario, RunFacts(request.design, timeline), request.fork, (*request.remarks, *news.notes)
+        )
         is_edit = request.place is not None and request.fork is None
         self._branches = self._branches.edited(run) if is_edit else self._branches.added(run)
         self._show_run(run, request, continues=news.known_steps > 0)
@@ -389,8 +392,11 @@ class SimulatePage(QWidget):
             self.column.go_to_action(branch.fork.place)
 
     def _name_scenario(self, request: RunRequest) -> None:
-        self.column.chooser.select(request.scenario)
-        self.column.saving.show_scenario(request.design, request.scenario, is_playable=self._facts is not None)
+        """A scenario that is saved for all variants does not count as changed where it is only adapted."""
+        is_saved = self.column.saving.saved_as(request.design, request.written) is not None
+        scenario = request.written if is_saved else request.scenario
+        self.column.chooser.select(scenario)
+        self.column.saving.show_scenario(request.design, scenario, is_playable=self._facts is not None)
 
     def _show_error(self, refusal: DesignerError | None) -> None:
         """Show why the scenario cannot be simulated."""
@@ -460,7 +466,7 @@ class SimulatePage(QWidget):
         if request is not None and request.design is design:
             self._name_scenario(request)
         elif request is not None and self.is_chosen:
-            self._compute(RunRequest(design, request.scenario))
+            self._compute(RunRequest(design, request.written))
         elif self.column.chooser.offers:
             self._compute(RunRequest(design, self.column.chooser.offers[0].scenario))
         else:

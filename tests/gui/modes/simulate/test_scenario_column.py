@@ -3,13 +3,17 @@
 import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QMessageBox
 
 from designer.app.document.document_controller import Mode
 from designer.app.modes.simulate.scenarios.line_menu import TimeDialog
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.editing.commands.elements import RemoveElements
 from designer.editing.commands.variants import AddScenario, DuplicateDesign
+from designer.model.project import Project
 from designer.model.scenario import Action, ActionKind, Scenario, ScenarioName
+from designer.persistence.files import load
+from designer.planning.blueprint import Blueprint, build
 from tests.support.scenario_list import click_entry, line_titles, press_entry
 
 pytestmark = [pytest.mark.slow, pytest.mark.qt_log_ignore("This plugin does not support")]
@@ -153,6 +157,77 @@ def test_a_scenario_that_was_just_saved_plays_in_the_next_variant_too(page, work
     controller.show_design(next(other.id for other in controller.project.designs if other is not controller.design))
 
     assert (page.shows_run, line_titles(page), page.column.chooser.title) == (True, ["Drain P1"], "New scenario")
+
+
+DRAIN_BOTH = (Action(kind=ActionKind.DRAIN, target="p2"), DRAIN)
+
+
+def with_two_variants(controller):
+    controller.adopt(Project(designs=(build(Blueprint(2, 1)), build(Blueprint(1, 1)))), None)
+    controller.set_mode(Mode.SIMULATE)
+
+
+def compose(page, *actions):
+    page.start_again()
+    for action in actions:
+        page.operator.chosen.emit(action)
+        page.playback.to_end()
+
+
+def test_a_smaller_variant_skips_what_it_lacks_and_the_larger_one_has_it_again(page, workspace):
+    with_two_variants(workspace.controller)
+    play(page, *DRAIN_BOTH)
+
+    workspace.controller.show_design("one-plus-one")
+    assert (page.shows_run, line_titles(page)) == (True, ["Drain P1"])
+    assert page.column.notes.text() == "Skipped, with no counterpart in this variant: “Drain P2”."
+
+    page.operator.chosen.emit(WAIT)
+    trigger(page, "edit.undo")
+    workspace.controller.show_design("two-plus-one")
+    assert (line_titles(page), page.column.notes.text()) == (["Drain P2", "Drain P1"], "")
+
+
+def test_a_scenario_for_all_variants_is_not_changed_by_one_that_skips_a_line(page, workspace):
+    controller = workspace.controller
+    with_two_variants(controller)
+    controller.run(AddScenario("Both", sequence=DRAIN_BOTH))
+    controller.show_design("one-plus-one")
+    page.run_scenario(controller.project.scenarios[0])
+
+    QTest.keyClick(page.column.saving.tick, Qt.Key.Key_Space)
+
+    assert (line_titles(page), page.column.chooser.title) == (["Drain P1"], "Both")
+    assert [(saved.sequence, saved.is_in_document) for saved in controller.project.scenarios] == [(DRAIN_BOTH, True)]
+
+
+@pytest.mark.parametrize("shown", ["two-plus-one", "one-plus-one"])
+def test_closing_saves_a_composed_scenario_with_all_its_lines(page, workspace, tmp_path, shown):
+    controller, path = workspace.controller, tmp_path / "drill.geocluster"
+    with_two_variants(controller)
+    page.window().files.saver.save_to(path)
+    compose(page, *DRAIN_BOTH, WAIT)
+    controller.show_design(shown)
+
+    trigger(page, "file.close")
+    box = page.window().findChild(QMessageBox, "unsaved")
+    assert "scenario in Simulate" in box.informativeText()
+    box.button(QMessageBox.StandardButton.Save).click()
+
+    assert not controller.is_open
+    assert [(saved.design, saved.sequence) for saved in load(path).scenarios] == [("two-plus-one", (*DRAIN_BOTH, WAIT))]
+
+
+def test_only_a_composed_scenario_that_the_project_lacks_is_unsaved(page):
+    compose(page, DRAIN)
+    assert not page.has_unsaved_scenario
+    compose(page, DRAIN, WAIT)
+    assert page.has_unsaved_scenario
+
+    QTest.mouseClick(page.column.saving.save, LEFT)
+    assert not page.has_unsaved_scenario
+    page.column.saving.remove.trigger()
+    assert not page.has_unsaved_scenario
 
 
 def test_forty_lines_scroll_and_leave_the_buttons_in_the_window(page, qtbot):

@@ -41,6 +41,7 @@ class SavedScenarios(QWidget):
         self._controller = controller
         self._context = context
         self._shown: tuple[Design, Scenario] | None = None
+        self._removed: list[Scenario] = []
         self.tick = QCheckBox(context.text(msg("Show in document and slides")))
         self.tick.clicked.connect(self._set_tick)
         self.all_variants = link_button(context, msg("Play in all variants"), self._ask_all_variants)
@@ -74,13 +75,22 @@ class SavedScenarios(QWidget):
         self.save_copy.setEnabled(saved is not None and has_actions)
         self.remove.setEnabled(saved is not None)
 
-    def _saved(self) -> Scenario | None:
+    def saved_as(self, design: Design, scenario: Scenario) -> Scenario | None:
         """A scenario that was saved for another variant counts as a new one here."""
-        if self._shown is None:
-            return None
-        design, shown = self._shown
         listed = self._controller.project.listed_scenarios
-        return next((saved for saved in listed if saved.id == shown.id and saved.design in {None, design.id}), None)
+        return next((saved for saved in listed if saved.id == scenario.id and saved.design in {None, design.id}), None)
+
+    def is_unsaved(self, scenario: Scenario) -> bool:
+        """A single action is quickly repeated, and a scenario that was removed is not wanted."""
+        known = (*self._controller.project.listed_scenarios, *self._removed)
+        return len(scenario.sequence) > 1 and not any(has_same_events(other, scenario) for other in known)
+
+    def save_at_once(self, design: Design, scenario: Scenario) -> None:
+        self._shown = design, scenario
+        self._save(asks_name=False)
+
+    def _saved(self) -> Scenario | None:
+        return None if self._shown is None else self.saved_as(*self._shown)
 
     def _described(self) -> Scenario:
         """Return the shown actions under the saved scenario's name and note, or else named after what they do."""
@@ -96,9 +106,9 @@ class SavedScenarios(QWidget):
     def _ask_all_variants(self) -> None:
         self.all_variants_asked.emit(self._described().evolve(design=self._controller.design_id))
 
-    def _save(self) -> None:
+    def _save(self, *, asks_name: bool = True) -> None:
         if self._saved() is None:
-            self._add()
+            self._add(asks_name=asks_name)
         else:
             self._replace(self._described())
             self._confirm_saving()
@@ -112,7 +122,7 @@ class SavedScenarios(QWidget):
         else:
             self._replace(saved.evolve(is_in_document=is_ticked))
 
-    def _add(self, *, is_in_document: bool = False) -> None:
+    def _add(self, *, is_in_document: bool = False, asks_name: bool = True) -> None:
         scenario = self._described()
         command = AddScenario(
             scenario.name,
@@ -129,7 +139,7 @@ class SavedScenarios(QWidget):
         if self._controller.run(command):
             self.renamed.emit(self._controller.project.scenarios[-1])
             self._confirm_saving()
-            if len(scenario.sequence) > _MOST_SELF_NAMING:
+            if asks_name and len(scenario.sequence) > _MOST_SELF_NAMING:
                 self._ask_change()
 
     def _confirm_saving(self) -> None:
@@ -161,6 +171,7 @@ class SavedScenarios(QWidget):
     def _remove(self) -> None:
         saved, shown = self._saved(), self._shown
         if saved is not None and shown is not None and self._controller.run(RemoveScenario(saved.id)):
+            self._removed.append(saved)
             self.renamed.emit(shown[1].evolve(id=AD_HOC_ID, design=None))
             text = msg("The scenario {name} was removed; Undo restores it.", name=saved.name)
             self._controller.notify(Notice(text, NoticeSeverity.DONE))

@@ -1,0 +1,68 @@
+"""What the Simulate page is asked to play, and how a scenario of another variant is adapted to the shown one."""
+
+from collections.abc import Sequence
+
+from designer.app.modes.simulate.scenarios.forking import Fork
+from designer.base.errors import UnknownElement
+from designer.base.record import evolve, record
+from designer.base.texts import Message
+from designer.editing.support.stale_scenarios import why_not_playable
+from designer.film.joint.counterparts import scenario_counterpart, skipped_text
+from designer.model.design import Design
+from designer.model.scenario import Scenario
+
+
+@record
+class Original:
+    """An adapted scenario as it was written, and a design that can play it. ``remarks`` say what was changed."""
+
+    design: Design
+    scenario: Scenario
+    remarks: tuple[Message, ...]
+
+
+@record
+class RunRequest:
+    """A requested run. ``fork`` says where it branches off the run that is shown.
+
+    After an edit, ``place`` is the index of the action that the film plays from, or else rests after.
+    """
+
+    design: Design
+    scenario: Scenario
+    plays: bool = False
+    fork: Fork | None = None
+    place: int | None = None
+    original: Original | None = None
+
+    @property
+    def written(self) -> Scenario:
+        """The scenario with all its actions, which is what the next variant starts from."""
+        return self.scenario if self.original is None else self.original.scenario
+
+    @property
+    def remarks(self) -> tuple[Message, ...]:
+        return () if self.original is None else self.original.remarks
+
+
+def adapted(request: RunRequest, designs: Sequence[Design]) -> RunRequest:
+    """Replace or skip the actions that only another of the designs can play, as the film of all variants does.
+
+    A scenario that no design can play, or of which nothing would be left, stays as it is, and is refused.
+    """
+    design, scenario = request.design, request.scenario
+    if scenario.design not in {None, design.id}:  # it was saved for the variant shown before
+        scenario = scenario.evolve(design=None)
+        request = evolve(request, scenario=scenario)
+    if scenario.from_runbook is not None or why_not_playable(scenario, design) is None:
+        return request
+    source = next((other for other in designs if why_not_playable(scenario, other) is None), None)
+    if source is None:
+        return request
+    try:
+        own = scenario_counterpart(scenario.evolve(design=source.id), design, designs)
+    except UnknownElement:
+        return request
+    skipped = skipped_text(own.skipped)
+    original = Original(source, scenario, (*own.substitutions, *([skipped] if skipped else [])))
+    return evolve(request, scenario=own.scenario.evolve(design=scenario.design), original=original)
