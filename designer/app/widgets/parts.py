@@ -211,7 +211,7 @@ def secondary_button(
     return button
 
 
-def link_button(context: AppContext, text: Message, slot: Slot) -> QPushButton:
+def link_button(context: AppContext, text: Message, slot: Slot | None = None) -> QPushButton:
     """Create a button that looks like a link."""
     button = push_button(context, text, slot)
     button.setProperty("kind", "link")

@@ -18,7 +18,12 @@ from designer.app.modes.simulate.scenarios import edits
 from designer.app.modes.simulate.scenarios.forking import Branches, Fork, ForkedRun
 from designer.app.modes.simulate.scenarios.history import HistoryStep, ScenarioHistory
 from designer.app.modes.simulate.scenarios.line_rows import LineRow
-from designer.app.modes.simulate.scenarios.standard_scenarios import AD_HOC_ID, assessed_failure, scenario_title
+from designer.app.modes.simulate.scenarios.standard_scenarios import (
+    AD_HOC_ID,
+    assessed_failure,
+    has_same_events,
+    scenario_title,
+)
 from designer.app.modes.simulate.simulation_job import Runner, RunNews, RunOrder, play_in_worker
 from designer.app.modes.simulate.views.run_facts import RunFacts, outcome_text
 from designer.app.runtime.background import JobOutcome
@@ -208,7 +213,7 @@ class SimulatePage(QWidget):
         saving.start_again.clicked.connect(self.start_again)
         saving.renamed.connect(self._rename)
         saving.retimed.connect(self._change_start_time)
-        saving.all_variants_asked.connect(self.all_variants_asked)
+        saving.all_variants.clicked.connect(self._ask_all_variants)
         self.operator.chosen.connect(self.add_action)
         self.playback.playing_changed.connect(self._report_move)
         self.view.branch_list.chosen.connect(self._show_branch)
@@ -308,10 +313,10 @@ class SimulatePage(QWidget):
         if self._request is None:
             return
         self.is_chosen = True
-        if self._request.original is None:
+        if self._request.original is None or has_same_events(scenario, self._request.scenario):
             self._request = evolve(self._request, scenario=scenario)
             self._name_scenario(self._request)
-        else:
+        else:  # it is the one saved for all variants, which this one adapts
             self._compute(RunRequest(self._request.design, scenario))
 
     # Runs
@@ -439,6 +444,12 @@ class SimulatePage(QWidget):
             self.view.focus_default()
 
     # Events and signals
+
+    def _ask_all_variants(self) -> None:
+        if self._request is not None:
+            written = self._request.original or self._request
+            described = self.column.saving.described(written.design, written.scenario)
+            self.all_variants_asked.emit(described.evolve(design=written.design.id))
 
     def _report_move(self, is_playing: bool) -> None:
         if is_playing and self.shows_move:

@@ -188,6 +188,19 @@ def test_a_smaller_variant_skips_what_it_lacks_and_the_larger_one_has_it_again(p
     assert (line_titles(page), page.column.notes.text()) == (["Drain P2", "Drain P1"], "")
 
 
+def test_a_skipped_line_outlasts_saving_and_is_played_in_all_variants(page, workspace, qtbot):
+    with_two_variants(workspace.controller)
+    play(page, *DRAIN_BOTH)
+    workspace.controller.show_design("one-plus-one")
+    QTest.mouseClick(page.column.saving.save, LEFT)
+
+    with qtbot.waitSignal(page.all_variants_asked) as asked:
+        QTest.mouseClick(page.column.saving.all_variants, LEFT)
+
+    assert [saved.sequence for saved in workspace.controller.project.scenarios] == [(DRAIN,)]
+    assert asked.args[0].sequence == DRAIN_BOTH
+
+
 def test_a_scenario_for_all_variants_is_not_changed_by_one_that_skips_a_line(page, workspace):
     controller = workspace.controller
     with_two_variants(controller)

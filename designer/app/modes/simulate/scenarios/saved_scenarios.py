@@ -34,7 +34,6 @@ class SavedScenarios(QWidget):
     """The shown :class:`Scenario`, with the same run but another id or description."""
     retimed = Signal(object)
     """The shown :class:`Scenario`, with another start time."""
-    all_variants_asked = Signal(object)
 
     def __init__(self, controller: DocumentController, context: AppContext) -> None:
         super().__init__()
@@ -44,7 +43,7 @@ class SavedScenarios(QWidget):
         self._removed: list[Scenario] = []
         self.tick = QCheckBox(context.text(msg("Show in document and slides")))
         self.tick.clicked.connect(self._set_tick)
-        self.all_variants = link_button(context, msg("Play in all variants"), self._ask_all_variants)
+        self.all_variants = link_button(context, msg("Play in all variants"))
         self.save = push_button(context, msg_in("action", "Save"), self._save)
         self.start_again = push_button(context, msg("Start again"), tip=msg("Begin an empty scenario"))
         self.more = icon_button(context, "dots", msg("More for this scenario"))
@@ -92,19 +91,18 @@ class SavedScenarios(QWidget):
     def _saved(self) -> Scenario | None:
         return None if self._shown is None else self.saved_as(*self._shown)
 
-    def _described(self) -> Scenario:
-        """Return the shown actions under the saved scenario's name and note, or else named after what they do."""
-        assert self._shown is not None
-        design, scenario = self._shown
-        if (saved := self._saved()) is not None:
+    def described(self, design: Design, scenario: Scenario) -> Scenario:
+        """Return the actions under the saved scenario's name and note, or else named after what they do."""
+        if (saved := self.saved_as(design, scenario)) is not None:
             return scenario.evolve(
                 name=saved.name, note=saved.note, design=saved.design, is_in_document=saved.is_in_document
             )
         name = self._context.text(scenario_title(design, scenario))
         return scenario.evolve(name=name[:1].upper() + name[1:LONGEST_NAME], design=design.id, is_in_document=False)
 
-    def _ask_all_variants(self) -> None:
-        self.all_variants_asked.emit(self._described().evolve(design=self._controller.design_id))
+    def _described(self) -> Scenario:
+        assert self._shown is not None
+        return self.described(*self._shown)
 
     def _save(self, *, asks_name: bool = True) -> None:
         if self._saved() is None:
