@@ -47,14 +47,16 @@ def _resized_quoted_parts(former: Design, design: Design, former_prices: PriceLi
 
 
 def _smallest_sufficient(kind: str, quotations: Iterable[TypedPrice]) -> TypedPrice | None:
+    """A price that was kept before counts with its first capacity, so that small steps do not add up to a large one."""
     needed = specification_of(kind)
-    by_capacity = {}
-    for quotation in quotations:
-        quoted = specification_of(quotation.kind)
-        is_close = _LEAST_USED_SHARE * _capacity(quoted) <= _capacity(needed) <= _capacity(quoted)
-        if is_close and _without_capacity(quoted) == _without_capacity(needed):
-            by_capacity[_capacity(quoted)] = quotation
-    return by_capacity[min(by_capacity)] if by_capacity else None
+    alike = {
+        _capacity(quoted): quotation
+        for quotation in quotations
+        if _without_capacity(quoted := specification_of(quotation.kind)) == _without_capacity(needed)
+    }
+    largest_by_price = {alike[capacity].price: capacity for capacity in sorted(alike)}
+    close = [size for size in largest_by_price.values() if _LEAST_USED_SHARE * size <= _capacity(needed) <= size]
+    return alike[min(close)] if close else None
 
 
 def _capacity(spec: PartSpec | None) -> int:

@@ -132,6 +132,15 @@ def first_project():
     return Regenerate(tuple(CHOICES)).apply(project)
 
 
+def is_slightly_smaller_array(item, quoted):
+    """A kind reads as ``array/FlashArray/2/13312/mirroring``, with the capacity in the fourth place."""
+    words, quoted_words = item.kind.split("/"), quoted.kind.split("/")
+    if words[0] != "array" or quoted_words[0] != "array":
+        return False
+    share = int(words.pop(3)) / int(quoted_words.pop(3))
+    return words == quoted_words and item.price == quoted.price and 0.9 <= share < 1
+
+
 class ChangingMinds(RuleBasedStateMachine):
     def __init__(self):
         super().__init__()
@@ -260,8 +269,11 @@ class ChangingMinds(RuleBasedStateMachine):
 
     @invariant()
     def no_price_is_lost(self):
-        """A resized part is estimated, and its quotation stays in the list for the way back."""
-        assert self.controller.project.prices.items == first_project().prices.items
+        """A resized part's quotation stays in the list for the way back. Only a smaller array may take it over."""
+        typed, first = set(self.controller.project.prices.items), set(first_project().prices.items)
+        assert first <= typed
+        for item in typed - first:
+            assert any(is_slightly_smaller_array(item, quoted) for quoted in first), item
 
     def teardown(self):
         for variant in range(len(self.facts)):

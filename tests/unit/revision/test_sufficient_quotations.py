@@ -43,6 +43,12 @@ def test_a_much_smaller_or_a_larger_need_is_estimated(quoted, product, percent):
     assert not row(growing(quoted, percent), product).price.is_entered
 
 
+def test_small_steps_do_not_add_up(quoted, product):
+    project = growing(growing(growing(quoted, 13), 6), 0)
+
+    assert not row(project, product).price.is_entered
+
+
 def test_a_kept_price_can_be_deleted(quoted, product):
     smaller = growing(quoted, 17)
 
