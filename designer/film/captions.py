@@ -305,10 +305,10 @@ def _preemption(design: Design, passage: Passage) -> Caption:
 
 
 def _vms_frozen(_design: Design, passage: Passage) -> Caption:
-    count = len(_vms(passage))
-    return msg_n(
-        "{who} stops responding", "{who} stop responding", count, who=counted(count, roles=passage.has_roles)
-    ), passage.steps[0].text
+    first, count = passage.steps[0], len(_vms(passage))
+    who = counted(count, roles=passage.has_roles)
+    title = msg_n("{who} stops responding", "{who} stop responding", count, who=who)
+    return title, first.text if count == 1 else first.why
 
 
 def _replication(design: Design, passage: Passage) -> Caption:

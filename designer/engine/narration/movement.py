@@ -350,7 +350,7 @@ def explain_not_moved_along(vm: str, node: str) -> Narration:
 
 def explain_all_home() -> Narration:
     return Narration(
-        msg("There is nothing to fail back: every running VM is on its home node"),
+        msg("Every running VM is on its home node, so there is nothing to migrate"),
         msg("A VM's home node is its first preferred owner, or the node it is placed on in the design."),
         msg("A VM running elsewhere would be moved to its home node."),
         "docs/model/failover.md; S6",

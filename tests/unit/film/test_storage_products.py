@@ -78,6 +78,16 @@ def test_a_volume_move_pauses_io_and_then_changes_the_source():
     assert "begins the recovery" not in " ".join(ENGLISH.render(beat.title) for beat in film.beats)
 
 
+def test_a_failed_array_stops_all_vms_and_its_failback_moves_only_volumes():
+    design = sample_project("three-variants").design("two-plus-two")
+    array = [Action(kind=kind, target="array:array-p") for kind in (ActionKind.FAIL, ActionKind.REPAIR)]
+    timeline = run(design, Scenario(id="run", name="Run", sequence=(*array, Action(kind=ActionKind.FAILBACK))))
+    film = Film(design, timeline, BundledRuler(), ENGLISH)
+
+    assert str(_beat(film, "10 VMs stop responding").detail).startswith("The node cannot access a writable copy")
+    assert _beat(film, "there is nothing to migrate").start_s < _beat(film, "to Array P").start_s
+
+
 def test_separated_arrays_pause_and_one_stops():
     film = _film(design_on(ACTIVECLUSTER), "mediator", "link:link-replication")
     pause = _beat(film, "I/O pauses")
