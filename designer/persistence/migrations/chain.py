@@ -24,13 +24,14 @@ from designer.persistence.migrations import (
     v011_to_v012,
     v012_to_v013,
     v013_to_v014,
+    v014_to_v015,
 )
 
 Document = dict[str, Any]
 Migration = Callable[[Document], Document]
 
 _MAX_DIGITS = 40
-SCHEMA = 14
+SCHEMA = 15
 """The schema that this version writes."""
 
 STEPS: Mapping[int, Migration] = {
@@ -47,6 +48,7 @@ STEPS: Mapping[int, Migration] = {
     11: v011_to_v012.upgrade,
     12: v012_to_v013.upgrade,
     13: v013_to_v014.upgrade,
+    14: v014_to_v015.upgrade,
 }
 """Migrations by the schema that they start from; the first schema is 1."""
 
