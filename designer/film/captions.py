@@ -326,8 +326,7 @@ def _replication(design: Design, passage: Passage) -> Caption:
 
 
 def _heartbeats(_design: Design, passage: Passage) -> Caption:
-    time = duration_text(sum(step.duration_us for step in passage.steps))
-    return msg("Heartbeats are missed"), msg("The cluster waits {time} before it reacts.", time=time)
+    return passage.steps[-1].text, passage.steps[-1].why
 
 
 def _regroup(_design: Design, passage: Passage) -> Caption:

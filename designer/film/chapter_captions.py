@@ -80,7 +80,7 @@ def _aside(design: Design, passage: Passage) -> Iterator[Message]:
         remark = msg(
             "I/O pauses for up to {time}.", time=duration_text(max(step.duration_us for step in passage.steps))
         )
-    elif passage.topic is Topic.HEARTBEATS or separation is not None:
+    elif separation is not None:
         remark = detail
     else:
         remark = msg("{title}.", title=passage.steps[-1].text if passage.topic is Topic.ARBITRATION else title)

@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.engine.cluster.detection import unheard_nodes
 from designer.engine.cluster.isolation import (
     begin_resiliency_periods,
     keep_on_isolated_node,
@@ -60,7 +61,6 @@ from designer.resilience.cluster.votes import (
     settled_votes,
     uses_dynamic_votes,
 )
-from designer.resilience.failover.durations import detection_us
 from designer.storage.access import is_witness_down, reaches_witness
 from designer.topology.down import Down
 from designer.topology.reach import reach_in
@@ -78,8 +78,8 @@ class Contact:
 def regroup_if_needed(context: EventContext, *, contact_changed: bool) -> None:
     """Start a regroup when node connectivity or the witness has changed.
 
-    A regroup in progress restarts; other failures do not delay it. Heartbeats that return before the threshold cause no
-    regroup.
+    A regroup in progress restarts, but the wait for the heartbeat threshold does not. Heartbeats that return before the
+    threshold cause no regroup.
     """
     plan, state = context.plan, context.state
     count = _count(context)
@@ -87,17 +87,23 @@ def regroup_if_needed(context: EventContext, *, contact_changed: bool) -> None:
     running = state.procedure_of(CLUSTER)
     if not contact_changed and (running is not None or partitions == state.quorum.partitions):
         return
-    is_back = running is not None and _is_back_in_time(context, running, partitions)
-    if running is not None:
+    if running is not None and _is_back_in_time(context, running, partitions):
         context.drop(running)
-    if is_back:
         context.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", (Stage(Phase.REGROUP, Act.SETTLE),)))
         return
-    lost = [node for node in state.quorum.living if node not in count.living]
-    noticed = detection_us(plan.design, lost, count.living)
+    unheard = unheard_nodes(context, count.living)
+    wait_us = max(unheard[0].noticed_us - context.now_us, 0) if unheard else 0
+    if running is not None and wait_us and _detection_end_us(running) == context.now_us + wait_us:
+        context.put_procedure(replace(running, unheard=unheard))
+        return
+    context.drop_procedure_of(CLUSTER)
     context.set(quorum=replace(context.state.quorum, settled=False))
-    stages = membership(plan, noticed)
-    context.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", stages))
+    context.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", membership(plan, wait_us), unheard=unheard))
+
+
+def _detection_end_us(regrouping: Procedure) -> int | None:
+    """Return when the wait for the heartbeat threshold ends, or None if the regroup has no such wait."""
+    return regrouping.unheard[0].noticed_us if regrouping.unheard else None
 
 
 def leave(context: EventContext) -> None:
@@ -204,9 +210,9 @@ def start_to_join(context: EventContext, node_id: str) -> None:
     context.record(narration, phase=Phase.MANUAL, subject=node_id, before=before, after=after)
 
 
-def detect(context: EventContext, procedure: Procedure, stage: Stage) -> None:  # noqa: ARG001 - one protocol for all acts
+def detect(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record the wait for the heartbeat threshold."""
-    narration = explain_missed_heartbeats(stage.duration_us)
+    narration = explain_missed_heartbeats(procedure.unheard[0].threshold_us)
     context.record_stage(narration, stage, subject=CLUSTER, before=_membership_text(context))
 
 
@@ -267,12 +273,13 @@ def settle(context: EventContext, procedure: Procedure, stage: Stage) -> None:
 
 def _backdate_outages(context: EventContext, regrouping: Procedure, members: tuple[str, ...]) -> None:
     """Count the downtime of cut-off VMs from the cut if their writes needed the drives of the other nodes."""
-    cut_us = context.now_us - sum(stage.duration_us for stage in regrouping.stages[: regrouping.index])
+    began_us = context.now_us - sum(stage.duration_us for stage in regrouping.stages[: regrouping.index])
+    cut_us = {unheard.node: unheard.since_us for unheard in regrouping.unheard}
     cut_off = {node for nodes in context.state.quorum.partitions if not {*members} <= {*nodes} for node in nodes}
     for vm in context.state.vms:
         is_stopped = vm.down_since_us == context.now_us and vm.node in cut_off
         if is_stopped and writes_across_cut(context.plan, context.state, vm.id):
-            context.put_vm(replace(vm, down_since_us=cut_us))
+            context.put_vm(replace(vm, down_since_us=cut_us.get(vm.node, began_us)))
 
 
 def _explain_intervention(context: EventContext, count: Quorum) -> Narration:

@@ -522,6 +522,19 @@ class Stage:
 
 
 @record
+class UnheardNode:
+    """A member whose heartbeats have been missed since ``since_us``. It reaches its threshold at ``noticed_us``."""
+
+    node: str
+    since_us: int
+    noticed_us: int
+
+    @property
+    def threshold_us(self) -> int:
+        return self.noticed_us - self.since_us
+
+
+@record
 class Procedure:
     """A running procedure. Stage ``index`` began at ``since_us``; the index is -1 before the first stage.
 
@@ -532,6 +545,8 @@ class Procedure:
     For transfers: ``network`` is the network chosen by a live migration, ``rate_bps`` the current bandwidth share of
     the migration or resync, and ``round_since_us`` the start of the current memory round. ``since_us`` is then the time
     at which the share last changed, and ``left_kib`` what a resync still had to copy at that time.
+
+    A regroup has the lost members in ``unheard``, in the order in which they reach their thresholds.
     """
 
     serial: int
@@ -548,6 +563,7 @@ class Procedure:
     rate_bps: int = 0
     round_since_us: int = 0
     left_kib: int = 0
+    unheard: tuple[UnheardNode, ...] = ()
 
     @property
     def stage(self) -> Stage | None:

@@ -44,6 +44,8 @@ AGES = frozenset(
         "round_since_us",
         "lost_us",
         "missed_us",
+        "unheard",
+        "noticed_us",
     }
 )
 """Timestamp fields that are read again, and are hashed as ages."""
@@ -133,6 +135,7 @@ class StateKeys:
             words += (
                 self._serialize(procedure.stages).text,
                 f"{_procedure_values(procedure)}/{now - procedure.since_us}/{round_us}",
+                *(f"{unheard.node}/{unheard.noticed_us - now}" for unheard in procedure.unheard),
             )
         for entry in due:
             event = entry.event

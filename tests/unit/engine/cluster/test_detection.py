@@ -1,0 +1,70 @@
+"""A node's heartbeats are missed from its own failure on, whatever else fails (docs/model/quorum.md)."""
+
+import pytest
+
+from designer.engine.kernel.step_kind import StepKind
+from designer.model.era import Era
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from tests.support.blueprints import built
+from tests.support.operating import played
+
+S = 1_000_000
+
+
+def cluster(era=Era.W2025, primary=2):
+    """The threshold is 20 s; in 2016 it is 10 s within a site."""
+    return built(Blueprint(primary, 2, WitnessPlace.THIRD, vms=4, era=era))
+
+
+def times_s(timeline, kind):
+    return [step.time_us / S for step in timeline.steps if step.kind is kind]
+
+
+def waits(timeline):
+    steps = (step for step in timeline.steps if step.kind is StepKind.HEARTBEATS_MISSED)
+    return [(step.time_us / S, step.duration_us / S, str(step.text).split("is ")[-1]) for step in steps]
+
+
+def test_the_loss_of_the_witness_does_not_lengthen_the_outage_of_a_node_failure():
+    alone = played(cluster(), "fail node:p1")
+    both = played(cluster(), "fail node:p1", "fail witness@15")
+
+    assert waits(both) == [(0, 20, "20.0\u00a0s")]
+    assert both.actions[0].outage_us == alone.actions[0].outage_us
+
+
+@pytest.mark.parametrize("second", ["fail node:s1@15", "fail link:link-lan@15", "fail site:site-p@15"])
+def test_the_regroup_begins_at_the_threshold_of_the_first_failure(second):
+    assert times_s(played(cluster(), "fail node:p1", second), StepKind.REGROUP) == [20]
+
+
+def test_a_failure_during_the_regroup_repeats_only_the_regroup():
+    timeline = played(cluster(), "fail node:p1", "fail witness@21")
+
+    assert times_s(timeline, StepKind.HEARTBEATS_MISSED) == [0]
+    assert times_s(timeline, StepKind.REGROUP) == [20, 21]
+
+
+def test_a_later_failure_with_a_shorter_threshold_is_noticed_first():
+    timeline = played(cluster(Era.W2016, primary=4), "fail link:link-lan", "fail node:p2@5")
+
+    assert waits(timeline) == [(0, 5, "20.0\u00a0s"), (5, 10, "10.0\u00a0s")]
+
+
+def test_a_node_gets_its_whole_threshold_if_the_earlier_failure_is_repaired_in_time():
+    timeline = played(cluster(primary=4), "fail link:link-lan", "fail node:p2@10", "repair link:link-lan@5")
+
+    assert waits(timeline) == [(0, 15, "20.0\u00a0s"), (15, 15, "20.0\u00a0s")]
+    assert times_s(timeline, StepKind.REGROUP) == [10 + 20]
+
+
+def test_the_side_that_was_cut_off_has_missed_the_other_since_the_cut():
+    timeline = played(cluster(), "fail link:link-lan", "fail site:site-p@15")
+
+    assert times_s(timeline, StepKind.REGROUP) == [20]
+
+
+def test_a_clean_shutdown_needs_no_detection_if_the_witness_fails_during_its_regroup():
+    timeline = played(cluster(), "shutdown s2", "fail witness@1")
+
+    assert waits(timeline) == []
