@@ -605,6 +605,15 @@ SOURCES: dict[str, Source] = {
         "Veeam Backup & Replication 13 User Guide: platform support for Hyper-V",
         "helpcenter.veeam.com/docs/vbr/userguide/platform_support_hv.html",
     ),
+    "S597": Source(
+        "Microsoft support team: Behavior of Dynamic Witness on Windows Server 2012 R2 Failover Clustering",
+        "learn.microsoft.com/archive/blogs/askcore/"
+        "behavior-of-dynamic-witness-on-windows-server-2012-r2-failover-clustering-3",
+    ),
+    "S598": Source(
+        "Microsoft: What is a quorum witness?",
+        "learn.microsoft.com/windows-server/failover-clustering/what-is-quorum-witness",
+    ),
 }
 
 

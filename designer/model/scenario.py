@@ -43,7 +43,7 @@ class Movement(Frozen):
 
 
 class ActionKind(StrEnum):
-    """The values are the verbs of ``geocluster simulate --do``."""
+    """The values are the verbs of ``geocluster simulate --do``. Only generated scenarios move the witness."""
 
     FAIL = "fail"
     REPAIR = "repair"
@@ -64,6 +64,7 @@ class ActionKind(StrEnum):
     FAILOVER = "failover"
     REVERSE = "reverse"
     WAIT = "wait"
+    MOVE_WITNESS = "move-witness"
 
 
 EVERY_MOVEMENT = "movement"
@@ -92,7 +93,8 @@ class Action(Frozen):
 
     ``target`` is the id of the VM, LUN, array, node or site, or for a failure or repair an expression such as
     ``link:link-lan+witness``. The target of a cancel is a VM id, or ``movement`` for all migrations. ``to`` is the
-    destination node of a move, ``vote`` a node's new weight, and ``wait_ms`` the length of a wait.
+    destination node of a move, ``vote`` a node's new weight, and ``wait_ms`` the length of a wait. A move of the
+    witness names the site of a temporary file share, or else the designed witness to which the cluster returns.
 
     The action starts once the cluster has settled, or else ``after_ms`` after the one before began. One that was
     ``injected`` during playback comes after all other steps of its instant. ``at_ms`` is the time since the start of

@@ -20,6 +20,7 @@ from designer.runbook.by_architecture.choice import procedures_of
 from designer.runbook.by_architecture.procedures import DesignProcedures, KeyFact
 from designer.runbook.dialect import Dialect, dialect_of
 from designer.runbook.procedures.building import PRODUCT_NAMES
+from designer.runbook.procedures.witness import TEMPORARY_SHARE
 from designer.runbook.products.pool import MEDIA_TYPE
 from designer.runbook.products.replica import REPLICATION_SUBNET
 from designer.runbook.restores import restore_facts
@@ -31,6 +32,7 @@ from designer.storage.selection import mirrored_volumes
 _BLANKS = (
     ScriptParameter(cmdlets.ADDRESS, msg("IP address of the cluster, one for each subnet"), is_list=True),
     ScriptParameter(cmdlets.SHARE, msg("path of the file share witness")),
+    TEMPORARY_SHARE,
     ScriptParameter(cmdlets.DISK, msg("name of the witness disk resource")),
     ScriptParameter(cmdlets.ACCOUNT, msg("storage account of the cloud witness")),
     ScriptParameter(cmdlets.KEY, msg("access key of the storage account")),

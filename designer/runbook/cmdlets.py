@@ -109,6 +109,12 @@ def set_quorum(design: Design, dialect: Dialect) -> RunbookCommand | None:
     return RunbookCommand(f"{model}\n(Get-Cluster).LowerQuorumPriorityNodeID = {node}.Id", ("S60", "S46"))
 
 
+def use_share(variable: str, dialect: Dialect) -> RunbookCommand:
+    """Make the file share in the script variable the witness."""
+    option = "-FileShareWitness" if dialect is Dialect.W2016 else "-NodeAndFileShareMajority"
+    return RunbookCommand(f"Set-ClusterQuorum {option} ${variable}")
+
+
 def take_votes(nodes: Iterable[Node]) -> RunbookCommand:
     """Remove the nodes' votes; 2008 R2 needs a hotfix."""
     rows = [{"Node": quoted(node.name)} for node in nodes]
@@ -302,6 +308,10 @@ def show_groups(groups: Iterable[ResourceGroup]) -> RunbookCommand:
 
 def show_nodes() -> RunbookCommand:
     return RunbookCommand("Get-ClusterNode")
+
+
+def show_votes() -> RunbookCommand:
+    return RunbookCommand("Get-ClusterNode | Format-Table Name, State, NodeWeight", ("S42",))
 
 
 def show_quorum() -> RunbookCommand:

@@ -64,6 +64,12 @@ class StorageAccess(Generic[Truth]):
             self._shares[node.site] = logic.both(self._up("witness"), self._reaches_share(node.site, witness))
         return logic.both(self._shares[node.site], self.reach.connected[node.id])
 
+    def reaches_site(self, node: Node, site_id: str) -> Truth:
+        """Whether the node is up and reaches a server on the site's network."""
+        reach = self.reach
+        is_routed = reach.sites_connected(node.site, site_id)
+        return self._logic.every((reach.connected[node.id], reach.is_online(site_id), is_routed))
+
     @cached_property
     def witness_host_works(self) -> Truth:
         """Whether the node or VM that hosts the share can serve it. True if the design does not host its witness."""
@@ -199,8 +205,11 @@ def replicates_until_regroup(design: Design, down: Down, pair: LunPair) -> bool:
 
 
 def reaches_witness(design: Design, down: Down, node: Node) -> bool:
-    """:meth:`StorageAccess.reaches_witness` for one set of failures."""
-    return access_in(design, down).reaches_witness(node)
+    """Whether the node reaches the witness in force: the designed one, or a temporary share in its place."""
+    access = access_in(design, down)
+    if down.temporary_share:
+        return any(access.reaches_site(node, site_id) for site_id in down.temporary_share)
+    return access.reaches_witness(node)
 
 
 def is_witness_host_down(design: Design, down: Down) -> bool:
@@ -209,7 +218,7 @@ def is_witness_host_down(design: Design, down: Down) -> bool:
 
 
 def is_witness_down(design: Design, down: Down) -> bool:
-    """Whether the witness has failed, itself or with its host."""
+    """Whether the designed witness has failed, itself or with its host."""
     return down.witness or is_witness_host_down(design, down)
 
 

@@ -43,6 +43,7 @@ class Down:
     ``mediator_missed`` means that active-active arrays lost their mediator while they still had each other.
     ``witness_side`` names the array that has served a mirrored witness disk alone since they were separated.
     ``share_host`` is set once a VM with the witness share, or its storage, is no longer where the design has it.
+    ``temporary_share`` names the site of a file share that stands in for the designed witness.
     """
 
     nodes: frozenset[str] = _NONE
@@ -68,6 +69,7 @@ class Down:
     switches: frozenset[str] = _NONE
     share_host: ShareHost | None = None
     maintenance: frozenset[str] = _NONE
+    temporary_share: frozenset[str] = _NONE
 
     def is_up(self, failure: Failure, element: Hashable = None) -> bool:
         """Whether the element is free of this failure. The witness and the mediator need no element."""

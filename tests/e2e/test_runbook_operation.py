@@ -7,7 +7,7 @@ import pytest
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.workload import ServiceRole
-from designer.planning.blueprint import Blueprint
+from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
 from designer.resilience.cluster.outcome import AUTOMATIC
 from designer.resilience.evaluation.matrix import row
@@ -46,6 +46,23 @@ def test_votes_are_lent_and_given_back_and_then_restored(tmp_path: Path) -> None
     assert not row(design, "node:p1>site:site-s").verdict.quorum.winners
     for site in ("site-p", "site-s"):
         assert row(lent, f"node:p1>site:{site}").verdict.outcome in AUTOMATIC
+
+
+def test_the_witness_is_moved_for_an_outage_and_a_dead_one_stops_the_maintenance(tmp_path: Path) -> None:
+    storage = StorageChoice(product_named("storage-replica"))
+    design = built(Blueprint(1, 1, WitnessPlace.PRIMARY, vms=1, era=Era.W2025, storage=storage))
+    acts: dict[str, dict[str, object]] = {"Build": {"Run": "Build"}}
+    for word in ("Move", "Return"):
+        acts[word] = {"Run": word, "With": {"TemporaryShare": r"\\other\share"}}
+        acts[f"after {word}"] = {"Type": "Write-MockWitness"}
+    acts |= {"failure": {"Type": "Stop-MockWitness"}, "Maintain": {"Run": "Maintain"}}
+
+    results = perform(design, acts, tmp_path)
+
+    assert {act for act, result in results.items() if result.error} == {"Maintain"}
+    assert results["after Move"].events == [r"witness: \\other\share"]
+    assert results["after Return"].events == [r"witness: \\files\witness"]
+    assert "The witness is Online" in results["Maintain"].events[-1]
 
 
 def test_either_site_is_emptied_with_its_votes_and_gets_them_back(tmp_path: Path) -> None:

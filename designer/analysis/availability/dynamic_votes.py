@@ -193,7 +193,7 @@ class _Transitions:
         living = self._quorum(votes, down).living if self._adjusts_votes else ()
         if not living:
             return votes
-        settled = settled_votes(self._design, living, down)
+        settled = settled_votes(self._design, living, down, before=self._votes[votes])
         if settled not in self._votes:
             self._votes.append(settled)
         return self._votes.index(settled)

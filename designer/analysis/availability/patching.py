@@ -30,7 +30,7 @@ from designer.resilience.cluster.outcome import VmVerdict
 from designer.resilience.cluster.votes import settled_votes
 from designer.resilience.evaluation.verdict import Verdict, evaluate, evaluate_vms, first_verdicts
 from designer.resilience.failover.options import is_started_by_hand, options
-from designer.topology.down import Down, ShareHost
+from designer.topology.down import ShareHost
 
 _MS_PER_HOUR = 3_600_000
 _S_PER_HOUR = 3_600.0
@@ -143,7 +143,7 @@ class Patching:
         if failed.quorum.living == others and _STOPS.isdisjoint(map(level_of, failed.vms)):
             return failed
         before = replace(self._start.down, share_host=self._drained_share(others))
-        votes = settled_votes(self._design, others, before.plus(Down(nodes=frozenset({loss.id}))))
+        votes = settled_votes(self._design, others, before)
         return evaluate(self._draining, ((loss,),), replace(self._start, votes=votes, down=before))
 
     def _drained_share(self, others: tuple[str, ...]) -> ShareHost | None:

@@ -197,7 +197,8 @@ def _votes(design: Design, state: ClusterState) -> dict[str, int]:
         votes.update(quorum.votes)
         if cluster.witness is not None:
             key = cluster.witness.id if quorum is state.quorum else standby_key(cluster.witness.id)
-            votes[key] = 0 if is_witness_unreachable(cluster) else quorum.witness_votes
+            is_counted = not state.temporary_share and not is_witness_unreachable(cluster)
+            votes[key] = quorum.witness_votes if is_counted else 0
     return votes
 
 

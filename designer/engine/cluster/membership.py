@@ -56,6 +56,7 @@ from designer.model.workload import StartPriority
 from designer.resilience.cluster.second_site import nodes_near_data
 from designer.resilience.cluster.votes import (
     Quorum,
+    before_power_off,
     core_group_site,
     has_preferred_site,
     settled_votes,
@@ -109,11 +110,13 @@ def _detection_end_us(regrouping: Procedure) -> int | None:
 def leave(context: EventContext) -> None:
     """Regroup after a member has been switched off cleanly: the others need not miss its heartbeats first.
 
-    Dynamic quorum has recounted before the node left, so a cluster can shrink to its last voting node (S42).
+    Dynamic quorum has recounted before the node left, so a cluster can shrink to its last voting node (S42), which
+    still needs a witness that has worked until then (S597).
     """
     quorum = context.state.quorum
     staying = tuple(node_id for node_id in quorum.living if not context.state.node(node_id).is_switched_off)
-    recounted = _with_settled_votes(context, replace(quorum, living=staying))
+    down = before_power_off(context.down, set(quorum.living).difference(staying))
+    recounted = _with_settled_votes(context, replace(quorum, living=staying), down=down)
     if uses_dynamic_votes(context.plan.design) and _has_majority_with_a_node(recounted):
         quorum = replace(recounted, living=quorum.living)
     context.set(quorum=replace(quorum, settled=False))
@@ -145,7 +148,7 @@ def _is_back_in_time(context: EventContext, running: Procedure, partitions: tupl
     state = context.state
     is_missing = running.stages[running.index].act is Act.DETECT
     living = all(state.node(node_id).condition is NodeCondition.UP for group in partitions for node_id in group)
-    has_witness = not is_witness_down(context.plan.design, context.down)
+    has_witness = bool(state.temporary_share) or not is_witness_down(context.plan.design, context.down)
     return is_missing and living and partitions == state.quorum.partitions and has_witness
 
 
@@ -167,7 +170,7 @@ def contact(context: EventContext) -> Contact:
     quorum = context.state.quorum
     member_ids = quorum.living or [node_id for node_id in quorum.members if node_id not in down.nodes]
     members = map(context.plan.nodes.__getitem__, member_ids)
-    works = witness is not None and not down.witness
+    works = witness is not None and (not down.witness or bool(down.temporary_share))
     reached = any(reaches_witness(context.plan.design, down, node) for node in members)
     return Contact(tuple(standing.nodes for standing in _count(context).standings), works, reached)
 
@@ -351,13 +354,15 @@ def _apply(context: EventContext, count: Quorum) -> tuple[str, ...]:
 
 
 def _with_settled_votes(
-    context: EventContext, quorum: QuorumState, new_weights: Mapping[str, int] | None = None
+    context: EventContext, quorum: QuorumState, new_weights: Mapping[str, int] | None = None, down: Down | None = None
 ) -> QuorumState:
     """Adjust the votes to the nodes that have quorum. Without any, the votes stay as they were."""
-    plan, down, living = context.plan, context.down, quorum.living
+    plan, living = context.plan, quorum.living
+    down = down or context.down
     weights = {node.id: node.weight for node in context.state.nodes if node.weight is not None}
     weights.update(new_weights or {})
-    votes = settled_votes(plan.design, living, down, weights) if living else votes_of(context.state)
+    before = votes_of(context.state)
+    votes = settled_votes(plan.design, living, down, weights, before=before) if living else before
     at_witness = [node for node in living if reaches_witness(plan.design, down, plan.nodes[node])]
     holder = at_witness[0] if at_witness and votes.witness else None
     return replace(

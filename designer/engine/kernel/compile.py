@@ -346,6 +346,7 @@ _down_inputs = attrgetter(
     "mediator_missed",
     "witness_side",
     "share_host",
+    "temporary_share",
 )
 """The parts of a state that :func:`down_of` reads."""
 
@@ -376,6 +377,7 @@ def down_of(state: ClusterState) -> Down:
         witness=state.witness is not None and state.witness.health is PartHealth.DOWN,
         witness_side=frozenset(state.witness_side),
         share_host=state.share_host,
+        temporary_share=frozenset(state.temporary_share),
         first=frozenset(state.first),
         mediator=state.mediator_down,
         mediator_missed=state.mediator_missed,

@@ -78,6 +78,8 @@ def _digest_of(state: ClusterState, collections: list[_Collection]) -> str:
         whole.update(f"{pool_id} offline".encode())
     for switch_id in state.switches_down:
         whole.update(f"{switch_id} down".encode())
+    for site_id in state.temporary_share:
+        whole.update(f"witness at {site_id}".encode())
     if state.first:
         whole.update(_canonical(("first", state.first)).encode())
     for part in filter(None, (state.replica, state.share_host)):

@@ -716,8 +716,8 @@ class ClusterState:
     ``pools_offline`` names the storage pools whose volumes the cluster has taken offline, and ``switches_down`` the
     failed switches.
 
-    ``mediator_down``, ``mediator_missed``, ``witness_side`` and ``share_host`` are as in ``Down``. ``io_pauses`` names
-    the LUNs whose I/O is paused while their arrays arbitrate.
+    ``mediator_down``, ``mediator_missed``, ``witness_side``, ``share_host`` and ``temporary_share`` are as in ``Down``.
+    ``io_pauses`` names the LUNs whose I/O is paused while their arrays arbitrate.
     ``queued_moves`` gives the request of each VM in ``queue``. In a sequence, ``moved`` begins anew with each action
     that finds the cluster settled.
 
@@ -752,6 +752,7 @@ class ClusterState:
     switches_down: tuple[str, ...] = ()
     replica: ReplicaState | None = None
     share_host: ShareHost | None = None
+    temporary_share: tuple[str, ...] = ()
 
     @property
     def quorums(self) -> tuple[QuorumState, ...]:

@@ -122,6 +122,7 @@ class StepKind(StrEnum):
     SWITCHED_ON = "switched-on"
     VM_START_REQUESTED = "vm-start-requested"
     VOTE_CHANGED = "vote-changed"
+    WITNESS_MOVED = "witness-moved"
     PREFERENCE_CHANGED = "preference-changed"
     # Replication
     LINK_LIMBO = "link-limbo"

@@ -16,6 +16,8 @@ def action_title(design: Design, action: Action) -> Message:
         return _fault_title(design, action)
     if action.kind is ActionKind.CANCEL and action.target == EVERY_MOVEMENT:
         return msg("Cancel all migrations")
+    if action.kind is ActionKind.MOVE_WITNESS:
+        return _witness_title(design, action.target)
     name, node = design.name_of(action.target), design.name_of(action.to or "")
     time = exact_duration_text((action.wait_ms or 0) * US_PER_MS)
     vote = msg("Give {name} a vote", name=name) if action.vote else msg("Remove the vote of {name}", name=name)
@@ -38,6 +40,12 @@ def action_title(design: Design, action: Action) -> Message:
         ActionKind.REVERSE: msg("Reverse replication"),
         ActionKind.WAIT: msg("Wait {time}", time=time),
     }[action.kind]
+
+
+def _witness_title(design: Design, target: str) -> Message:
+    if design.witness is not None and target == design.witness.id:
+        return msg("Move the witness back")
+    return msg("Move the witness to {site}", site=design.name_of(target))
 
 
 def _fault_title(design: Design, action: Action) -> Message:

@@ -182,6 +182,20 @@ def explain_vote(node: str, weight: int, quorum: QuorumState) -> Narration:
     )
 
 
+def explain_witness_move(site: str | None) -> Narration:
+    """Explain the change to a temporary file share at the site, or with None back to the designed witness."""
+    text = msg("The cluster uses its designed witness again")
+    if site is not None:
+        text = msg("A temporary file share at {site} is now the witness", site=site)
+    return Narration(
+        text,
+        msg("The witness can be changed while the cluster runs."),
+        msg("A witness that is switched off with its site cannot vote."),
+        "docs/model/quorum.md; S42, S597",
+        StepKind.WITNESS_MOVED,
+    )
+
+
 def explain_preference(array: str, count: int) -> Narration:
     return Narration(
         msg_n(

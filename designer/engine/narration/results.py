@@ -31,6 +31,9 @@ from designer.model.design import Design
 from designer.model.scenario import ActionKind
 from designer.model.services import services_of
 from designer.model.workload import VirtualMachine
+from designer.replica.clusters import each_cluster
+from designer.resilience.cluster.votes import Votes, last_voter
+from designer.resilience.evaluation.vote_texts import LAST_NODE_NEEDS_WITNESS
 from designer.resilience.failover.planned_off import planned_off_text
 from designer.storage.capacity.logs import log_volumes
 
@@ -304,6 +307,17 @@ def _missing_nodes(design: Design, end: ClusterState) -> Iterator[Message]:
         yield msg_n("{nodes} is still down.", "{nodes} are still down.", len(failed), nodes=_names(design, failed))
     if not any(quorum.living for quorum in end.quorums):
         yield msg("The cluster has no quorum.")
+    if lacks_witness_of_last_node(design, end):
+        yield LAST_NODE_NEEDS_WITNESS
+
+
+def lacks_witness_of_last_node(design: Design, state: ClusterState) -> bool:
+    """Whether a cluster has stopped although its last voting node runs, because that lacks the witness."""
+    for cluster, quorum in zip(each_cluster(design), state.quorums, strict=True):
+        node_id = last_voter(cluster, Votes(quorum.votes, quorum.witness_votes, quorum.members))
+        if not quorum.living and node_id is not None and state.node(node_id).condition is NodeCondition.STOPPED:
+            return True
+    return False
 
 
 def unprotected_storage(design: Design, state: ClusterState) -> Message | None:

@@ -13,7 +13,7 @@ from designer.engine.operations.guest_power import shut_down_vm, start_vm
 from designer.engine.operations.maintenance import drain, evacuate, fail_all_back, move_volume_with_vms, resume
 from designer.engine.operations.movement import MOVE_KINDS, move_vm
 from designer.engine.operations.power import begin_shutdown, begin_start
-from designer.engine.operations.settings import prefer, set_vote
+from designer.engine.operations.settings import move_witness, prefer, set_vote
 from designer.model.scenario import Action, ActionKind, Movement, MovementKind
 
 
@@ -43,6 +43,8 @@ def operate(context: EventContext, action: Action) -> None:
             (start_vm if is_vm else begin_start)(context, action.target)
         case ActionKind.VOTE:
             set_vote(context, action.target, action.vote or 0)
+        case ActionKind.MOVE_WITNESS:
+            move_witness(context, action.target)
         case ActionKind.PREFER:
             prefer(context, action.target)
         case ActionKind.WAIT:

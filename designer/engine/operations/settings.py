@@ -1,17 +1,18 @@
-"""Settings that an administrator changes during a run: a node's vote, and the preferred one of two active arrays."""
+"""Settings that an administrator changes during a run: a node's vote, the witness, and the preferred array."""
 
 from dataclasses import replace
 
 from designer.base.texts import Message, msg
-from designer.engine.cluster.membership import keeps_quorum_with, set_weight
+from designer.engine.cluster.membership import keeps_quorum_with, recount_witness, set_weight
 from designer.engine.kernel.compile import Plan
 from designer.engine.kernel.event_context import EventContext
-from designer.engine.kernel.state import ClusterState, Phase
-from designer.engine.narration.maintenance import explain_preference, explain_vote
+from designer.engine.kernel.state import CLUSTER, ClusterState, Phase
+from designer.engine.narration.maintenance import explain_preference, explain_vote, explain_witness_move
 from designer.engine.operations.maintenance import NO_QUORUM
 from designer.model.array import LunPair, PairState
 from designer.model.policy import QuorumMode
 from designer.model.products import product_of
+from designer.storage.access import reaches_witness
 from designer.storage.arbitration import arbitration_of, is_mediated, lacks_preference
 
 
@@ -24,11 +25,16 @@ def weight_of(plan: Plan, state: ClusterState, node_id: str) -> int:
 def why_vote_stays(context: EventContext, node_id: str, weight: int) -> Message | None:
     if context.plan.design.cluster.quorum.mode is QuorumMode.DISK_ONLY:
         return msg("only the witness disk has a vote in this quorum model")
-    if not context.state.quorum.living:
-        return NO_QUORUM
-    if not context.state.quorum.settled:
-        return msg("the nodes are regrouping")
+    if reason := _why_quorum_is_fixed(context.state):
+        return reason
     return None if keeps_quorum_with(context, node_id, weight) else msg("the cluster would lose quorum")
+
+
+def _why_quorum_is_fixed(state: ClusterState) -> Message | None:
+    """Return why no setting of the quorum can be changed now, or None."""
+    if not state.quorum.living:
+        return NO_QUORUM
+    return None if state.quorum.settled else msg("the nodes are regrouping")
 
 
 def set_vote(context: EventContext, node_id: str, weight: int) -> None:
@@ -36,6 +42,33 @@ def set_vote(context: EventContext, node_id: str, weight: int) -> None:
     set_weight(context, node_id, weight)
     narration = explain_vote(context.plan.name(node_id), weight, context.state.quorum)
     context.record(narration, phase=Phase.MANUAL, subject=node_id, before=str(before), after=str(weight))
+
+
+def why_witness_stays(context: EventContext, target: str) -> Message | None:
+    """Return why the cluster cannot change to a share at the site ``target``, or to the designed witness; or None."""
+    if reason := _why_quorum_is_fixed(context.state):
+        return reason
+    plan = context.plan
+    down = replace(context.down, temporary_share=frozenset(_share_sites(plan, target)))
+    if any(reaches_witness(plan.design, down, plan.nodes[node_id]) for node_id in context.state.quorum.living):
+        return None
+    return msg("no node reaches that witness")
+
+
+def move_witness(context: EventContext, target: str) -> None:
+    """Change the witness to a temporary share at the site ``target``, or back. The members recount at once."""
+    plan = context.plan
+    sites = _share_sites(plan, target)
+    (before,) = context.state.temporary_share or ("–",)
+    context.set(temporary_share=sites)
+    recount_witness(context)
+    narration = explain_witness_move(plan.name(target) if sites else None)
+    context.record(narration, phase=Phase.MANUAL, subject=CLUSTER, before=before, after=target if sites else "–")
+
+
+def _share_sites(plan: Plan, target: str) -> tuple[str, ...]:
+    """Return ``ClusterState.temporary_share`` after a move of the witness to this target."""
+    return tuple(site.id for site in plan.design.sites if site.id == target)
 
 
 def volumes_with_preference(plan: Plan, array_id: str) -> list[LunPair]:

@@ -22,7 +22,13 @@ from designer.engine.operations.maintenance import (
 )
 from designer.engine.operations.movement import MOVE_KINDS, why_not_cancelled, why_not_moved
 from designer.engine.operations.power import why_not_shut_down, why_not_started
-from designer.engine.operations.settings import volumes_with_preference, weight_of, why_not_preferred, why_vote_stays
+from designer.engine.operations.settings import (
+    volumes_with_preference,
+    weight_of,
+    why_not_preferred,
+    why_vote_stays,
+    why_witness_stays,
+)
 from designer.engine.operations.volume_move import why_volume_stays
 from designer.model.array import Array, LunPair
 from designer.model.design import Element
@@ -137,6 +143,7 @@ _REFUSALS = {
     ActionKind.EVACUATE: why_not_evacuated,
     ActionKind.RESUME: why_not_resumed,
     ActionKind.PREFER: why_not_preferred,
+    ActionKind.MOVE_WITNESS: why_witness_stays,
 }
 
 

@@ -5,29 +5,30 @@ from designer.base.texts import msg
 from designer.model.design import Design, Element
 from designer.model.scenario import EVERY_MOVEMENT, FAULT_KINDS, Action, ActionKind
 from designer.resilience.cluster.fault_syntax import LossKind, parse_target
+from designer.resilience.cluster.votes import has_movable_witness
 
 _BETWEEN_CLUSTERS = frozenset({ActionKind.PLANNED_FAILOVER, ActionKind.FAILOVER, ActionKind.REVERSE})
 
 
 def targets_of(design: Design, kind: ActionKind) -> tuple[Element, ...]:
     """Return the elements whose id an action of this kind can have as its target."""
-    match kind:
-        case ActionKind.MIGRATE | ActionKind.QUICK | ActionKind.MOVE | ActionKind.CANCEL:
-            return design.vms
-        case ActionKind.MOVE_VOLUME:
-            return design.luns
-        case ActionKind.PREFER:
-            return design.arrays
-        case ActionKind.DRAIN | ActionKind.VOTE:
-            return design.nodes
-        case ActionKind.EVACUATE:
-            return design.sites
-        case ActionKind.RESUME:
-            return *design.nodes, *design.sites
-        case ActionKind.SHUTDOWN | ActionKind.START:
-            return *design.nodes, *design.sites, *design.vms
-        case _:
-            return ()
+    if kind is ActionKind.MOVE_WITNESS:
+        return (*design.sites, design.witness) if design.witness and has_movable_witness(design) else ()
+    if kind in {ActionKind.SHUTDOWN, ActionKind.START}:
+        return *design.nodes, *design.sites, *design.vms
+    targets: dict[ActionKind, tuple[Element, ...]] = {
+        ActionKind.MIGRATE: design.vms,
+        ActionKind.QUICK: design.vms,
+        ActionKind.MOVE: design.vms,
+        ActionKind.CANCEL: design.vms,
+        ActionKind.MOVE_VOLUME: design.luns,
+        ActionKind.PREFER: design.arrays,
+        ActionKind.DRAIN: design.nodes,
+        ActionKind.VOTE: design.nodes,
+        ActionKind.EVACUATE: design.sites,
+        ActionKind.RESUME: (*design.nodes, *design.sites),
+    }
+    return targets.get(kind, ())
 
 
 def check_targets(design: Design, action: Action) -> None:

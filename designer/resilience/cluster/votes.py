@@ -5,7 +5,7 @@ S46).
 """
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from designer.base.errors import DesignerError
 from designer.base.ids import natural_key
@@ -16,6 +16,7 @@ from designer.model.design import Design
 from designer.model.era import facts
 from designer.model.policy import QuorumMode
 from designer.model.site import SiteRole
+from designer.model.witness import WitnessKind
 from designer.storage.access import is_witness_host_down, reaches_witness
 from designer.storage.racks import preferred_site
 from designer.topology.down import Down
@@ -126,6 +127,12 @@ def witness_vote_configured(design: Design) -> int:
     return int(design.witness is not None and design.cluster.quorum.mode is not QuorumMode.NODE_MAJORITY)
 
 
+def has_movable_witness(design: Design) -> bool:
+    """Whether a file share can stand in for the witness of a single cluster, without another change of the votes."""
+    is_only_voter = design.cluster.quorum.mode is QuorumMode.DISK_ONLY
+    return design.replica is None and bool(witness_vote_configured(design)) and not is_only_voter
+
+
 def initial_votes(design: Design) -> Votes:
     """The votes of the settled cluster before anything fails, all nodes up."""
     return settled_votes(design, tuple(node.id for node in design.nodes), Down())
@@ -151,7 +158,12 @@ def reachable_witness_vote(design: Design) -> int:
 
 
 def settled_votes(
-    design: Design, members: tuple[str, ...], down: Down, weights: Mapping[str, int] | None = None
+    design: Design,
+    members: tuple[str, ...],
+    down: Down,
+    weights: Mapping[str, int] | None = None,
+    *,
+    before: Votes | None = None,
 ) -> Votes:
     """Return the current votes once the cluster of ``members`` has settled after the failures.
 
@@ -159,7 +171,11 @@ def settled_votes(
     if the number of voting nodes is even and a member reaches it. An even number without the witness triggers the
     tie-break, which removes the vote of a node outside the preferred site (S42, S46).
 
-    ``weights`` holds the NodeWeight of the nodes on which an administrator has changed it.
+    While the witness votes, the total never falls below three (S597): beside the last voting member, the node that
+    left last keeps its vote. The last node therefore still needs the witness.
+
+    ``weights`` holds the NodeWeight of the nodes on which an administrator has changed it. The votes ``before`` tell
+    which node left last.
     """
     configured = _configured(design)
     if weights:
@@ -169,14 +185,46 @@ def settled_votes(
         return Votes(configured, witness, members)
     present = set(members)
     current = tuple((node_id, vote if node_id in present else 0) for node_id, vote in configured)
+    voters = sum(vote for _, vote in current)
+    absent = [node_id for node_id, vote in configured if vote and node_id not in present]
+    is_last_voter = voters == 1 and bool(absent)
+    if witness and is_last_voter and _is_witness_reached(design, members, down):
+        return Votes(_with_kept_vote(current, absent, before), 1, members)
     if not has_dynamic_witness(design):
         return Votes(current, witness, members)
-    voters = sum(vote for _, vote in current)
     if voters % 2:
         return Votes(current, 0, members)
-    if witness and any(reaches_witness(design, down, design.node(member)) for member in members):
+    if witness and _is_witness_reached(design, members, down):
         return Votes(current, 1, members)
     return Votes(_apply_tie_break(design, current), 0, members)
+
+
+def before_power_off(down: Down, leaving: Iterable[str]) -> Down:
+    """Return the failures under which the votes settle when the ``leaving`` nodes shut down cleanly.
+
+    A node leaves the cluster before it goes off, so a witness share that it hosts still works at that moment.
+    """
+    return replace(down, nodes=down.nodes.difference(leaving))
+
+
+def last_voter(design: Design, votes: Votes) -> str | None:
+    """Return the only voting member, if it needs a dynamic witness because the total stays at three; else None."""
+    if not votes.witness or votes.of(votes.members) != 1 or not has_dynamic_witness(design):
+        return None
+    return next(node_id for node_id, vote in votes.nodes if vote and node_id in votes.members)
+
+
+def _is_witness_reached(design: Design, members: Iterable[str], down: Down) -> bool:
+    return any(reaches_witness(design, down, design.node(member)) for member in members)
+
+
+def _with_kept_vote(
+    current: tuple[tuple[str, int], ...], absent: list[str], before: Votes | None
+) -> tuple[tuple[str, int], ...]:
+    """Leave a vote with one of the absent nodes: one that had it ``before``, or else the last by id."""
+    had_vote = [node_id for node_id in absent if before is not None and before.of((node_id,))]
+    keeper = max(had_vote or absent, key=natural_key)
+    return tuple((node_id, 1 if node_id == keeper else vote) for node_id, vote in current)
 
 
 def _configured(design: Design) -> tuple[tuple[str, int], ...]:
@@ -285,17 +333,28 @@ def core_group_site(design: Design) -> str | None:
 def count_votes(design: Design, votes: Votes, down: Down) -> Quorum:
     """Decide which partitions can have quorum, given the votes at the time of the failure.
 
-    A partition needs a strict majority, on its own or with the witness. The witness counts only for a partition that
-    has a member of the last cluster, because other nodes may have an outdated cluster database. If two partitions could
-    each win the witness, both are winners. The site named in ``down.first`` comes first, or else the favoured site.
+    A partition needs a strict majority, on its own or with the witness. If two partitions could each win the witness,
+    both are winners. The site named in ``down.first`` comes first, or else the favoured site.
+
+    A share or a cloud witness counts only for a partition that has a member of the last cluster, because other nodes
+    may have an outdated cluster database. A witness disk holds the current database, so any node can start from it once
+    no member keeps the disk (S598).
     """
+    quorum = _count(design, votes, down, frozenset(votes.members))
+    has_disk = design.witness is not None and design.witness.kind is WitnessKind.DISK and not down.temporary_share
+    if quorum.winners or not has_disk:
+        return quorum
+    return _count(design, votes, down, frozenset(design.node_ids))
+
+
+def _count(design: Design, votes: Votes, down: Down, may_lock_witness: frozenset[str]) -> Quorum:
     standings = tuple(
         PartitionVotes(
             nodes=group,
             own=votes.of(group),
             reaches_witness=bool(votes.witness)
-            and bool(set(group) & set(votes.members))
-            and any(reaches_witness(design, down, design.node(node_id)) for node_id in group),
+            and not may_lock_witness.isdisjoint(group)
+            and _is_witness_reached(design, group, down),
         )
         for group in partitions(design, down)
     )

@@ -47,7 +47,7 @@ def settle(recovery: RecoveryState, touched: tuple[VmVerdict, ...]) -> Condition
 
     return Condition(
         down=settled_pool(design, remembered(design, lasting_faults), living),
-        votes=settled_votes(design, living, lasting_faults) if living else before.votes,
+        votes=settled_votes(design, living, lasting_faults, before=before.votes) if living else before.votes,
         pairs=pairs,
         vms=before.places_after(vms.new_nodes),
         idle=frozenset(vm_id for vm_id in before.idle if vms.node_of(vm_id) is None),

@@ -10,9 +10,15 @@ from designer.resilience.cluster.votes import (
     decisive_pick,
     favoured_site,
     has_preferred_site,
+    last_voter,
     may_survive_even_split,
 )
 from designer.resilience.evaluation.name_lists import nodes_opening, nodes_text
+
+LAST_NODE_NEEDS_WITNESS = msg(
+    "The last voting node needs the witness, because dynamic quorum keeps three votes. Microsoft describes this for "
+    "Windows Server 2012 R2; later versions are assumed to do the same."
+)
 
 
 def quorum_text(design: Design, quorum: Quorum) -> Message | None:
@@ -39,9 +45,12 @@ def quorum_text(design: Design, quorum: Quorum) -> Message | None:
 
 
 def tie_break_text(design: Design, quorum: Quorum) -> Message | None:
-    """Return a caveat if the count depends on how the cluster breaks a tie, else None."""
+    """Return a caveat if the count depends on a tie-break, or on a rule that is documented in part; else None."""
     if quorum.votes is None:
         return None
+    running = [node_id for standing in quorum.standings for node_id in standing.nodes]
+    if not quorum.winners and last_voter(design, quorum.votes) in running:
+        return LAST_NODE_NEEDS_WITNESS
     if may_survive_even_split(design, quorum):
         return msg(
             "This is the cautious result: Microsoft says that the preferred site wins a split without the witness, "

@@ -8,7 +8,8 @@ from designer.base.texts import Message, msg, msg_n
 from designer.base.units import duration_text
 from designer.help.choice_labels import name_of_choice
 from designer.model.design import Design
-from designer.model.policy import EnablerProduct, QuorumMode
+from designer.model.policy import EnablerProduct
+from designer.resilience.cluster.votes import witness_vote_configured
 from designer.resilience.evaluation.matrix import events_of
 from designer.resilience.failover.options import has_enabler
 from designer.runbook import cmdlets
@@ -17,6 +18,7 @@ from designer.runbook.acceptance.plan import tested_events, whole_plan
 from designer.runbook.dialect import BuiltInGroup, Dialect, is_site_aware
 from designer.runbook.procedures.preferred_sites import prefer_usual_sites
 from designer.runbook.procedures.volume_owners import place_volumes
+from designer.runbook.procedures.witness import SHOW_WITNESS, WITNESS_ONLINE
 from designer.runbook.products import storage
 from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.storage import Mirrors
@@ -212,7 +214,7 @@ def _quorum_step(design: Design, dialect: Dialect) -> RunbookStep:
     return RunbookStep(
         msg("Configure quorum and votes"),
         tuple(commands),
-        (cmdlets.show_quorum(),),
+        (SHOW_WITNESS if witness_vote_configured(design) else cmdlets.show_quorum(), cmdlets.show_votes()),
         _quorum_exit_criteria(design, non_voting=tuple(node.name for node in non_voting)),
         points=tuple(witness_points(design)),
         references=("S575",) if witness is not None else (),
@@ -254,11 +256,7 @@ def _configuration_steps(design: Design, dialect: Dialect) -> Iterator[RunbookSt
 
 
 def _quorum_exit_criteria(design: Design, non_voting: tuple[str, ...]) -> Message:
-    witness = design.witness
-    if witness is not None and design.cluster.quorum.mode is not QuorumMode.NODE_MAJORITY:
-        shown = msg("The witness is Online.")
-    else:
-        shown = msg("There is no witness.")
+    shown = WITNESS_ONLINE if witness_vote_configured(design) else msg("There is no witness.")
     if not non_voting:
         return msg("{witness} Every node has a vote.", witness=shown)
     return msg_n(

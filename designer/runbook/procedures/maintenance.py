@@ -16,6 +16,7 @@ from designer.runbook import cmdlets
 from designer.runbook.dialect import Dialect
 from designer.runbook.loops import when
 from designer.runbook.procedures.votes import lend_vote, only_nodes, quorum_warning, return_vote
+from designer.runbook.procedures.witness import with_witness_check
 from designer.runbook.products import storage
 from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.maintenance_mode import enter_maintenance_mode, leave_maintenance_mode
@@ -90,13 +91,10 @@ def stretched_maintenance(design: Design, dialect: Dialect) -> RunbookProcedure:
 
 
 def health_step(design: Design) -> RunbookStep:
-    witness = msg("The witness is Online.") if design.witness is not None else None
-    return RunbookStep(
-        msg("Check cluster health"),
-        looks=(cmdlets.show_nodes(), cmdlets.show_quorum()),
-        seen=sentences(msg("Every node is Up."), witness),
-        is_condition=True,
+    step = RunbookStep(
+        msg("Check cluster health"), looks=(cmdlets.show_nodes(),), seen=msg("Every node is Up."), is_condition=True
     )
+    return with_witness_check(design, step)
 
 
 def wait_for_copies(design: Design, dialect: Dialect) -> Iterator[RunbookStep]:

@@ -21,6 +21,7 @@ from designer.runbook.procedures.offline_return import offline_return, switched_
 from designer.runbook.procedures.preferred_sites import prefer_other_site, prefer_usual_site
 from designer.runbook.procedures.volume_owners import evacuate_volumes, return_volumes
 from designer.runbook.procedures.votes import restore_votes, shift_votes, survives_node_shutdowns, survives_outage
+from designer.runbook.procedures.witness import move_witness, return_witness, with_witness_check
 from designer.runbook.products import storage
 from designer.runbook.products.by_kind import storage_steps
 from designer.runbook.products.replica import reverse_manually
@@ -55,12 +56,13 @@ def planned_migration_procedure(
     before = [step for kind in kinds for step in kind.before_move(design, ends.home, ends.other)]
     evacuation = Action(kind=ActionKind.EVACUATE, target=ends.home.id)
     steps = (
-        _check(design, dialect),
+        with_witness_check(design, _check(design, dialect)),
         *before,
         *prefer_other_site(design, dialect, ends, moves.each),
         *_standing_for(evacuation, evacuate_volumes(design, dialect, moves.each, ends.other)),
         *_standing_for(evacuation, move_steps(design, dialect, moves.each)),
         *(step for kind in kinds for step in kind.change_preference(design, dialect, ends.home, ends.other)),
+        *move_witness(design, dialect, ends.home),
         *shift_votes(design, ends.home),
         *_maintenance(design, ends, dialect, moves.each),
     )
@@ -248,6 +250,7 @@ def steps_after_outage(
         *(step for kind in kinds for step in kind.change_preference(design, dialect, ends.home, ends.home)),
         *return_steps(design, dialect, ends.home, back),
         *restore_votes(design, ends.home),
+        *return_witness(design, dialect, ends.home),
         health_check_step(design),
     )
     return steps, _total_us(before) + back.moves.time_us
@@ -362,14 +365,8 @@ def _caught_up(design: Design, back: Return) -> Message:
 
 def health_check_step(design: Design) -> RunbookStep:
     """Build the final health check of a failback."""
-    seen = [msg("Every node is Up.")]
-    if design.witness is not None:
-        seen.append(msg("The witness is Online."))
-    return RunbookStep(
-        msg("Verify that normal operation is restored"),
-        looks=(cmdlets.show_quorum(), cmdlets.show_nodes()),
-        seen=sentences(*seen),
-    )
+    title = msg("Verify that normal operation is restored")
+    return with_witness_check(design, RunbookStep(title, looks=(cmdlets.show_nodes(),), seen=msg("Every node is Up.")))
 
 
 def _join_again(design: Design, ends: SitePair, dialect: Dialect) -> RunbookStep:

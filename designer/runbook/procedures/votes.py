@@ -9,6 +9,7 @@ they are shut down. Votes are always given before others are removed.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 
 from designer.base.grouping import multimap
 from designer.base.ids import replace_by_id
@@ -18,9 +19,12 @@ from designer.model.era import Era
 from designer.model.node import Node
 from designer.model.policy import QuorumMode
 from designer.model.site import Site
+from designer.model.workload import VirtualMachine
 from designer.resilience.cluster.fault_syntax import Instant, down_by, failing
 from designer.resilience.cluster.votes import count_votes, settled_votes
+from designer.runbook.cmdlets import show_votes
 from designer.runbook.loops import array_of, repeated, when
+from designer.runbook.procedures.witness import switched_off_with, temporary_share_site
 from designer.runbook.quoting import quoted
 from designer.runbook.step_actions import set_votes
 from designer.runbook.steps import NodeActions, RunbookCommand, RunbookStep
@@ -30,7 +34,7 @@ Weights = dict[str, int]
 """The new NodeWeight of the nodes on which it changes, by id, in the order in which it is set."""
 
 _SOURCES = ("S42", "S45")
-_SHOW_VOTES = RunbookCommand("Get-ClusterNode | Format-Table Name, State, NodeWeight", ("S42",))
+_SHOW_VOTES = show_votes()
 _NEVER_BACK = msg(
     "Windows never gives a removed vote back. Without this step, the failure of one voting node can stop the cluster "
     "although other nodes are healthy."
@@ -67,7 +71,7 @@ def restore_votes(design: Design, returned: Site) -> Iterator[RunbookStep]:
 
 
 def survives_outage(design: Design, site: Site) -> bool:
-    """Whether the cluster keeps quorum when the site is switched off after :func:`shift_votes`."""
+    """Whether the cluster keeps quorum when the site is switched off, after the steps for its witness and votes."""
     return _keeps_quorum(design, _without(design, site), _site_outage_votes(design, site))
 
 
@@ -168,18 +172,24 @@ def _saving_quorum(design: Design, off: Down, usual: Weights) -> Weights | None:
 
 
 def _without(design: Design, element: Node | Site) -> Down:
-    return down_by(design, failing((element,)))
+    """Return what is down while the element is switched off, and where the witness is for that time."""
+    if isinstance(element, Node):
+        return down_by(design, failing((element,)))
+    off = switched_off_with(design, element)
+    share_site = temporary_share_site(design, element)
+    return off if share_site is None else replace(off, temporary_share=frozenset({share_site.id}))
 
 
 def _keeps_quorum(design: Design, off: Down, weights: Weights) -> bool:
     """Count the votes after a clean shutdown. Dynamic quorum recounts as each node leaves, before a witness goes."""
     members = tuple(node.id for node in design.nodes if node.id not in off.nodes)
-    votes = settled_votes(design, members, Down(nodes=off.nodes), weights)
+    # A VM with the share has migrated or been shut down by then. The second is taken, which asks for no witness.
+    has_share_in_vm = isinstance(design.witness_host, VirtualMachine)
+    while_leaving = Down(nodes=off.nodes if has_share_in_vm else frozenset(), temporary_share=off.temporary_share)
+    votes = settled_votes(design, members, while_leaving, weights)
     # The witness cannot carry a cluster alone, unless no node has a vote to begin with.
     has_voter = votes.of(members) > 0 or design.cluster.quorum.mode is QuorumMode.DISK_ONLY
-    # The site's network and mediator go off last, when the other array already has a mirrored witness disk.
-    counted = Down(nodes=off.nodes, arrays=off.arrays, witness=off.witness)
-    return has_voter and bool(count_votes(design, votes, counted).winners)
+    return has_voter and bool(count_votes(design, votes, off).winners)
 
 
 def _reserve_votes(design: Design, losses: Instant) -> Weights:

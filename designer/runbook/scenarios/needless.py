@@ -53,6 +53,11 @@ def _has_weight(design: Design, state: ClusterState, action: Action) -> bool:
     return action.vote == (design.node(action.target).votes if weight is None else weight)
 
 
+def _is_witness_there(design: Design, state: ClusterState, action: Action) -> bool:
+    is_return = design.witness is not None and action.target == design.witness.id
+    return state.temporary_share == (() if is_return else (action.target,))
+
+
 def _is_volume_there(design: Design, state: ClusterState, action: Action) -> bool:
     writable = state.pair(action.target).writable
     return writable is not None and design.site_of(writable) == design.node(action.to or "").site
@@ -87,6 +92,7 @@ _IS_DONE: dict[ActionKind, Callable[[Design, ClusterState, Action], bool]] = {
     ActionKind.EVACUATE: _is_evacuated,
     ActionKind.RESUME: _is_resumed,
     ActionKind.VOTE: _has_weight,
+    ActionKind.MOVE_WITNESS: _is_witness_there,
     ActionKind.MOVE_VOLUME: _is_volume_there,
     ActionKind.FAILBACK: _is_all_home,
     ActionKind.REVERSE: _is_reversed,

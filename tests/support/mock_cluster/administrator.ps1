@@ -73,6 +73,7 @@ function Test-Result([string] $Expected) {
         }
         'Every (VM|role) is Online' { if ($roles.Where({ $_.State -ne 'Online' })) { return $false } }
         'No VM or other role is running' { if ($roles.Where({ $_.State -eq 'Online' })) { return $false } }
+        'The witness is Online' { if (($Commands, $Looks).ForEach({ "$_" }) -match 'QuorumResource.*State' -and (Get-ClusterQuorum).QuorumResource.State -ne 'Online') { return $false } }
         'Every node is Up' { if ($mock.Nodes.Where({ $_.State -ne 'Up' })) { return $false } }
     }
     $true

@@ -43,6 +43,8 @@ function Move-MockRoles([string] $Name) {
         foreach ($group in @(roles).Where({ $_.OwnerNode -eq $node })) { place $group $other $group.State }
     }
 }
+function Write-MockWitness { $Events.Add("witness: $($Witness.Parameters.SharePath)") }
+function Stop-MockWitness { $Witness.State = 'Failed' }
 function Write-MockVoters { $Events.Add("voters: $($Nodes.Where({ $_.NodeWeight }).Name)") }
 
 function Restore-MockLinks {

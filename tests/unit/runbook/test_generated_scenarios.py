@@ -11,6 +11,7 @@ from designer.engine.run import PlayedScenario, run
 from designer.model.array import PairState, ReplicationMode
 from designer.model.design import Design
 from designer.model.era import Era
+from designer.model.policy import QuorumMode
 from designer.model.products import product_named
 from designer.model.scenario import ScenarioName
 from designer.model.storage.catalogue import OFFERED
@@ -168,32 +169,57 @@ def test_a_secondary_site_without_a_vote_gets_one_for_the_outage_and_after_the_d
     planned, disaster = generate(design, SITE_OUTAGE), generate(design, DISASTER)
 
     assert commands(planned) == [
-        "evacuate site-p", "vote s1 1", "shutdown site-p", "wait 8h", "start site-p", "resume site-p", "vote s1 0"
+        "evacuate site-p", "move-witness site-s", "vote s1 1", "shutdown site-p", "wait 8h", "start site-p",
+        "resume site-p", "vote s1 0", "move-witness witness",
     ]  # fmt: skip
+    assert not any("witness" in command for command in commands(disaster))
     assert commands(disaster).index("vote s1 1") < commands(disaster).index("wait 8h")
     assert_ends_as_designed(design, disaster)
     assert "Do not shut down" not in procedure_text(design, "Move")
 
 
 @pytest.mark.every_case
-def test_two_nodes_outvote_a_static_witness_that_goes_off() -> None:
-    # Without the votes of P1 and P2, S1 and S2 hold two of three.
-    design = built(Blueprint(2, 2, WitnessPlace.PRIMARY, vms=1))
+@pytest.mark.parametrize(
+    ("nodes", "witness", "era"),
+    [
+        ((1, 1), WitnessPlace.PRIMARY, Era.W2025),
+        ((1, 1), WitnessPlace.PRIMARY, Era.W2008R2SP1),
+        ((2, 1), WitnessPlace.DISK, Era.W2012R2),
+        ((2, 2), WitnessPlace.PRIMARY, Era.W2008R2SP1),
+    ],
+)
+def test_the_witness_leaves_the_site_that_goes_off_and_returns(nodes, witness, era) -> None:
+    design = built(Blueprint(*nodes, witness, vms=1, era=era))
 
+    played = commands(generate(design, SITE_OUTAGE))
+
+    assert played.index("move-witness site-s") < played.index("shutdown site-p")
+    assert played.index("start site-p") < played.index("move-witness witness")
+    assert not any("witness" in command for command in commands(generate(design, SITE_OUTAGE, site="site-s")))
+    assert "retains quorum" in procedure_text(design, "Move")
     assert_plays_everything(design)
-    assert commands(generate(design, SITE_OUTAGE))[1:3] == ["vote p1 0", "vote p2 0"]
 
 
 @pytest.mark.every_case
-def test_one_node_cannot_and_both_the_runbook_and_the_result_say_so() -> None:
-    # S1 would hold one of two votes.
-    design = built(Blueprint(1, 1, WitnessPlace.PRIMARY, vms=1))
+def test_a_witness_that_is_reached_only_through_the_site_moves_too() -> None:
+    design = on("storage-replica", 1, 1, witness=WitnessPlace.THIRD)
+    design = design.evolve(witness_paths=tuple(path for path in design.witness_paths if path.site == "site-p"))
+
+    generated = generate(design, SITE_OUTAGE)
+
+    assert "move-witness site-s" in commands(generated)
+    assert all(step.state.quorum.living for step in generated.timeline.steps)
+
+
+@pytest.mark.every_case
+def test_a_disk_that_votes_alone_stops_the_cluster_and_both_the_runbook_and_the_result_say_so() -> None:
+    design = with_settings(built(Blueprint(1, 1, WitnessPlace.DISK, vms=1)), "quorum", mode=QuorumMode.DISK_ONLY)
 
     generated = generate(design, SITE_OUTAGE)
 
     assert generated.timeline.blackout_us > EIGHT_HOURS_US
     assert "loses quorum" in told(generated)
-    assert "first move the witness" in procedure_text(design, "Move")
+    assert "the cluster would lose quorum" in procedure_text(design, "Move")
     assert_ends_as_designed(design, generated)
 
 

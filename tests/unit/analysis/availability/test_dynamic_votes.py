@@ -42,8 +42,8 @@ def test_more_states_leave_less_open():
 def test_with_dynamic_votes_the_order_of_failures_decides():
     """Two nodes and a witness, 2012 R2: with the witness gone, S1 gives up its vote; P1 may no longer be lost, S1 may.
 
-    P1 lost first, S1 lives on beside the witness and then alone. Once stopped, S1 waits for P1 even when the witness
-    is back. So stops begin while the witness is down, and last as long as the repair of P1.
+    Once stopped in that way, S1 waits for P1 even when the witness is back. If either node is lost first, the other
+    stops with the witness, until one of the two is repaired.
     """
     design = build(Blueprint(1, 1, witness=WitnessPlace.THIRD, era=Era.W2012R2))
     found = study(design)
@@ -52,8 +52,13 @@ def test_with_dynamic_votes_the_order_of_failures_decides():
     first_lost = solve_markov(found, design, rare | {"p1": (1000.0, 10.0)})
     second_lost = solve_markov(found, design, rare | {"s1": (1000.0, 10.0)})
 
-    assert first_lost.low == pytest.approx(witness_down * (1000 / 1010) / 1000 * 10, rel=1e-6)
-    assert second_lost.low == pytest.approx(0.0, abs=1e-12)
+    witness_first = witness_down * (1000 / 1010) / 1000 * 10
+    # The balance equations: the time stopped for each hour that one node runs with the witness, and that share of time.
+    stopped_per_hour = (1 / 200) / (1 / 20 + 1 / 10)
+    without_s1 = (10 / 1010) * (1 - witness_down)
+    without_p1 = (1000 / 1010) * (1 - witness_down) / 1000 / (1 / 10 + 1 / 200 - stopped_per_hour / 20)
+    assert first_lost.low == pytest.approx(witness_first + without_p1 * stopped_per_hour, rel=1e-6)
+    assert second_lost.low == pytest.approx(without_s1 * stopped_per_hour, rel=1e-6)
     # As configured, either node and the witness are two of three votes.
     for node in ("p1", "s1"):
         both = solve_markov(found, None, rare | {node: (1000.0, 10.0)})

@@ -10,6 +10,7 @@ from designer.model.workload import StartPriority
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 
 HOURS_A_YEAR = 12
+WITNESS_PARTS = (PartKind.SHARE, PartKind.WITNESS_PATH)
 
 
 def planned(nodes, witness=WitnessPlace.NONE, era=Era.W2008R2SP1, typed=None, **changes) -> float:
@@ -27,7 +28,12 @@ def test_static_votes_stop_a_pair_of_nodes_for_every_patch_and_dynamic_ones_do_n
     timings = build(Blueprint(1, 1)).cluster.timings
     start_min = (timings.disk_online_ms + timings.config_online_ms + timings.vm_boot_ms) / 60_000
     assert 24 * start_min < planned((1, 1)) - planned((1, 1), WitnessPlace.THIRD) < 24 * (start_min + 0.25)
-    assert planned((1, 1), era=Era.W2012R2) == pytest.approx(planned((1, 1), WitnessPlace.THIRD, Era.W2012R2), rel=0.01)
+    never = (1e9, 1e9, 1e9)
+    sound = TypedReliability(
+        parts=tuple(TypedFigures(kind=kind, mttf_h=never, mttr_h=(1, 1, 1)) for kind in WITNESS_PARTS)
+    )
+    with_sound_share = planned((1, 1), WitnessPlace.THIRD, Era.W2012R2, typed=sound)
+    assert planned((1, 1), era=Era.W2012R2) == pytest.approx(with_sound_share, rel=0.01)
 
 
 @pytest.mark.every_case
@@ -44,6 +50,17 @@ def test_a_failure_that_the_absent_node_would_have_outvoted_counts():
     more = planned((2, 1), typed=often) - planned((2, 1))
 
     assert more == pytest.approx(2 * HOURS_A_YEAR * 60 * 0.01 * forced_h / (1 + forced_h), rel=0.05)
+
+
+@pytest.mark.every_case
+def test_the_last_node_needs_the_witness_while_the_other_is_patched():
+    """1+1, dynamic: the share is down 1 hour in 100, also in the 24 hours a year in which one node is away."""
+    often = TypedReliability(parts=(TypedFigures(kind=PartKind.SHARE, mttf_h=(99, 99, 99), mttr_h=(1, 1, 1)),))
+    forced_h = build(Blueprint(1, 1)).cluster.timings.manual_decision_ms / 3_600_000
+    usual = planned((1, 1), WitnessPlace.THIRD, Era.W2012R2)
+    more = planned((1, 1), WitnessPlace.THIRD, Era.W2012R2, typed=often) - usual
+
+    assert more == pytest.approx(2 * HOURS_A_YEAR * 60 * 0.01 * forced_h / (1 + forced_h), rel=0.1)
 
 
 @pytest.mark.slow
