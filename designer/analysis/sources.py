@@ -614,6 +614,10 @@ SOURCES: dict[str, Source] = {
         "Microsoft: What is a quorum witness?",
         "learn.microsoft.com/windows-server/failover-clustering/what-is-quorum-witness",
     ),
+    "S605": Source(
+        "Microsoft: Determining the Interval (Active Directory site links)",
+        "technet.microsoft.com/cs-cz/windows-server-docs/identity/ad-ds/plan/determining-the-interval",
+    ),
 }
 
 

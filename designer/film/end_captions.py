@@ -18,6 +18,7 @@ from designer.engine.kernel.state import (
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.narration.by_architecture import simulation_warnings
 from designer.engine.narration.results import headline, partner_texts
+from designer.engine.narration.simplifications import simplification_texts
 from designer.engine.operations.volume_move import volume_moves
 from designer.film.captions import failed_move_title, listed_names, running_text
 from designer.film.replica_captions import failover_ending, protection_texts
@@ -57,7 +58,7 @@ def closing_caption(design: Design, timeline: Timeline, notes: Sequence[Message]
         title, detail = _headline_caption(design, timeline)
     else:
         title, detail = _outcome_caption(design, timeline)
-        notes = (*partner_texts(design, timeline), *notes)
+        notes = (*partner_texts(design, timeline), *simplification_texts(design, timeline), *notes)
     race = _race_text(design, timeline)
     return title, sentences(detail, race, *notes) if race or notes else detail
 

@@ -17,7 +17,7 @@ from designer.model.workload import ServiceKind, VirtualMachine
 GROUP_TAKEOVER_S = 60
 ASYNC_GROUP_LOSS_S = 60
 DIRECTORY_LOSS_S = 15 * 60
-"""Assumptions. Fifteen minutes is the shortest interval at which directory sites replicate."""
+"""Assumptions. Fifteen minutes is the shortest interval at which directory sites replicate; the runbook sets it."""
 
 
 @record

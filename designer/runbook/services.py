@@ -1,4 +1,4 @@
-"""The application owner's one step in a failover and one in the return, where a partner takes over from a VM."""
+"""The application owner's steps in the build, a failover and the return, where a partner takes over from a VM."""
 
 from collections.abc import Iterator
 
@@ -6,11 +6,46 @@ from designer.assessment.effects import site_evaluations
 from designer.assessment.takeover_texts import takeovers_clause
 from designer.base.texts import Message, msg, sentence_of
 from designer.model.design import Design
-from designer.model.services import Takeover, services_of
+from designer.model.services import DIRECTORY_LOSS_S, Takeover, services_of, site_role_of, spans_sites
+from designer.model.site import SiteRole
 from designer.model.workload import ServiceKind
 from designer.runbook.steps import RunbookStep, StaffRole
 
 _SERVING = msg("Users can log on, and the applications reach their databases.")
+
+
+def site_link_step(cluster: Design, whole: Design) -> Iterator[RunbookStep]:
+    """Yield the step that makes domain controllers at two sites replicate as often as the design assumes (S605).
+
+    Of two clusters, it belongs to the standby, which is built last.
+    """
+    members = [
+        vm
+        for service in services_of(whole)
+        if not service.is_group and spans_sites(whole, service.members)
+        for vm in service.members
+    ]
+    if not any(vm.node in cluster.node_ids and site_role_of(whole, vm) is not SiteRole.PRIMARY for vm in members):
+        return
+    minutes = DIRECTORY_LOSS_S // 60
+    point = msg(
+        "If {vms} are in different Active Directory sites, open the properties of their site link in Active Directory "
+        "Sites and Services. Set Replicate every to {minutes} minutes, with a schedule that allows all hours.",
+        vms=tuple(vm.name for vm in members),
+        minutes=minutes,
+    )
+    note = msg(
+        "The design assumes that the directory loses at most {minutes} minutes of changes with a site. Microsoft's "
+        "default interval is 180 minutes.",
+        minutes=minutes,
+    )
+    yield RunbookStep(
+        msg("Set the replication interval of Active Directory"),
+        points=(point,),
+        notes=(note,),
+        references=("S605",),
+        owner=StaffRole.APPLICATION,
+    )
 
 
 def takeovers_after_loss(design: Design, site_id: str) -> tuple[Takeover, ...]:

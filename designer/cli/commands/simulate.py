@@ -19,6 +19,7 @@ from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.narration.by_architecture import simulation_warnings
 from designer.engine.narration.results import headline, partner_texts, result_text
+from designer.engine.narration.simplifications import simplification_texts
 from designer.engine.serialize import actions_json, run_json, trace_lines
 from designer.film.replica_captions import protection_texts
 from designer.model.design import Design
@@ -110,7 +111,7 @@ def _ending_of_one_action(design: Design, timeline: Timeline) -> list[Message]:
     texts += (*protection_texts(timeline.end), *_notes(design, timeline))
     if timeline.planned_off:
         texts.append(planned_off_text(len(timeline.planned_off)))
-    return [*texts, *partner_texts(design, timeline)]
+    return [*texts, *partner_texts(design, timeline), *simplification_texts(design, timeline)]
 
 
 def _involves_roles(design: Design, timeline: Timeline) -> bool:

@@ -83,8 +83,8 @@ def explain_quarantine(node: str, times: int, time_us: int) -> Narration:
 
 def _times_text(times: int) -> Message:
     return msg_n(
-        "It left the cluster {n} time within an hour. Its groups fail over immediately.",
-        "It left the cluster {n} times within an hour. Its groups fail over immediately.",
+        "It left the cluster {n} time within an hour. Its groups are assumed to fail over immediately.",
+        "It left the cluster {n} times within an hour. Its groups are assumed to fail over immediately.",
         times,
     )
 

@@ -31,7 +31,11 @@ NO_REPLICA = msg("the VMs that failed over have no replica until replication is 
 NOT_COPIED = msg("the initial replication has not finished")
 NOTHING_TO_REVERSE = msg("no VM has failed over")
 RESYNC_AWAITED = msg("restarted VMs must be resynchronized first, which starts between 18:30 and 06:00")
-SHUT_DOWN = msg("only running VMs are failed over")
+HOST_UNUSABLE = msg("a VM that is off needs its host and its disks to send its last changes")
+WOULD_RUN_TWICE = msg(
+    "the VMs still run, cut off from their replicas; a real failover would start those too, and that split brain is "
+    "not simulated"
+)
 
 
 @record

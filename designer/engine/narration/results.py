@@ -25,6 +25,7 @@ from designer.engine.narration.lines import (
     planned_off_fact,
 )
 from designer.engine.narration.replica import lost_text
+from designer.engine.narration.simplifications import simplification_texts
 from designer.help.role_texts import counted
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
@@ -70,6 +71,7 @@ def headline(design: Design, timeline: Timeline) -> tuple[Message, Message | Non
         *_missing_nodes(design, timeline.end),
         *_redirection(design, timeline),
         *_missing_protection(design, timeline.end),
+        *simplification_texts(design, timeline),
     )
     return _final_state(design, timeline), sentences(*details) if details else None
 

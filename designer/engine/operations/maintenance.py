@@ -58,8 +58,13 @@ def why_not_drained(context: EventContext, node_id: str) -> Message | None:
         return missing
     if context.state.node(node_id).is_stopping:
         return msg("{node} is shutting down", node=context.plan.name(node_id))
-    if (pool := _unhealthy_pool(context, node_id)) is not None:
-        return msg("the volumes of {pool} are {health}, and must first be Healthy", pool=pool[0], health=pool[1])
+    return _pool_refusal(context, (node_id,))
+
+
+def _pool_refusal(context: EventContext, node_ids: Collection[str]) -> Message | None:
+    for node_id in node_ids:
+        if (pool := _unhealthy_pool(context, node_id)) is not None:
+            return msg("the volumes of {pool} are {health}, and must first be Healthy", pool=pool[0], health=pool[1])
     return None
 
 
@@ -94,7 +99,7 @@ def why_not_evacuated(context: EventContext, site_id: str) -> Message | None:
         return msg("none of its nodes is a cluster member")
     if not any(is_open(context.state, node_id) for node_id in context.plan.nodes if node_id not in own):
         return msg("no node at another site accepts groups")
-    return None
+    return _pool_refusal(context, own)
 
 
 def evacuate(context: EventContext, site_id: str) -> None:
@@ -104,6 +109,8 @@ def evacuate(context: EventContext, site_id: str) -> None:
     narration = explain_evacuation(context.plan.name(site_id), tuple(map(context.plan.name, members)))
     _record_pause(context, site_id, narration)
     turn_away_arrivals(context)
+    for node_id in context.with_same_cause(members):
+        enter_maintenance_mode(context, node_id)
     move_volumes_away(context, members)
 
 

@@ -6,6 +6,7 @@ A VM goes from the *sender*, the cluster that runs it, to the *receiver*, which 
 from collections import Counter
 from collections.abc import Collection, Iterable
 
+from designer.base.grouping import group_by
 from designer.base.record import evolve
 from designer.base.texts import Message, msg_n
 from designer.engine.kernel.event_context import EventContext
@@ -128,7 +129,7 @@ class ReplicaFailovers:
         self._tell_misfits(sender, starts, Phase.MANUAL)
 
     def planned(self) -> None:
-        """Move every running VM that a failover recovers to the other cluster, or refuse."""
+        """Move every VM that a failover recovers to the other cluster and start it there, or refuse."""
         run, situation = self._run, ReplicaSituation.of(self._run)
         if (reason := situation.why_not_switched()) is not None:
             self.refuse(reason)
@@ -136,8 +137,8 @@ class ReplicaFailovers:
         self._leaving = sender = situation.leaving_side
         starts = situation.planned_starts
         placed = [start for start in starts if start.node is not None]
-        shut_down = [vm.id for vm in situation.leaving_vms if vm.is_shut_down]
-        stages = planned_failovers(run.clusters, situation.load, (start.vm for start in placed))
+        off_ids = {vm.id for vm in situation.leaving_vms if vm.is_shut_down}
+        stages = planned_failovers(run.clusters, situation.load, (start.vm for start in placed), off_ids)
         self._abandon(list(self._stopping))
         for start in placed:
             self._queued[start.vm] = story = self._switch(sender, start, stages[start.vm])
@@ -148,9 +149,10 @@ class ReplicaFailovers:
         self._conclude(sender, [start.vm for start in starts if start.node is None], RunOutcome.REFUSED)
         self._tell_misfits(sender, starts, Phase.PRE_CHECK)
         with_host = {start.vm for start in starts}
-        without_host = [vm.id for vm in situation.leaving_vms if is_serving(vm) and vm.id not in with_host]
+        without_host = [vm_id for vm_id in situation.switching_ids if vm_id not in with_host]
         self._tell_left(without_host, sender.direction.cannot_start, RunOutcome.REFUSED)
-        self._tell_left(shut_down, narration.SHUT_DOWN, RunOutcome.REFUSED)
+        for reason, vm_ids in group_by(situation.staying_off, situation.staying_off.__getitem__).items():
+            self._tell_left(list(vm_ids), reason, RunOutcome.REFUSED)
 
     def refuse(self, reason: Message) -> None:
         self._conclude(self._run.primary, (REPLICA,), RunOutcome.REFUSED)
@@ -208,21 +210,20 @@ class ReplicaFailovers:
         if (reason := self._why_left(vm_id)) is not None:
             self._leave([queued for queued in sorted(self._queued) if self._why_left(queued) is reason], reason)
             return
-        self._stopping[vm_id] = self._queued.pop(vm_id)
+        story = self._queued.pop(vm_id)
         run.replication = evolve(
             run.replication, awaiting_turn=tuple(self._queued), switching=(*run.replication.switching, vm_id)
         )
-        with run.acting(sender) as context:
-            context.vm_does(vm_id, VmTrigger.SHUT_DOWN)
-            words, time_us = narration.explain_guest_shutdown(name), stages.shutdown_us
-            context.record(
-                words, phase=Phase.OFFLINE, subject=vm_id, before="running", after="stopping", duration_us=time_us
-            )
-        yield stages.shutdown_us
-        del self._stopping[vm_id]
-        if sender.vm(vm_id).condition is VmCondition.STOPPING:
+        was_off = sender.vm(vm_id).is_shut_down
+        if not was_off:
+            self._stopping[vm_id] = story
+            self._begin_shutdown(sender, vm_id, stages.shutdown_us)
+            yield stages.shutdown_us
+            del self._stopping[vm_id]
+        if was_off or sender.vm(vm_id).condition is VmCondition.STOPPING:
             with run.acting(sender) as context:
-                context.vm_does(vm_id, VmTrigger.SWITCHED_OFF)
+                if not was_off:
+                    context.vm_does(vm_id, VmTrigger.SWITCHED_OFF)
                 _hold_off(context, vm_id)
                 words, time_us = narration.explain_last_changes(name), stages.last_changes_us
                 context.record(words, phase=Phase.REPLICATION, subject=vm_id, duration_us=time_us)
@@ -238,13 +239,21 @@ class ReplicaFailovers:
         yield stages.reversal_us
         yield from self._fail_over(sender, start, stages.readdress_us)
 
+    def _begin_shutdown(self, sender: Side, vm_id: str, time_us: int) -> None:
+        words = narration.explain_guest_shutdown(self._run.design.name_of(vm_id))
+        with self._run.acting(sender) as context:
+            context.vm_does(vm_id, VmTrigger.SHUT_DOWN)
+            context.record(
+                words, phase=Phase.OFFLINE, subject=vm_id, before="running", after="stopping", duration_us=time_us
+            )
+
     def _why_left(self, vm_id: str) -> Message | None:
         """Return why a VM cannot take its turn in the planned failover, or None."""
         sender, vm = self._leaving, self._leaving.vm(vm_id)
         procedure = sender.plan.procedures.of(sender.state, vm_id)
         if procedure is not None and procedure.kind is not ProcedureKind.RESTART and vm.down_since_us is None:
             return narration.BUSY
-        is_ready = is_serving(vm) and procedure is None and self._protection.is_current(vm_id)
+        is_ready = (is_serving(vm) or vm.is_shut_down) and procedure is None and self._protection.is_current(vm_id)
         return None if is_ready else narration.NOT_CURRENT
 
     def _turn_back(self, sender: Side, vm_id: str) -> None:
@@ -252,7 +261,8 @@ class ReplicaFailovers:
         run, is_clustered = self._run, sender.plan.group(vm_id) is not None
         if sender.vm(vm_id).is_held_off:
             self._protection.spare_log(vm_id)
-        if is_clustered or not sender.vm(vm_id).is_held_off:
+        boots_on_its_host = not is_clustered and sender.vm(vm_id).is_held_off and not sender.vm(vm_id).is_shut_down
+        if not boots_on_its_host:
             self._end_switching(vm_id)
         with run.acting(sender) as context:
             context.put_vm(evolve(context.vm(vm_id), is_held_off=False))

@@ -10,7 +10,7 @@ from designer.base.lazy import cached_property
 from designer.base.record import evolve
 from designer.base.texts import Message, msg
 from designer.engine.kernel.compile import Plan, down_of
-from designer.engine.kernel.queries import case_of, pause_obstacle, votes_of
+from designer.engine.kernel.queries import case_of, has_storage, pause_obstacle, votes_of
 from designer.engine.kernel.state import CLUSTER, MOVEMENTS, ON_A_NODE, ClusterState, VmCondition, VmState
 from designer.engine.narration import replica as narration
 from designer.engine.replica.joined import JoinedRun, Side, is_at_standby, replication_in
@@ -146,7 +146,13 @@ class ReplicaSituation:
         down = {vm.id for side in self.sides for vm in self._down_at(side)}
         if down:
             return narration.NOT_COPIED if down.isdisjoint(self.replication.unreversed) else narration.NO_REPLICA
-        return narration.NOTHING_DOWN
+        return narration.WOULD_RUN_TWICE if any(map(self._could_run_twice, self.sides)) else narration.NOTHING_DOWN
+
+    def _could_run_twice(self, sender: Side) -> bool:
+        """Whether the other cluster could start the replica of a running VM that it cannot reach."""
+        serving = {vm.id for vm in self.vms_at(sender) if is_serving(vm)}
+        cut_off = serving - self.reaching - self.without_replica
+        return bool(cut_off and self.other(sender).quorum.living and self.starts(sender, cut_off))
 
     # --- reversal ---
 
@@ -174,8 +180,7 @@ class ReplicaSituation:
     @cached_property
     def leaving_side(self) -> Side:
         """The sender of a planned failover. It completes a return before it goes out again."""
-        is_any_away = any(not vm.is_shut_down for vm in self.vms_at(self.standby))
-        return self.standby if is_any_away else self.primary
+        return self.standby if self.vms_at(self.standby) else self.primary
 
     @cached_property
     def leaving_vms(self) -> list[VmState]:
@@ -185,12 +190,39 @@ class ReplicaSituation:
         return vms if self.leaving_side is self.standby else [vm for vm in vms if vm.id in recovered]
 
     @cached_property
+    def staying_off(self) -> dict[str, Message]:
+        """The VMs that are shut down and cannot be failed over, with the reasons. They do not hold up the others."""
+        reasons = ((vm.id, self._why_off_vm_stays(vm)) for vm in self.leaving_vms if vm.is_shut_down)
+        return {vm_id: reason for vm_id, reason in reasons if reason is not None}
+
+    def _why_off_vm_stays(self, vm: VmState) -> Message | None:
+        sender, replica = self.leaving_side, self.replication
+        has_host = vm.node in sender.running_nodes and has_storage(sender.plan, sender.state, vm.id, vm.node)
+        return _first_reason(
+            (vm.condition in ON_A_NODE, narration.BUSY),
+            (not has_host, narration.HOST_UNUSABLE),
+            (vm.id in replica.unreversed, narration.NO_REPLICA),
+            (not self.other(sender).quorum.living, sender.direction.cannot_start),
+            (vm.id not in self.reaching, sender.direction.link_down),
+        ) or self._why_replicas_are_old({vm.id})
+
+    @cached_property
+    def switching_ids(self) -> list[str]:
+        """The VMs that a planned failover tries to move: those that run, and those that are shut down already."""
+        wanted = (vm for vm in self.leaving_vms if is_serving(vm) or vm.is_shut_down)
+        return [vm.id for vm in wanted if vm.id not in self.staying_off]
+
+    @cached_property
     def planned_starts(self) -> tuple[ReplicaStart, ...]:
-        return self.starts(self.leaving_side, (vm.id for vm in self.leaving_vms if is_serving(vm)))
+        return self.starts(self.leaving_side, self.switching_ids)
 
     def why_not_switched(self) -> Message | None:
         """Return why a planned failover is refused, or None."""
-        return self._why_vms_stay() or self._why_replicas_cannot_start() or self._why_replicas_are_old()
+        return (
+            self._why_vms_stay()
+            or self._why_replicas_cannot_start()
+            or self._why_replicas_are_old({start.vm for start in self.planned_starts})
+        )
 
     def _why_vms_stay(self) -> Message | None:
         clusters, replica, vms = self._clusters, self.replication, self.leaving_vms
@@ -204,8 +236,8 @@ class ReplicaSituation:
             (has_crashed and bool(self.load.log_limit_percent), narration.RESYNC_DUE),
             (bool(down), narration.VMS_DOWN),
             (not vms and bool(clusters.replicated) and not clusters.recovered, narration.ALL_FROM_BACKUP),
-            (not any(map(is_serving, vms)), narration.NOTHING_REPLICATED),
-            (not {vm.id for vm in vms if is_serving(vm)}.isdisjoint(replica.unreversed), narration.NO_REPLICA),
+            (not self.switching_ids, next(iter(self.staying_off.values()), narration.NOTHING_REPLICATED)),
+            (not set(self.switching_ids).isdisjoint(replica.unreversed), narration.NO_REPLICA),
         )
 
     def _why_replicas_cannot_start(self) -> Message | None:
@@ -216,8 +248,7 @@ class ReplicaSituation:
             (not self.load.keeps_up, narration.LINK_TOO_SLOW),
         ) or self.why_all_misfit(sender, starts)
 
-    def _why_replicas_are_old(self) -> Message | None:
-        leaving = {start.vm for start in self.planned_starts}
+    def _why_replicas_are_old(self, leaving: set[str]) -> Message | None:
         return _first_reason(
             (not leaving.isdisjoint(self.replication.copying), narration.NOT_COPIED),
             (not leaving.isdisjoint(self.replication.resync_due), narration.RESYNC_AWAITED),

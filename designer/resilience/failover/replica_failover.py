@@ -41,14 +41,20 @@ class ReplicaStart:
 
 
 def planned_failovers(
-    clusters: Clusters, load: ReplicaLoad | None = None, vm_ids: Iterable[str] | None = None
+    clusters: Clusters,
+    load: ReplicaLoad | None = None,
+    vm_ids: Iterable[str] | None = None,
+    off_ids: Collection[str] = (),
 ) -> dict[str, PlannedFailover]:
-    """Return the stages of these VMs, by default all recovered ones; none if the link never catches up."""
+    """Return the stages of these VMs, by default all recovered ones; none if the link never catches up.
+
+    The VMs in ``off_ids`` are shut down already.
+    """
     design, load = clusters.design, load or replica_load(clusters.design)
     vms = clusters.recovered if vm_ids is None else design.vms_by_id(vm_ids)
     if not (vms and load.keeps_up):
         return {}
-    moves = dict(switch_order(clusters).stages(clusters, load, in_start_order(design, vms)))
+    moves = dict(switch_order(clusters).stages(clusters, load, in_start_order(design, vms), off_ids))
     reached = _reached_us(clusters, {vm_id: move.end_us for vm_id, move in moves.items()})
     return {vm_id: evolve(move, readdress_us=reached[vm_id] - move.end_us) for vm_id, move in moves.items()}
 

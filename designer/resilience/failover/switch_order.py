@@ -1,6 +1,6 @@
 """The order in which VMs change clusters in a planned failover: in turn, or together."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -50,13 +50,15 @@ class InTurn:
     def booting(self, _clusters: Clusters) -> Message:
         return msg("The VMs are failed over one after another, in order of priority.")
 
-    def stages(self, clusters: Clusters, load: ReplicaLoad, vms: Sequence[VirtualMachine]) -> _Stages:
+    def stages(
+        self, clusters: Clusters, load: ReplicaLoad, vms: Sequence[VirtualMachine], off_ids: Collection[str] = ()
+    ) -> _Stages:
         design, settings = clusters.design, clusters.settings
         writes, total_mib_s, turn_us = write_load(design), replica_writes(design).average_mib_s, 0
         for vm in vms:
             sending_s = load.catch_up_s(schedule_of(settings, vm).interval_s)
             move = PlannedFailover(
-                stop_us(design, vm),
+                0 if vm.id in off_ids else stop_us(design, vm),
                 microseconds(sending_s * writes.of_vms((vm.id,)).average_mib_s / (total_mib_s or 1)),
                 settings.failover_ms * US_PER_MS,
                 start_ms(design, vm) * US_PER_MS,
@@ -85,13 +87,16 @@ class Together(InTurn):
         time = duration_text(settings.failover_time_ms(len(clusters.replicated)) * US_PER_MS)
         return msg("{product} is assumed to take {time} to fail over all VMs.", product=settings.title, time=time)
 
-    def stages(self, clusters: Clusters, load: ReplicaLoad, vms: Sequence[VirtualMachine]) -> _Stages:
+    def stages(
+        self, clusters: Clusters, load: ReplicaLoad, vms: Sequence[VirtualMachine], off_ids: Collection[str] = ()
+    ) -> _Stages:
         design, busy = clusters.design, load.mean_mbit / load.usable_mbit
         last_run_s = load.interval_s * busy
-        sent_us = max(stop_us(design, vm) for vm in vms) + microseconds(last_run_s * busy)
+        shutdown_us = {vm.id: 0 if vm.id in off_ids else stop_us(design, vm) for vm in vms}
+        sent_us = max(shutdown_us.values()) + microseconds(last_run_s * busy)
         for position, vm in enumerate(vms, start=1):
             failover_us = clusters.settings.failover_time_ms(position) * US_PER_MS
-            off_us, boot_us = stop_us(design, vm), start_ms(design, vm) * US_PER_MS
+            off_us, boot_us = shutdown_us[vm.id], start_ms(design, vm) * US_PER_MS
             yield vm.id, PlannedFailover(off_us, sent_us - off_us, failover_us, boot_us, readdress_us=0)
 
 

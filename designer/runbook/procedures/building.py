@@ -33,6 +33,7 @@ from designer.runbook.provisioning.roles import role_steps
 from designer.runbook.provisioning.single_host import host_vm_steps
 from designer.runbook.provisioning.vms import vm_steps
 from designer.runbook.quoting import quoted
+from designer.runbook.services import site_link_step
 from designer.runbook.steps import (
     EVERY_NODE,
     AcceptanceTest,
@@ -71,6 +72,7 @@ def build(design: Design, dialect: Dialect, whole: Design | None = None) -> Runb
             *hosts.switch_step(design, dialect),
             *disks.format_step(design, dialect),
             *host_vm_steps(design, dialect, whole or design),
+            *site_link_step(design, whole or design),
         )
         return RunbookProcedure(
             "Build", msg("Build and validate"), (about,), (*servers, *(() if networking else features), *own)
@@ -86,6 +88,7 @@ def build(design: Design, dialect: Dialect, whole: Design | None = None) -> Runb
         *disks.disk_steps(design, dialect),
         _quorum_step(design, dialect),
         *_workload_steps(design, dialect, whole),
+        *site_link_step(design, whole or design),
     )
     return RunbookProcedure("Build", msg("Build and validate"), (about,), steps)
 

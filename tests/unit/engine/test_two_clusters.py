@@ -146,7 +146,8 @@ def test_a_link_that_never_keeps_up_has_no_bound_on_the_loss():
 def test_a_failover_leaves_running_vms_alone():
     timeline = played(replicated(vms=3), "link:link-lan", "+failover@60")
 
-    assert texts(timeline, StepKind.OPERATION_REJECTED) == ["Nothing is failed over: no replicated VM is down"]
+    (rejection,) = texts(timeline, StepKind.OPERATION_REJECTED)
+    assert rejection.startswith("Nothing is failed over: the VMs still run, cut off from their replicas")
     assert not timeline.blackout_us
 
 

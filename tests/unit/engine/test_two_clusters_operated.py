@@ -163,12 +163,48 @@ def test_a_failback_acts_within_the_standby_cluster():
     assert timeline.actions[-1].moved == ("vm-01",)
 
 
-def test_a_planned_failover_completes_a_return_and_leaves_a_vm_that_is_shut_down():
-    timeline = played(LARGE, "shutdown vm-04", "planned-failover", "start vm-04", "planned-failover")
+def test_a_planned_failover_completes_a_return():
+    timeline = played(LARGE, "planned-failover", "cancel vm-04@1", "planned-failover")
 
-    assert timeline.actions[1].stayed == ("vm-04",)
-    assert timeline.actions[3].moved == ("vm-01", "vm-02", "vm-03")
+    assert timeline.actions[0].stayed == ("vm-04",)
+    assert timeline.actions[2].moved == ("vm-01", "vm-02", "vm-03")
     assert sites(timeline.end) == "pppp"
+
+
+@pytest.mark.parametrize("design", [LARGE, HOSTS, OTHER])
+def test_a_planned_failover_takes_a_vm_that_is_shut_down_out_and_back(design):
+    out = played(design, "shutdown vm-01", "planned-failover")
+    back = played(design, "planned-failover", "shutdown vm-01", "planned-failover")
+
+    assert sites(out.end) == "s" * len(design.vms)
+    assert out.actions[1].lost_us == 0
+    assert is_home_and_protected(back)
+
+
+@pytest.mark.parametrize("product", list(ReplicaProduct))
+def test_the_failover_of_a_vm_that_is_off_saves_only_its_shutdown(product):
+    design = replicated(vms=1, settings=ReplicaSettings(product=product))
+
+    by_hand = played(design, "shutdown vm-01", "planned-failover")
+
+    assert by_hand.outcome is RunOutcome.COMPLETED
+    assert by_hand.total_us == played(design, "planned-failover").total_us
+
+
+def test_a_vm_that_is_off_on_a_host_that_is_off_holds_up_no_other():
+    host = LARGE.vm("vm-01").node
+    result = played(LARGE, "shutdown vm-01", f"shutdown {host}", "planned-failover").actions[2]
+
+    assert (result.stayed, len(result.moved)) == (("vm-01",), 3)
+    assert "needs its host and its disks" in str(result.why_stayed[0])
+
+
+@pytest.mark.parametrize("design", [LARGE, HOSTS])
+def test_a_vm_that_was_shut_down_stays_off_if_its_last_changes_do_not_arrive(design):
+    timeline = played(design, "shutdown vm-01", "planned-failover", "fail link:link-lan@0.001")
+
+    assert timeline.end.vm("vm-01").is_shut_down
+    assert (timeline.end.vm("vm-01").node, timeline.end.replica.switching) == ("p1", ())
 
 
 @pytest.mark.parametrize(("host", "target"), [(None, "site-s"), ("s1", "s1"), ("s1", "site-s")])
@@ -198,6 +234,9 @@ def test_the_primarys_share_goes_off_and_on_with_its_host_at_the_standby(host, t
         (("fail site:site-p", "planned-failover"), "some replicated VMs are down"),
         (("failover",), "no replicated VM is down"),
         (("repair failover",), "no replicated VM is down"),
+        (("fail link:link-lan", "failover"), "that split brain is not simulated"),
+        (("planned-failover", "fail link:link-lan", "failover"), "that split brain is not simulated"),
+        (("fail site:site-s", "failover"), "no replicated VM is down"),
         (("shutdown vm-01", "failover"), "no replicated VM is down"),
         (("fail site:site-p", "failover", "reverse"), "the primary site cannot receive the replicas"),
         ((*DISASTER, "planned-failover"), "until replication is reversed"),

@@ -6,6 +6,7 @@ from designer.engine.kernel.step_kind import StepKind
 from designer.model.era import Era
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
+from tests.support.film_beats import beats_of
 from tests.support.operating import played
 
 S = 1_000_000
@@ -68,3 +69,13 @@ def test_a_clean_shutdown_needs_no_detection_if_the_witness_fails_during_its_reg
     timeline = played(cluster(), "shutdown s2", "fail witness@1")
 
     assert waits(timeline) == []
+
+
+@pytest.mark.parametrize("second", ["fail witness@15", "repair link:link-lan@15"])
+def test_the_captions_name_the_threshold_and_not_the_part_of_it_that_has_passed(second):
+    design = cluster()
+    beats = beats_of(design, played(design, "fail link:link-lan", second))
+    captions = " ".join(f"{beat.title} {beat.detail}" for beat in beats)
+
+    assert "the heartbeat threshold is 20.0\u00a0s" in captions
+    assert "waits 15" not in captions

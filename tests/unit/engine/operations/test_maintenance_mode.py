@@ -10,6 +10,7 @@ from designer.planning.blueprint import Blueprint, WitnessPlace
 from designer.planning.storage_choice import StorageChoice
 from designer.runbook.products.maintenance_mode import enter_maintenance_mode
 from tests.support.blueprints import built
+from tests.support.operating import played
 from tests.support.scripts import fails, ran, repairs, running_on
 
 DRAIN = Movement(kind=MovementKind.DRAIN, node="p1")
@@ -75,3 +76,29 @@ def test_the_volumes_return_with_the_current_copy():
 
 def test_the_last_copy_stays_in_use():
     assert not has_step(ran(pooled(), DRAIN, fails("node:p2")), StepKind.POOL_OFFLINE)
+
+
+@pytest.mark.parametrize(("product", "fault"), [("s2d-campus", "node:s1"), ("s2d-stretch", "node:p2")])
+def test_an_unhealthy_pool_refuses_an_evacuation_as_it_does_a_drain(product, fault):
+    timeline = played(pooled(product, (2, 2)), f"fail {fault}", "drain p1", "evacuate site-p")
+    _, drain, evacuation = timeline.actions
+
+    assert "must first be Healthy" in str(evacuation.refusal)
+    assert evacuation.refusal == drain.refusal
+    assert not timeline.end.node("p1").paused
+
+
+def test_the_pool_of_the_other_site_does_not_refuse_an_evacuation():
+    assert played(pooled("s2d-stretch", (2, 2)), "fail node:s1", "evacuate site-p").actions[1].refusal is None
+
+
+@pytest.mark.parametrize(("product", "in_maintenance"), [("s2d-campus", ["p1", "p2"]), ("s2d-stretch", ["p1"])])
+def test_an_evacuation_sets_the_mode_on_the_drives_that_the_pool_can_do_without(product, in_maintenance):
+    design = pooled(product, (2, 2))
+
+    evacuated = played(design, "evacuate site-p").end
+    resumed = played(design, "evacuate site-p", "wait 600", "resume site-p")
+
+    assert [node.id for node in evacuated.nodes if node.in_maintenance] == in_maintenance
+    assert has_step(resumed, StepKind.POOL_REPAIR_STARTED)
+    assert not any(node.in_maintenance or node.missed_us for node in resumed.end.nodes)
