@@ -23,7 +23,7 @@ from designer.model.prices import MOST_MARKUP_PERCENT, ListExchangeRate, Product
 from designer.model.project import Project
 from designer.model.project_data.currency import currency_code, is_same_currency
 from designer.persistence.files import read_bytes, shortened_name
-from designer.revision.price_lists import chosen_lines, loading_command, loading_summary
+from designer.revision.price_lists import chosen_lines, held_back_lines, loading_command, loading_summary
 from designer.revision.revise import revise
 
 _MOST_PRINTED_PROBLEMS = 20
@@ -104,7 +104,7 @@ class PriceOptions:
             facts = {"kind": "list", "rows": len(product_list.products)}
         else:
             return {}
-        problems = list(map(console.text, self.price_file.problems))
+        problems = list(map(console.text, (*self.price_file.problems, *self.price_file.held_back)))
         return {"price_list": facts | {"problems": problems, "text": list(map(console.text, summary))}}
 
     def _file_for(self, project: Project) -> PriceFile:
@@ -128,16 +128,33 @@ class PriceOptions:
 
 
 def read_price_options(
-    arguments: Namespace, output: str, console: Console, earlier: ProductList | None
+    arguments: Namespace, output: str, console: Console, earlier: ProductList | None, *, is_new: bool = False
 ) -> PriceOptions:
-    """Read the file, and name on standard error what it leaves out. Raises ``DesignerError``.
+    """Read the file, and name on standard error what it leaves out or holds back. Raises ``DesignerError``.
 
     ``earlier`` is the list of the project or the template, whose corrections hold for its next edition.
+    A project that ``is_new`` loads the template's list, unless the file replaces it.
     """
     if arguments.price_list is None:
         if arguments.price_column:
             raise UsageError("usage", msg("--price-column needs a price list; load one with --price-list."))
-        return PriceOptions(PriceFile(), arguments.markup, arguments.exchange_rate)
+        price_file = PriceFile()
+    else:
+        price_file = _read_file(arguments, output, console, earlier)
+
+    held_back = price_file.held_back
+    if is_new and earlier is not None and price_file.product_list is None:
+        held_back = tuple(held_back_lines(earlier))
+    for line in held_back:
+        console.note(line)
+    if held_back:
+        console.note(
+            msg("To use a held-back row, correct it in the file, or confirm it in the window, on the Cost tab.")
+        )
+    return PriceOptions(price_file, arguments.markup, arguments.exchange_rate)
+
+
+def _read_file(arguments: Namespace, output: str, console: Console, earlier: ProductList | None) -> PriceFile:
     refuse_onto_input(output, arguments.price_list)
     path = Path(arguments.price_list)
     data = read_bytes(path, shortened_name(arguments.price_list), MOST_BYTES, too_large)
@@ -148,7 +165,7 @@ def read_price_options(
     more = len(price_file.problems) - _MOST_PRINTED_PROBLEMS
     if more > 0:
         console.note(msg_n("{n} more row is left out.", "{n} more rows are left out.", more))
-    return PriceOptions(price_file, arguments.markup, arguments.exchange_rate)
+    return price_file
 
 
 def _price_column(text: str) -> tuple[str, ListColumn]:

@@ -30,11 +30,12 @@ _NAMES = {
     ArrayFamily.ONTAP: _Names(("ontap", "netapp")),
 }
 """The first match wins, so a Symmetrix VMAX is a VMAX."""
-_OTHER_MAKERS_AND_LINES = (
-    "unity powervault hp hpe msa nimble ibm flashsystem storwize lenovo thinksystem huawei oceanstor dorado"
-    " hitachi vsp fujitsu eternus infinidat infortrend seagate synology qnap truenas"
+_OTHER_LINES = (
+    "unity powervault msa nimble flashsystem storwize oceanstor dorado vsp eternus infinidat infortrend truenas"
 )
-_OTHER_NAMES = _Names(tuple(_OTHER_MAKERS_AND_LINES.split()), hints=("compellent", "nas"))
+_OTHER_MAKERS = "hp hpe ibm lenovo thinksystem huawei hitachi fujitsu seagate synology qnap"
+"""These names stand on other products too."""
+_OTHER_NAMES = _Names((*_OTHER_LINES.split(), *_OTHER_MAKERS.split()), hints=("compellent", "nas"))
 _MAKERS_OF_SEVERAL_FAMILIES = ("dell", "emc")
 FAMILY_WORDS = frozenset(word for names in _NAMES.values() for word in names.words)
 
@@ -49,6 +50,11 @@ def family_named(name: str) -> ArrayFamily | None:
             return family
     names_maker = _has_word(name, _OTHER_NAMES.words + _MAKERS_OF_SEVERAL_FAMILIES)
     return None if names_maker else ArrayFamily.OTHER
+
+
+def names_only_maker(name: str) -> bool:
+    """Whether a product's name has a maker of arrays, but none of the lines of arrays."""
+    return family_named(name) is None and not _has_word(name, _OTHER_LINES.split())
 
 
 def family_of_array(label: str) -> ArrayFamily | None:

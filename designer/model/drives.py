@@ -32,6 +32,10 @@ def drives_text(node: Node) -> Message:
     return msg("{n} × {facts}", n=node.drives, facts=drive_text(node))
 
 
+def is_usual_drive_size(capacity_gib: int) -> bool:
+    return _sold_tb(capacity_gib) is not None
+
+
 def _sold_tb(drive_gib: int) -> float | None:
     for size_tb in _SOLD_TB:
         if abs(size_tb * _GIB_PER_TB - drive_gib) < 1:

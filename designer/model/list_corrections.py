@@ -6,6 +6,7 @@ from enum import StrEnum
 from pydantic import Field
 
 from designer.base.frozen import Frozen
+from designer.model.product_size import ProductSize
 
 MOST_CELL_LENGTH = 500
 
@@ -53,6 +54,13 @@ class CorrectedRow(Frozen):
     cells: tuple[CorrectedCell, ...] = ()
 
 
+class ConfirmedProduct(Frozen):
+    """A product that is used despite a doubt, while it has this ``size``. The ``label`` is its part number or name."""
+
+    label: str = Field(max_length=MOST_CELL_LENGTH)
+    size: ProductSize
+
+
 class ListCorrections(Frozen):
     """``headings`` are all those of the corrected list. Without ``sheets``, the first table of prices is read.
 
@@ -64,6 +72,7 @@ class ListCorrections(Frozen):
     columns: tuple[CorrectedColumn, ...] = ()
     rows: tuple[CorrectedRow, ...] = ()
     currency: str = Field(default="", max_length=3)
+    confirmed_products: tuple[ConfirmedProduct, ...] = ()
 
     def are_for(self, headings: Iterable[str]) -> bool:
         """Whether a file is an edition of the corrected list: it has more than two thirds of its headings."""
@@ -77,6 +86,15 @@ class ListCorrections(Frozen):
     def with_rows(self, rows: Iterable[CorrectedRow]) -> "ListCorrections":
         by_key = {row.key: row for row in (*self.rows, *rows)}
         return self.evolve(rows=tuple(row for row in by_key.values() if row.is_unticked or row.cells))
+
+    def with_confirmed(self, products: Iterable[ConfirmedProduct]) -> "ListCorrections":
+        return self.evolve(confirmed_products=tuple(dict.fromkeys((*self.confirmed_products, *products))))
+
+    def without_confirmed(self, products: Iterable[ConfirmedProduct]) -> "ListCorrections":
+        withdrawn = set(products)
+        return self.evolve(
+            confirmed_products=tuple(product for product in self.confirmed_products if product not in withdrawn)
+        )
 
 
 NO_CORRECTIONS = ListCorrections()

@@ -1,5 +1,6 @@
 """The project's prices, which all variants share: those typed for its parts, and the firm's price list."""
 
+from collections.abc import Collection
 from enum import StrEnum
 from typing import Self
 
@@ -9,7 +10,8 @@ from designer.base.errors import IntegrityBroken
 from designer.base.frozen import Frozen
 from designer.base.texts import msg
 from designer.model.array_names import family_named
-from designer.model.list_corrections import NO_CORRECTIONS, ListCorrections
+from designer.model.doubts import Doubt
+from designer.model.list_corrections import NO_CORRECTIONS, ConfirmedProduct, ListCorrections
 from designer.model.product_size import ListedArray, ProductKind, ProductSize
 
 MOST_PRICE = 1e12
@@ -95,6 +97,11 @@ class ListedProduct(Frozen):
         return f"{(self.part_number or self.name)[:50]} {sizes}".strip()
 
     @property
+    def as_confirmed(self) -> ConfirmedProduct:
+        """What a confirmation remembers of the row, to find it in the list's next edition."""
+        return ConfirmedProduct(label=self.part_number or self.name, size=self.size)
+
+    @property
     def as_array(self) -> ListedArray:
         """What sizing needs to know of a row that is an array."""
         return ListedArray(
@@ -115,6 +122,13 @@ class ListedProduct(Frozen):
             return NO_PRICE
         may_be_rented = self.size.kind in {ProductKind.CIRCUIT, ProductKind.LICENCE}
         return self.price if self.price.once or may_be_rented else self.price.evolve(once=None)
+
+
+class HeldBackProduct(Frozen):
+    """A row that is neither chosen nor steers an estimate, until the architect confirms it."""
+
+    product: ListedProduct
+    doubt: Doubt
 
 
 class RowReference(Frozen):
@@ -157,6 +171,8 @@ class ProductList(Frozen):
     """The firm's price list, as read from the file of this ``name`` (docs/price-list.md).
 
     The rows keep the file's amounts. The mark-up and the exchange rates apply whenever a part is priced.
+
+    Before format 15, no list ``is_checked`` for rows to hold back, and all its ``products`` count as confirmed.
     """
 
     name: str = Field(default="", max_length=260)
@@ -165,14 +181,38 @@ class ProductList(Frozen):
     exchange_rates: tuple[ListExchangeRate, ...] = ()
     other_products: tuple[OtherProduct, ...] = Field(default=(), max_length=MOST_PRODUCTS, fail_fast=True)
     corrections: ListCorrections = NO_CORRECTIONS
+    held_back: tuple[HeldBackProduct, ...] = Field(default=(), max_length=MOST_PRODUCTS, fail_fast=True)
+    is_checked: bool = False
 
     @property
     def all_rows(self) -> tuple[ListedProduct | OtherProduct, ...]:
+        """All that can be used, and so none that is held back."""
         return *self.products, *self.other_products
 
     @property
     def priced_rows(self) -> list[ListedProduct | OtherProduct]:
         return [row for row in self.all_rows if row.is_priced]
+
+    @property
+    def confirmed_products(self) -> tuple[ConfirmedProduct, ...]:
+        """The products that the next edition does not hold back."""
+        if self.is_checked:
+            return self.corrections.confirmed_products
+        return *self.corrections.confirmed_products, *(product.as_confirmed for product in self.products)
+
+    def with_confirmed(self, rows: Collection[HeldBackProduct]) -> "ProductList":
+        """Return a copy that uses these held-back rows."""
+        products = [row.product for row in rows]
+        released = set(rows)
+        return self.evolve(
+            products=(*self.products, *products),
+            held_back=tuple(row for row in self.held_back if row not in released),
+            corrections=self.corrections.with_confirmed(product.as_confirmed for product in products),
+        )
+
+    def without_checks(self) -> "ProductList":
+        """Return a copy without what only records the check of its rows, which no output shows."""
+        return self.evolve(held_back=(), is_checked=False, corrections=self.corrections.evolve(confirmed_products=()))
 
     def other_product(self, wanted: RowReference) -> OtherProduct | None:
         """Find a row again, also in a later edition: by its part number, or by its name for want of one.

@@ -13,6 +13,7 @@ from designer.costs.pricing import part_costs
 from designer.costs.total import comparable_prices, total_of
 from designer.editing.commands.prices import SetPriceList
 from designer.editing.undo.command import Command
+from designer.inventory.price_list.doubts import doubt_text
 from designer.inventory.price_list.price_file import PriceFile, Quotation
 from designer.model.drives import drive_size_text
 from designer.model.prices import ListedProduct, OtherProduct, PriceColumn, ProductList
@@ -64,18 +65,18 @@ def chosen_lines(project: Project) -> list[Message]:
     lines = []
     for design in project.designs:
         products = (product for cost in part_costs(design, project.prices) for product in cost.listing.products)
-        names = dict.fromkeys(_product_text(product) for product in products)
+        names = dict.fromkeys(product_text(product) for product in products)
         if names:
             lines.append(msg("{variant} uses: {products}.", variant=design.label, products=with_semicolons(*names)))
     return lines
 
 
-def _product_text(product: _Product) -> Message | str:
+def product_text(product: _Product) -> Message | str:
     if product.name and product.part_number:
         return f"{product.name} ({product.part_number})"
     if isinstance(product, OtherProduct):
         return product.name
-    return product.name or product.part_number or _size_text(product.size)
+    return product.name or product.part_number or product_size_text(product.size)
 
 
 def _unknown_speed_lines(project: Project) -> Iterator[Message]:
@@ -83,7 +84,7 @@ def _unknown_speed_lines(project: Project) -> Iterator[Message]:
         if isinstance(product, OtherProduct):
             continue
         if product.size.kind in {ProductKind.SWITCH, ProductKind.FC_SWITCH} and not product.size.rate_mbit:
-            yield msg("Check that {product} is fast enough: its row has no speed.", product=_product_text(product))
+            yield msg("Check that {product} is fast enough: its row has no speed.", product=product_text(product))
 
 
 def _markup_percent(project: Project, given: float | None) -> float:
@@ -108,13 +109,32 @@ def _loaded_text(product_list: ProductList) -> Message:
     )
     unpriced_count = sum(not product.is_priced for product in products)
     unpriced = msg_n("{n} has no price, and is estimated.", "{n} have no price, and are estimated.", unpriced_count)
-    return sentences(loaded, unpriced if unpriced_count else None, other_rows_text(product_list))
+    return sentences(
+        loaded, unpriced if unpriced_count else None, other_rows_text(product_list), held_back_text(product_list)
+    )
 
 
 def other_rows_text(product_list: ProductList) -> Message | None:
     count = len(product_list.other_products)
     offered = msg_n("{n} more row is offered under Other cost.", "{n} more rows are offered under Other cost.", count)
     return offered if count else None
+
+
+def held_back_text(product_list: ProductList) -> Message | None:
+    count = len(product_list.held_back)
+    text = msg_n(
+        "{n} row is held back, and is not used until you confirm it.",
+        "{n} rows are held back, and are not used until you confirm them.",
+        count,
+    )
+    return text if count else None
+
+
+def held_back_lines(product_list: ProductList) -> Iterator[Message]:
+    """Name each held-back row of a stored list, with the reason."""
+    for row in product_list.held_back:
+        cause = doubt_text(row.doubt, row.product.size.kind)
+        yield msg("{product} is held back: {cause}.", product=product_text(row.product), cause=cause)
 
 
 def _changes_text(before: Project, after: Project) -> Message:
@@ -193,12 +213,12 @@ def _unlisted_lines(project: Project) -> Iterator[Message]:
         unlisted = [cost for cost in part_costs(design, project.prices) if cost.unlisted_text]
         if unlisted and brought_up_to_date(design) is design:
             components = (listed for cost in unlisted for listed in cost.listing.components)
-            sizes += [_size_text(listed.component.size) for listed in components if listed.row is None]
+            sizes += [product_size_text(listed.component.size) for listed in components if listed.row is None]
     if sizes:
         yield msg("Not in the list, and so estimated: {parts}.", parts=with_semicolons(*dict.fromkeys(sizes)))
 
 
-def _size_text(size: ProductSize) -> Message:
+def product_size_text(size: ProductSize) -> Message:
     if size.kind is ProductKind.SERVER:
         cores = f"{size.sockets} × {size.cores // size.sockets}"
         return msg("a server with {cores} cores and {memory}", cores=cores, memory=memory_text(size.memory_mib))
@@ -208,6 +228,8 @@ def _size_text(size: ProductSize) -> Message:
         return msg("a switch with {ports} ports at {rate}", ports=size.ports, rate=rate_text(size.rate_mbit))
     if size.ports:
         return msg("a switch with {ports} ports", ports=size.ports)
+    if size.kind is ProductKind.LICENCE:
+        return msg_n("a licence for {n} core", "a licence for {n} cores", size.cores)
     if size.kind is ProductKind.CIRCUIT:
         return msg("a circuit of {rate}", rate=rate_text(size.rate_mbit))
     return _store_text(size)

@@ -103,7 +103,7 @@ def run(arguments: Namespace, console: Console) -> int:
         message = msg("--nodes, --cluster and --exclude-vm need a list of VMs; {name} is a drawing.", name=name)
         raise UsageError("usage-sizing", message)
     template = _template_command(arguments)
-    prices = read_price_options(arguments, arguments.output, console, _list_of(template))
+    prices = read_price_options(arguments, arguments.output, console, _list_of(template), is_new=True)
     progress = partial(console.progress, msg("{title}:", title=msg("Proposing variants")))
     draft = proposed_draft(reading, options, progress, _starting_prices(template, prices))
     title = file_format.product if arguments.anonymise else Path(arguments.inventory).stem

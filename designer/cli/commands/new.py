@@ -141,7 +141,8 @@ def run(arguments: Namespace, console: Console) -> int:
     if arguments.template is not None:
         refuse_onto_input(arguments.out, arguments.template)
         template = load_company_template(arguments.template)
-    prices = read_price_options(arguments, arguments.out, console, template.product_list if template else None)
+    template_list = template.product_list if template else None
+    prices = read_price_options(arguments, arguments.out, console, template_list, is_new=True)
     words = default_names_in(console.translator)
     wanted = variants_of(arguments.nodes, on_site_storage(_products(arguments), arguments.site_storage))
     refuse_misplaced(arguments, wanted)

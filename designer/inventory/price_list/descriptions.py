@@ -10,7 +10,7 @@ from designer.inventory.price_list.product_kinds import OTHER, RowKind, kind_nam
 from designer.model.array import ArrayFamily
 from designer.model.array_names import family_named
 from designer.model.list_corrections import ListColumn
-from designer.model.product_size import ProductKind
+from designer.model.product_size import ProductKind, ProductSize
 
 _MOST_LENGTH = 400
 _ALONE = r"(?<![\w.,])"
@@ -24,15 +24,19 @@ def _words(pattern: str) -> re.Pattern[str]:
 
 _HEAD_END = re.compile(r"[;(+|]|, | [-–] | (?:with|incl|w/|s|vč)\b", re.IGNORECASE)
 """What a row is stands before the first of these, and what comes with it after."""
-_ACCESSORY = _words(
-    r"\w*support|warranty|care\b|install|migra|services\b|cable|dac\b|transceiver|optics?\b|rails?\b|kit\b|adapt[eé]r"
-    r"|hba\b|nic\b|card\b|modul|upgrade|shelf|enclosure|expansion|tape|podpora|záruk|instal|kabel|karta|rozšíř|police"
-)
+_SERVICES = r"\w*support|warranty|care\b|install|migra|services\b|podpora|záruk|instal"
+_PARTS = r"cable|dac\b|transceiver|optics?\b|adapt[eé]r|hba\b|nic\b|upgrade|shelf|expansion|tape|kabel|rozšíř|police"
+_SERVICE = _words(_SERVICES)
+_PART = _words(_PARTS)
+_ACCESSORY = _words(rf"{_SERVICES}|{_PARTS}|rails?\b|kit\b|card\b|modul|enclosure|karta")
+"""The last words may also name a whole product, as in "Modular switch"."""
 _WINDOWS = _words(r"win(?:dows)? ?(?:server|svr|srv)\b")
 _BACKUP = _words(r"backup|repositor|z[aá]loh")
 _SOFTWARE = _words(r"licen[cs]|subscription|předplatné")
 _SWITCH = _words(r"switch|přepínač")
-_FIBRE_CHANNEL = _words(r"fc\b|\d+ ?g(?:b|bit)? ?fc\b|fib(?:re|er) channel|san\b")
+_PROTOCOL_FC = r"fc\b|\d+ ?g(?:b|bit)? ?fc\b|fib(?:re|er) channel"
+_FIBRE_CHANNEL = _words(rf"{_PROTOCOL_FC}|san\b")
+_PROTOCOL = _words(rf"(?P<fibre_channel>{_PROTOCOL_FC})|ethernet|iscsi|(?:\d+x)?\d* ?gbe\b")
 _ARRAY = _words(r"array|usable|pole\b|využiteln|užitn")
 _MIRRORED = _words(r"active[-/ ]?active(?! (?:controller|řadič))|activecluster|\w*metro|peer persistence|hyperswap")
 _DRIVE = _words(r"nvme|ssd|hdd|drive|disk|(?:nl-)?sas\b|sata")
@@ -58,6 +62,12 @@ _TOTAL_CORES = re.compile(
     re.IGNORECASE,
 )
 _CPUS_TIMES_CORES = re.compile(rf"{_ALONE}([1248]){_TIMES}(\d{{1,3}})[ -]?(?:cores?|c\b|j[aá]d)", re.IGNORECASE)
+_CPU_WORD = _words(_CPU)
+_CORES_IN_PLURAL = re.compile(r"cores|j[aá]d(?:er|ra)", re.IGNORECASE)
+_CPUS_TIMES_MODEL = re.compile(
+    rf"{_ALONE}([1248]){_TIMES}(?:{_CPU})[^,;/+|]*?(?<![\w.])(\d{{1,3}})[ -]?(?:core|c)\b", re.IGNORECASE
+)
+"""Matches "2x Xeon 6526Y 16C", but not "2x Xeon, 32 cores", where the cores may be those of both."""
 _SIZE = re.compile(rf"{_ALONE}(?:(?P<times>\d+){_TIMES})?(?P<size>{_FIGURE} ?[GTP]i?B)(?![A-Za-z]|/s)")
 _IS_MEMORY = re.compile(r" ?(?:\([^)]*\) )?(?:ram|ddr|l?rdimm|ecc|memory|pamě[tť])", re.IGNORECASE)
 _MEMORY_FOLLOWS = re.compile(r"(?:ram|memory|paměť):? $", re.IGNORECASE)
@@ -69,10 +79,13 @@ _UPPER_LIMIT = re.compile(r"(?:up to|max\.?|až) $", re.IGNORECASE)
 _SPEED = re.compile(
     rf"(?:{_ALONE}|(?<=\dx))(?:\d+/)*({_FIGURE}) ?([GM])(?:(?i:be|bit(?:/s)?|bps|fc|base-?t)|b(?:/s)?|E)?(?![A-Za-z])"
 )
+_SPEED_UNIT = re.compile(r"\d ?[GM](?:b|fc)", re.IGNORECASE)
+"""A mere letter may end a model's number, as in "3750G"."""
 _PORTS = re.compile(
     rf"{_ALONE}(\d{{1,3}})(?:{_TIMES}(?=[\d/]+ ?G|Q?SFP|RJ)|[ -]?(?:ports?|port[ůy]|p)\b)", re.IGNORECASE
 )
 _FEWEST_SWITCH_PORTS = 8
+_USUAL_CPUS = 2
 _PERIODS = {
     "per month": _words(r"per month|monthly|měsíčn[ěí]|za měsíc|pcm\b|(?<=/)(?:month|mo\b|měs)"),
     "per year": _words(r"per (?:year|annum)|annual|yearly|ročn[ěí]|za rok|(?<=/)(?:year|yr\b|rok)"),
@@ -124,17 +137,40 @@ def described_sizes(description: str, kind: ProductKind, cpus: int) -> dict[List
             return {ListColumn.CAPACITY: _capacity(text)}
 
 
-def certain_sizes(description: str, kind: ProductKind) -> dict[ListColumn, str]:
-    """Return only what cannot be meant otherwise, so that a cell that differs contradicts it."""
+def certain_sizes(description: str, size: ProductSize) -> dict[ListColumn, list[str]]:
+    """Return the texts that the description allows in each cell of a product of this ``size``, the likeliest first.
+
+    A cell that differs from all of them contradicts the description. Without any text, nothing is certain.
+    """
     text = description[:_MOST_LENGTH]
-    if kind is ProductKind.DRIVE:
-        sizes = list(_SIZE.finditer(text))
-        return {ListColumn.CAPACITY: _capacity(text)} if len(sizes) == 1 else {}
-    if kind is not ProductKind.SERVER:
-        return {}
-    both = _CPUS_TIMES_CORES.search(text)
-    cores = str(int(both[1]) * int(both[2])) if both else ""
-    return {ListColumn.CORES: cores, ListColumn.MEMORY: _named_memory(text)}
+    has_one_size = len(_SIZE.findall(text)) == 1
+    match size.kind:
+        case ProductKind.SERVER:
+            times = _CPUS_TIMES_CORES.search(text) or _CPUS_TIMES_MODEL.search(text)
+            texts = {
+                ListColumn.CORES: _certain_cores(text, size.sockets),
+                ListColumn.CPUS: [times[1]] if times else [],
+                ListColumn.MEMORY: [_named_memory(text)],
+            }
+        case ProductKind.SWITCH | ProductKind.FC_SWITCH:
+            # Fewer ports are uplinks, whose speed says nothing about the others.
+            ports = [found[1] for found in _PORTS.finditer(text) if int(found[1]) >= _FEWEST_SWITCH_PORTS]
+            gives_speed = bool(ports) if _PORTS.search(text) else bool(_SPEED_UNIT.search(text))
+            # The cell may count only the licensed ports, as in "24-port, 12 active".
+            has_cells_number = re.search(rf"{_ALONE}{size.ports}(?![\d/]| ?G)", text)
+            texts = {
+                ListColumn.PORTS: [] if has_cells_number else ports,
+                ListColumn.SPEED: _all_speeds(text) if gives_speed else [],
+            }
+        case ProductKind.CIRCUIT:
+            texts = {ListColumn.SPEED: _all_speeds(text)}
+        case ProductKind.LICENCE:
+            texts = {ListColumn.CORES: _CORES.findall(text)}
+        case ProductKind.DRIVE:
+            texts = {ListColumn.CAPACITY: [_capacity(text)] if has_one_size else []}
+        case _:
+            texts = {ListColumn.CAPACITY: [_capacity(text)] if has_one_size and _USABLE.search(text) else []}
+    return {column: list(filter(None, allowed)) for column, allowed in texts.items()}
 
 
 def described_period(description: str) -> str:
@@ -145,13 +181,59 @@ def is_hard_disk(text: str) -> bool:
     return _HARD_DISK.search(text) is not None and not _FLASH.search(text)
 
 
+def has_unclear_cores(description: str) -> bool:
+    """Whether its cores may be those of one CPU or of the whole server. A plain "Server 32 cores" is clear."""
+    text = description[:_MOST_LENGTH]
+    found = _CORES.search(text)
+    if found is None or _TOTAL_CORES.search(text):
+        return False
+    return bool(_CPU_WORD.search(text)) or not _CORES_IN_PLURAL.search(found[0])
+
+
+def describes_accessory(description: str, kind: ProductKind) -> bool:
+    """Whether it is clearly a part of such a product, or a service for one. A server's own name may list its parts."""
+    text = description[:_MOST_LENGTH]
+    if kind in {ProductKind.CIRCUIT, ProductKind.LICENCE}:
+        return False
+    if _SERVICE.match(text):
+        return True
+    if kind is ProductKind.SERVER:
+        return False
+    head = _HEAD_END.split(text)[0]
+    return bool(_PART.search(head)) or (kind is ProductKind.DRIVE and _is_memory_module(head))
+
+
+def describes_drive(description: str) -> bool:
+    text = description[:_MOST_LENGTH]
+    has_several_drives = any(size["times"] for size in _SIZE.finditer(text))
+    is_drive = bool(_DRIVE.search(text)) or is_hard_disk(text)
+    return is_drive and not names_array(text) and not has_several_drives
+
+
+def names_array(text: str) -> bool:
+    return _ARRAY.search(text[:_MOST_LENGTH]) is not None
+
+
+def names_fibre_channel_first(text: str) -> bool:
+    """A Fibre Channel switch has an Ethernet port for its management, and a SAN may be iSCSI."""
+    protocol = _PROTOCOL.search(text[:_MOST_LENGTH])
+    return bool(protocol["fibre_channel"] if protocol else _FIBRE_CHANNEL.search(text[:_MOST_LENGTH]))
+
+
+def names_ethernet_first(text: str) -> bool:
+    protocol = _PROTOCOL.search(text[:_MOST_LENGTH])
+    return protocol is not None and not protocol["fibre_channel"]
+
+
+def _is_memory_module(text: str) -> bool:
+    return bool(_named_memory(text)) and not _capacity(text)
+
+
 def _kind_of_storage(text: str, category: str) -> RowKind | None:
     names_maker = family_named(text) is not ArrayFamily.OTHER
-    has_several_drives = any(size["times"] for size in _SIZE.finditer(text))
-    is_drive = _DRIVE.search(text) or is_hard_disk(text)
-    if is_drive and not _ARRAY.search(text) and not has_several_drives:
+    if describes_drive(text):
         return ProductKind.DRIVE
-    if _named_memory(text) and not _capacity(text):
+    if _is_memory_module(text):
         return OTHER
     if _ARRAY.search(text) or names_maker or kind_named(category) is ProductKind.ARRAY:
         return ProductKind.ACTIVE_ACTIVE_ARRAY if _MIRRORED.search(text) else ProductKind.ARRAY
@@ -172,11 +254,38 @@ def _kind_of_network(text: str, category: str) -> RowKind | None:
 
 
 def _cores(text: str, cpus: int) -> str:
-    """The cores beside a CPU's model are those of one CPU."""
+    """The cores beside a CPU's model are those of one CPU. ``cpus`` is 0 if their number is not known."""
     if total := _TOTAL_CORES.search(text):
         return "".join(total.groups(""))
     found = _CORES.search(text)
-    return str(int(found[1]) * max(cpus, 1)) if found else ""
+    if not cpus:
+        cpus = _USUAL_CPUS if _CPU_WORD.search(text) else 1
+    return str(int(found[1]) * cpus) if found else ""
+
+
+def _certain_cores(text: str, cpus: int) -> list[str]:
+    """Return the cores that a server with so many CPUs can have. Only some wordings say that they are of one CPU."""
+    if both := _CPUS_TIMES_CORES.search(text):
+        return [str(int(both[1]) * int(both[2]))]
+    if _TOTAL_CORES.search(text):
+        found = _CORES.search(text)
+        of_all_cpus = [str(int(found[1]) * cpus)] if found else []
+        return [_cores(text, cpus), *of_all_cpus]
+    found = _CORES.search(text)
+    if found is None or _UPPER_LIMIT.search(text[: found.start()]):
+        return []
+    if both := _CPUS_TIMES_MODEL.search(text):
+        return [str(int(both[1]) * int(both[2]))]
+    return [str(int(found[1]) * cpus), found[1]]
+
+
+def _all_speeds(text: str) -> list[str]:
+    """Of "10/25 GbE", either speed may stand in a cell."""
+    speeds: list[str] = []
+    for found in _SPEED.finditer(text):
+        figures = reversed(re.findall(_FIGURE, found[0]))
+        speeds += [f"{figure} {found[2]}bit/s" for figure in figures]
+    return speeds
 
 
 def _named_memory(text: str) -> str:

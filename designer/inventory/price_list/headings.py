@@ -73,7 +73,7 @@ _SPELLINGS = {
         "billing(?:period|cycle|frequency)?|period|frequency|fakturace|obdobi|periodicita",
         "unit|uom|per|(?:merna)?jednotka|mj",
     ),
-    ListColumn.CURRENCY: ("currency|mena",),
+    ListColumn.CURRENCY: ("(?:iso)?(?:currency|ccy|curr?)(?:iso)?(?:code|id)?|mena|kodmeny",),
     ListColumn.KEY: ("quotationkey|klicpoptavky",),
 }
 """Patterns for a heading without case, accents, spaces and unit. Where several columns match, the earlier one wins."""

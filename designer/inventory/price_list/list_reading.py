@@ -9,11 +9,13 @@ from dataclasses import replace
 
 from designer.base.record import record
 from designer.base.texts import msg, truncated
+from designer.inventory.price_list.currency_column import currency_column
 from designer.inventory.price_list.headings import PRICE_COLUMNS, SIZE_COLUMNS, ListHeading, recognised_columns
 from designer.inventory.price_list.price_headings import price_columns
 from designer.inventory.price_list.row_prices import PriceReader
 from designer.inventory.price_list.row_reading import RowReading, check_cells, read_row
 from designer.inventory.price_list.sheet import PriceSheet, PriceTables, RowUnreadable, SheetRow, entry_rows, too_large
+from designer.inventory.price_list.sizes import with_column_units
 from designer.model.list_corrections import MOST_CELL_LENGTH, NO_CORRECTIONS, CorrectedRow, ListColumn, ListCorrections
 from designer.model.prices import MOST_PRODUCT_NAME_LENGTH, MOST_PRODUCTS, OtherProduct, ProductList
 
@@ -79,7 +81,8 @@ class ListReading:
 
     def corrected(self, corrections: ListCorrections) -> "ListReading":
         """Read the file again, with proposals. Raises ``DesignerError`` for too many rows."""
-        only_rows_differ = corrections.evolve(rows=()) == self.corrections.evolve(rows=())
+        with_same_rows = corrections.with_fields_of(self.corrections, ("rows", "confirmed_products"))
+        only_rows_differ = with_same_rows == self.corrections
         return read_tables(self.tables, corrections, takes_proposals=True, known=self.rows if only_rows_differ else ())
 
     def confirmed(self) -> ListCorrections:
@@ -92,11 +95,15 @@ class ListReading:
 
 
 def earlier_corrections(tables: PriceTables, earlier: ProductList | None) -> ListCorrections:
-    """Return those of the project's list if the file is another edition of it."""
+    """Return those of the project's list if the file is another edition of it.
+
+    A confirmation names its product and size, so it holds whatever the headings are.
+    """
     is_answer = ListColumn.KEY in recognised_columns(tables.sheets[0].headings)
-    if earlier is None or is_answer or not earlier.corrections.are_for(tables.headings):
+    if earlier is None or is_answer:
         return NO_CORRECTIONS
-    return earlier.corrections
+    corrections = earlier.corrections if earlier.corrections.are_for(tables.headings) else NO_CORRECTIONS
+    return corrections.with_confirmed(earlier.confirmed_products)
 
 
 def read_tables(
@@ -110,7 +117,7 @@ def read_tables(
         raise too_large(tables.name)
 
     is_answer = reading.is_answer
-    entries = [list(entry_rows(sheet.sheet, sheet.columns)) for sheet in reading.read_sheets]
+    entries = [with_column_units(list(entry_rows(sheet.sheet, sheet.columns))) for sheet in reading.read_sheets]
     part_numbers = Counter(row.text(ListColumn.PART_NUMBER) for rows in entries for row in rows)
     corrected_rows = {row.key: row for row in corrections.rows}
     known_rows = {(row.row.sheet.name, row.row.number): row for row in known}
@@ -127,7 +134,9 @@ def read_tables(
                 readings.append(known_row)
             else:
                 readings.append(read_row(row, correction, prices, takes_proposals=takes_proposals))
-    return replace(reading, rows=tuple(_without_second_prices(readings) if is_answer else readings))
+    if is_answer:
+        return replace(reading, rows=tuple(_without_second_prices(readings)))
+    return replace(reading, rows=tuple(_with_confirmations(readings, corrections)))
 
 
 def _sheet_reading(sheet: PriceSheet, corrections: ListCorrections, *, is_read: bool) -> SheetReading:
@@ -141,6 +150,10 @@ def _sheet_reading(sheet: PriceSheet, corrections: ListCorrections, *, is_read: 
     for text, column in corrected.items():
         if text in sheet.headings and column is not ListColumn.NONE:
             columns[column] = ListHeading(sheet.headings.index(text), text)
+    if ListColumn.CURRENCY not in columns:
+        currency = currency_column(sheet, columns)
+        if currency is not None and currency.text not in corrected:
+            columns[ListColumn.CURRENCY] = currency
     rivals: list[ListHeading] = []
     for column, headings in prices.rivals.items():
         if column not in columns:
@@ -180,6 +193,14 @@ def _quoted_row(row: SheetRow, correction: CorrectedRow, prices: PriceReader) ->
         return replace(reading, product=OtherProduct(name=name, price=price, currency=prices.currency(row)))
     except RowUnreadable as error:
         return replace(reading, cause=error.message)
+
+
+def _with_confirmations(rows: Sequence[RowReading], corrections: ListCorrections) -> Iterator[RowReading]:
+    confirmed = set(corrections.confirmed_products)
+    for row in rows:
+        doubtful = row.doubtful
+        is_confirmed = doubtful is not None and doubtful.product.as_confirmed in confirmed
+        yield row if row.is_confirmed == is_confirmed else replace(row, is_confirmed=is_confirmed)
 
 
 def _without_second_prices(rows: Sequence[RowReading]) -> Iterator[RowReading]:

@@ -27,10 +27,11 @@ class Quotation:
 class PriceFile:
     """Exactly one of ``product_list`` and ``quotation`` is set. ``problems`` say what was left out, and why.
 
-    ``columns_read`` has a text for each sheet that was read.
+    ``columns_read`` has a text for each sheet that was read, and ``held_back`` one for each row that is held back.
     """
 
     product_list: ProductList | None = None
     quotation: Quotation | None = None
     problems: tuple[Message, ...] = ()
     columns_read: tuple[Message, ...] = ()
+    held_back: tuple[Message, ...] = ()

@@ -7,12 +7,14 @@ from collections.abc import Iterator, Sequence
 
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_n, sentences, truncated, with_commas
+from designer.inventory.price_list.currency_column import unread_currency_columns
+from designer.inventory.price_list.doubts import doubt_text
 from designer.inventory.price_list.headings import COLUMN_LABELS, PRICE_COLUMNS
 from designer.inventory.price_list.list_reading import ListReading, SheetReading, earlier_corrections, read_tables
 from designer.inventory.price_list.price_file import PriceFile, Quotation, QuotedPart
 from designer.inventory.price_list.price_headings import may_be_price
 from designer.inventory.price_list.row_reading import RowReading
-from designer.inventory.price_list.sheet import not_a_list, price_tables
+from designer.inventory.price_list.sheet import SheetRow, not_a_list, price_tables
 from designer.inventory.price_list.sizes import states_cpus
 from designer.model.list_corrections import ListColumn, ListCorrections
 from designer.model.prices import MOST_PRODUCT_NAME_LENGTH, ListedProduct, OtherProduct, ProductList
@@ -52,19 +54,31 @@ def price_file_of(reading: ListReading, corrections: ListCorrections) -> PriceFi
     if not taken and not reading.is_unanswered:
         message = msg("{name} has no row that can be used.", name=name)
         raise DesignerError("price-list-empty", sentences(message, *row_problems[:1], *advice))
-    problems = (*_sheet_problems(reading), *_assumed_cpus(taken), *advice, *row_problems)
+    problems = (
+        *_sheet_problems(reading),
+        *_assumed_cpus([row for row in taken if not row.is_held_back]),
+        *advice,
+        *row_problems,
+    )
     columns_read = tuple(_columns_text(sheet) for sheet in reading.read_sheets)
     if reading.is_answer:
         return PriceFile(quotation=_quotation(name, taken), problems=problems, columns_read=columns_read)
 
-    is_corrected = corrections.evolve(headings=()) != ListCorrections()
+    is_corrected = corrections.evolve(headings=(), confirmed_products=()) != ListCorrections()
+    confirmed = [row.doubtful.product.as_confirmed for row in taken if row.is_confirmed and row.doubtful]
+    corrections = corrections.evolve(confirmed_products=()).with_confirmed(confirmed)
+    used = [row.product for row in taken if not row.is_held_back]
+    held_back = [row for row in taken if row.is_held_back]
     product_list = ProductList(
         name=truncated(name, MOST_PRODUCT_NAME_LENGTH),
-        products=tuple(row.product for row in taken if isinstance(row.product, ListedProduct)),
-        other_products=tuple(row.product for row in taken if isinstance(row.product, OtherProduct)),
+        products=tuple(product for product in used if isinstance(product, ListedProduct)),
+        other_products=tuple(product for product in used if isinstance(product, OtherProduct)),
         corrections=corrections.evolve(headings=reading.tables.headings if is_corrected else ()),
+        held_back=tuple(row.doubtful for row in held_back if row.doubtful),
+        is_checked=True,
     )
-    return PriceFile(product_list=product_list, problems=problems, columns_read=columns_read)
+    held_back_texts = tuple(_held_back_text(row, reading) for row in held_back)
+    return PriceFile(product_list=product_list, problems=problems, columns_read=columns_read, held_back=held_back_texts)
 
 
 def unclear_text(reading: ListReading) -> Message:
@@ -73,6 +87,20 @@ def unclear_text(reading: ListReading) -> Message:
         name=reading.tables.name,
         headings=with_commas(*map(quoted_heading, reading.unclear_headings)),
     )
+
+
+def unread_currency_texts(reading: ListReading) -> Iterator[Message]:
+    """Name the columns that may give the prices' currency, in sheets where no column does."""
+    corrected = {column.heading for column in reading.corrections.columns}
+    for sheet in reading.read_sheets:
+        if ListColumn.CURRENCY in sheet.columns:
+            continue
+        for heading in unread_currency_columns(sheet.sheet, sheet.columns):
+            if heading.text not in corrected:
+                yield msg(
+                    "The column {heading} holds currencies, but is not read as that of the prices.",
+                    heading=quoted_heading(heading.text),
+                )
 
 
 def _heading_named(reading: ListReading, wanted: str) -> str:
@@ -123,15 +151,34 @@ def _columns_text(sheet: SheetReading) -> Message:
 def _problem(reading: RowReading, whole: ListReading) -> Message:
     row, cause = reading.row, reading.cause
     assert cause is not None
-    # As a number, the row would get a thousands separator, which a spreadsheet does not show.
-    number = str(row.number) if len(whole.read_sheets) == 1 else f"{row.sheet.name}!{row.number}"
-    name = row.text(ListColumn.NAME) or row.text(ListColumn.PART_NUMBER) or row.text(ListColumn.KIND)
+    number = _row_number(row, whole)
+    name = _row_name(row)
     if not name:
         return msg("Row {number} is left out: {cause}.", number=number, cause=cause)
-    name = truncated(name, _QUOTED_LENGTH)
     if reading.product is not None:
         return msg("Row {number} ({name}) is left out of sizing: {cause}.", number=number, name=name, cause=cause)
     return msg("Row {number} ({name}) is left out: {cause}.", number=number, name=name, cause=cause)
+
+
+def _held_back_text(reading: RowReading, whole: ListReading) -> Message:
+    held = reading.doubtful
+    assert held is not None
+    return msg(
+        "Row {number} ({name}) is held back: {cause}.",
+        number=_row_number(reading.row, whole),
+        name=_row_name(reading.row),
+        cause=doubt_text(held.doubt, held.product.size.kind),
+    )
+
+
+def _row_number(row: SheetRow, whole: ListReading) -> str:
+    """As a number, it would get a thousands separator, which a spreadsheet does not show."""
+    return str(row.number) if len(whole.read_sheets) == 1 else f"{row.sheet.name}!{row.number}"
+
+
+def _row_name(row: SheetRow) -> str:
+    name = row.text(ListColumn.NAME) or row.text(ListColumn.PART_NUMBER) or row.text(ListColumn.KIND)
+    return truncated(name, _QUOTED_LENGTH)
 
 
 def _confirming_advice(rows: Sequence[RowReading]) -> list[Message]:
@@ -154,6 +201,7 @@ def _assumed_cpus(rows: Sequence[RowReading]) -> list[Message]:
 
 def _sheet_problems(reading: ListReading) -> Iterator[Message]:
     """Name what may hold prices, and was not read."""
+    yield from unread_currency_texts(reading)
     for sheet in reading.sheets:
         has_prices = any(column in sheet.columns for column in PRICE_COLUMNS)
         if sheet.is_read and not has_prices:

@@ -45,7 +45,7 @@ class PriceReader:
     ) -> None:
         self._chosen_currency = chosen_currency
         self._heading_currencies = {column: columns[column].currency for column in PRICE_COLUMNS if column in columns}
-        in_title = _currencies_in_title(sheet.title)
+        in_title = currencies_in_title(sheet.title)
         in_headings = {currency_code(sign) for sign in self._heading_currencies.values() if sign}
         stated = in_headings or in_title
         self._sheet_currency = stated.pop() if len(stated) == 1 else ""
@@ -124,7 +124,7 @@ def has_one_time_price_only(row: SheetRow) -> bool:
     return _has_amount(row, ListColumn.PRICE) and not is_recurring
 
 
-def _currencies_in_title(title: str) -> set[str]:
+def currencies_in_title(title: str) -> set[str]:
     """A usual code counts anywhere, as in "Prices (NZD, excl. GST)". A sign or a small-lettered code needs "in"."""
     codes = set(re.findall(r"\b[A-Z]{3}\b", title)) & USUAL_CURRENCIES
     # "NZD" and "in $" name one currency.

@@ -13,26 +13,25 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, truncated, with_commas
 from designer.inventory.parsing.table import is_blank
 from designer.inventory.price_list.descriptions import (
-    certain_sizes,
     described_cpus,
     described_kind,
     described_period,
     described_sizes,
     is_hard_disk,
 )
+from designer.inventory.price_list.doubts import doubt_about
 from designer.inventory.price_list.headings import COLUMN_LABELS, SIZE_COLUMNS
 from designer.inventory.price_list.product_kinds import OTHER, RowKind, kind_named
 from designer.inventory.price_list.row_prices import PriceReader, has_one_time_price_only
 from designer.inventory.price_list.sheet import RowUnreadable, SheetRow
 from designer.inventory.price_list.sizes import NEEDED_COLUMNS, count_in, size_of, sizes_in_other_cells
+from designer.model.doubts import Doubt
 from designer.model.list_corrections import MOST_CELL_LENGTH, CorrectedCell, CorrectedRow, ListColumn
-from designer.model.prices import MOST_PRODUCT_NAME_LENGTH, ListedProduct, OtherProduct
-from designer.model.product_size import ProductKind, ProductSize
+from designer.model.prices import MOST_PRODUCT_NAME_LENGTH, HeldBackProduct, ListedProduct, OtherProduct
+from designer.model.product_size import ProductKind
 
 _QUOTED_LENGTH = 60
 _SLOWEST_NODE_PORT_MBIT = 10_000
-_MOST_ROUNDING = 0.1
-"""By this share, the sizes in a cell and in the description may differ: a drive of 3.84 TB is also sold as 4 TB."""
 _MAY_BE_RENTED = {ProductKind.CIRCUIT, ProductKind.LICENCE, OTHER}
 _EDITION = re.compile(r"datacenter|standard", re.IGNORECASE)
 _OTHER_SOFTWARE = re.compile(r"sql|system cent|exchange|sharepoint|veeam|vmware|vsphere|\bcals?\b", re.IGNORECASE)
@@ -54,12 +53,18 @@ class ReadCell:
     source: CellSource
     uncorrected: str
 
+    @property
+    def is_typed(self) -> bool:
+        """Whether the architect changed it. A proposal that was only loaded counts as corrected, but is not typed."""
+        return self.text != self.uncorrected
+
 
 @record
 class RowReading:
     """The ``row`` has the texts of the ``cells``, which are those that can be corrected.
 
     Without a ``product``, the ``cause`` says why it is left out. Beside one, it says why sizing cannot use the row.
+    A product with a ``doubt`` is held back, unless it ``is_confirmed``.
     """
 
     row: SheetRow
@@ -68,10 +73,23 @@ class RowReading:
     kind: RowKind | None = None
     product: ListedProduct | OtherProduct | None = None
     cause: Message | None = None
+    doubt: Doubt | None = None
+    is_confirmed: bool = False
 
     @property
     def is_taken(self) -> bool:
         return self.product is not None and not self.correction.is_unticked
+
+    @property
+    def doubtful(self) -> HeldBackProduct | None:
+        """The product with its doubt, whether that was confirmed or not. None if the row is unticked."""
+        if self.doubt is None or not isinstance(self.product, ListedProduct) or not self.is_taken:
+            return None
+        return HeldBackProduct(product=self.product, doubt=self.doubt)
+
+    @property
+    def is_held_back(self) -> bool:
+        return self.is_taken and self.doubt is not None and not self.is_confirmed
 
     @property
     def proposed_columns(self) -> list[ListColumn]:
@@ -169,11 +187,17 @@ def _further_cells(row: SheetRow, correction: CorrectedRow, kind: RowKind | None
     cpus = 0
     if kind is ProductKind.SERVER:
         add(ListColumn.CPUS, described_cpus(row.description))
-        cpus = count_in(cells[ListColumn.CPUS].text) or 0
+        cpus = count_in(cells[ListColumn.CPUS].text) or _cpus_of_corrected_cores(row, correction)
     if isinstance(kind, ProductKind):
         for column, proposal in described_sizes(row.description, kind, cpus).items():
             add(column, proposal)
     return cells
+
+
+def _cpus_of_corrected_cores(row: SheetRow, correction: CorrectedRow) -> int:
+    """Return 1 if the row's correction was made for the cores of one CPU, so that it still holds, and otherwise 0."""
+    of_one_cpu = described_sizes(row.description, ProductKind.SERVER, 1)[ListColumn.CORES]
+    return int(any(cell.read_as is ListColumn.CORES and cell.replaces == of_one_cpu for cell in correction.cells))
 
 
 def _without_proposals(row: SheetRow, reading: RowReading) -> RowReading:
@@ -211,10 +235,11 @@ def _with_product(reading: RowReading, prices: PriceReader) -> RowReading:
     unsuitable = _why_unsuitable(reading)
     if isinstance(kind, ProductKind) and unsuitable is None:
         size = size_of(row, kind)
-        _check_agreement(reading, size)
         price, currency = prices.price(row), prices.currency(row)
         listed = ListedProduct(size=size, name=name, part_number=number, price=price, currency=currency)
-        return replace(reading, product=listed)
+        typed = {column for column, cell in reading.cells.items() if cell.is_typed}
+        proposed = {column for column, cell in reading.cells.items() if cell.source is not CellSource.FILE} - typed
+        return replace(reading, product=listed, doubt=doubt_about(row, size, proposed=proposed, typed=typed))
     if not (name or number):
         raise RowUnreadable(unsuitable or msg("its name is missing"))
     price, currency = prices.price(row), prices.currency(row)
@@ -241,9 +266,8 @@ def _why_unsuitable(reading: RowReading) -> Message | None:
     row = reading.row
     if reading.kind is ProductKind.DRIVE:
         kind_cell = reading.cells[ListColumn.KIND]
-        is_chosen_by_hand = kind_cell.text != kind_cell.uncorrected
         is_slow = is_hard_disk(row.description) or is_hard_disk(kind_cell.text)
-        return msg("it is a hard disk, and storage is sized for flash") if is_slow and not is_chosen_by_hand else None
+        return msg("it is a hard disk, and storage is sized for flash") if is_slow and not kind_cell.is_typed else None
     if reading.kind is not ProductKind.LICENCE:
         return None
     if not _EDITION.search(_name(reading)) or _OTHER_SOFTWARE.search(row.text(ListColumn.NAME)):
@@ -252,24 +276,3 @@ def _why_unsuitable(reading: RowReading) -> Message | None:
     if add_on and not _WITH_ADD_ON.search(row.description[: add_on.start()]):
         return msg("“{text}” adds to a licence, and is none itself", text=add_on[0])
     return None
-
-
-def _check_agreement(reading: RowReading, size: ProductSize) -> None:
-    """A cell with the cores of one CPU, say, would otherwise halve a server."""
-    row = reading.row
-    for column, described in certain_sizes(row.description, size.kind).items():
-        if not described or reading.cells[column].source is not CellSource.FILE:
-            continue
-        try:
-            other = size_of(replace(row, replaced={**row.replaced, column: described}), size.kind)
-        except RowUnreadable:
-            continue
-        pairs = (size.cores, other.cores), (size.memory_mib, other.memory_mib), (size.capacity_gib, other.capacity_gib)
-        if any(abs(stated - named) > _MOST_ROUNDING * stated for stated, named in pairs):
-            cause = msg(
-                "“{text}” under “{column}” contradicts its description, which gives {described}",
-                text=truncated(row.text(column), _QUOTED_LENGTH),
-                column=row.heading_text(column),
-                described=described,
-            )
-            raise RowUnreadable(cause)

@@ -20,6 +20,7 @@ from designer.inventory.price_list.headings import COLUMN_LABELS, ListHeading, i
 from designer.inventory.price_list.price_headings import names_price
 from designer.model.list_corrections import ListColumn
 from designer.model.prices import MOST_PRODUCT_NAME_LENGTH, MOST_PRODUCTS
+from designer.model.project_data.currency import CURRENCY_PATTERN
 
 MOST_MIB = 32
 MOST_BYTES = MOST_MIB * 1024 * 1024
@@ -79,6 +80,12 @@ class PriceSheet:
         return self._positions_where(lambda text: len(text) <= _LONGEST_PERIOD and without_period(text) == ("", 12))
 
     @cached_property
+    def positions_with_currencies(self) -> set[int]:
+        """Those of the columns that have a currency's code or sign, and no number."""
+        with_currency = self._positions_where(lambda text: re.fullmatch(CURRENCY_PATTERN, text) is not None)
+        return with_currency - self.positions_with_numbers
+
+    @cached_property
     def formats(self) -> Mapping[tuple[int, int], str]:
         """A workbook's number formats, by row and column."""
         return self.workbook.number_formats(self.name) if self.workbook else {}
@@ -102,7 +109,10 @@ class PriceTables:
 
 @record
 class SheetRow:
-    """An entry below the title of its ``section``. The ``replaced`` texts stand in for the file's cells."""
+    """An entry below the title of its ``section``. The ``replaced`` texts stand in for the file's cells.
+
+    The ``column_units`` are those in which most rows of its kind give a number without any unit.
+    """
 
     sheet: PriceSheet
     columns: Mapping[ListColumn, ListHeading]
@@ -110,6 +120,7 @@ class SheetRow:
     cells: Cells
     section: str = ""
     replaced: Mapping[ListColumn, str] = field(default_factory=dict)
+    column_units: Mapping[ListColumn, str] = field(default_factory=dict)
 
     @property
     def has_unsplit_cells(self) -> bool:

@@ -239,6 +239,8 @@ def _list_texts(product_list: ProductList) -> Iterator[str]:
     yield product_list.name
     for product in product_list.all_rows:
         yield from (product.name, product.part_number)
+    for held in product_list.held_back:
+        yield from (held.product.name, held.product.part_number, held.doubt.text, held.doubt.alternative)
     corrections = product_list.corrections
     yield from (*corrections.headings, *corrections.sheets)
     yield from (column.heading for column in corrections.columns)
@@ -256,7 +258,11 @@ def _carried_list(project: Project) -> ProductList | None:
     currency = _currency(project) or RATES_CURRENCY
     products = tuple(product.evolve(currency=product.currency or currency) for product in product_list.products)
     others = tuple(product.evolve(currency=product.currency or currency) for product in product_list.other_products)
-    return product_list.evolve(products=products, other_products=others)
+    held_back = []
+    for row in product_list.held_back:
+        product = row.product.evolve(currency=row.product.currency or currency)
+        held_back.append(row.evolve(product=product))
+    return product_list.evolve(products=products, other_products=others, held_back=tuple(held_back))
 
 
 def _unit_prices(project: Project) -> dict[str, Price]:

@@ -70,7 +70,10 @@ def content_fingerprint(project: Project) -> str:
     details = project.document.evolve(
         version="", status=DocumentStatus.DRAFT, date="", template=template, text_bases=()
     )
-    printed = project.evolve(document=details, kept_baselines=(), prices=without_optional_parts(project.prices))
+    prices = without_optional_parts(project.prices)
+    if prices.product_list is not None:
+        prices = prices.evolve(product_list=prices.product_list.without_checks())
+    printed = project.evolve(document=details, kept_baselines=(), prices=prices)
     content = printed.model_dump_json(exclude_defaults=True, exclude={"designs": {"__all__": _NOT_PRINTED}})
     return hashlib.sha256(content.encode()).hexdigest()
 

@@ -90,7 +90,8 @@ def test_a_czech_list_with_a_title_sections_and_extra_columns():
     ],
 )
 def test_words_for_a_kind(word, kind):
-    assert only("Kind;Capacity;Ports;Speed", f"{word};8 TB;24;25 GbE").size.kind is kind
+    speed = "32 Gbit/s" if kind is ProductKind.FC_SWITCH else "25 GbE"
+    assert only("Kind;Capacity;Ports;Speed", f"{word};8 TB;24;{speed}").size.kind is kind
 
 
 @pytest.mark.parametrize(
@@ -205,12 +206,9 @@ def test_the_currency_may_stand_above_the_prices(lines):
         (";X;;32;768;;;1", "only its description suggests “Kind: server"),
         ("server;X;;32;;;;1", "its memory is missing"),
         ("server;X;4;30;768;;;1", "cannot be divided equally"),
-        ("server;X;1;2x16;768;;;1", "different numbers of CPUs"),
         ("server;X;2;2000;768;;;1", "beyond what a design can have"),
         ("array;X;;;;1,500 TB;;1", "“1,500 TB” under “Capacity” can be read in two ways"),
         ("array;X;;;;12 x 7.68 TB;;1", "is not a value such as 40 TB"),
-        ("drive;X;;;;960 TB;;1", "is not a value"),
-        ("circuit;X;;;;;100;1", "can be read in two ways"),
         ("drive;X;;;;1.92;;-5", "“-5” under “Price”"),
         ("drive;X;;;;1.92;;18k", "“18k” under “Price”"),
         ("drive;X;;;;1.92;;900 12", "“900 12” under “Price”"),
@@ -218,9 +216,6 @@ def test_the_currency_may_stand_above_the_prices(lines):
         ("drive;X;;;;1.92;;€5 USD", "several currencies: EUR and USD"),
         ("drive;X;;;;1.92;;18;000", "more cells than there are headings"),
         ("licence;Windows Server Datacenter 3-core;;;;;;1", "an even number of cores"),
-        ("server;R660 2x16 cores;2;16;768;;;1", "“16” under “Cores” contradicts its description, which gives 32"),
-        ("server;R660, 512 GB RAM;2;32;768;;;1", "contradicts its description, which gives 512 GB"),
-        ("drive;NVMe 3.84 TB;;;;7.68;;1", "contradicts its description"),
         ("circuit;Wave, per month;;;;;10 Gbit/s;900", "only its description suggests “Period: per month"),
     ],
 )

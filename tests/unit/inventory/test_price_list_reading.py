@@ -179,8 +179,8 @@ def test_a_switch_keeps_the_speed_of_its_ports():
 
     speeds = {product.name: product.size.rate_mbit for product in price_file.product_list.products}
     assert speeds == {"A": 1000, "B": 25_000, "C, 25GbE": 0}
-    assert "suggests “Speed: 1 Gbit/s" in str(price_file.problems[-2])
-    assert "different speeds" in str(price_file.problems[-1])
+    assert "suggests “Speed: 1 Gbit/s" in str(price_file.problems[-1])
+    assert "contradicts “24x 1GbE”" in str(price_file.held_back[0])
 
 
 HEADINGS = "Category;SKU;Description;Cost;VK"
@@ -225,3 +225,31 @@ def test_the_cost_stays_unread_when_the_chosen_column_is_renamed():
 def test_corrections_do_not_reach_another_list():
     tables = price_tables(data("Kind;Name;Cost", "service;Installation;5"), "other.csv")
     assert earlier_corrections(tables, corrected_list()) == NO_CORRECTIONS
+
+
+@pytest.mark.parametrize(
+    ("headings", "cells", "currency"),
+    [
+        ("Price;Currency Code", "100;USD", "USD"),
+        ("Cost;Price;CCY", "80;100;usd", "USD"),
+        ("Cena;Kód měny", "100;Kč", "CZK"),
+        ("Price;Währung", "100;USD", "USD"),
+        ("Price;Price currency", "100;$", "USD"),
+        ("Buy price;Buy currency;Sell price;Sell currency", "80;USD;100;GBP", "GBP"),
+    ],
+)
+def test_a_column_of_currencies_is_read_under_any_heading(headings, cells, currency):
+    price_file = by_command(f"Kind;Capacity;{headings}", f"drive;3.84 TB;{cells}")
+
+    assert (price_file.product_list.products[0].currency, price_file.problems) == (currency, ())
+
+
+@pytest.mark.parametrize(
+    ("headings", "cells", "currency"),
+    [("Cost;Sell price;Vendor currency", "80;100;USD", ""), ("Price CZK;Vendor currency", "100;USD", "CZK")],
+)
+def test_a_column_of_currencies_that_may_be_another_prices_is_named(headings, cells, currency):
+    price_file = by_command(f"Kind;Capacity;{headings}", f"drive;3.84 TB;{cells}")
+
+    assert price_file.product_list.products[0].currency == currency
+    assert "“Vendor currency” holds currencies, but is not read" in str(price_file.problems[0])

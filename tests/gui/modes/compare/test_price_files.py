@@ -6,6 +6,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QFileDialog, QLineEdit
 
+from designer.app.modes.compare.prices.held_back_dialog import HeldBackDialog
 from designer.app.modes.compare.prices.list_row_model import FIELDS, RowField
 from designer.app.modes.compare.prices.price_file_dialog import PriceFileDialog
 from designer.app.services.notices import NoticeSeverity
@@ -120,6 +121,65 @@ def test_corrections_by_keyboard_hold_for_the_next_edition(qtbot, window, ask, w
     server, line = product_list.products
     assert (server.size.key, server.price.once, server.currency) == (("server", 2, 32, 768 * 1024), 18_000, "CZK")
     assert (line.price.once, line.price.yearly, product_list.other_products) == (None, 14_400, ())
+
+
+ACCESSORIES = """Part number,Description,Price,Currency
+I-1,Installation,900,CZK
+M-32,Dell 32GB DIMM,{price},CZK
+"""
+
+
+def amounts(workspace):
+    return [(row.kind, row.estimate) for row in price_rows(workspace.controller.project)]
+
+
+@pytest.mark.every_case
+def test_a_held_back_row_says_so_and_changes_no_estimate(window, ask, workspace):
+    before = amounts(workspace)
+    dialog = ask(ACCESSORIES.format(price=450))
+
+    assert [cell(dialog, row, RowField.NOTE).data() for row in (0, 1)] == ["", "Held back"]
+    assert "Held back: “32GB” under “Capacity” is outside the range" in dialog.current_row.text()
+    dialog.buttons.main.click()
+
+    assert amounts(workspace) == before
+    assert "1 row is held back" in str(window.strip.notice.message)
+
+
+@pytest.mark.slow
+def test_a_row_is_confirmed_by_keyboard_also_for_the_next_edition(qtbot, window, ask, workspace):
+    dialog = ask(ACCESSORIES.format(price=450))
+    statuses = []
+    for _ in range(3):
+        qtbot.keyClick(dialog.confirm, Qt.Key.Key_Space)
+        statuses.append(cell(dialog, 1, RowField.NOTE).data())
+    dialog.buttons.main.click()
+    qtbot.waitUntil(lambda: window.findChild(PriceFileDialog) is None)
+
+    ask(ACCESSORIES.format(price=500)).buttons.main.click()
+
+    assert statuses == ["Confirmed", "Held back", "Confirmed"]
+    assert [row.price.once for row in workspace.controller.project.prices.product_list.products] == [500]
+
+
+@pytest.mark.slow
+def test_a_loaded_row_is_confirmed_on_the_cost_tab_as_one_edit(qtbot, window, ask, workspace):
+    ask(ACCESSORIES.format(price=450)).buttons.main.click()
+    loaded = workspace.controller.project
+    link = window.pages.compare.cost.held_back
+    qtbot.waitUntil(lambda: link.text() == "1 row of the price list is held back…")
+    link.click()
+    dialog = window.findChild(HeldBackDialog)
+    assert not dialog.buttons.main.isEnabled()
+
+    qtbot.keyClick(dialog.rows, Qt.Key.Key_Space)
+    dialog.buttons.main.click()
+
+    product_list = workspace.controller.project.prices.product_list
+    assert ([row.part_number for row in product_list.products], product_list.held_back) == (["M-32"], ())
+    qtbot.waitUntil(link.isHidden)
+    workspace.controller.undo()
+    assert workspace.controller.project == loaded
 
 
 @pytest.mark.slow

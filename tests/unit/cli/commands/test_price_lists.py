@@ -9,6 +9,7 @@ from pypdf import PdfReader
 
 from designer.assets.samples import INVENTORY, PRICE_LIST
 from designer.costs.price_rows import price_rows
+from designer.inventory.price_list.reading import read_price_file
 from designer.model.project_data.company_template import CompanyTemplate
 from designer.persistence.files import load
 from designer.persistence.template_file import save_template
@@ -99,7 +100,7 @@ def test_a_newer_list_keeps_the_markup_and_says_what_changed(run, tmp_path):
 
 @pytest.mark.every_case
 def test_a_switch_and_a_repository_that_the_list_lacks_are_named(run, tmp_path):
-    (tmp_path / "list.csv").write_text("Kind,Ports,Capacity,Price\nswitch,2,,90\nrepository,,1 GiB,50\n", "utf-8")
+    (tmp_path / "list.csv").write_text("Kind,Ports,Capacity,Price\nswitch,512,,90\nrepository,,1 TB,50\n", "utf-8")
     run(*NEW)
     output, _ = update(run, "--price-list", "list.csv", "--backup", "days=14", "--follow")
     assert "a switch with" in output
@@ -148,6 +149,63 @@ def test_unreadable_rows_go_to_standard_error_up_to_a_limit(run, tmp_path):
     assert errors.splitlines()[0].startswith("Row 3 (C) is left out")
     assert errors.splitlines()[20:] == ["5 more rows are left out."]
     assert len(json.loads(output)["price_list"]["problems"]) == 25
+
+
+DRIVES = "Kind,Name,Capacity,Price\nSSD,Data 960,960,400\nSSD,Data 3840,3840,1500\n"
+POOL = ("new", "p.geocluster", "--force", "--nodes", "2+2", "--storage", "s2d-stretch", "--vms", "100")
+
+
+@pytest.mark.every_case
+def test_a_held_back_row_is_named_and_moves_no_total(run, tmp_path):
+    (tmp_path / "list.csv").write_text(DRIVES, encoding="utf-8")
+    run(*POOL, "--price-list", "list.csv")
+    without_row = project(tmp_path)
+    (tmp_path / "list.csv").write_text(DRIVES + "SSD,Boot 120,120,25\n", encoding="utf-8")
+
+    output, errors = run(*POOL, "--price-list", "list.csv")
+
+    assert "Row 4 (Boot 120) is held back: “120” under “Capacity” has no unit, and may be in GB or in TB." in errors
+    assert "1 row is held back" in output
+    assert project(tmp_path).designs == without_row.designs
+    assert price_rows(project(tmp_path)) == price_rows(without_row)
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize("command", ["new", "import", "update"])
+def test_every_command_loads_a_list_of_held_back_rows_and_names_them_all(run, tmp_path, command):
+    write(tmp_path, *[f"server,2 × 16C,S-{number},16,512,9000,,EUR" for number in range(25)])
+    (tmp_path / "vms.csv").write_text("Name,vCPU,Memory GB\na,4,64\n", encoding="utf-8")
+    words = {"new": NEW, "import": ("import", "vms.csv", "-o", "p.geocluster", "--nodes", "2+2")}
+    if command == "update":
+        run(*NEW)
+
+    output, errors = run(
+        *words.get(command, ("update", "p.geocluster", "-o", "p.geocluster")), "--price-list", "list.csv", "--json"
+    )
+
+    assert errors.count("is held back: “16” under “Cores” contradicts its description, which gives 32.") == 25
+    assert len(json.loads(output)["price_list"]["problems"]) == 25
+    assert len(project(tmp_path).prices.product_list.held_back) == 25
+
+
+@pytest.mark.every_case
+def test_a_templates_held_back_rows_are_named(run, tmp_path):
+    product_list = read_price_file(b"Kind,Name,Capacity,Price\narray,Module,32 GB,450", "list.csv").product_list
+    save_template(CompanyTemplate(product_list=product_list), tmp_path / "firm.json")
+
+    assert "Module is held back: “32 GB” under “Capacity” is outside" in run(*NEW, "--template", "firm.json")[1]
+    assert "held back" not in run(*NEW, "--force", "--template", "firm.json", "--price-list", "list.csv")[1]
+
+
+@pytest.mark.every_case
+def test_a_currency_code_converts_the_price(run, tmp_path):
+    run(*NEW, "--exchange-rate", "CZK=25")
+    text = "Kind,CPUs,Cores,Memory,Price,Currency Code\nserver,2,32,768 GB,20000,USD\n"
+    (tmp_path / "list.csv").write_text(text, encoding="utf-8")
+
+    update(run, "--price-list", "list.csv", "--exchange-rate", "USD=1.25", "--follow")
+
+    assert server_price(tmp_path) == 20_000 / 1.25 * 25
 
 
 def test_refusals(run):

@@ -9,15 +9,17 @@ from PySide6.QtCore import QAbstractTableModel, QModelIndex, Qt, Signal
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.services.context import AppContext
 from designer.app.widgets.fact_table import Index
-from designer.base.texts import Decimal, Message, msg, truncated
+from designer.base.texts import Decimal, Message, msg, msg_in, truncated
 from designer.base.units import memory_text, rate_text
 from designer.costs.list_rows import scaled_price
 from designer.drawing.graphics.ink import Face, Role
+from designer.inventory.price_list.doubts import doubt_text
 from designer.inventory.price_list.headings import COLUMN_LABELS, SIZE_COLUMNS
 from designer.inventory.price_list.list_reading import ListReading
 from designer.inventory.price_list.product_kinds import KIND_LABELS
 from designer.inventory.price_list.row_prices import payments_a_year
 from designer.inventory.price_list.row_reading import RowReading
+from designer.inventory.price_list.size_ranges import size_under
 from designer.inventory.price_list.sizes import NEEDED_COLUMNS, states_cpus
 from designer.model.list_corrections import CorrectedRow, ListColumn
 from designer.model.prices import ListedProduct, PriceColumn
@@ -57,7 +59,7 @@ _HEADINGS: dict[Field, Message | str] = {
     RowField.PRODUCT: msg("Product"),
     PriceColumn.ONCE: msg("Client's price"),
     PriceColumn.YEARLY: msg("Per year"),
-    RowField.NOTE: "",
+    RowField.NOTE: msg("Status"),
 }
 
 
@@ -91,8 +93,21 @@ class ListRowModel(QAbstractTableModel):
     def row_at(self, position: int) -> RowReading:
         return self._reading.rows[position]
 
+    def status_texts(self) -> set[str]:
+        """Return the heading of the status column, and the different texts in it."""
+        statuses = {_HEADINGS[RowField.NOTE], *filter(None, map(_status, self._reading.rows))}
+        return set(map(self._context.text, statuses))
+
     def set_ticks(self, positions: Iterable[int], *, is_ticked: bool) -> None:
         self._report(self.row_at(position).correction.evolve(is_unticked=not is_ticked) for position in positions)
+
+    def set_confirmed(self, positions: Iterable[int], *, is_confirmed: bool) -> None:
+        """Confirm the doubtful rows among these, or hold them back again."""
+        rows = filter(None, (self.row_at(position).doubtful for position in positions))
+        products = [row.product.as_confirmed for row in rows]
+        corrections = self._reading.corrections
+        change = corrections.with_confirmed if is_confirmed else corrections.without_confirmed
+        self.corrected.emit(change(products))
 
     def details(self, row: RowReading) -> str:
         """Return the whole description and the cause, for which the table has no room."""
@@ -101,6 +116,12 @@ class ListRowModel(QAbstractTableModel):
             lines.append(self._context.text(msg("Left out: {cause}.", cause=row.cause)))
         elif row.cause is not None:
             lines.append(self._context.text(msg("Offered only under Other cost: {cause}.", cause=row.cause)))
+        elif held := row.doubtful:
+            cause = doubt_text(held.doubt, held.product.size.kind)
+            if row.is_confirmed:
+                lines.append(self._context.text(msg("Confirmed, although {cause}.", cause=cause)))
+            else:
+                lines.append(self._context.text(msg("Held back: {cause}. Correct it, or confirm it.", cause=cause)))
         return "\n".join(lines)
 
     def rowCount(self, parent: Index = QModelIndex()) -> int:  # noqa: B008 - Qt's own default
@@ -161,8 +182,8 @@ class ListRowModel(QAbstractTableModel):
             return self._context.colour(_text_role(row, field))
         if role == _Role.TextAlignmentRole:
             return _alignment(field)
-        if role == _Role.DecorationRole and field is RowField.NOTE and row.cause and not row.correction.is_unticked:
-            return self._warning if row.product is None else self._remark
+        if role == _Role.DecorationRole and field is RowField.NOTE and _status(row):
+            return self._warning if row.product is None or row.is_held_back else self._remark
         if role == _Role.FontRole and _is_proposed(row, field):
             return self._proposed_font
         return None
@@ -172,7 +193,9 @@ class ListRowModel(QAbstractTableModel):
             return _product_text(row)
         if isinstance(field, PriceColumn):
             return self._price_text(row, field)
-        if field is RowField.NOTE or field not in row.cells:
+        if field is RowField.NOTE:
+            return self._context.text(_status(row) or "")
+        if field not in row.cells:
             return ""
         if field in CHOICES:
             return self._context.text(CHOICES[field].get(_stored_text(row, field), row.cells[field].text or "?"))
@@ -191,6 +214,14 @@ class ListRowModel(QAbstractTableModel):
 def _product_text(row: RowReading) -> str:
     cells = row.row
     return cells.description or cells.text(ListColumn.PART_NUMBER) or cells.text(ListColumn.KEY)
+
+
+def _status(row: RowReading) -> Message | None:
+    if row.doubtful:
+        return msg_in("row", "Confirmed") if row.is_confirmed else msg_in("row", "Held back")
+    if row.cause is None or row.correction.is_unticked:
+        return None
+    return msg_in("row", "Left out") if row.product is None else msg("Not for sizing")
 
 
 def _stored_text(row: RowReading, column: ListColumn) -> str:
@@ -213,8 +244,7 @@ def _size_text(row: RowReading, column: ListColumn) -> Message | str:
         return _capacity_text(row, size.capacity_gib)
     if column is ListColumn.SPEED:
         return rate_text(size.rate_mbit) if size.rate_mbit else msg("any")
-    counts = {ListColumn.CPUS: size.sockets, ListColumn.CORES: size.cores, ListColumn.PORTS: size.ports}
-    return str(counts[column])
+    return str(size_under(size, column))
 
 
 def _capacity_text(row: RowReading, gib: int) -> Message:

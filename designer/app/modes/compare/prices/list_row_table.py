@@ -23,7 +23,7 @@ from designer.drawing.graphics.ink import Face
 from designer.inventory.price_list.list_reading import ListReading
 from designer.model.list_corrections import MOST_CELL_LENGTH, ListColumn
 
-_NOTE_WIDTH = 28
+_STATUS_MARGIN = 48
 _MEASURED_ROWS = 200
 _Trigger = QTableView.EditTrigger
 
@@ -48,7 +48,6 @@ class ListRowTable(QTableView):
         head.setHighlightSections(False)
         head.setResizeContentsPrecision(_MEASURED_ROWS)
         head.setSectionResizeMode(FIELDS.index(RowField.PRODUCT), QHeaderView.ResizeMode.Stretch)
-        head.resizeSection(FIELDS.index(RowField.NOTE), _NOTE_WIDTH)
 
     def show_reading(self, reading: ListReading, markup_percent: float) -> None:
         """An answer to a request for quotation has no kinds and sizes."""
@@ -57,14 +56,37 @@ class ListRowTable(QTableView):
             self.setColumnHidden(at, reading.is_answer and isinstance(field, ListColumn))
             if not isinstance(field, RowField):
                 self.resizeColumnToContents(at)
+        # Qt measures only the first rows, and a status may stand far below them.
+        self.setColumnWidth(FIELDS.index(RowField.NOTE), self._status_width())
+
+    def go_to_held_back(self) -> None:
+        """Make the next held-back row the current one, and start again at the top after the last."""
+        count = self.rows.rowCount()
+        for step in range(1, count + 1):
+            position = (self.currentIndex().row() + step) % count
+            if self.rows.row_at(position).is_held_back:
+                self.setCurrentIndex(self.rows.index(position, 0))
+                return
+
+    def toggle_confirmation(self) -> None:
+        """Confirm the selected rows or, if the current one is confirmed, hold them back again."""
+        is_confirmed = self.rows.row_at(self.currentIndex().row()).is_confirmed
+        self.rows.set_confirmed(self._selected_positions(), is_confirmed=not is_confirmed)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         current = self.currentIndex()
         if event.key() != Qt.Key.Key_Space or not current.isValid():
             super().keyPressEvent(event)
             return
-        positions = {current.row(), *(index.row() for index in self.selectedIndexes())}
-        self.rows.set_ticks(positions, is_ticked=self.rows.row_at(current.row()).correction.is_unticked)
+        is_unticked = self.rows.row_at(current.row()).correction.is_unticked
+        self.rows.set_ticks(self._selected_positions(), is_ticked=is_unticked)
+
+    def _selected_positions(self) -> set[int]:
+        return {self.currentIndex().row(), *(index.row() for index in self.selectedIndexes())}
+
+    def _status_width(self) -> int:
+        widths = map(self.fontMetrics().horizontalAdvance, self.rows.status_texts())
+        return max(widths, default=0) + _STATUS_MARGIN
 
     def _edit_clicked(self, index: Index) -> None:
         if index.flags() & Qt.ItemFlag.ItemIsEditable and len(self.selectedIndexes()) == 1:

@@ -2,12 +2,11 @@
 
 from dataclasses import replace
 
-from PySide6.QtCore import Qt
 from PySide6.QtGui import QShowEvent
-from PySide6.QtWidgets import QWidget
+from PySide6.QtWidgets import QCheckBox, QWidget
 
 from designer.app.document.document_controller import DocumentController
-from designer.app.layouts import STRETCH, aligned, column, form, grows, row
+from designer.app.layouts import STRETCH, column, form, grows, row
 from designer.app.modes.compare.prices.list_columns import ListColumns
 from designer.app.modes.compare.prices.list_fields import ListFields, align_fields, foreign_currencies
 from designer.app.modes.compare.prices.list_row_table import ListRowTable
@@ -15,8 +14,8 @@ from designer.app.modes.compare.prices.reading_texts import contents_text, price
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.choice_box import ChoiceBox, set_choices
-from designer.app.widgets.dialog import ButtonBox, Dialog
-from designer.app.widgets.parts import PADDING, compact_label, show_or_hide
+from designer.app.widgets.dialog import ButtonBox, Dialog, assign_mnemonics
+from designer.app.widgets.parts import PADDING, compact_label, push_button, show_or_hide
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, sentences
 from designer.drawing.graphics.ink import Role
@@ -58,20 +57,26 @@ class PriceFileDialog(Dialog):
         self.contents = compact_label(context)
         self.table = ListRowTable(context, reading)
         self.current_row = compact_label(context, Role.DIM)
+        self.next_held_back = push_button(context, msg("Next held-back row"), self.table.go_to_held_back)
+        self.confirm = QCheckBox(context.text(msg("Confirm this row")))
         self.currency = self._currency_box()
         self.fields = ListFields(context)
         self.error_label = compact_label(context, Role.FAILED)
         self.buttons = ButtonBox(self, context, msg("Load"), self._load)
         self._lay_out()
+        self.next_held_back.hide()
+        self.confirm.hide()
 
         self.columns.corrected.connect(self._correct)
         self.table.rows.corrected.connect(self._correct)
         self.table.selectionModel().currentChanged.connect(self._show_current_row)
+        self.confirm.clicked.connect(self.table.toggle_confirmation)
         self.currency.activated.connect(self._choose_currency)
         earlier = controller.project.prices.product_list or ProductList()
         self.fields.show_terms(earlier.markup_percent, (), ())
         self.fields.markup.textChanged.connect(self._show_rows)
         self._show_reading()
+        self.table.go_to_held_back()
         self.fields.markup.setFocus()
 
     def showEvent(self, event: QShowEvent) -> None:
@@ -90,7 +95,7 @@ class PriceFileDialog(Dialog):
         align_fields(currency)
         self.fields.setFixedWidth(_FIELDS_WIDTH)
         terms = column(currency, self.fields, STRETCH, spacing=6)
-        buttons = aligned(self.buttons, Qt.AlignmentFlag.AlignRight)
+        buttons = row(self.next_held_back, self.confirm, STRETCH, self.buttons, spacing=PADDING)
         ending = column(self.current_row, STRETCH, self.error_label, buttons, spacing=6)
         foot = row(terms, grows(ending), spacing=2 * PADDING)
         self.setLayout(column(self.advice, self.columns, self.contents, grows(self.table), foot, margins=16, spacing=8))
@@ -115,6 +120,7 @@ class PriceFileDialog(Dialog):
         self.advice.setStyleSheet(f"color: #{self._context.ink[Role.TEXT if reading.has_price else Role.PENDING]};")
         self.columns.show_reading(reading)
         self.contents.setText(text(contents_text(project, reading, self._file)))
+        self._offer_confirming()
         self._show_rows()
         self._show_rates(project)
         self.error_label.hide()
@@ -130,7 +136,18 @@ class PriceFileDialog(Dialog):
 
     def _show_current_row(self) -> None:
         current, rows = self.table.currentIndex(), self.table.rows
-        self.current_row.setText(rows.details(rows.row_at(current.row())) if current.isValid() else "")
+        reading = rows.row_at(current.row()) if current.isValid() else None
+        self.current_row.setText(rows.details(reading) if reading else "")
+        self.confirm.setEnabled(reading is not None and reading.doubtful is not None)
+        self.confirm.setChecked(reading is not None and reading.is_confirmed)
+
+    def _offer_confirming(self) -> None:
+        """Show the buttons once a row is in doubt. They then stay, so that none vanishes under the focus."""
+        self.next_held_back.setEnabled(any(row.is_held_back for row in self._reading.rows))
+        if self.confirm.isHidden() and any(row.doubtful for row in self._reading.rows):
+            self.next_held_back.show()
+            self.confirm.show()
+            assign_mnemonics(self)
 
     def _show_rates(self, project: Project) -> None:
         """A foreign price is converted by way of the euro, which needs the rate of the project's currency too."""

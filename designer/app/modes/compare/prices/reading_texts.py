@@ -3,10 +3,10 @@
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.inventory.price_list.list_reading import ListReading
 from designer.inventory.price_list.price_file import PriceFile, Quotation
-from designer.inventory.price_list.reading import quoted_heading, unclear_text
+from designer.inventory.price_list.reading import quoted_heading, unclear_text, unread_currency_texts
 from designer.model.prices import ProductList
 from designer.model.project import Project
-from designer.revision.price_lists import other_rows_text
+from designer.revision.price_lists import held_back_text, other_rows_text
 from designer.revision.quoted_prices import matched_quotation
 
 
@@ -31,6 +31,7 @@ def contents_text(project: Project, reading: ListReading, price_file: PriceFile 
     ticked = [row for row in reading.rows if not row.correction.is_unticked]
     if left_out_count := sum(row.product is None and row.cause is not None for row in ticked):
         parts.append(msg_n("{n} marked row is left out.", "{n} marked rows are left out.", left_out_count))
+    parts += unread_currency_texts(reading)
     if ticked and not any(row.row.description for row in ticked) and not reading.is_answer:
         parts.append(msg("No column is read as the name or the description."))
     if unread_count := len(reading.sheets) - len(reading.read_sheets):
@@ -60,4 +61,4 @@ def _list_text(project: Project, product_list: ProductList) -> Message:
     )
     earlier = project.prices.product_list
     replacing = msg("The list replaces {name}; typed prices stay.", name=earlier.name) if earlier else None
-    return sentences(found, other_rows_text(product_list), replacing)
+    return sentences(found, other_rows_text(product_list), held_back_text(product_list), replacing)

@@ -13,6 +13,7 @@ from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import column, container, grows, row, scroll_area, stack
 from designer.app.modes.chart_view import ChartView
+from designer.app.modes.compare.prices.held_back_dialog import HeldBackDialog
 from designer.app.modes.compare.prices.price_table import PriceTable
 from designer.app.modes.compare.prices.terms_popup import TermsPopup
 from designer.app.modes.compare.prices.totals_row import TotalsRow
@@ -20,7 +21,7 @@ from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.lazy_refresh import LazyRefresh
-from designer.app.widgets.parts import PADDING, UNIT, EmptyState, link_button, push_button, separator
+from designer.app.widgets.parts import PADDING, UNIT, EmptyState, link_button, push_button, separator, show_or_hide
 from designer.base.errors import DesignerError
 from designer.base.texts import Message, msg, msg_n
 from designer.costs.pricing import cost_terms
@@ -29,6 +30,7 @@ from designer.drawing.charts.cost_bars import amount_bars
 from designer.drawing.graphics.ink import Role
 from designer.editing.commands.prices import ConfirmPrices
 from designer.editing.undo.command import Command
+from designer.model.prices import ProductList
 from designer.model.project_data.currency import RATES_CURRENCY
 from designer.model.project_data.part_kinds import named_cost_place
 
@@ -99,9 +101,10 @@ class CostPanel(QWidget):
         self.confirm = link_button(context, msg("Confirm price"), lambda: self._confirm(only_current=True))
         self.confirm_all = link_button(context, msg("Confirm all"), lambda: self._confirm(only_current=False))
         self.ask_rate = link_button(context, msg("Exchange rate…"), self._open_terms)
+        self.held_back = link_button(context, msg("Held-back rows"), self._show_held_back)
         self.message = ElidedLabel()
         self.message.setFont(interface_font(9.0))
-        links = (self.add_cost, self.delete_cost, self.confirm, self.confirm_all, self.ask_rate)
+        links = (self.add_cost, self.delete_cost, self.confirm, self.confirm_all, self.ask_rate, self.held_back)
         return container(row(*links, grows(self.message), margins=(7, 2 * UNIT), spacing=PADDING))
 
     def _connect(self) -> None:
@@ -139,8 +142,18 @@ class CostPanel(QWidget):
         for widget in (self._bars_area, self.totals):
             widget.setVisible(has_parts)
         self.ask_rate.setVisible(needs_exchange_rate(project))
+        self._offer_held_back(project.prices.product_list or ProductList())
         self._offer_links()
         self._show_message("")
+
+    def _offer_held_back(self, product_list: ProductList) -> None:
+        count = len(product_list.held_back)
+        text = msg_n("{n} row of the price list is held back…", "{n} rows of the price list are held back…", count)
+        show_or_hide(self.held_back, self._context.text(text) if count else "")
+
+    def _show_held_back(self) -> None:
+        self.table.commit_pending()
+        HeldBackDialog(self._controller, self._context, self).open_once()
 
     def _offer_links(self) -> None:
         current = self.table.current_row
