@@ -167,7 +167,7 @@ def test_a_loaded_row_is_confirmed_on_the_cost_tab_as_one_edit(qtbot, window, as
     ask(ACCESSORIES.format(price=450)).buttons.main.click()
     loaded = workspace.controller.project
     link = window.pages.compare.cost.held_back
-    qtbot.waitUntil(lambda: link.text() == "1 row of the price list is held back…")
+    qtbot.waitUntil(lambda: link.text() == "1 held-back row…")
     link.click()
     dialog = window.findChild(HeldBackDialog)
     assert not dialog.buttons.main.isEnabled()

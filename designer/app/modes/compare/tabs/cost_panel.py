@@ -148,7 +148,7 @@ class CostPanel(QWidget):
 
     def _offer_held_back(self, product_list: ProductList) -> None:
         count = len(product_list.held_back)
-        text = msg_n("{n} row of the price list is held back…", "{n} rows of the price list are held back…", count)
+        text = msg_n("{n} held-back row…", "{n} held-back rows…", count)
         show_or_hide(self.held_back, self._context.text(text) if count else "")
 
     def _show_held_back(self) -> None:
