@@ -20,7 +20,7 @@ def currency_column(sheet: PriceSheet, columns: Mapping[ListColumn, ListHeading]
     if any(price.currency for price in prices) or currencies_in_title(sheet.title):
         return None
     own_words = {word for price in prices for word in words_of(price.text).words}
-    other_words = set()
+    other_words: set[str] = set()
     for position in sheet.positions_with_numbers - {price.position for price in prices}:
         if position < len(sheet.headings) and names_price(sheet.headings[position]):
             other_words.update(words_of(sheet.headings[position]).words)
