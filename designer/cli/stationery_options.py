@@ -22,6 +22,8 @@ class StationeryUpdate:
     project: Project
     lines: tuple[Message, ...] = ()
     warnings: tuple[Message, ...] = ()
+    differences: tuple[Message, ...] = ()
+    """How the files differ from what a viewer shows, for standard error."""
 
     @property
     def report(self) -> tuple[Message, ...]:
@@ -46,6 +48,7 @@ def update_stationery(project: Project, arguments: Namespace) -> StationeryUpdat
     files: dict[str, FirmPdf | None] = {}
     lines: list[Message] = []
     warnings: list[Message] = []
+    differences: list[Message] = []
     for part, name in names.items():
         files[part] = None
         if name != _NONE:
@@ -53,6 +56,8 @@ def update_stationery(project: Project, arguments: Namespace) -> StationeryUpdat
             chosen = choose_pdf(part, Path(name))
             files[part] = chosen.stored
             warnings += chosen.notices
+            if chosen.difference_warning is not None:
+                differences.append(chosen.difference_warning)
         lines.append(_line(part, name, files[part]))
 
     template = project.document.template
@@ -60,7 +65,7 @@ def update_stationery(project: Project, arguments: Namespace) -> StationeryUpdat
     project = project.evolve(document=project.document.evolve(template=template))
     if any(files.values()):
         check_can_be_reopened(project)
-    return StationeryUpdate(project, tuple(lines), (*warnings, *size_warnings(template)))
+    return StationeryUpdate(project, tuple(lines), (*warnings, *size_warnings(template)), tuple(differences))
 
 
 def _line(part: StationeryPart, name: str, stored: FirmPdf | None) -> Message:

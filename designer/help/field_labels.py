@@ -215,6 +215,8 @@ _LABELS: dict[str, Message] = {
     "letterhead": msg("PDF letterhead"),
     "closing_pages": msg("PDF closing pages"),
     "pdf": msg("PDF file"),
+    "differences": msg("Differences"),
+    "page": msg("Page"),
     "title_percent": msg("Position of the title"),
     "top_mm": msg("Top margin"),
     "bottom_mm": msg("Bottom margin"),

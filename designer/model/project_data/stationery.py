@@ -27,10 +27,28 @@ class StationeryPart(StrEnum):
     CLOSING_PAGES = "closing_pages"
 
 
+class DifferenceKind(StrEnum):
+    """How a printed page can differ from what a viewer shows of the chosen file."""
+
+    HIDDEN_LAYER = "hidden-layer"
+    CROPPED_CONTENT = "cropped-content"
+    COVERED_CONTENT = "covered-content"
+    MISSING_ANNOTATION = "missing-annotation"
+    OTHER = "other"
+
+
+class Difference(Frozen):
+    """A kind of difference, and the first page of the file that has it."""
+
+    kind: DifferenceKind
+    page: int = Field(ge=1)
+
+
 class FirmPdf(Frozen):
-    """A PDF file in Base64."""
+    """A PDF file in Base64. ``differences`` is None for one that was stored before format 15, unchecked."""
 
     pdf: str = Field(pattern=_PDF, repr=False)
+    differences: tuple[Difference, ...] | None = None
 
     @property
     def file(self) -> bytes:

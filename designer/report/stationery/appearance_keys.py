@@ -34,3 +34,5 @@ APPEARANCE_KEYS = frozenset(
 KEYS_OF_NAME_TABLES = frozenset({"/CharProcs", "/Colorants"})
 """The dictionaries under these have the names of glyphs or inks as their keys."""
 RESOURCE_KINDS = ("/ExtGState", "/ColorSpace", "/Pattern", "/Shading", "/XObject", "/Font", "/Properties")
+DEFAULT_COLOUR_SPACES = frozenset({b"/DefaultGray", b"/DefaultRGB", b"/DefaultCMYK"})
+"""These resources apply although no instruction names them."""

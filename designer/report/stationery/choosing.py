@@ -16,6 +16,8 @@ from designer.model.project_data.stationery import (
 from designer.persistence.files import read_bytes, shown_name
 from designer.report.paper import MILLIMETRE
 from designer.report.stationery import refusals
+from designer.report.stationery.comparing import differences
+from designer.report.stationery.cropping import without_cropped_content
 from designer.report.stationery.embedding import redrawn
 from designer.report.stationery.measuring import free_margins, title_percent
 from designer.report.stationery.reading import read_pages
@@ -30,32 +32,43 @@ class ChosenPdf:
 
     stored: FirmPdf
     notices: tuple[Message, ...] = ()
+    difference_warning: Message | None = None
+    """Says how the pages differ from what a viewer shows. The window then refuses the file, and a command warns."""
 
 
 def choose_pdf(part: StationeryPart, path: Path) -> ChosenPdf:
     """Raises a ``DesignerError`` that says why the file cannot serve."""
     name = shown_name(path)
     data = read_bytes(path, name, MAX_STATIONERY_BYTES, lambda _name: stationery_too_large())
-    pages = read_pages(data, name, checks_streams=True)
-    if part is StationeryPart.CLOSING_PAGES:
-        return ChosenPdf(FirmPdf(pdf=_base64(redrawn(pages))))
-
-    first = pages[0]
-    if not _LEAST_WIDTH <= first.width <= first.height <= _MOST_HEIGHT:
-        raise refusals.not_portrait(name)
-    file = redrawn([first])
+    is_one_page = part is not StationeryPart.CLOSING_PAGES
+    sources = read_pages(data, name, checks_streams=True, can_serve=_is_portrait if is_one_page else None)
     notices = []
-    if len(pages) > 1:
-        notices.append(msg("Only the first page of {name} is used.", name=name))
+    if is_one_page:
+        if not _is_portrait(*sources[0].frame.size):
+            raise refusals.not_portrait(name)
+        if len(sources) > 1:
+            notices.append(msg("Only the first page of {name} is used.", name=name))
+        sources = sources[:1]
+
+    pages = [without_cropped_content(source.whole()) for source in sources]
+    found = differences(sources, pages, data)
+    warning = refusals.differs_from_viewer(name, found) if found else None
+    file = redrawn(pages)
+    pdf = base64.b64encode(file).decode()
+    if part is StationeryPart.CLOSING_PAGES:
+        return ChosenPdf(FirmPdf(pdf=pdf, differences=found), (), warning)
     if part is StationeryPart.COVER:
-        return ChosenPdf(FirmCover(pdf=_base64(file), title_percent=title_percent(file)), tuple(notices))
+        cover = FirmCover(pdf=pdf, differences=found, title_percent=title_percent(file))
+        return ChosenPdf(cover, tuple(notices), warning)
 
     margins = free_margins(file)
     if not margins.is_clear:
         notices.append(msg("The text will be printed over a part of {name} that the margins cannot hold.", name=name))
-    letterhead = Letterhead(pdf=_base64(file), top_mm=margins.top, bottom_mm=margins.bottom, side_mm=margins.side)
-    return ChosenPdf(letterhead, tuple(notices))
+    letterhead = Letterhead(
+        pdf=pdf, differences=found, top_mm=margins.top, bottom_mm=margins.bottom, side_mm=margins.side
+    )
+    return ChosenPdf(letterhead, tuple(notices), warning)
 
 
-def _base64(file: bytes) -> str:
-    return base64.b64encode(file).decode()
+def _is_portrait(width: float, height: float) -> bool:
+    return _LEAST_WIDTH <= width <= height <= _MOST_HEIGHT

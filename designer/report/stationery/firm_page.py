@@ -1,5 +1,7 @@
 """A page of the firm's as plain PDF values, which belong to no file, and its place on a sheet."""
 
+import zlib
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from designer.base.record import record
@@ -11,10 +13,60 @@ class PdfObject:
 
     value: "PdfValue"
     data: bytes | None = None
+    instructions: bytes | None = None
+    """The unpacked data of a form."""
 
 
 PdfValue = bytes | list["PdfValue"] | dict[bytes, "PdfValue"] | PdfObject
 """Names, numbers and strings are ``bytes``, spelled as in a file."""
+Matrix = tuple[float, float, float, float, float, float]
+IDENTITY: Matrix = (1, 0, 0, 1, 0, 0)
+
+
+@record
+class Box:
+    """A rectangle with upright sides, in a page's coordinates."""
+
+    left: float
+    bottom: float
+    right: float
+    top: float
+
+    @classmethod
+    def between(cls, corners: Sequence[float]) -> "Box":
+        """Return the least box around points whose x and y alternate, as in a PDF's rectangle."""
+        across, upward = corners[::2], corners[1::2]
+        return cls(min(across), min(upward), max(across), max(upward))
+
+    @property
+    def sides(self) -> tuple[float, float, float, float]:
+        return self.left, self.bottom, self.right, self.top
+
+    @property
+    def width(self) -> float:
+        return self.right - self.left
+
+    @property
+    def height(self) -> float:
+        return self.top - self.bottom
+
+    def within(self, other: "Box") -> "Box":
+        """Return the common part. If there is none, its width or height is negative."""
+        left, bottom = max(self.left, other.left), max(self.bottom, other.bottom)
+        return Box(left, bottom, min(self.right, other.right), min(self.top, other.top))
+
+    def touches(self, other: "Box") -> bool:
+        common = self.within(other)
+        return common.width >= 0 and common.height >= 0
+
+    def transformed(self, matrix: Matrix) -> "Box":
+        """Return the least box around the transformed corners."""
+        a, b, c, d, e, f = matrix
+        corners: list[float] = []
+        for x in (self.left, self.right):
+            for y in (self.bottom, self.top):
+                corners += (a * x + c * y + e, b * x + d * y + f)
+        return Box.between(corners)
 
 
 @record
@@ -42,3 +94,27 @@ class FirmPage:
         """Fit the whole page to a sheet of this size, without distorting it."""
         scale = min(width / self.width, height / self.height)
         return PageFit(scale, side=(width - scale * self.width) / 2, edge=(height - scale * self.height) / 2)
+
+
+def new_form(instructions: bytes, resources: PdfValue, box: Box, matrix: Matrix = IDENTITY) -> PdfObject:
+    """Return a form XObject, which draws what is inside ``box``."""
+    entries: dict[bytes, PdfValue] = {
+        b"/Type": b"/XObject",
+        b"/Subtype": b"/Form",
+        b"/BBox": [b"%.4f" % number for number in box.sides],
+        b"/Matrix": [b"%.4f" % number for number in matrix],
+        b"/Resources": resources,
+        b"/Filter": b"/FlateDecode",
+    }
+    return PdfObject(entries, zlib.compress(instructions), instructions)
+
+
+def stacked(pages: Sequence[FirmPage]) -> FirmPage:
+    """Return a page that draws these, which have one size, over each other."""
+    first = pages[0]
+    if len(pages) == 1:
+        return first
+    forms: dict[bytes, PdfValue] = {b"/Page%d" % number: page.form for number, page in enumerate(pages)}
+    instructions = b"\n".join(b"%b Do" % name for name in forms)
+    form = new_form(instructions, {b"/XObject": forms}, Box(0, 0, first.width, first.height))
+    return FirmPage(form, first.width, first.height)

@@ -3,6 +3,7 @@
 import base64
 from dataclasses import replace
 from functools import lru_cache
+from typing import TYPE_CHECKING
 
 from designer.base.texts import Message, msg
 from designer.help.field_labels import field_label
@@ -12,6 +13,9 @@ from designer.report.paper import MILLIMETRE, Sheet, sheets_of
 from designer.report.stationery import refusals
 from designer.report.stationery.embedding import redrawn
 from designer.report.stationery.firm_page import FirmPage
+
+if TYPE_CHECKING:
+    from designer.report.stationery.reading import SourcePage
 
 _ABOVE_HEAD, _BELOW_HEAD = 15.0, 18.0
 """The room for a running header of two lines, and from its baseline to the text, in points."""
@@ -62,6 +66,17 @@ def size_warnings(template: Template) -> list[Message]:
     return warnings
 
 
+def difference_warnings(template: Template) -> list[Message]:
+    """Say of each part how it differs from what a viewer shows of its file."""
+    warnings: list[Message] = []
+    for part, stored in template.stationery.files.items():
+        if stored.differences is None:
+            warnings += _warnings_of_unchecked(stored.pdf, part)
+        elif stored.differences:
+            warnings.append(refusals.differs_from_viewer(_name_of(part), stored.differences))
+    return warnings
+
+
 def stationery_text(template: Template, part: StationeryPart) -> str:
     """Return the text on the pages of a part that the firm has given. Raises ``ReportFailed`` for a damaged one."""
     from designer.report.stationery.measuring import text_of  # noqa: PLC0415 - only stationery needs PDFium
@@ -76,12 +91,35 @@ def _has_size_of(page: FirmPage, portrait: Sheet) -> bool:
 
 @lru_cache(maxsize=len(StationeryPart))
 def _pages_of(stored: str, part: StationeryPart) -> tuple[FirmPage, ...]:
+    return tuple(source.whole() for source in _read(stored, part))
+
+
+@lru_cache(maxsize=len(StationeryPart))
+def _warnings_of_unchecked(stored: str, part: StationeryPart) -> tuple[Message, ...]:
+    """Check a file that was stored without a comparison. The copy no longer says whether its layers were hidden."""
+    from designer.report.stationery.comparing import differences  # noqa: PLC0415 - only older stationery needs PDFium
+    from designer.report.stationery.copying import Layers  # noqa: PLC0415 - only stationery needs pypdf
+
+    sources = _read(stored, part)
+    warnings = []
+    if found := differences(sources, _pages_of(stored, part), None):
+        warnings.append(refusals.differs_from_viewer(_name_of(part), found))
+    if any(source.layers == Layers.ANY for source in sources):
+        warnings.append(refusals.unchecked_layers(_name_of(part)))
+    return tuple(warnings)
+
+
+@lru_cache(maxsize=len(StationeryPart))
+def _read(stored: str, part: StationeryPart) -> tuple["SourcePage", ...]:
     """A project can be edited by hand, so the stored file is read with the same care as a chosen one."""
     from designer.report.stationery.reading import read_pages  # noqa: PLC0415 - only stationery needs pypdf
 
-    name = msg("“{part}” of the template", part=field_label(part))
     try:
         file = base64.b64decode(stored)
     except ValueError as error:
-        raise refusals.damaged(name) from error
-    return read_pages(file, name)
+        raise refusals.damaged(_name_of(part)) from error
+    return read_pages(file, _name_of(part))
+
+
+def _name_of(part: StationeryPart) -> Message:
+    return msg("“{part}” of the template", part=field_label(part))

@@ -1,236 +1,145 @@
-"""Copy the appearance of a PDF's pages, and nothing else, with pypdf.
+"""Read what a viewer shows of a PDF's pages, and nothing else.
 
-Merging pages would bring along their comments, scripts and attached files. So each page becomes a *form XObject*: its
-drawing instructions, with the fonts and pictures that these name. Of every dictionary on the way, only the
-``APPEARANCE_KEYS`` are copied. A picture that only another page shows stays behind too.
+Merging pages would bring along their closed notes, scripts and attached files. So each page becomes a *form XObject*:
+its drawing instructions, with the fonts and pictures that these name. Its visible annotations are drawn over that.
 """
 
-import io
-import logging
-import re
-import zlib
-from typing import Any
+from collections.abc import Callable
+from contextlib import suppress
 
-from PIL.Image import DecompressionBombError
-from pypdf import PageObject, PdfReader
-from pypdf.errors import DependencyError, PyPdfError
-from pypdf.generic import ArrayObject, DictionaryObject, IndirectObject, NameObject, StreamObject
-
+from designer.base.record import record
 from designer.base.texts import Message
-from designer.report.images import MAX_PIXELS
 from designer.report.stationery import refusals
-from designer.report.stationery.appearance_keys import APPEARANCE_KEYS, KEYS_OF_NAME_TABLES, RESOURCE_KINDS
-from designer.report.stationery.firm_page import FirmPage, PdfObject, PdfValue
-from designer.report.stationery.streams import JPEG, checked_size, filters_of, packed_data, without_metadata
+from designer.report.stationery.annotations import Annotation, copy_annotations
+from designer.report.stationery.copying import Copier, Drawing, Layers, TooComplex
+from designer.report.stationery.firm_page import Box, FirmPage, Matrix, PdfValue, new_form, stacked
+from designer.report.stationery.layers import has_layers_turned_off
+from designer.report.stationery.objects import Dictionary, Encrypted, Malformed, PdfFile
 
-_MOST_INSTRUCTION_BYTES = 16 << 20
-_MOST_UNPACKED_BYTES = 400 << 20
-_MOST_VALUES = 300_000
+SizeCheck = Callable[[float, float], bool]
+"""Says whether a page of this width and height can serve."""
 _LEAST_PAGE, _MOST_PAGE = 72, 14_400
 """The range of a page's width and height, in points."""
-_DAMAGE = (
-    *(PyPdfError, DependencyError, DecompressionBombError, zlib.error, OSError, SyntaxError),
-    *(ArithmeticError, AssertionError, AttributeError, LookupError, RuntimeError, TypeError, ValueError),
-)
-"""Besides their own errors, the readers raise whatever a wrong value in the file leads to."""
-_NAME = re.compile(rb"/[^\s\0/\[\]()<>{}%]+")
-_ESCAPE = re.compile(rb"#([0-9A-Fa-f]{2})")
-
-# pypdf logs each oddity that it overlooks. What matters of them is refused here.
-logging.getLogger("pypdf").setLevel(logging.CRITICAL)
 
 
-def read_pages(data: bytes, name: Message | str, *, checks_streams: bool = False) -> tuple[FirmPage, ...]:
-    """Raises ``ReportFailed``. ``checks_streams`` also unpacks the fonts and pictures, to see that they are whole."""
-    try:
-        reader = _opened(data, name)
-        copier = _Copier(name, checks_streams=checks_streams)
-        return tuple(copier.page(page) for page in reader.pages)
-    except _DAMAGE as error:
-        raise refusals.damaged(name) from error
+@record
+class Frame:
+    """The part of a page that is printed, and the degrees by which a viewer turns it clockwise."""
 
+    box: Box
+    rotation: float
 
-def _opened(data: bytes, name: Message | str) -> PdfReader:
-    # Readers search a file without these marks from end to end, which takes long.
-    if b"%PDF-" not in data[:1024] or b"%%EOF" not in data[-4096:]:
-        raise refusals.damaged(name)
-    try:
-        reader = PdfReader(io.BytesIO(data))
-    except _DAMAGE as error:
-        if b"/Encrypt" in data:  # pypdf tries to decrypt at once, and may lack the cipher
-            raise refusals.encrypted(name) from error
-        raise
-    if reader.is_encrypted:
-        raise refusals.encrypted(name)
-    catalogue: Any = reader.root_object
-    if catalogue["/Pages"]["/Count"] > refusals.MOST_PAGES or len(reader.pages) > refusals.MOST_PAGES:
-        raise refusals.too_many_pages(name)
-    if not reader.pages:
-        raise refusals.damaged(name)
-    layers = _entry(_entry(catalogue, "/OCProperties"), "/D")
-    if _entry(layers, "/OFF") or _entry(layers, "/BaseState") == "/OFF":
-        raise refusals.hidden_layers(name)
-    return reader
+    @property
+    def size(self) -> tuple[float, float]:
+        if self.rotation in {90, 270}:
+            return self.box.height, self.box.width
+        return self.box.width, self.box.height
 
-
-class _Copier:
-    """Copies the pages of one file. What several pages use is copied once."""
-
-    def __init__(self, name: Message | str, *, checks_streams: bool) -> None:
-        self._name = name
-        self._checks_streams = checks_streams
-        self._copies: dict[int, PdfObject] = {}
-        self._value_count = 0
-        self._instruction_bytes = 0
-        self._unpacked_bytes = 0
-
-    def page(self, page: PageObject) -> FirmPage:
-        left, bottom, right, top = box = _visible_box(page)
-        width, height = right - left, top - bottom
-        if not _LEAST_PAGE <= min(width, height) <= max(width, height) <= _MOST_PAGE:
-            raise refusals.damaged(self._name)
-        # A viewer turns the page clockwise by its /Rotate. These matrices do that, and move its corner to the origin.
-        matrices = {
+    @property
+    def matrix(self) -> Matrix:
+        """It turns the page as a viewer does, and moves the frame's corner to the origin."""
+        left, bottom, right, top = self.box.sides
+        matrices: dict[float, Matrix] = {
             0: (1, 0, 0, 1, -left, -bottom),
             90: (0, -1, 1, 0, -bottom, right),
             180: (-1, 0, 0, -1, right, top),
             270: (0, 1, -1, 0, top, -left),
         }
-        rotation = page.rotation % 360
-        if rotation in {90, 270}:
-            width, height = height, width
+        return matrices[self.rotation]
 
-        streams = _content_streams(page)
-        instructions = self._instructions(streams)
-        entries: dict[bytes, PdfValue] = {
-            b"/Type": b"/XObject",
-            b"/Subtype": b"/Form",
-            b"/BBox": [b"%.4f" % number for number in box],
-            b"/Matrix": [b"%.4f" % number for number in matrices[rotation]],
-            b"/Resources": self._resources(_entry(page, "/Resources"), instructions),
-            b"/Filter": b"/FlateDecode",
-        }
-        return FirmPage(PdfObject(entries, zlib.compress(instructions)), width, height)
-
-    def _instructions(self, streams: list[StreamObject]) -> bytes:
-        for stream in streams:
-            self._instruction_bytes += checked_size(stream, _MOST_INSTRUCTION_BYTES)
-            if self._instruction_bytes > _MOST_INSTRUCTION_BYTES:
-                raise refusals.too_complex(self._name)
-        return b"\n".join(stream.get_data() for stream in streams)
-
-    def _resources(self, resources: DictionaryObject, instructions: bytes) -> PdfValue:
-        """Copy the resources that the instructions name."""
-        used_names = {_unescaped(name) for name in set(_NAME.findall(instructions))}
-        copy: dict[bytes, PdfValue] = {}
-        for kind in RESOURCE_KINDS:
-            used: dict[bytes, PdfValue] = {}
-            for name, resource in _entry(resources, kind).items():
-                if _unescaped(_spelled(name)) in used_names:
-                    used[_spelled(name)] = self._copy(resource, resources)
-            if used:
-                copy[kind.encode()] = used
-        return copy
-
-    def _copy(self, value: Any, resources: DictionaryObject) -> PdfValue:  # noqa: ANN401 - any of pypdf's values
-        """``resources`` are those of the page or form that uses the value, for a form without its own."""
-        self._value_count += 1
-        if self._value_count > _MOST_VALUES:
-            raise refusals.too_complex(self._name)
-        if isinstance(value, IndirectObject):
-            return self._shared_copy(value, resources)
-        if isinstance(value, DictionaryObject):
-            return self._dictionary(value, resources)
-        if isinstance(value, ArrayObject):
-            return [self._copy(item, resources) for item in value]
-        return _spelled(value)
-
-    def _shared_copy(self, reference: IndirectObject, resources: DictionaryObject) -> PdfObject:
-        if reference.idnum not in self._copies:
-            value = reference.get_object()
-            if value is None:
-                raise refusals.damaged(self._name)
-            if isinstance(value, StreamObject):
-                self._copies[reference.idnum] = self._stream(value, resources)
-            else:
-                self._copies[reference.idnum] = PdfObject(self._copy(value, resources))
-        return self._copies[reference.idnum]
-
-    def _dictionary(self, source: DictionaryObject, resources: DictionaryObject) -> dict[bytes, PdfValue]:
-        copy: dict[bytes, PdfValue] = {}
-        for key, value in source.items():
-            if key in KEYS_OF_NAME_TABLES:
-                table = _entry(source, key)
-                copy[_spelled(key)] = {_spelled(name): self._copy(item, resources) for name, item in table.items()}
-            elif key in APPEARANCE_KEYS:
-                copy[_spelled(key)] = self._copy(value, resources)
-        if streams := _instruction_streams(source):
-            own_resources = _entry(source, "/Resources") or resources
-            copy[b"/Resources"] = self._resources(own_resources, self._instructions(streams))
-        return copy
-
-    def _stream(self, stream: StreamObject, resources: DictionaryObject) -> PdfObject:
-        if _entry(stream, "/Subtype") == "/PS":  # PostScript, which is a program for the printer
-            return PdfObject({b"/Subtype": b"/Form", b"/BBox": [b"0"] * 4}, b"")
-        self._check(stream)
-        entries = self._dictionary(stream, resources)
-        filters = filters_of(stream)
-        if JPEG not in filters:
-            return PdfObject(entries, packed_data(stream))
-        if len(filters) > 1:
-            entries[b"/Filter"] = JPEG.encode()
-            entries.pop(b"/DecodeParms", None)
-        return PdfObject(entries, without_metadata(stream.get_data()))
-
-    def _check(self, stream: StreamObject) -> None:
-        is_image = _entry(stream, "/Subtype") == "/Image"
-        if is_image and _entry(stream, "/Width") * _entry(stream, "/Height") > MAX_PIXELS:
-            raise refusals.too_complex(self._name)
-        if self._checks_streams:
-            self._unpacked_bytes += checked_size(stream, _MOST_UNPACKED_BYTES - self._unpacked_bytes)
-            if self._unpacked_bytes > _MOST_UNPACKED_BYTES:
-                raise refusals.too_complex(self._name)
+    def upright(self, instructions: bytes, resources: PdfValue) -> FirmPage:
+        return FirmPage(new_form(instructions, resources, self.box, self.matrix), *self.size)
 
 
-def _entry(dictionary: DictionaryObject, key: str) -> Any:  # noqa: ANN401 - any of pypdf's values
-    """Return the value behind any reference, or an empty dictionary in place of a missing one."""
-    return dictionary[key] if key in dictionary else DictionaryObject()
+@record
+class SourcePage:
+    """A page of a file, in the parts that a viewer draws over each other."""
+
+    frame: Frame
+    drawing: Drawing
+    annotations: tuple[Annotation, ...]
+    has_all_annotations: bool
+
+    @property
+    def layers(self) -> Layers:
+        layers = self.drawing.layers
+        for annotation in self.annotations:
+            layers |= annotation.layers
+        return layers
+
+    def parts(self) -> list[FirmPage]:
+        """Return the page's own drawing and then each annotation, all as whole pages."""
+        own = self.frame.upright(self.drawing.instructions, self.drawing.resources)
+        forms = [annotation.form for annotation in self.annotations]
+        return [own, *(self.frame.upright(b"/Form Do", {b"/XObject": {b"/Form": form}}) for form in forms)]
+
+    def whole(self) -> FirmPage:
+        return stacked(self.parts())
 
 
-def _visible_box(page: PageObject) -> tuple[float, float, float, float]:
-    """Return the left, bottom, right and top of the part of the paper that is not cropped."""
-    boxes = (page.mediabox, page.cropbox)
-    across = [sorted((float(box.left), float(box.right))) for box in boxes]
-    upward = [sorted((float(box.bottom), float(box.top))) for box in boxes]
-    lefts, rights = zip(*across, strict=True)
-    bottoms, tops = zip(*upward, strict=True)
-    return max(lefts), max(bottoms), min(rights), min(tops)
+def read_pages(
+    data: bytes, name: Message | str, *, checks_streams: bool = False, can_serve: SizeCheck | None = None
+) -> tuple[SourcePage, ...]:
+    """Return the pages of a file. Raises ``ReportFailed``.
+
+    ``checks_streams`` also unpacks the fonts and pictures, to see that they are whole. A page is not trimmed to a size
+    that ``can_serve`` rejects.
+    """
+    try:
+        pages = _checked_pages(PdfFile(data), name)
+        frames = [_frame(page, can_serve) for page in pages]
+        copier = Copier(checks_streams=checks_streams)
+        drawings = [copier.drawing(page.one_or_many("/Contents"), page.dictionary("/Resources")) for page in pages]
+    except Encrypted as error:
+        raise refusals.encrypted(name) from error
+    except Malformed as error:
+        raise refusals.damaged(name) from error
+    except TooComplex as error:
+        raise refusals.too_complex(name) from error
+
+    # The annotations come last, since only they can be left out when the copier reaches its limits.
+    sources = []
+    for page, frame, drawing in zip(pages, frames, drawings, strict=True):
+        annotations, is_complete = copy_annotations(page, frame.box, copier)
+        sources.append(SourcePage(frame, drawing, tuple(annotations), is_complete))
+    return tuple(sources)
 
 
-def _content_streams(page: PageObject) -> list[StreamObject]:
-    if "/Contents" not in page:
-        return []
-    contents = _entry(page, "/Contents")
-    if isinstance(contents, ArrayObject):
-        return [part.get_object() for part in contents]
-    return [contents]
+def _checked_pages(file: PdfFile, name: Message | str) -> list[Dictionary]:
+    catalogue = file.catalogue()
+    if catalogue.dictionary("/Pages").number("/Count") > refusals.MOST_PAGES:
+        raise refusals.too_many_pages(name)
+    pages = file.pages()
+    if len(pages) > refusals.MOST_PAGES:
+        raise refusals.too_many_pages(name)
+    if not pages:
+        raise Malformed("no pages")
+    if has_layers_turned_off(catalogue):
+        raise refusals.hidden_layers(name)
+    return pages
 
 
-def _instruction_streams(source: DictionaryObject) -> list[StreamObject]:
-    """Forms and tiling patterns draw as a page does, and so do the glyphs of a Type 3 font."""
-    is_drawing = _entry(source, "/Subtype") == "/Form" or "/PaintType" in source
-    if isinstance(source, StreamObject) and is_drawing:
-        return [source]
-    return [glyph.get_object() for glyph in _entry(source, "/CharProcs").values()]
+def _frame(page: Dictionary, can_serve: SizeCheck | None) -> Frame:
+    """Return the finished page: what is left of the paper when it is cropped, and trimmed of a printer's marks."""
+    rotation = page.number("/Rotate", 0) % 360
+    if rotation not in {0, 90, 180, 270}:
+        raise Malformed("a page is turned by no right angle")
+    paper = Box.between(page.numbers("/MediaBox", 4))
+    cropped = Frame(_cut(paper, page, "/CropBox"), rotation)
+    if not _is_page_size(cropped.box):
+        raise Malformed("a page is too small or too large")
+    trimmed = Frame(_cut(cropped.box, page, "/TrimBox"), rotation)
+    if _is_page_size(trimmed.box) and (can_serve is None or can_serve(*trimmed.size)):
+        return trimmed
+    return cropped
 
 
-def _spelled(value: Any) -> bytes:  # noqa: ANN401 - any of pypdf's values
-    """Return a name, number or string as a file has it."""
-    if isinstance(value, NameObject):
-        return value.renumber()
-    value.write_to_stream(target := io.BytesIO())
-    return target.getvalue()
+def _cut(box: Box, page: Dictionary, key: str) -> Box:
+    """Cut a box to one of the page's. Like a viewer, ignore one that is missing or broken."""
+    with suppress(Malformed):
+        return box.within(Box.between(page.numbers(key, 4)))
+    return box
 
 
-def _unescaped(name: bytes) -> bytes:
-    return _ESCAPE.sub(lambda escape: bytes.fromhex(escape[1].decode()), name)
+def _is_page_size(box: Box) -> bool:
+    return _LEAST_PAGE <= min(box.width, box.height) <= max(box.width, box.height) <= _MOST_PAGE

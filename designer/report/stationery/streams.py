@@ -4,8 +4,8 @@ import io
 import zlib
 
 from PIL import Image
-from pypdf.filters import ASCII85Decode
-from pypdf.generic import ArrayObject, StreamObject
+
+from designer.report.stationery.objects import Malformed, Stream, ascii85_decoded
 
 JPEG = "/DCTDecode"
 _JPEG_START, _START_OF_SCAN = b"\xff\xd8", 0xDA
@@ -14,35 +14,18 @@ _JPEG_METADATA = frozenset({*range(0xE1, 0xEE), 0xEF, 0xFE})
 _CHUNK = 1 << 20
 
 
-def filters_of(stream: StreamObject) -> list[str]:
-    """Return the filters in the order in which they unpack the data."""
-    if "/Filter" not in stream:
-        return []
-    filters = stream["/Filter"]
-    if isinstance(filters, ArrayObject):
-        return [str(name.get_object()) for name in filters]
-    return [str(filters)]
-
-
-def packed_data(stream: StreamObject) -> bytes:
-    """Return the data as the file has it. Only the subclass of packed streams unpacks it."""
-    return StreamObject.get_data(stream)
-
-
-def checked_size(stream: StreamObject, most: int) -> int:
-    """Return the size of the unpacked data, or stop counting above ``most``. Raises an error if it is damaged.
+def checked_size(stream: Stream, most: int) -> int:
+    """Return the size of the unpacked data, or stop counting above ``most``. Raises ``Malformed`` if it is damaged.
 
     pypdf would return as much of a damaged stream as it can read, which prints half a page.
     """
-    data, filters = packed_data(stream), filters_of(stream)
+    data, filters = stream.packed_data(), stream.filters()
     if filters[:1] == ["/ASCII85Decode"]:
-        data, filters = ASCII85Decode.decode(data), filters[1:]
+        data, filters = ascii85_decoded(data), filters[1:]
     if filters[:1] == ["/FlateDecode"] and data:
         return _inflated_size(data, most)
     if filters[:1] == [JPEG]:
-        with Image.open(io.BytesIO(data), formats=["JPEG"]) as picture:
-            picture.draft(None, (1, 1))  # reads all the data, at an eighth of the size
-            picture.load()
+        _check_jpeg(data)
     return len(data)
 
 
@@ -50,21 +33,36 @@ def without_metadata(jpeg: bytes) -> bytes:
     """Drop the segments before the picture's data that do not affect it. The picture is not compressed again."""
     kept = [_JPEG_START]
     start = len(_JPEG_START)
-    while jpeg[start] == 0xFF and jpeg[start + 1] not in {_START_OF_SCAN, 0xFF}:
+    while True:
+        if start + 1 >= len(jpeg):
+            raise Malformed("a picture ends before its data")
+        if jpeg[start] != 0xFF or jpeg[start + 1] in {_START_OF_SCAN, 0xFF}:
+            return b"".join((*kept, jpeg[start:]))
         end = start + 2 + int.from_bytes(jpeg[start + 2 : start + 4])
         if jpeg[start + 1] not in _JPEG_METADATA:
             kept.append(jpeg[start:end])
         start = end
-    return b"".join((*kept, jpeg[start:]))
+
+
+def _check_jpeg(data: bytes) -> None:
+    try:
+        with Image.open(io.BytesIO(data), formats=["JPEG"]) as picture:
+            picture.draft(None, (1, 1))  # reads all the data, at an eighth of the size
+            picture.load()
+    except (OSError, SyntaxError, ValueError, Image.DecompressionBombError) as error:
+        raise Malformed(str(error)) from error
 
 
 def _inflated_size(data: bytes, most: int) -> int:
     inflater = zlib.decompressobj()
     size = 0
     while not inflater.eof and size <= most:
-        chunk = inflater.decompress(data, _CHUNK)
+        try:
+            chunk = inflater.decompress(data, _CHUNK)
+        except zlib.error as error:
+            raise Malformed(str(error)) from error
         if not chunk and not inflater.eof:
-            raise zlib.error("the stream ends too early")
+            raise Malformed("the stream ends too early")
         size += len(chunk)
         data = inflater.unconsumed_tail
     return size

@@ -88,6 +88,9 @@ class StationeryFields(QWidget):
 
         try:
             chosen = choose_pdf(part, path)
+            if chosen.difference_warning is not None:
+                self.refused.emit(chosen.difference_warning)
+                return
             self.show_value(self.value().evolve(**{part.value: chosen.stored}))
         except DesignerError as refusal:
             self.refused.emit(refusal.message)
