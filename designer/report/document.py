@@ -169,8 +169,8 @@ class DocumentWriter:
     def pages(self, profile: Profile, progress: Progress) -> TypesetDocument:
         """Return the PDF, with the places of its passages."""
         tree = self._assembled(profile, self._pdf_sheet, progress).tree
-        self._warnings += size_warnings(tree.template)
         self._warnings += difference_warnings(tree.template)
+        self._warnings += size_warnings(tree.template)
         later = scaled_progress(progress, _ASSEMBLED, 1.0)
         return typeset(tree, self.translator, self.ruler, reproducible=self.reproducible, progress=later)
 
