@@ -10,6 +10,10 @@ from typing import Any
 _Plain = dict[str, Any]
 
 
+class BrokenBaselineError(KeyError):
+    """A stored baseline that is malformed, or refers to a missing element."""
+
+
 def compress_baselines(document: _Plain) -> _Plain:
     """Return a copy of the document with its baselines delta-encoded."""
     baselines = document.get("kept_baselines")
@@ -25,13 +29,12 @@ def compress_baselines(document: _Plain) -> _Plain:
 
 
 def expand_baselines(document: _Plain) -> _Plain:
-    """Return the document with its baselines expanded.
-
-    Raises ``KeyError``, ``TypeError`` or ``AttributeError`` for a dangling reference.
-    """
+    """Return the document with its baselines expanded. Raises ``BrokenBaselineError``."""
     baselines, present = document.get("kept_baselines"), document.get("designs")
     if not baselines or not isinstance(present, list):
         return document
+    if not isinstance(baselines, list) or not all(map(_has_designs, baselines)):
+        raise BrokenBaselineError
     designs = _by_id(present)
     return document | {
         "kept_baselines": [
@@ -68,11 +71,18 @@ def _expand_list(short: object, now: object) -> object:
     if not isinstance(short, list) or not isinstance(now, list):
         return short
     known = _by_id(now)
+    if known and any(isinstance(item, str) and item not in known for item in short):
+        raise BrokenBaselineError
     return [known[item] if isinstance(item, str) and known else item for item in short]
 
 
 def _by_id(values: list[Any]) -> dict[str, Any]:
     return {item["id"]: item for item in values if _has_id(item)}
+
+
+def _has_designs(baseline: object) -> bool:
+    designs = baseline.get("designs") if isinstance(baseline, dict) else None
+    return isinstance(designs, list) and all(map(_has_id, designs))
 
 
 def _has_id(value: object) -> bool:

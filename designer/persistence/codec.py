@@ -17,7 +17,7 @@ from pydantic_core import to_json
 from designer.base.errors import DesignerError, ProjectUnreadable, ProjectUnwritable
 from designer.base.texts import Message, msg, truncated
 from designer.model.project import Project
-from designer.persistence.baseline_delta import compress_baselines, expand_baselines
+from designer.persistence.baseline_delta import BrokenBaselineError, compress_baselines, expand_baselines
 from designer.persistence.migrations.chain import SCHEMA, upgrade_in_place
 from designer.persistence.validation_errors import validation_message
 
@@ -89,7 +89,11 @@ def decode(data: bytes, name: str) -> Project:
 def _validated(document: dict[str, Any], name: str) -> Project:
     fields = {key: value for key, value in document.items() if key not in _ENVELOPE}
     try:
-        return Project.model_validate_json(to_json(fields))
+        text = to_json(fields)
+    except ValueError as error:  # such as half of a surrogate pair
+        raise damaged(name) from error
+    try:
+        return Project.model_validate_json(text)
     except ValidationError as error:
         if error.errors(include_url=False)[0]["type"] == "json_invalid":
             raise damaged(name) from error
@@ -97,8 +101,6 @@ def _validated(document: dict[str, Any], name: str) -> Project:
     except DesignerError as error:
         message = msg("The file {name} is inconsistent: {problem} Correct it.", name=name, problem=error.message)
         raise ProjectUnreadable("project-contradictory", message, subjects=error.subjects) from error
-    except (ValueError, RecursionError) as error:
-        raise damaged(name) from error
 
 
 def too_large(name: str) -> ProjectUnreadable:
@@ -130,7 +132,7 @@ def _expand_baselines(document: dict[str, Any], name: str) -> dict[str, Any]:
     """Expand the baselines. If that fails, a newer schema is reported in preference to a broken baseline."""
     try:
         return expand_baselines(document)
-    except (KeyError, TypeError, AttributeError) as error:
+    except BrokenBaselineError as error:
         upgrade_in_place(document, name)
         message = msg("A baseline in the file {name} refers to a missing element. Open a backup.", name=name)
         raise ProjectUnreadable("baseline-broken", message) from error

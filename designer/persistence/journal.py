@@ -179,12 +179,13 @@ def read_journal(path: Path) -> Recoverable | None:
     try:
         written_at = path.stat().st_mtime
         with path.open("rb") as file:
-            origin, run, base = _read_head(file)
-            bodies = list(_bodies(file))
-    except (OSError, ValueError):
+            head = _read_head(file)
+            bodies = [] if head is None else list(_bodies(file))
+    except OSError:
         return None
-    if not bodies:
+    if head is None or not bodies:
         return None
+    origin, run, base = head
     try:
         project = decode(bodies[-1], path.name)
         if len(bodies) > 1 and any(start in bodies[0] for start in _STARTS_OF_FILES):
@@ -219,12 +220,15 @@ def _record(body: bytes) -> bytes:
     return f"{len(body)} {hashlib.sha256(body).hexdigest()}\n".encode() + body + b"\n"
 
 
-def _read_head(file: BinaryIO) -> tuple[Path | None, str, str]:
-    """Parse origin, run and base from the header. Raises ``ValueError`` if the file is not a journal."""
+def _read_head(file: BinaryIO) -> tuple[Path | None, str, str] | None:
+    """Parse origin, run and base from the header; None if the file is not a journal."""
     line = file.readline(_HEAD_MAX)
     if not line.startswith(_MAGIC) or not line.endswith(b"\n"):
-        raise ValueError
-    head = json.loads(line.removeprefix(_MAGIC))
+        return None
+    try:
+        head = json.loads(line.removeprefix(_MAGIC))
+    except (ValueError, RecursionError):
+        return None
     fields = head if isinstance(head, dict) else {}
     place, run, base = (value if isinstance(value, str) else "" for value in map(fields.get, ("origin", "run", "base")))
     return Path(place) if place else None, run, base

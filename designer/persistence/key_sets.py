@@ -21,9 +21,11 @@ def load_keys(path: Path) -> dict[str, str] | None:
         return None
     try:
         document = json.loads(data.decode("utf-8"))
-        listed = document["keys"] if document["format"] == _FORMAT else None
-    except (ValueError, KeyError, TypeError, RecursionError):
+    except (ValueError, RecursionError):
         return None
+    if not isinstance(document, dict) or document.get("format") != _FORMAT:
+        return None
+    listed = document.get("keys")
     if not isinstance(listed, dict):
         return None
     return {action: keys for action, keys in listed.items() if isinstance(keys, str)}

@@ -18,7 +18,7 @@ from designer.base.texts import Message, msg, truncated
 from designer.help.field_labels import field_label
 from designer.model.design import COLLECTIONS, Design
 from designer.model.project import Project
-from designer.persistence.baseline_delta import expand_baselines
+from designer.persistence.baseline_delta import BrokenBaselineError, expand_baselines
 from designer.persistence.codec import MAX_BYTES, too_large
 from designer.persistence.fragments import recover_fragments
 from designer.persistence.migrations.chain import SCHEMA, upgraded
@@ -201,7 +201,7 @@ def _with_baselines(document: _Document, dropped: list[Message]) -> _Document:
     """Expand the baselines, or drop them if they cannot be read."""
     try:
         return expand_baselines(document)
-    except (KeyError, TypeError, AttributeError):
+    except BrokenBaselineError:
         dropped.append(msg("The baselines, which refer to missing elements"))
         return {**document, "kept_baselines": []}
 
@@ -227,15 +227,17 @@ def _design(raw: object, dropped: list[Message]) -> Design | None:
     label = _display_name(raw)
     for _ in range(_MAX_DROPS):
         try:
-            return Design.model_validate_json(json.dumps(raw))
+            text = json.dumps(raw)
+        except (ValueError, RecursionError):
+            return None
+        try:
+            return Design.model_validate_json(text)
         except ValidationError as error:
             if not _drop_invalid(raw, error, label, dropped):
                 return None
         except IntegrityBroken as error:
             if not _drop_inconsistent(raw, error, label, dropped):
                 return None
-        except (ValueError, RecursionError):
-            return None
     return None
 
 
@@ -284,10 +286,11 @@ def _with_scenarios(project: Project, rest: Mapping[str, Any], known: set[str], 
         project = project.evolve(recommended=recommended)
     scenarios = rest.get("scenarios")
     for raw in scenarios if isinstance(scenarios, list) else []:
+        unbound = raw | {"design": None} if isinstance(raw, dict) else raw
         try:
-            scenario = Project.model_validate_json(json.dumps({"scenarios": [{**raw, "design": None}]})).scenarios[0]
+            scenario = Project.model_validate_json(json.dumps({"scenarios": [unbound]})).scenarios[0]
             project = project.evolve(scenarios=(*project.scenarios, scenario.evolve(design=raw.get("design"))))
-        except (ValidationError, IntegrityBroken, ValueError, TypeError):
+        except (ValidationError, IntegrityBroken):
             dropped.append(msg("A saved scenario: {what}", what=_display_name(raw)))
     return project
 

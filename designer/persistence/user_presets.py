@@ -8,6 +8,7 @@ from designer.persistence.files import write_atomically
 
 _FORMAT = "geocluster/presets/1"
 _MAX_PRESETS = 500
+_KINDS = ("node", "array")
 
 Plain = str | int | float | bool | None | list[str]
 
@@ -41,14 +42,16 @@ def _entries(path: Path) -> list[object] | None:
     """Return the file's list of presets; None if it is unreadable, damaged or of another format."""
     try:
         document = json.loads(path.read_text("utf-8"))
-        listed = document["presets"] if document["format"] == _FORMAT else None
-    except (OSError, ValueError, KeyError, TypeError, RecursionError):
+    except (OSError, ValueError, RecursionError):
         return None
+    if not isinstance(document, dict) or document.get("format") != _FORMAT:
+        return None
+    listed = document.get("presets")
     return listed if isinstance(listed, list) else None
 
 
 def _preset(raw: object) -> UserPreset | None:
-    if not isinstance(raw, dict) or raw.get("kind") not in {"node", "array"}:
+    if not isinstance(raw, dict) or raw.get("kind") not in _KINDS:
         return None
     name, facts = raw.get("name"), raw.get("facts")
     if not isinstance(name, str) or not name.strip() or not isinstance(facts, dict):

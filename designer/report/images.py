@@ -1,6 +1,7 @@
 """Check PNG and JPEG files, and prepare the images of the architect's text for the project and for print."""
 
 import base64
+import binascii
 import hashlib
 import io
 from collections.abc import Callable
@@ -97,7 +98,7 @@ def bitmap_of(image: StoredImage) -> Bitmap | None:
     """Return a stored image for print, or None if it is damaged."""
     try:
         return read_image(base64.b64decode(image.data))
-    except (ReportFailed, ValueError):
+    except (ReportFailed, binascii.Error):
         return None
 
 

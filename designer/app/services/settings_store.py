@@ -53,7 +53,7 @@ class SettingsStore:
         """Read a JSON object; anything else counts as an empty one."""
         try:
             stored = json.loads(self.text(key, "{}"))
-        except ValueError:
+        except (ValueError, RecursionError):
             return {}
         return stored if isinstance(stored, dict) else {}
 

@@ -5,7 +5,8 @@ import re
 import warnings
 import zlib
 from collections.abc import Iterator, Mapping
-from typing import TYPE_CHECKING
+from contextlib import contextmanager
+from typing import TYPE_CHECKING, Any
 from zipfile import BadZipFile
 
 from designer.base.record import record
@@ -92,15 +93,12 @@ class Workbook:
     def number_formats(self, name: str) -> dict[tuple[int, int], str]:
         """Return the formats of the numbers in a sheet that has been read, by row and column, both from 1."""
         formats = {}
-        try:
-            with warnings.catch_warnings():
-                warnings.simplefilter("ignore")
-                for row in self._book[name].iter_rows():
-                    for cell in row:
-                        if isinstance(cell.value, int | float):
-                            formats[cell.row, cell.column] = cell.number_format
-        except _BROKEN as error:
-            raise errors.damaged(self._name) from error
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")
+            for row in self._parsed_rows(name, values_only=False):
+                numbers = [cell for cell in row if isinstance(cell.value, int | float)]
+                with _library_parsing(self._name):
+                    formats.update({(cell.row, cell.column): cell.number_format for cell in numbers})
         return formats
 
     def is_hidden(self, name: str) -> bool:
@@ -115,37 +113,51 @@ class Workbook:
         """Yield each row's values, and whether any of them is struck through."""
         if name in self._scan.oversized:
             raise errors.too_many_rows(self._name)
-        try:
+        count = filled = 0
+        has_strike = self._scan.has_strike
+        for row in self._parsed_rows(name, values_only=not has_strike):
+            values = tuple(cell.value for cell in row) if has_strike else row
+            count += len(row) + 1
+            width = len(values) - values.count(None)
+            filled += width > 0
+            if width > errors.MOST_COLUMNS:
+                raise errors.too_many_columns(self._name)
+            if count > _MAX_CELLS or filled > most_rows:
+                raise errors.too_many_rows(self._name)
+            yield values, has_strike and self._is_struck(row)
+
+    def _parsed_rows(self, name: str, *, values_only: bool) -> Iterator[tuple[Any, ...]]:
+        """Yield the rows as openpyxl parses them. An exception of the caller's does not pass through here."""
+        with _library_parsing(self._name):
             sheet = self._book[name]
             if not hasattr(sheet, "iter_rows"):  # a chart
                 return
             # Some tools write wrong sheet dimensions, which would cut off rows.
             sheet.reset_dimensions()
-            count = filled = 0
-            has_strike = self._scan.has_strike
-            for row in sheet.iter_rows(values_only=not has_strike):
-                values = tuple(cell.value for cell in row) if has_strike else row
-                count += len(row) + 1
-                width = len(values) - values.count(None)
-                filled += width > 0
-                if width > errors.MOST_COLUMNS:
-                    raise errors.too_many_columns(self._name)
-                if count > _MAX_CELLS or filled > most_rows:
-                    raise errors.too_many_rows(self._name)
-                yield values, has_strike and any(cell.value is not None and cell.font.strike for cell in row)
-        except _BROKEN as error:
-            raise errors.damaged(self._name) from error
+            yield from sheet.iter_rows(values_only=values_only)
+
+    def _is_struck(self, cells: tuple[Any, ...]) -> bool:
+        with _library_parsing(self._name):
+            return any(cell.value is not None and cell.font.strike for cell in cells)
 
 
 def open_workbook(data: bytes, name: str) -> Workbook:
     """Open a workbook; ``name`` is used in messages. Raises ``InventoryUnreadable``."""
     import openpyxl  # noqa: PLC0415 - slow to import, and only workbooks need it
 
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore")
+        scan = _scanned(data, name)
+        with _library_parsing(name):
+            book = openpyxl.load_workbook(io.BytesIO(data), read_only=True, data_only=True)
+    return Workbook(book, name, scan)
+
+
+@contextmanager
+def _library_parsing(name: str) -> Iterator[None]:
+    """Report a failure of openpyxl as damage. Put no code of ours in the block, whose bug would be reported so too."""
     try:
-        with warnings.catch_warnings():
-            warnings.simplefilter("ignore")
-            scan = _scanned(data, name)
-            return Workbook(openpyxl.load_workbook(io.BytesIO(data), read_only=True, data_only=True), name, scan)
+        yield
     except _BROKEN as error:
         raise errors.damaged(name) from error
 
@@ -158,21 +170,23 @@ def _scanned(data: bytes, name: str) -> _Scan:
     """
     from openpyxl.reader.excel import ExcelReader  # noqa: PLC0415 - slow to import, and only workbooks need it
 
-    reader = ExcelReader(io.BytesIO(data), read_only=True, keep_links=False)
-    reader.read_manifest()
-    reader.read_workbook()
-    paths = {sheet.name: link.target for sheet, link in reader.parser.find_sheets()}
+    with _library_parsing(name):
+        reader = ExcelReader(io.BytesIO(data), read_only=True, keep_links=False)
+        reader.read_manifest()
+        reader.read_workbook()
+        paths = {sheet.name: link.target for sheet, link in reader.parser.find_sheets()}
+        styles = reader.archive.read("xl/styles.xml") if "xl/styles.xml" in reader.valid_files else b""
     main = {title for title in paths if _RVTOOLS_SHEET in title.casefold()}
     oversized, hidden_rows = set(), {}
     for title, path in paths.items():
-        xml = reader.archive.read(path) if path in reader.valid_files else b""
+        with _library_parsing(name):
+            xml = reader.archive.read(path) if path in reader.valid_files else b""
         if _is_oversized(xml):
             if not main or title in main or b"dimension " not in xml[: xml.find(b"sheetData")]:
                 raise errors.too_many_rows(name)
             oversized.add(title)
         elif b'hidden="1"' in xml or b'hidden="true"' in xml:  # the read-only mode of openpyxl does not report them
             hidden_rows[title] = frozenset(map(int, _HIDDEN_ROW.findall(xml)))
-    styles = reader.archive.read("xl/styles.xml") if "xl/styles.xml" in reader.valid_files else b""
     return _Scan(frozenset(oversized), hidden_rows, _STRIKE.search(styles) is not None)
 
 

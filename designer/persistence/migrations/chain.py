@@ -26,6 +26,7 @@ from designer.persistence.migrations import (
     v013_to_v014,
     v014_to_v015,
 )
+from designer.persistence.migrations.malformed import STEP_ERRORS, is_malformed
 
 Document = dict[str, Any]
 Migration = Callable[[Document], Document]
@@ -66,7 +67,7 @@ def upgrade_in_place(
 ) -> Document:
     """Return the document in the target schema. The steps modify the original; ``name`` is used in messages.
 
-    Raises ``ProjectUnreadable`` if the schema is newer or missing, or a step fails.
+    Raises ``ProjectUnreadable`` if the schema is newer or missing, or a step fails on a malformed document.
     """
     schema = document.get("schema")
     if type(schema) is not int or schema < min((*steps, target)):
@@ -78,7 +79,9 @@ def upgrade_in_place(
     while schema < target:
         try:
             current = steps[schema](current)
-        except (KeyError, TypeError, ValueError, AttributeError, IndexError) as error:
+        except STEP_ERRORS as error:
+            if not is_malformed(current):
+                raise
             message = msg(
                 "The file {name} does not conform to its declared schema {schema}. It may be damaged; choose another "
                 "file.",

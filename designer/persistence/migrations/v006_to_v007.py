@@ -1,9 +1,10 @@
 """Schema 6 to 7: adds roles other than VMs, the Cluster Enabler policy of a group, storage pools and the mediator."""
 
 from collections.abc import Iterator
-from contextlib import suppress
 from itertools import count
 from typing import Any
+
+from designer.persistence.migrations.malformed import skipping_malformed
 
 _Plain = dict[str, Any]
 _ACTIVE_ACTIVE = ("srdf-metro", "vplex-metro")
@@ -27,7 +28,7 @@ def _with_mediators(owner: Any) -> Any:  # noqa: ANN401 - not validated yet
         return owner
     designs = list(owner["designs"])
     for index, design in enumerate(designs):
-        with suppress(AttributeError, KeyError, TypeError, ValueError):
+        with skipping_malformed([design]):
             designs[index] = _with_mirrored_witness(_with_mediator(design))
     return owner | {"designs": designs}
 
@@ -38,7 +39,7 @@ def _with_mirrored_witness(design: _Plain) -> _Plain:
     Earlier schemas could name only one array for such a disk. Rule ST47 shows the reading to the user.
     """
     witness = design.get("witness")
-    if not witness or witness.get("kind") != "disk" or not design["cluster"].get("metro_witness"):
+    if not witness or witness.get("kind") != "disk" or not design.get("cluster", {}).get("metro_witness"):
         return design
     beside = [
         lun
@@ -56,7 +57,7 @@ def _with_mediator(design: _Plain) -> _Plain:
     Where new or existing paths would change who reaches the cluster's witness, the setting alone stays in effect.
     """
     is_metro = any(lun.get("technology") in _ACTIVE_ACTIVE for lun in design.get("luns", ()))
-    if not is_metro or not design["cluster"].get("metro_witness") or design.get("mediators"):
+    if not is_metro or not design.get("cluster", {}).get("metro_witness") or design.get("mediators"):
         return design
     thirds = [site["id"] for site in design["sites"] if site.get("role") == "third"]
     paths = list(design.get("witness_paths", ()))

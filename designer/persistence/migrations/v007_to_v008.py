@@ -1,7 +1,8 @@
 """Schema 7 to 8: adds settings whose defaults keep the meaning of older files, and SRDF/Metro's own licence."""
 
-from contextlib import suppress
 from typing import Any
+
+from designer.persistence.migrations.malformed import skipping_malformed
 
 _Plain = dict[str, Any]
 
@@ -17,8 +18,9 @@ def upgrade(document: _Plain) -> _Plain:
 
 def _with_licences(owner: Any) -> Any:  # noqa: ANN401 - not validated yet
     """Upgrade the designs of a project or baseline. Malformed parts are left for validation to report."""
-    with suppress(AttributeError, KeyError, TypeError):
-        return owner | {"designs": [_with_metro_licence(design) for design in owner["designs"]]}
+    if isinstance(owner, dict) and "designs" in owner:
+        with skipping_malformed(owner["designs"]):
+            return owner | {"designs": [_with_metro_licence(design) for design in owner["designs"]]}
     return owner
 
 

@@ -1,8 +1,9 @@
 """Schema 8 to 9: adds settings whose defaults keep the meaning of older files, and a field for the second subnet."""
 
 import re
-from contextlib import suppress
 from typing import Any
+
+from designer.persistence.migrations.malformed import skipping_malformed
 
 _Plain = dict[str, Any]
 _TWO_SUBNETS = re.compile(r"\s*([^\s,;]+/\d+)[\s,;]+([^\s,;]+/\d+)\s*")
@@ -12,8 +13,9 @@ def upgrade(document: _Plain) -> _Plain:
     """Return the document in schema 9. A list of two subnets becomes one for each site; targets apply to both cases."""
     baselines = document.get("kept_baselines")
     for owner in (document, *(baselines if isinstance(baselines, list) else ())):
-        with suppress(AttributeError, KeyError, TypeError):  # malformed parts are left for validation to report
-            for design in owner["designs"]:
+        designs = owner.get("designs", []) if isinstance(owner, dict) else []
+        with skipping_malformed(designs):
+            for design in designs:
                 _accept_manual_recovery(design)
                 _split_subnets(design)
     return document

@@ -12,32 +12,34 @@ from pathlib import Path
 from designer.base.errors import ReportFailed
 from designer.base.texts import msg
 from designer.persistence.files import read_bytes, shown_name
+from designer.report.office.damage import DamagedTemplateError, library_parsing
 
 CONTENT_TYPES = "[Content_Types].xml"
 _MOST_FILE_MIB = 64
 _MOST_UNPACKED_MIB = 200
 _MOST_XML_MIB = 20
 _XML_SUFFIXES = (".xml", ".rels")
-_DAMAGED_DIRECTORY = (zipfile.BadZipFile, NotImplementedError, ValueError)
 
 
 def read_office_template(path: Path) -> bytes:
     """Raises a ``DesignerError`` if the file is unreadable or too large."""
     data = read_bytes(path, shown_name(path), _MOST_FILE_MIB << 20, _file_too_large)
     # Damage is reported by the reader of the format, which can say how to save the file.
-    with suppress(*_DAMAGED_DIRECTORY), zipfile.ZipFile(io.BytesIO(data)) as archive:
+    with suppress(DamagedTemplateError), _archive_of(data) as archive:
         _check_unpacked_size(archive)
     return data
 
 
 def unpacked(data: bytes) -> dict[str, bytes]:
-    """Return the parts by name. Raises ``ReportFailed`` if they are too large, and zipfile's errors for damage."""
+    """Return the parts by name. Raises ``ReportFailed`` if they are too large, or ``DamagedTemplateError``."""
     parts = {}
-    with zipfile.ZipFile(io.BytesIO(data)) as archive:
+    with _archive_of(data) as archive:
         _check_unpacked_size(archive)
         for entry in archive.infolist():
-            with archive.open(entry) as part:
+            with library_parsing(), archive.open(entry) as part:
                 parts[entry.filename] = part.read(entry.file_size)  # a damaged part may be longer than it says
+    if CONTENT_TYPES not in parts:
+        raise DamagedTemplateError(CONTENT_TYPES)
     return parts
 
 
@@ -48,6 +50,11 @@ def packed(parts: dict[str, bytes]) -> io.BytesIO:
         for name, content in parts.items():
             archive.writestr(zipfile.ZipInfo(name), content)
     return file
+
+
+def _archive_of(data: bytes) -> zipfile.ZipFile:
+    with library_parsing():
+        return zipfile.ZipFile(io.BytesIO(data))
 
 
 def _check_unpacked_size(archive: zipfile.ZipFile) -> None:

@@ -5,12 +5,14 @@ text and background are mapped first: a dark master maps ``tx1`` to the theme's 
 """
 
 import colorsys
+import re
 from collections.abc import Mapping
 from typing import Any
 
 from PIL.ImageColor import colormap, getrgb
 
 from designer.report.contrast import BLACK, WHITE
+from designer.report.office.damage import DamagedTemplateError, whole_number
 
 Element = Any
 """An lxml element; lxml has no types."""
@@ -18,23 +20,36 @@ Element = Any
 _WHOLE = 100_000
 _FULL_CIRCLE = 21_600_000
 _GAMMA = 2.2
+_RGB = re.compile(r"\s*[0-9A-Fa-f]{6}\s*")
 _SYSTEM_COLOURS = {"windowText": BLACK, "window": WHITE}
 
 
 class ThemeColours:
-    """Raises ``ValueError`` or ``TypeError`` for a damaged colour, or a slot that the theme lacks."""
+    """Raises ``DamagedTemplateError`` for a damaged colour, or a slot that the theme lacks."""
 
     def __init__(self, theme: Element, mapping: Mapping[str, str]) -> None:
         self._theme = theme
         self._mapping = mapping
+        self._open_slots: set[str] = set()
+        """The slots that are being resolved. One may refer to another, but not to itself."""
 
     def slot_rgb(self, slot: str) -> str:
         name = self._mapping.get(slot, slot)
-        return self.rgb(self._theme.find(f".//{{*}}clrScheme/{{*}}{name}")[0])
+        slots = self._theme.iterfind(".//{*}clrScheme/*")
+        definition = next((found for found in slots if _kind(found) == name), None)
+        if definition is None or not len(definition) or name in self._open_slots:
+            raise DamagedTemplateError(name)
+        self._open_slots.add(name)
+        try:
+            return self.rgb(definition[0])
+        finally:
+            self._open_slots.remove(name)
 
     def rgb(self, colour: Element, given: str = WHITE) -> str:
         """The theme's fills leave their colour open, as the slot ``phClr``. It is ``given`` where one is used."""
         rgb = self._unchanged(colour, given)
+        if not _RGB.fullmatch(rgb):
+            raise DamagedTemplateError(rgb)
         for change in colour.iterchildren("{*}lumMod", "{*}lumOff", "{*}tint", "{*}shade"):
             kind, share = _kind(change), _share(change, "val")
             if kind == "lumMod":
@@ -55,7 +70,7 @@ class ThemeColours:
             case "scrgbClr":
                 return _digits(tuple(max(_share(colour, part), 0.0) ** (1 / _GAMMA) for part in "rgb"))
             case "hslClr":
-                hue = int(colour.get("hue")) / _FULL_CIRCLE
+                hue = whole_number(colour.get("hue")) / _FULL_CIRCLE
                 return _digits(colorsys.hls_to_rgb(hue, _share(colour, "lum"), _share(colour, "sat")))
             case "prstClr":
                 name = value.replace("dk", "dark").replace("lt", "light").lower()  # the names of CSS, shortened
@@ -86,7 +101,7 @@ def _kind(element: Element) -> str:
 
 
 def _share(element: Element, name: str) -> float:
-    return int(element.get(name)) / _WHOLE
+    return whole_number(element.get(name)) / _WHOLE
 
 
 def _parts(rgb: str) -> tuple[float, float, float]:

@@ -20,7 +20,8 @@ def _rename_machines(document):
 
 
 def _count_in_mib(document):
-    document["memory_mib"] = document.pop("memory_gib") * 1024
+    document["memory_mib"] = document["memory_gib"] * 1024
+    del document["memory_gib"]
     return document
 
 
@@ -55,7 +56,7 @@ def test_a_document_of_today_is_left_alone():
         ({"schema": 0}, "schema-missing"),
         ({"schema": None}, "schema-missing"),
         ({}, "schema-missing"),
-        ({"schema": 1}, "migration-failed"),
+        ({"schema": 1, "designs": 7}, "migration-failed"),
         ({"schema": 2, "memory_gib": None}, "migration-failed"),
     ],
 )

@@ -8,11 +8,13 @@ left transparent, and the master's own text colour is trusted to suit it.
 from math import ceil, floor
 
 from PIL import Image, ImageChops, ImageDraw
+from pptx.exc import PythonPptxError
 from pptx.opc.constants import RELATIONSHIP_TYPE
 from pptx.oxml import parse_xml
 
 from designer.drawing.graphics.geometry import Point, Rect, scaling
 from designer.report.contrast import WHITE, luminance
+from designer.report.office.damage import library_parsing, whole_number
 from designer.report.office.powerpoint.fills import FILLS, FillPainter
 from designer.report.office.powerpoint.markup import Element, Scale
 from designer.report.office.powerpoint.outlines import Artwork, Polygon, artwork_in
@@ -39,7 +41,9 @@ class Backdrop:
         shows_master = layout.element.get("showMasterSp", "1") in {"1", "true"}
         to_pixels = scaling(scale.points(1) / _POINTS_A_PIXEL)
         for page in (layout.slide_master, layout) if shows_master else (layout,):
-            for artwork in artwork_in(page.shapes.element, to_pixels):
+            with library_parsing(PythonPptxError):
+                shapes = page.shapes.element
+            for artwork in artwork_in(shapes, to_pixels):
                 self._paint_artwork(artwork, page.part)
 
     def grounds(self, box: Rect, assumed: str, stray_share: float = _STRAY_SHARE) -> tuple[str, str, str]:
@@ -90,7 +94,7 @@ class Backdrop:
 
     def _paint_from_theme(self, reference: Element, polygons: tuple[Polygon, ...]) -> None:
         """The theme's fills are numbered from 1, and its backgrounds from 1001."""
-        number = int(reference.get("idx", 0))
+        number = whole_number(reference.get("idx", 0))
         is_background = number >= _FIRST_BACKGROUND_STYLE
         styles = parse_xml(self._theme.blob).findall(f".//{{*}}{'bgFill' if is_background else 'fill'}StyleLst/*")
         index = number - (_FIRST_BACKGROUND_STYLE if is_background else 1)

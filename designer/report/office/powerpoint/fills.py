@@ -7,6 +7,7 @@ from PIL import Image
 
 from designer.report.contrast import WHITE, mixed
 from designer.report.images import MAX_PIXELS
+from designer.report.office.damage import DamagedTemplateError, library_parsing, whole_number
 from designer.report.office.powerpoint.markup import WHOLE, Element, local_name
 from designer.report.office.theme_colours import ThemeColours, opacity_of
 
@@ -43,24 +44,32 @@ class FillPainter:
         return (*bytes.fromhex(self._colours.rgb(colour, self._given)), round(255 * opacity_of(colour)))
 
     def _gradient(self, fill: Element) -> Image.Image | None:
-        stops = sorted((int(stop.get("pos")) / WHOLE, self._rgba(stop[0])) for stop in fill.iter("{*}gs"))
+        stops = sorted(map(self._stop, fill.iter("{*}gs")))
         if not stops:
             return None
         image = Image.new("RGBA", (_GRADIENT_SIDE, _GRADIENT_SIDE))
         image.putdata([_between(stops, position) for position in _positions(fill)])
         return image
 
+    def _stop(self, stop: Element) -> tuple[float, Rgba]:
+        if not len(stop):
+            raise DamagedTemplateError("gs")
+        return whole_number(stop.get("pos")) / WHOLE, self._rgba(stop[0])
+
     def _picture(self, fill: Element) -> Image.Image | None:
         keys = []
         for blip in fill.iter("{*}blip"):
             keys += [key for name, key in blip.items() if name.endswith("}embed")]
         try:
-            with Image.open(io.BytesIO(self._part.rels[keys[0]].target_part.blob), formats=_FORMATS) as file:
-                if file.width * file.height > MAX_PIXELS:
-                    return None
-                file.draft("RGB", (_LONGEST_SIDE, _LONGEST_SIDE))
-                image = _cropped(file.convert("RGBA"), fill.find("{*}srcRect"))
-        except (LookupError, OSError, ValueError, SyntaxError, Image.DecompressionBombError):
+            with library_parsing(Image.DecompressionBombError):
+                data = self._part.rels[keys[0]].target_part.blob
+                with Image.open(io.BytesIO(data), formats=_FORMATS) as file:
+                    if file.width * file.height > MAX_PIXELS:
+                        return None
+                    file.draft("RGB", (_LONGEST_SIDE, _LONGEST_SIDE))
+                    image = file.convert("RGBA")
+            image = _cropped(image, fill.find("{*}srcRect"))
+        except DamagedTemplateError:
             return None
         image.thumbnail((_LONGEST_SIDE, _LONGEST_SIDE))
         return self._with_effects(image, fill.find("{*}blip"))
@@ -71,9 +80,11 @@ class FillPainter:
             alpha = image.getchannel("A")
             match local_name(effect):
                 case "alphaModFix":
-                    opacity = int(effect.get("amt", WHOLE)) / WHOLE
+                    opacity = whole_number(effect.get("amt", WHOLE)) / WHOLE
                     alpha = alpha.point([min(round(level * opacity), 255) for level in range(256)])
                 case "duotone":
+                    if len(effect) != 2:
+                        raise DamagedTemplateError("duotone")
                     dark, light = (Image.new("RGBA", image.size, self._rgba(colour)) for colour in effect)
                     image = Image.composite(light, dark, image.convert("L"))
                 case "lum" | "clrChange" | "biLevel" if len(effect) or effect.attrib:
@@ -85,7 +96,7 @@ class FillPainter:
 def _cropped(image: Image.Image, cuts: Element | None) -> Image.Image:
     if cuts is None:
         return image
-    left, top, right, bottom = (max(int(cuts.get(side, 0)) / WHOLE, 0.0) for side in "ltrb")
+    left, top, right, bottom = (max(whole_number(cuts.get(side, 0)) / WHOLE, 0.0) for side in "ltrb")
     width, height = image.size
     box = (int(left * width), int(top * height), int((1 - right) * width), int((1 - bottom) * height))
     return image.crop(box) if box[0] < box[2] and box[1] < box[3] else image
@@ -96,11 +107,11 @@ def _positions(gradient: Element) -> list[float]:
     shares = [index / (_GRADIENT_SIDE - 1) for index in range(_GRADIENT_SIDE)]
     focus, line = gradient.find("./{*}path/{*}fillToRect"), gradient.find("{*}lin")
     if focus is not None:
-        left, top, right, bottom = (int(focus.get(side, 0)) / WHOLE for side in "ltrb")
+        left, top, right, bottom = (whole_number(focus.get(side, 0)) / WHOLE for side in "ltrb")
         centre_x, centre_y = (left + 1 - right) / 2, (top + 1 - bottom) / 2
         distances = [hypot(x - centre_x, y - centre_y) for y in shares for x in shares]
     else:
-        angle = radians(90 if line is None else int(line.get("ang", 0)) / _UNITS_A_DEGREE)
+        angle = radians(90 if line is None else whole_number(line.get("ang", 0)) / _UNITS_A_DEGREE)
         distances = [x * cos(angle) + y * sin(angle) for y in shares for x in shares]
     nearest, farthest = min(distances), max(distances)
     return [(distance - nearest) / (farthest - nearest) for distance in distances]

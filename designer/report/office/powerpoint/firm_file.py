@@ -6,21 +6,20 @@ sections, the thumbnail, the document's properties and the data of add-ins.
 
 import base64
 import io
-import zipfile
-import zlib
-from collections.abc import Iterator
 
 import pptx
 from pptx.exc import PythonPptxError
 from pptx.opc.constants import RELATIONSHIP_TYPE
 from pptx.oxml import parse_xml
 from pptx.oxml.simpletypes import ST_SlideSizeCoordinate
+from pptx.oxml.slide import CT_SlideLayout, CT_SlideMaster
 from pptx.presentation import Presentation
 
 from designer.base.errors import ReportFailed
 from designer.base.texts import msg
 from designer.model.project_data.authoring import MAX_SLIDE_MASTER_BYTES
 from designer.report.office.archive import repacked
+from designer.report.office.damage import DamagedTemplateError, library_parsing
 from designer.report.office.powerpoint.markup import Element, local_name
 from designer.report.office.powerpoint.slide_master import SlideMaster
 from designer.report.office.template_files import CONTENT_TYPES, packed, unpacked
@@ -33,10 +32,6 @@ _KEPT_RELATIONS = (
 )
 _UNSEEN_RELATIONS = (RELATIONSHIP_TYPE.TAGS, RELATIONSHIP_TYPE.CUSTOM_XML)
 _KEPT_ELEMENTS = ("sldMasterIdLst", "sldSz", "notesSz", "embeddedFontLst", "defaultTextStyle")
-_DAMAGE = (
-    *(zipfile.BadZipFile, zlib.error, EOFError, RuntimeError),  # the archive
-    *(PythonPptxError, SyntaxError, LookupError, ValueError, ArithmeticError, TypeError, AttributeError),  # its parts
-)
 
 
 def firm_master(data: bytes) -> SlideMaster:
@@ -45,7 +40,7 @@ def firm_master(data: bytes) -> SlideMaster:
         presentation = _without_slides(data)
         _check_values(presentation)
         return SlideMaster(presentation)
-    except _DAMAGE as error:
+    except DamagedTemplateError as error:
         message = msg(
             "The slide master cannot be read: the file is damaged, password-protected or not a PowerPoint file. "
             "Save it in PowerPoint as .potx or .pptx, and use that file."
@@ -98,11 +93,13 @@ def _without_slides(data: bytes) -> Presentation:
 
     # A template differs from a presentation only in this type, which python-pptx refuses.
     parts[CONTENT_TYPES] = types.replace(b"presentationml.template.main", b"presentationml.presentation.main")
-    presentation = pptx.Presentation(packed(parts))
+    archive = packed(parts)
+    with library_parsing(PythonPptxError):
+        presentation = pptx.Presentation(archive)
+        for relation in parse_xml(parts["_rels/.rels"]):
+            if relation.get("Type") != RELATIONSHIP_TYPE.OFFICE_DOCUMENT:
+                presentation.part.package.drop_rel(relation.get("Id"))
 
-    for relation in parse_xml(parts["_rels/.rels"]):
-        if relation.get("Type") != RELATIONSHIP_TYPE.OFFICE_DOCUMENT:
-            presentation.part.package.drop_rel(relation.get("Id"))
     for key, relation in list(presentation.part.rels.items()):
         if relation.reltype not in _KEPT_RELATIONS:
             presentation.part.rels.pop(key)
@@ -116,19 +113,25 @@ def _without_slides(data: bytes) -> Presentation:
 
 
 def _check_values(presentation: Presentation) -> None:
-    """Raise python-pptx's error now for a value that it would otherwise read only while the slides are written."""
-    for length in (presentation.slide_width, presentation.slide_height):
-        ST_SlideSizeCoordinate.validate(length)  # type: ignore[no-untyped-call]  # python-pptx has no types here
+    """Refuse now a damaged value that python-pptx would otherwise read only while the slides are written."""
+    with library_parsing(PythonPptxError):
+        for length in (presentation.slide_width, presentation.slide_height):
+            ST_SlideSizeCoordinate.validate(length)  # type: ignore[no-untyped-call]  # python-pptx has no types here
     for page in _masters_and_layouts(presentation):
         for mark in page.element.xpath(".//p:ph"):
-            for name in ("type", "idx", "orient", "sz"):
-                setattr(mark.makeelement(mark.tag), name, getattr(mark, name))  # as add_slide copies it
+            with library_parsing(PythonPptxError):
+                for name in ("type", "idx", "orient", "sz"):
+                    setattr(mark.makeelement(mark.tag), name, getattr(mark, name))  # as add_slide copies it
 
 
-def _masters_and_layouts(presentation: Presentation) -> Iterator[Element]:
-    for master in presentation.slide_masters:
-        yield master
-        yield from master.slide_layouts
+def _masters_and_layouts(presentation: Presentation) -> list[Element]:
+    pages: list[Element] = []
+    with library_parsing(PythonPptxError):
+        for master in presentation.slide_masters:
+            pages += (master, *master.slide_layouts)
+    if not all(isinstance(page.element, CT_SlideMaster | CT_SlideLayout) for page in pages):
+        raise DamagedTemplateError("sldLayout")
+    return pages
 
 
 def _unlink_slides(page: Element) -> None:

@@ -20,6 +20,7 @@ from designer.base.record import record
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import DARK, PRINT, Role
 from designer.report.contrast import luminance
+from designer.report.office.damage import DamagedTemplateError, library_parsing, whole_number
 from designer.report.office.powerpoint.markup import (
     Element,
     PlaceholderKey,
@@ -67,18 +68,22 @@ class Placeholder:
 class LayoutReader:
     def __init__(self, layout: Element, scale: Scale) -> None:
         self._layout = layout.element
-        self._master = layout.slide_master.element
-        self._theme = parse_xml(layout.slide_master.part.part_related_by(RELATIONSHIP_TYPE.THEME).blob)
+        with library_parsing():
+            self._master = layout.slide_master.element
+            self._theme = parse_xml(layout.slide_master.part.part_related_by(RELATIONSHIP_TYPE.THEME).blob)
         self._scale = scale
         maps = self._layout.xpath("./p:clrMapOvr/a:overrideClrMapping") or self._master.xpath("./p:clrMap")
+        if not maps:
+            raise DamagedTemplateError("clrMap")
         self.colours = ThemeColours(self._theme, dict(maps[0].attrib))
 
     def placeholders(self) -> list[Placeholder]:
         """Return those that have a place and horizontal text."""
         found = []
         for shape in self._layout.xpath("./p:cSld/p:spTree/p:sp[p:nvSpPr/p:nvPr/p:ph]"):
-            (mark,) = shape.xpath("./p:nvSpPr/p:nvPr/p:ph")
-            placeholder = self._placeholder(PlaceholderKey(mark.get("type", "obj"), int(mark.get("idx", 0))), [shape])
+            mark = shape.xpath("./p:nvSpPr/p:nvPr/p:ph")[0]
+            key = PlaceholderKey(mark.get("type", "obj"), whole_number(mark.get("idx", 0)))
+            placeholder = self._placeholder(key, [shape])
             if placeholder.place.box.width > 0 and mark.get("orient") != "vert":
                 found.append(placeholder)
         return found
@@ -96,7 +101,7 @@ class LayoutReader:
         typeface = _first(character_styles, "./a:latin/@typeface", "+mn-lt")
         place = TextPlace(
             self._text_box(shapes),
-            self._scale.text_size(int(_first(character_styles, "./@sz", _DEFAULT_SIZE))),
+            self._scale.text_size(whole_number(_first(character_styles, "./@sz", _DEFAULT_SIZE))),
             is_bold=_first(character_styles, "./@b", "0") in {"1", "true"},
             has_wide_font=self._font_name(typeface).lower() not in _USUAL_WIDTH_FONTS,
             is_in_capitals=_first(character_styles, "./@cap", "none") != "none",
@@ -132,11 +137,11 @@ class LayoutReader:
     def _text_box(self, shapes: list[Element]) -> Rect:
         """Return the placeholder's box without the margins that its text keeps."""
         x, y, width, height = (
-            int(_first(shapes, f"./p:spPr/a:xfrm/{path}", 0))
+            whole_number(_first(shapes, f"./p:spPr/a:xfrm/{path}", 0))
             for path in ("a:off/@x", "a:off/@y", "a:ext/@cx", "a:ext/@cy")
         )
         left, top, right, bottom = (
-            int(_first(shapes, f"./p:txBody/a:bodyPr/@{side}Ins", default))
+            whole_number(_first(shapes, f"./p:txBody/a:bodyPr/@{side}Ins", default))
             for side, default in _DEFAULT_INSETS_EMU.items()
         )
         inner = (x + left, y + top, max(width - left - right, 0), max(height - top - bottom, 0))
@@ -146,7 +151,10 @@ class LayoutReader:
         theme_fonts = {"+mj-lt": "a:majorFont", "+mn-lt": "a:minorFont"}
         if typeface not in theme_fonts:
             return typeface
-        return str(self._theme.find(f".//{qn(theme_fonts[typeface])}/{qn('a:latin')}").get("typeface"))
+        font = self._theme.find(f".//{qn(theme_fonts[typeface])}/{qn('a:latin')}")
+        if font is None:
+            raise DamagedTemplateError(typeface)
+        return str(font.get("typeface"))
 
     def _fill(self, shapes: list[Element]) -> tuple[str, float] | None:
         """A gradient is taken for its first colour."""

@@ -5,6 +5,7 @@ from math import cos, radians, sin
 
 from designer.base.record import record
 from designer.drawing.graphics.geometry import Curve, Point, Transform, ellipse, translation
+from designer.report.office.damage import DamagedTemplateError, whole_number
 from designer.report.office.powerpoint.markup import Element, local_name
 
 Polygon = tuple[Point, ...]
@@ -20,6 +21,7 @@ _PRESETS = {
 }
 """In a square of side 1. Any other of PowerPoint's shapes is taken to fill its box."""
 _VERBS = {"moveTo": "M", "lnTo": "L", "cubicBezTo": "C", "close": "Z"}
+_POINTS_BY_VERB = {"M": 1, "L": 1, "C": 3, "Z": 0}
 _UNITS_A_DEGREE = 60_000
 
 
@@ -56,7 +58,7 @@ def _placing(place: Element) -> Transform:
     width, height = _pair(place.find("{*}ext"), "cx", "cy")
     across = -width if place.get("flipH") in {"1", "true"} else width
     down = -height if place.get("flipV") in {"1", "true"} else height
-    angle = radians(int(place.get("rot", 0)) / _UNITS_A_DEGREE)
+    angle = radians(whole_number(place.get("rot", 0)) / _UNITS_A_DEGREE)
     turning = Transform(cos(angle), sin(angle), -sin(angle), cos(angle), x + width / 2, y + height / 2)
     return turning.after(Transform(across, 0, 0, down, -across / 2, -down / 2))
 
@@ -86,13 +88,15 @@ def _freeform(path: Element) -> tuple[Polygon, ...]:
     is_plain = verbs.startswith("M") and "?" not in verbs and all(value.lstrip("-").isdigit() for value in values)
     if not (is_plain and width and height):
         return (_UNIT_SQUARE,)
+    if len(values) < 2 * sum(_POINTS_BY_VERB[verb] for verb in verbs):
+        raise DamagedTemplateError(verbs)
     shares: list[float] = []
     for x, y in zip(values[::2], values[1::2], strict=True):
-        shares += (int(x) / width, int(y) / height)
+        shares += (whole_number(x) / width, whole_number(y) / height)
     return Curve(verbs, tuple(shares)).flattened()
 
 
 def _pair(element: Element | None, first: str, second: str) -> tuple[int, int]:
     if element is None:
         return 0, 0
-    return int(element.get(first, 0)), int(element.get(second, 0))
+    return whole_number(element.get(first, 0)), whole_number(element.get(second, 0))

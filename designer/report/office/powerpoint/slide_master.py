@@ -89,7 +89,7 @@ class SlideMaster:
         if self.content.footer is not None:
             return self.content.footer.place
         box = Rect(self.body.x, self.body.bottom, self.body.width, FOOTER_BOX.height)
-        return TextPlace(box, FOOTER_SIZE, has_wide_font=self.content_look.has_wide_font)
+        return TextPlace(box, FOOTER_SIZE, has_wide_font=_body_text(self.content).place.has_wide_font)
 
     @property
     def free_footer_look(self) -> SlideLook:

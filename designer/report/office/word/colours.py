@@ -17,10 +17,12 @@ from docx.oxml.ns import qn
 
 from designer.base.record import record
 from designer.report.contrast import BLACK, WHITE, luminance, mixed
+from designer.report.office.damage import DamagedTemplateError
 from designer.report.office.theme_colours import ThemeColours, relit
 from designer.report.office.word.markup import Element, select, style_by_id, with_its_styles
 
 _RGB = re.compile(r"[0-9A-Fa-f]{6}")
+_BYTE = re.compile(r"[0-9A-Fa-f]{1,2}")
 _TEXT_COLOUR = ("val", "themeColor", "themeTint", "themeShade")
 _PATTERN_COLOUR = ("color", "themeColor", "themeTint", "themeShade")
 _FILL_COLOUR = ("fill", "themeFill", "themeFillTint", "themeFillShade")
@@ -113,24 +115,26 @@ class WordColours:
         return themed or (value.upper() if _RGB.fullmatch(value) else None)
 
     def _themed(self, slot: str, tint: str, shade: str) -> str | None:
-        if self._theme is None:
+        amount = tint or shade or "FF"
+        if self._theme is None or not _BYTE.fullmatch(amount):
             return None
         if slot in _MAPPED_SLOTS:
             setting, default = _MAPPED_SLOTS[slot]
             slot = next(iter(select(self._settings, f"./w:clrSchemeMapping/@w:{setting}")), default)
         try:
             rgb = self._theme.slot_rgb(_SLOTS.get(slot, slot))
-            share = int(tint or shade or "FF", 16) / 255
-        except (ValueError, TypeError, LookupError, SyntaxError, RecursionError):
+        except DamagedTemplateError:
             return None
+        share = int(amount, 16) / 255
         return relit(rgb, share, 1 - share if tint else 0.0)
 
 
 def _theme_of(file: Element) -> ThemeColours | None:
     try:
-        return ThemeColours(parse_xml(file.part.part_related_by(RELATIONSHIP_TYPE.THEME).blob), {})
+        theme = parse_xml(file.part.part_related_by(RELATIONSHIP_TYPE.THEME).blob)
     except (KeyError, ValueError, SyntaxError):
         return None
+    return ThemeColours(theme, {})
 
 
 def _first(holders: list[Element], path: str) -> Element | None:

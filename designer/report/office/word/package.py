@@ -1,7 +1,5 @@
 """Open the file that a Word document starts from: an empty one, or what is kept of a company's template."""
 
-import zipfile
-import zlib
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -18,6 +16,7 @@ from docx.parts.numbering import NumberingPart
 
 from designer.base.errors import ReportFailed
 from designer.base.texts import Message, msg
+from designer.report.office.damage import DamagedTemplateError, library_parsing
 from designer.report.office.template_files import CONTENT_TYPES, packed, unpacked
 from designer.report.office.word.markup import Element, elements, remove, select
 from designer.report.office.word.template.own_pages import is_printed
@@ -25,6 +24,7 @@ from designer.report.office.word.template.placeholders import CONTENT, content_p
 from designer.report.office.word.template.remnants import clean_package, clean_text
 from designer.report.office.word.template.revisions import accept_changes
 from designer.report.office.word.template.sections import main_section
+from designer.report.office.word.template.structure import check_structure
 from designer.report.office.word.template.values import check_values
 
 _KEPT_PARTS = frozenset({"styles", "numbering", "settings", "fontTable", "theme"})
@@ -32,7 +32,6 @@ _AFTER_UPDATE_FIELDS = frozenset(
     {"hdrShapeDefaults", "footnotePr", "endnotePr", "compat", "docVars", "rsids", "mathPr", "attachedSchema"}
     | {"themeFontLang", "clrSchemeMapping", "shapeDefaults", "decimalSymbol", "listSeparator"}
 )
-_DAMAGE = (zipfile.BadZipFile, zlib.error, OpcError, KeyError, ValueError, SyntaxError, EOFError, RuntimeError)
 _RELATIONSHIP_IDS = f".//@*[namespace-uri() = '{nsmap['r']}' or local-name() = 'relid']"
 _DEFAULTS = (
     '<w:docDefaults><w:rPrDefault><w:rPr><w:rFonts w:ascii="Arial" w:hAnsi="Arial" w:cs="Arial"/>'
@@ -140,10 +139,10 @@ def _opened(data: bytes) -> WordFile:
         message = msg("The Word template is macro-enabled. Save it in Word as .docx or .dotx, and use that file.")
         raise ReportFailed("template-macros", message)
     parts[CONTENT_TYPES] = types.replace(b"wordprocessingml.template.main", b"wordprocessingml.document.main")
-    file = docx.Document(packed(parts))
-    package: Element = file.part.package
-    if None in package.rels or any(None in part.rels or not part.content_type for part in package.iter_parts()):
-        raise KeyError("id or type")  # python-docx opens such a file, but cannot save it
+    archive = packed(parts)
+    with library_parsing(OpcError):
+        file = docx.Document(archive)
+    check_structure(file)
     return file
 
 
@@ -151,7 +150,7 @@ def _opened(data: bytes) -> WordFile:
 def _refusing_damage() -> Iterator[None]:
     try:
         yield
-    except (*_DAMAGE, AttributeError, TypeError) as error:
+    except DamagedTemplateError as error:
         message = msg(
             "The Word template cannot be read: it is damaged, password-protected or not a Word file. "
             "Save it in Word as .docx or .dotx, and use that file."
@@ -169,7 +168,7 @@ def _reduce(file: Element, *, with_pages: bool, with_headers: bool) -> None:
     if content is not None and with_pages:
         clean_text(body, styles, content)
         if not used_relationships(body) <= set(file.part.rels):
-            raise KeyError("relationship")
+            raise DamagedTemplateError("relationship")
     else:
         body[:] = [main_section(body, content)]
     if not with_headers:
@@ -206,7 +205,8 @@ def _kind(relation: Element) -> str:
 
 def _keep_notes(part: Element, note_ids: list[str], styles: Element) -> None:
     """Keep these notes, and the separators, which the settings refer to."""
-    root = parse_xml(part.blob)
+    with library_parsing():
+        root = parse_xml(part.blob)
     root[:] = [
         note for note in root if note.get(qn("w:type"), "normal") != "normal" or note.get(qn("w:id")) in note_ids
     ]

@@ -26,7 +26,7 @@ from tests.support import shipped
 from tests.support.commands import in_process
 from tests.support.office_files import parts_of
 from tests.support.powerpoint_files import structure_faults
-from tests.support.slide_masters import MASTERS, POINT, SAMPLE_TEXT, classic, custom, dark, edited, saved
+from tests.support.slide_masters import MASTERS, POINT, SAMPLE_TEXT, classic, custom, dark, edited, flat, painted, saved
 
 MASTER_PART = "ppt/slideMasters/slideMaster1.xml"
 # The content placeholder of each master, in the file's points.
@@ -248,3 +248,26 @@ def test_the_command_sets_all_slides_on_the_master(tmp_path):
     assert structure_faults(data) == []
     assert len(pptx.Presentation(io.BytesIO(data)).slides) == len(SlideTopic) - 2  # no options, and no scenario
     assert b"Verdana" in parts_of(data)["ppt/theme/theme1.xml"]
+
+
+def without_placeholders(kinds, body):
+    """Remove these kinds from every layout. The content placeholder states no type, and is called "obj"."""
+    presentation = pptx.Presentation(io.BytesIO(painted(flat("FFFFFF"), body=body)))
+    for layout in presentation.slide_layouts:
+        for mark in layout.element.xpath(".//p:ph"):
+            if mark.get("type", "obj") in kinds:
+                (shape,) = mark.iterancestors("{*}sp")
+                shape.getparent().remove(shape)
+    return saved(presentation)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("body", [(48, 110, 560, 290), (48, 110, 864, 380)], ids=["small", "large"])
+@pytest.mark.parametrize(
+    "kinds", ["ftr", "sldNum", "dt", "subTitle", "ctrTitle", "obj body", "ftr sldNum dt subTitle obj body"]
+)
+def test_a_master_that_lacks_a_placeholder_gives_slides(kinds, body):
+    file = without_placeholders(kinds.split(), body)
+
+    assert len(slides_on(file)) == len(slides_on(classic()))
+    assert structure_faults(written(file)) == []

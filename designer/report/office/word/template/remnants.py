@@ -8,6 +8,7 @@ from docx.opc.constants import RELATIONSHIP_TYPE
 from docx.opc.oxml import serialize_part_xml
 from docx.oxml import parse_xml
 
+from designer.report.office.damage import library_parsing
 from designer.report.office.word.markup import Element, remove, select, style_by_id, with_its_styles
 from designer.report.office.word.template.revisions import accept_changes
 
@@ -66,7 +67,8 @@ def _is_hidden(run: Element, paragraph: Element, styles: Element) -> bool:
 
 def _clear_theme_names(part: Element) -> None:
     """A theme, its colours and its fonts are named after the file or the client that they were saved for."""
-    theme = parse_xml(part.blob)
+    with library_parsing():
+        theme = parse_xml(part.blob)
     _clear_attributes(theme, "./@name | ./*/*/@name | .//a:clrScheme/@name | .//*[local-name() = 'themeFamily']/@name")
     part._blob = serialize_part_xml(theme)  # noqa: SLF001 - python-docx has no class for this part
 

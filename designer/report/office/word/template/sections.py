@@ -6,8 +6,10 @@ section without a header or footer of some type shows that of the section before
 
 from copy import deepcopy
 
+from docx.exceptions import InvalidXmlError
 from docx.oxml.ns import qn
 
+from designer.report.office.damage import DamagedTemplateError, library_parsing
 from designer.report.office.word.markup import Element, elements, select
 
 REFERENCES = "./w:headerReference | ./w:footerReference"
@@ -31,11 +33,13 @@ def main_section(body: Element, content: Element | None) -> Element:
     sections = sections_of(body) or elements("<w:sectPr/>")
     upright = [section for section in sections if not section.xpath("./w:pgSz[@w:orient='landscape']")]
     source = (upright or sections)[-1] if content is None else section_of(content)
+    if source not in sections:
+        raise DamagedTemplateError("sectPr")
     references = {}
     for section in sections[: sections.index(source) + 1]:
         for reference in section.xpath(REFERENCES):
             kind = reference.get(_TYPE)
-            if kind != "first" or section.titlePg_val:
+            if kind != "first" or _has_title_page(section):
                 references[reference.tag, kind] = deepcopy(reference)
     main = deepcopy(source)
     setup = main.xpath("./w:pgSz | ./w:pgMar | ./w:pgBorders | ./w:docGrid")
@@ -49,3 +53,8 @@ def inherit_references(section: Element, earlier: Element) -> None:
     for reference in earlier.xpath(REFERENCES):
         if (reference.tag, reference.get(_TYPE)) not in own:
             section.insert(0, deepcopy(reference))
+
+
+def _has_title_page(section: Element) -> bool:
+    with library_parsing(InvalidXmlError):
+        return bool(section.titlePg_val)

@@ -1,0 +1,42 @@
+"""Tell a malformed file from a bug in a migration step.
+
+A step reads a document that is not validated yet, so both raise the same exceptions. The model decides between them:
+formats only add fields, so an intact file of any format has the structure that today's model expects. It sees the
+document as the step left it, so a step removes a value only after it has converted it.
+"""
+
+import json
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+
+from pydantic import ValidationError
+
+from designer.base.errors import DesignerError
+from designer.model.project import Project
+
+STEP_ERRORS = (LookupError, TypeError, ValueError, AttributeError)
+_VALUE_ERRORS = frozenset({"enum", "value_error"})
+"""An intact file may have these, since a step also rewrites values."""
+
+
+def is_malformed(document: dict[str, Any]) -> bool:
+    """Whether a field is missing, unknown or of the wrong type, or a reference is broken."""
+    fields = {key: value for key, value in document.items() if key not in {"format", "producer", "schema"}}
+    try:
+        Project.model_validate_json(json.dumps(fields))
+    except ValidationError as error:
+        return any(found["type"] not in _VALUE_ERRORS for found in error.errors(include_url=False))
+    except DesignerError:
+        return True
+    return False
+
+
+@contextmanager
+def skipping_malformed(designs: object) -> Iterator[None]:
+    """Leave the block if it fails on malformed designs, whose fault validation then names."""
+    try:
+        yield
+    except STEP_ERRORS:
+        if not is_malformed({"designs": designs}):
+            raise
