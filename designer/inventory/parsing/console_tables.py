@@ -8,7 +8,11 @@ _RULER = re.compile(r" *-+(?: +-+)+ *")
 _SEARCHED_LINES = 50
 _ID_AND_NAME = re.compile(r"\d+ (?![KMGT]i?B?$)[^\W\d]\S*")
 _BAR_RULER = re.compile(r"[\s:+=|-]*")
-_EMPHASIS = re.compile(r"(\*\*|__|~~|[*_`])(.+)\1")
+_EMPHASIS = re.compile(r"(?<![\w*~`])(\*\*|__|~~|[*_`])(?!\s)(.+?)(?<!\s)\1(?![\w*~`])")
+"""A marked span, which begins and ends at the edge of a word. So “app_01_a” and “2*16*2” have none."""
+_MARKED_CELL = re.compile(r"(\*\*|__|~~|[*_`])(.+)\1")
+_LINK = re.compile(r"\[([^\[\]]+)\]\([^\s()]*[/.#][^\s()]*\)")
+_LONGEST_MARKED = 200
 
 
 def under_ruler(text: str) -> list[list[str]]:
@@ -52,7 +56,13 @@ def is_cut_off(cell: str) -> bool:
 
 
 def _plain(cell: str) -> str:
-    marked = _EMPHASIS.fullmatch(cell.strip()) if len(cell) < 200 else None
+    """Remove the marks of each span and link. Around a whole cell, they may also stand apart from the words."""
+    if len(cell) >= _LONGEST_MARKED:
+        return cell
+    text = _EMPHASIS.sub(r"\2", _LINK.sub(r"\1", cell))
+    if text != cell:
+        return _plain(text)
+    marked = _MARKED_CELL.fullmatch(cell.strip())
     return cell if marked is None else _plain(marked[2])
 
 

@@ -177,3 +177,17 @@ def test_an_anonymised_project_has_neither_names_nor_questions(tmp_path):
 
     assert "Row 2: The name looks like several VMs" not in saved
     assert ("payroll" in saved, "Contoso" in saved) == (False, False)
+
+
+@pytest.mark.parametrize(
+    "cell",
+    [
+        *("`app1` / `app2`", "**app1**, **app2**", "_app1_/_app2_", "***app1*** + `app2`", "**`app1` / `app2`**"),
+        *("app1 / *app2*", "** app1 / app2 **", "[app1](https://cmdb/1) / [app2](https://cmdb/2)"),
+    ],
+)
+def test_markdown_marks_hide_no_row_of_several_vms(cell):
+    text = f"| Name | RAM |\n|---|---|\n| {cell} | 8 GB |\n| `db_01_a` | 32 GB |"
+
+    assert "looks like several VMs (2)" in " ".join(warnings(estate_of(text)))
+    assert [vm.name for vm in estate_of(text, EXPAND).machines] == ["app1", "app2", "db_01_a"]
