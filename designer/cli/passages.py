@@ -82,6 +82,31 @@ def with_own_texts(project: Project, arguments: Namespace, translator: Translato
     return project, list(_summary(len(names), passages.states_in(project).values()))
 
 
+def with_budget(project: Project, translator: Translator) -> tuple[Project, list[Message]]:
+    """Tick the indicative budget for ``--budget``, and name the architect's passages whose generated text it changes.
+
+    They stay confirmed, since ``--confirm-text`` sees only the text without the budget.
+    """
+    ticked = project.evolve(document=project.document.evolve(indicative_budget=True))
+    profiles = {profile_of(passage.name) for passage in project.document.passages}
+    if project.document.indicative_budget or not profiles:
+        return ticked, []
+    before = DocumentPassages(project, profiles, translator).states_in(project)
+    after = DocumentPassages(ticked, profiles, translator).states_in(ticked)
+    names = []
+    for name, state in after.items():
+        was_confirmed = name in before and not before[name].is_to_check
+        if was_confirmed and state.is_to_check:
+            ticked = confirming(state, ticked).apply(ticked)
+            names.append(name)
+    if not names:
+        return ticked, []
+    note = msg(
+        "The budget changes passages that you have reworded or hidden. Your choice stays: {names}.", names=tuple(names)
+    )
+    return ticked, [note]
+
+
 def _summary(count: int, states: Collection[PassageState]) -> Iterator[Message]:
     yield msg_n("The wording of {n} passage was set.", "The wording of {n} passages was set.", count)
     yield from (check_text(state) for state in states if state.is_to_check)

@@ -4,9 +4,10 @@ from argparse import Namespace
 from functools import partial
 from pathlib import Path
 
-from designer.base.texts import msg
+from designer.base.texts import Message, msg
 from designer.cli.console import Console
 from designer.cli.out_of_date import note_out_of_date
+from designer.cli.passages import with_budget
 from designer.cli.projects import add_project_options, named_place, open_design, other_variants_note, refuse_onto_input
 from designer.cli.usage import Options
 from designer.model.view import View
@@ -29,8 +30,9 @@ def add_options(options: Options) -> None:
 def run(arguments: Namespace, console: Console) -> int:
     refuse_onto_input(arguments.output, arguments.file)
     project, design = open_design(arguments.file, arguments.design)
+    budget_notes: list[Message] = []
     if arguments.budget:
-        project = project.evolve(document=project.document.evolve(indicative_budget=True))
+        project, budget_notes = with_budget(project, console.translator)
     ticks = {item: tuple(offered_formats(item)) for item in Deliverable}
     if not arguments.slides:
         ticks[Deliverable.SLIDES] = ()
@@ -51,7 +53,7 @@ def run(arguments: Namespace, console: Console) -> int:
             console.note(msg("Still open: {item}", item=item.text))
         if item.offers_budget:
             console.note(msg("Add --budget to give an indicative budget."))
-    for warning in handover.warnings:
+    for warning in (*budget_notes, *handover.warnings):
         console.note(warning)
     if handover.moved is not None:
         console.note(handover.moved)

@@ -8,6 +8,7 @@ from designer.base.texts import Message, msg
 from designer.cli.console import Console
 from designer.cli.exchange_rate import note_missing_exchange_rate
 from designer.cli.out_of_date import note_out_of_date
+from designer.cli.passages import with_budget
 from designer.cli.pictures import unknown_format
 from designer.cli.projects import PreparedOutput, add_project_options, find_design, refuse_onto_input, write_deliverable
 from designer.cli.usage import Options, UsageError, one_of
@@ -79,14 +80,14 @@ def run(arguments: Namespace, console: Console) -> int:
             "chapter-both", msg("--with and --without both name {chapters}; leave one out.", chapters=both)
         )
     project = load(arguments.file, name=arguments.file)
+    warnings: list[Message] = []
     if arguments.budget:
-        project = project.evolve(document=project.document.evolve(indicative_budget=True))
+        project, warnings = with_budget(project, console.translator)
     firms_file = None
     if arguments.template is not None:
         refuse_onto_input(arguments.output, arguments.template)
         project, firms_file = _with_template(project, arguments.template, kind)
     PreparedOutput(b"", arguments.output).discard()  # an unwritable destination is reported before the long part
-    warnings: list[Message] = []
     working = msg("Generating the slides") if kind == "pptx" else msg("Generating the document")
     design_id = None if arguments.design is None else find_design(project, arguments.design).id
     data = report(

@@ -10,6 +10,7 @@ from designer.assets.translations import translator
 from designer.base.errors import ProjectUnwritable
 from designer.base.texts import Message, msg, sentences
 from designer.model.project import Project
+from designer.persistence.clock import local_date
 from designer.persistence.codec import encode
 from designer.persistence.folders.archive import FilesToKeep
 from designer.persistence.folders.export_record import ExportRecord
@@ -69,6 +70,8 @@ def export_handover(
     # 3. Generate them in memory. Without a document, whose cover names the version, a note does.
     contents = _generated(planned, progress)
     warnings = _content_warnings(subject, documents, order, planned)
+    if command is not None and not project.document.customer.strip():
+        warnings += (msg("The version was issued without a customer, so its documents name none."),)
     version = documents.version if planned else None
     has_cover = any(path.name in DOCUMENTS for path in planned)
     if version and not has_cover:
@@ -97,12 +100,22 @@ def handed_over_passages(documents: DocumentWriter) -> list[PassageState]:
 
 
 def _refuse_passages_to_check(subject: DocumentSubject, order: HandoverOrder) -> None:
-    """The draft is checked, since that is what the architect has read."""
+    """The draft is checked, since that is what the architect has read.
+
+    An option, such as another variant, can change a generated text. A script can confirm a passage only in the
+    project's own document, so one that is confirmed there is just named among the open items.
+    """
     if not subject.project.document.passages:
         return
     to_check = [state for state in handed_over_passages(_writer(subject, order)) if stops_issue(state)]
-    if to_check:
-        raise unchecked_refusal(to_check)
+    if not to_check:
+        return
+    project = subject.project
+    own_subject = find_subject(project, with_comparison=len(project.designs) > 1, today=local_date())
+    own_passages = handed_over_passages(DocumentWriter(own_subject, translator(order.language)))
+    confirmed = {state.name for state in own_passages if not state.is_to_check}
+    if unconfirmed := [state for state in to_check if state.name not in confirmed]:
+        raise unchecked_refusal(unconfirmed)
 
 
 def _writer(subject: DocumentSubject, order: HandoverOrder) -> DocumentWriter:

@@ -62,6 +62,19 @@ def test_enter_issues_the_version_and_undo_leaves_it(ask, workspace, tmp_path):
     assert workspace.controller.history_state().undo is None
 
 
+def test_issuing_without_a_customer_is_warned_of_beforehand(ask, workspace):
+    dialog = ask()
+    assert not dialog.no_customer.isVisible()
+
+    dialog.issue.click()
+    assert dialog.no_customer.isVisible()
+    assert dialog.buttons.main.isEnabled()
+
+    dialog.reject()
+    workspace.controller.run(SetDocumentDetail("customer", "Northwind"))
+    assert not ask().no_customer.isVisible()
+
+
 def test_a_failed_export_records_nothing_and_keeps_what_was_typed(ask, workspace, project, tmp_path):
     (tmp_path / "Two and one").write_text("a file in the folder's place", "utf-8")
     dialog = _issuing(ask())

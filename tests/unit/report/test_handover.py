@@ -17,6 +17,7 @@ from designer.costs.price_rows import price_rows
 from designer.model.design import Design
 from designer.model.prices import Price, PriceList, TypedPrice
 from designer.model.project import Project
+from designer.model.project_data.register import DocumentDetails
 from designer.model.switch import NetworkLayout
 from designer.persistence.files import load, save
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
@@ -249,3 +250,16 @@ def test_an_empty_author_is_an_open_item_with_a_word_template(has_word_template,
     items = open_items(subject.find_subject(project, with_comparison=False))
 
     assert sum("The field Author is empty" in str(item.text) for item in items) == count
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize(
+    ("customer", "version", "is_warned"), [(" ", "1.0", True), ("Northwind", "1.0", False), ("", None, False)]
+)
+def test_a_version_without_a_customer_is_issued_with_a_warning(tmp_path, customer, version, is_warned):
+    project = Project(designs=(build(Blueprint(1, 1, vms=2)),), document=DocumentDetails(customer=customer))
+
+    handover = export_handover(project, HandoverOrder(tmp_path, {}, version=version))
+
+    assert any("without a customer" in str(warning) for warning in handover.warnings) == is_warned
+    assert (handover.command is None) == (version is None)

@@ -6,6 +6,7 @@ import pytest
 
 from designer.editing.commands.authoring import SetChapterText
 from designer.persistence.files import load, save
+from designer.planning.blueprint import Blueprint, build
 from tests.support.commands import in_process
 
 pytestmark = pytest.mark.slow
@@ -99,3 +100,35 @@ def test_no_version_is_issued_with_the_earlier_days_of_backup(run):
     code, _, errors = run("export", "p.geocluster", "-o", "out", "--issue", "1.0")
 
     assert (code, "backup/advice" in errors) == (2, True)
+
+
+@pytest.mark.parametrize("text", ["", "We will quote it in May."])
+def test_a_confirmed_passage_lets_a_version_with_a_budget_be_issued(run, text):
+    update(run, "--text", f"materials/conclusion={text}", "--confirm-text", "slides/decision/left-out")
+
+    code, _, errors = run("export", "p.geocluster", "-o", "out", "--issue", "1.0", "--budget")
+
+    assert (code, "Your choice stays: materials/conclusion." in errors, "To check" in errors) == (0, True, False)
+    assert texts(run)["materials/conclusion"] | {"generated": ""} == {"generated": "", "own": text, "to_check": False}
+
+
+def test_a_budget_confirms_no_passage_that_was_to_check(run):
+    update(run, "--text", f"{NEED}=Mine")
+    update(run, "--tier", "ERP=900,0", "--in-tier", "*=ERP")
+
+    code, _, errors = run("export", "p.geocluster", "-o", "out", "--issue", "1.0", "--budget")
+
+    assert (code, NEED in errors) == (2, True)
+
+
+def test_a_confirmed_passage_lets_another_variant_be_issued(run, tmp_path):
+    project = load(tmp_path / "p.geocluster")
+    other = build(Blueprint(1, 1, vms=2))
+    save(
+        project.evolve(designs=(*project.designs, other), recommended=project.designs[0].id), tmp_path / "p.geocluster"
+    )
+    update(run, "--text", f"{NEED}=Mine")
+
+    code, _, errors = run("export", "p.geocluster", "-o", "out", "--issue", "1.0", "--design", other.id)
+
+    assert (code, f"To check: {NEED}" in errors) == (0, True)
