@@ -178,6 +178,7 @@ _LABELS: dict[str, Message] = {
     "outcome": msg("Outcome"),
     "times_s": msg("Times"),
     "out_of_date": msg("Out of date"),
+    "has_earlier_cost_form": msg("Costs as an earlier release printed them"),
     "reused_ids": msg("Replaced variants"),
     "total": msg("Total"),
     "workload_growth_percent": msg("Growth"),

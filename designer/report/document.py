@@ -132,6 +132,7 @@ class DocumentWriter:
             stated = self.version.issued.out_of_date
             out_of_date = tuple(design for design in self.subject.out_of_date if design.id in stated)
             self.subject = replace(self.subject, out_of_date=out_of_date)
+            self.subject = replace(self.subject, has_earlier_cost_form=self.version.issued.has_earlier_cost_form)
         self.translator = document_translators(details, self.translator)[0]
         self._warnings: list[Message] = []
         self.ruler = FallbackRuler()
@@ -258,7 +259,9 @@ class DocumentWriter:
         from designer.report.office.workbook import workbook  # noqa: PLC0415 - only Excel files need it
 
         project, design = self.subject.project, self.subject.design
-        tables = worksheets(project, self.evidence.chosen, self.without)
+        tables = worksheets(
+            project, self.evidence.chosen, self.without, in_earlier_form=self.evidence.has_earlier_cost_form
+        )
         return workbook(
             tables, project, self.translator, design=design, reproducible=self.reproducible, progress=progress
         )

@@ -123,6 +123,7 @@ class Evidence:
     """The portrait page of a Word template or a letterhead, if it replaces the paper's."""
     out_of_date: tuple[Design, ...] = ()
     scenarios: TickedScenarios = NONE_TICKED
+    has_earlier_cost_form: bool = False
 
     @property
     def compared(self) -> Comparison | Ranking:
@@ -165,6 +166,7 @@ def evidence_for(subject: DocumentSubject, translator: Translator, ruler: TextRu
         on,
         out_of_date=subject.out_of_date,
         scenarios=subject.scenarios,
+        has_earlier_cost_form=subject.has_earlier_cost_form,
     )
 
 

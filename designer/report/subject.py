@@ -19,7 +19,8 @@ from designer.requirements.out_of_date import out_of_date_designs
 class DocumentSubject:
     """The ``design`` that is described, among the document's ``variants``.
 
-    ``warning`` is set if the architect's choice does not rank first and has no reason.
+    ``warning`` is set if the architect's choice does not rank first and has no reason. ``has_earlier_cost_form`` is
+    that of the issued version that the document is.
     """
 
     project: Project
@@ -29,6 +30,7 @@ class DocumentSubject:
     warning: Message | None
     out_of_date: tuple[Design, ...] = ()
     scenarios: TickedScenarios = NONE_TICKED
+    has_earlier_cost_form: bool = False
 
     @property
     def assessment(self) -> Assessment:

@@ -82,7 +82,9 @@ def hardware(variant: Assessment, variants: Sequence[Assessment]) -> OverviewAns
     return OverviewAnswer(servers.brief_text, reason, joined(servers.licence_text, third, *own))
 
 
-def cost(variant: Assessment, reference: Assessment | None, variants: Sequence[Assessment]) -> OverviewAnswer:
+def cost(
+    variant: Assessment, reference: Assessment | None, variants: Sequence[Assessment], *, with_rest: bool = True
+) -> OverviewAnswer:
     """Give amounts if no variant has an estimate; otherwise shares, so that the cells of a row compare.
 
     A reference without estimates keeps its amount, to which the shares then apply. The typed part of a total is
@@ -108,7 +110,7 @@ def cost(variant: Assessment, reference: Assessment | None, variants: Sequence[A
         "Parts without a price are estimated, and the variants are compared over {n} years.",
         total.years,
     )
-    if variant.cost is not None and variant.cost.estimated_rest:
+    if with_rest and variant.cost is not None and variant.cost.estimated_rest:
         return OverviewAnswer(text, method, variant.cost.text)
     note = msg("partly estimated") if total.typed_amount else msg("estimated")
     return OverviewAnswer(text, method, joined(note, example))

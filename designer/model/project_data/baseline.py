@@ -73,6 +73,8 @@ class IssuedDocument(Frozen):
     ``cost`` is the sum of the bill. Before format 13, a version did not keep its ``budget``, even if it printed one.
     Nor did it keep the ``estimates`` on which its budget and its comparison rest: the totals of all variants.
     ``out_of_date`` are the variants whose sizing the document called so; before format 14, it did not keep them.
+    A version from before format 14 ``has_earlier_cost_form``: it rounded every budget to two digits, and gave no
+    estimated rest beside a nearly complete bill.
     """
 
     design: IdText
@@ -88,6 +90,7 @@ class IssuedDocument(Frozen):
     result_values: tuple[ResultValues, ...] = ()
     changes: tuple[PrintedText, ...] = ()
     out_of_date: tuple[IdText, ...] = ()
+    has_earlier_cost_form: bool = False
 
     def results_in(self, language: str) -> dict[str, str]:
         return {result.key: result.text for result in self.results if result.language == language}

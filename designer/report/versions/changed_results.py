@@ -17,11 +17,11 @@ from designer.model.project_data.currency import RATES_CURRENCY
 from designer.report.subject import DocumentSubject
 from designer.report.versions.change_rows import change_row
 from designer.report.versions.history import (
-    has_printed_rest,
     has_same_estimates,
     is_as_issued,
     printed_budget,
     printed_cost,
+    recounted_cost,
 )
 from designer.report.versions.results import differing_results, printed_results, titled_results
 
@@ -89,8 +89,7 @@ def _issued_value(issued: IssuedDocument, key: str) -> KeptWording | str:
 
 def _corrected_cost(issued: IssuedDocument, reassessed: Assessment) -> Iterator[Message]:
     printed = issued_cost_text(issued.cost, issued.budget)
-    budget = printed_budget(reassessed, with_budget=issued.budget is not None)
-    recounted = issued_cost_text(printed_cost(reassessed, with_rest=has_printed_rest(issued)), budget)
+    recounted = issued_cost_text(*recounted_cost(issued, reassessed))
     if printed != recounted:
         title = _recalculated(msg("Cost of the previous design"))
         yield change_row(title, _issued_cost(issued), recounted or _NO_AMOUNT)

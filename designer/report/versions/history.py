@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg
 from designer.costs.older_prices.reading import without_optional_parts
-from designer.costs.total import comparable_prices, total_of
+from designer.costs.total import TotalCost, comparable_prices, total_of
 from designer.model.design import Design
 from designer.model.prices import PriceList, TypedPrice
 from designer.model.products import products_of
@@ -124,21 +124,24 @@ def current_version(subject: DocumentSubject) -> Baseline | None:
     latest = unedited_version(subject.project)
     if latest is None or latest.issued is None or latest.issued.design != subject.design.id:
         return None
-    is_same = printed_cost(subject.assessment, with_rest=has_printed_rest(latest.issued)) == latest.issued.cost
+    is_same = recounted_cost(latest.issued, subject.assessment) == (latest.issued.cost, latest.issued.budget)
     is_same = is_same and not differing_results(latest.issued, subject.assessment)
-    budget = printed_budget(subject.assessment, with_budget=latest.issued.budget is not None)
-    is_same = is_same and budget == latest.issued.budget
     return latest if is_same and has_same_estimates(subject.project, latest.issued) else None
 
 
-def has_printed_rest(issued: IssuedDocument) -> bool:
-    """Whether the version gave an estimated rest beside its priced part. An earlier release never did."""
-    return issued.cost is not None and issued.cost.estimated_rest is not None
+def recounted_cost(issued: IssuedDocument, assessment: Assessment) -> tuple[PrintedCost | None, PrintedBudget | None]:
+    """Return today's cost and budget, in the form in which the version printed its own."""
+    with_budget = issued.budget is not None
+    cost = printed_cost(assessment, with_rest=not with_budget and not issued.has_earlier_cost_form)
+    return cost, printed_budget(assessment, with_budget=with_budget, in_earlier_form=issued.has_earlier_cost_form)
 
 
 def has_same_estimates(project: Project, issued: IssuedDocument) -> bool:
-    """Whether the project is estimated as in that version. Estimates that it did not keep may have differed."""
-    return printed_estimates(project) == (issued.estimates or ())
+    """Whether the variants have the totals of that version. Estimates that it did not keep may have differed."""
+    if issued.estimates:
+        return printed_estimates(project) == issued.estimates
+    # Before format 15, a version kept no totals if all were priced.
+    return not any(total.is_estimated for total in _printed_totals(project))
 
 
 def subject_of(evidence: "Evidence") -> DocumentSubject:
@@ -196,8 +199,8 @@ def printed_details(project: Project, version: Baseline | None) -> DocumentDetai
     return details.evolve(version=next_version(project), status=status, date=draft_date(project))
 
 
-def printed_budget(assessment: Assessment, *, with_budget: bool) -> PrintedBudget | None:
-    budget = stated_budget(assessment, with_budget=with_budget)
+def printed_budget(assessment: Assessment, *, with_budget: bool, in_earlier_form: bool = False) -> PrintedBudget | None:
+    budget = stated_budget(assessment, with_budget=with_budget, in_earlier_form=in_earlier_form)
     if budget is None:
         return None
     low, high = budget.total.limits
@@ -205,12 +208,15 @@ def printed_budget(assessment: Assessment, *, with_budget: bool) -> PrintedBudge
 
 
 def printed_estimates(project: Project) -> tuple[int, ...]:
-    """Return the variants' totals if a budget or a comparison prints something of their estimates; otherwise none."""
+    """Return the variants' totals if a budget or a comparison prints something of them; otherwise none."""
+    return tuple(round(total.amount) for total in _printed_totals(project))
+
+
+def _printed_totals(project: Project) -> list[TotalCost]:
     if len(project.designs) == 1 and not project.document.indicative_budget:
-        return ()
+        return []
     prices = comparable_prices(project)
-    totals = [total_of(design, prices) for design in project.designs]
-    return tuple(round(total.amount) for total in totals) if any(total.is_estimated for total in totals) else ()
+    return [total_of(design, prices) for design in project.designs]
 
 
 def printed_cost(assessment: Assessment, *, with_rest: bool) -> PrintedCost | None:

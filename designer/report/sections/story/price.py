@@ -24,9 +24,10 @@ class ComparedCosts:
         self._reference = first_ranked or evidence.chosen.assessment
         self._variants = variants
         self._with_budget = evidence.project.document.indicative_budget
+        self._in_earlier_form = evidence.has_earlier_cost_form
 
     def stated(self, variant: Assessment) -> StatedCost | None:
-        return stated_cost(variant, with_budget=self._with_budget)
+        return stated_cost(variant, with_budget=self._with_budget, in_earlier_form=self._in_earlier_form)
 
     def is_quoted(self, variant: Assessment) -> bool:
         """Whether the cost itself says which part of it is estimated."""
@@ -42,7 +43,7 @@ class ComparedCosts:
 
     def answer(self, variant: Assessment) -> OverviewAnswer:
         """Give the cost with a second line that says what it is."""
-        in_percent = answers.cost(variant, self._reference, self._variants)
+        in_percent = answers.cost(variant, self._reference, self._variants, with_rest=not self._in_earlier_form)
         cost = self.stated(variant)
         if cost is None:
             return in_percent
@@ -87,4 +88,7 @@ def printed_price(evidence: Evidence) -> StatedCost | None:
 
 def chosen_cost(evidence: Evidence) -> StatedCost | None:
     """Return the stated cost of the variant that the document describes."""
-    return stated_cost(evidence.chosen.assessment, with_budget=evidence.project.document.indicative_budget)
+    with_budget = evidence.project.document.indicative_budget
+    return stated_cost(
+        evidence.chosen.assessment, with_budget=with_budget, in_earlier_form=evidence.has_earlier_cost_form
+    )
