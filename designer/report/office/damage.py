@@ -24,7 +24,7 @@ class DamagedTemplateError(Exception):
 @contextmanager
 def library_parsing(*own_errors: type[Exception]) -> Iterator[None]:
     """Take a failure in the block for damage, also one of the library's ``own_errors``. Put no code of ours in it."""
-    errors = (*_LIBRARY_ERRORS, *own_errors)
+    errors: tuple[type[Exception], ...] = (*_LIBRARY_ERRORS, *own_errors)
     try:
         yield
     except errors as error:
