@@ -82,7 +82,12 @@ def _by_id(values: list[Any]) -> dict[str, Any]:
 
 def _has_designs(baseline: object) -> bool:
     designs = baseline.get("designs") if isinstance(baseline, dict) else None
-    return isinstance(designs, list) and all(map(_has_id, designs))
+    return isinstance(designs, list) and all(map(_can_be_looked_up, designs))
+
+
+def _can_be_looked_up(design: object) -> bool:
+    """An id that is no text is left for validation, so that a rescue loses only that design."""
+    return isinstance(design, dict) and "id" in design and not isinstance(design["id"], list | dict)
 
 
 def _has_id(value: object) -> bool:
