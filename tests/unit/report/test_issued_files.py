@@ -146,7 +146,8 @@ def test_a_file_that_no_export_wrote_is_named_but_neither_moved_nor_archived(tmp
     export_handover(DRAFT, HandoverOrder(tmp_path, RUNBOOK))
 
     assert list(map(str, first.warnings)) == [
-        "The folder also holds files that are not part of version 1.0: slides.pptx."
+        "The version was issued without a customer, so its documents name none.",
+        "The folder also holds files that are not part of version 1.0: slides.pptx.",
     ]
     assert held(tmp_path / "1.0").keys() == {"runbook.md", ".geocluster-version"}
     assert held(tmp_path).keys() == {"runbook.md", "slides.pptx", "network.png"}
