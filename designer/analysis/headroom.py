@@ -2,6 +2,9 @@
 
 Both are pooled over the nodes that may host the VMs. The figure therefore does not depend on the node that each VM
 happens to restart on, which an administrator can change by live migration. ``node_loads`` gives the load until then.
+
+Where a failed node's VMs must restart on site, memory is also pooled over that site's remaining nodes alone. In a 2+2,
+three nodes may have half of their memory free while the failed one's neighbour is full.
 """
 
 from collections import defaultdict
@@ -24,6 +27,7 @@ from designer.replica.clusters import clusters_of, each_cluster
 from designer.resilience.cluster.admission import demand_mib, floor_mib, target_mib
 from designer.resilience.cluster.host_fit import Misfit, incompatibility
 from designer.resilience.evaluation.name_lists import named
+from designer.storage.racks import SiteText, worded_for
 
 TODAYS_LOAD = msg("Restarts and failovers are evaluated at today's load, without growth.")
 
@@ -84,12 +88,14 @@ class Headroom:
     """The memory after the loss of the node or site ``lost``; ``not_started`` are VMs that find no memory.
 
     ``lost`` is empty in normal operation. ``pool`` is today's; the share and the verdict are those after growth.
+    ``is_on_site`` if the pool is only what a failed node leaves of its site.
     """
 
     lost: str
     pool: Pool
     not_started: tuple[str, ...]
     growth_percent: int = 0
+    is_on_site: bool = False
 
     @property
     def grown(self) -> Pool:
@@ -106,6 +112,13 @@ class Headroom:
     @property
     def text(self) -> Message:
         return percent_text(self.percent, 1) if self.percent > 0 else msg_in("headroom", "none")
+
+    @property
+    def rounded_text(self) -> Message | None:
+        """The free share, rounded down to a whole percent unless it is less than one; None if nothing is free."""
+        if self.percent <= 0:
+            return None
+        return percent_text(int(self.percent)) if self.percent >= 1 else self.text
 
     @property
     def percent(self) -> float:
@@ -136,7 +149,31 @@ class Headroom:
 @memoize(same=is_same_to_rules)
 def worst_headroom(design: Design) -> Headroom | None:
     """The headroom after the worst loss of one node or site; None where no VM could run after any loss."""
-    return min(_after_losses(design), key=lambda room: (room.percent, -len(room.not_started), room.lost), default=None)
+    rooms = (*_after_losses(design), *on_site_headrooms(design))
+    return min(rooms, key=lambda room: (room.percent, -len(room.not_started), room.is_on_site, room.lost), default=None)
+
+
+@memoize(same=is_same_to_rules)
+def on_site_headrooms(design: Design) -> tuple[Headroom, ...]:
+    """Return what each node's failure leaves free at its own site; nothing unless its VMs must restart there."""
+    if not (design.is_stretched and design.requires_restart_on_site):
+        return ()
+    # Most failures leave a site with the VMs that it had.
+    demands_by_vms: dict[frozenset[str], _Demands] = {}
+    rooms: list[Headroom] = []
+    for placement in after_losses(design):
+        if placement.lost is None or placement.lost not in design.node_ids:
+            continue
+        site_id = design.node(placement.lost).site
+        loads = {node.id: load for node, load in placement.loads if node.site == site_id}
+        vms = tuple(chain(*loads.values()))
+        vm_ids = frozenset(ids(vms))
+        if vm_ids not in demands_by_vms:
+            demands_by_vms[vm_ids] = _demands(design, vms)
+        off = _without_memory(design, placement)
+        pools = _pools(design, loads, demands_by_vms[vm_ids])
+        rooms += (Headroom(placement.lost, pool, off, _growth(design), is_on_site=True) for pool in pools)
+    return tuple(rooms)
 
 
 def checked_headroom(design: Design) -> Headroom | None:
@@ -176,6 +213,15 @@ def after_growth(design: Design, figure: Message) -> Message:
     return msg("{figure} after growth", figure=figure) if _growth(design) else figure
 
 
+def on_site_note(design: Design) -> Message:
+    """Say which memory the target applies to where a failed node's VMs must restart on site."""
+    note = SiteText(
+        msg("After a node failure, only the memory at its own site counts."),
+        msg("After a node failure, only the memory in its own rack counts."),
+    )
+    return worded_for(note, design)
+
+
 def todays_load_note(design: Design) -> Message | None:
     """Say that a result leaves out the growth; None if the design has none."""
     return msg("at today's load") if _growth(design) else None
@@ -198,6 +244,11 @@ def node_loads(design: Design) -> tuple[Headroom, ...]:
             if pool := pools[load]:
                 rooms.append(Headroom(placement.lost, pool, (), _growth(design)))
     return tuple(rooms)
+
+
+def fullest_node(design: Design) -> Headroom | None:
+    """Return the node with the least free memory after any loss, before its VMs are rebalanced."""
+    return min(node_loads(design), key=lambda room: room.percent, default=None)
 
 
 def _growth_to(capacity: float, load: float) -> float:

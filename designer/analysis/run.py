@@ -45,7 +45,7 @@ from designer.analysis.shared_causes import merged_findings
 from designer.base.memoize import memoize
 from designer.base.record import record
 from designer.model.design import Design
-from designer.model.note import Waiver
+from designer.model.note import SUPPORT_RULE, Waiver
 
 _FAMILIES = ("ST", "SD", "HR", "CL", "QU", "ME", "MG", "NE", "SF", "BK")
 RULES: tuple[Rule, ...] = tuple(
@@ -97,6 +97,9 @@ def analyse(design: Design, today: str = "") -> tuple[Finding, ...]:
     accepted, and their missing parts are not checked. Findings with one cause are merged.
     """
     findings = (_with_waiver(finding, design.waivers, today) for finding in _sorted_findings(design))
+    if design.cluster.requirements.has_vendor_support:
+        # The finding stays only where it shows the waiver that confirmed the support, so that this can be revoked.
+        findings = (finding for finding in findings if finding.rule != SUPPORT_RULE or finding.waived)
     return tuple(merged_findings(design, findings))
 
 

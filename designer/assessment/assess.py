@@ -43,17 +43,18 @@ from designer.costs.bill import CostFigure, costs
 from designer.costs.total import TotalCost, comparable_prices, total_of
 from designer.editing.quick_fixes.capacity import PART_BY_RULE, SizedPart
 from designer.model.design import Design
-from designer.model.note import Waiver
+from designer.model.note import SUPPORT_RULE, Waiver
 from designer.model.policy import FailureCase
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project import Project
 from designer.model.project_data.reliability import TypedReliability
+from designer.model.requirements import AcceptedStorage
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.evaluation.matrix import Row
 from designer.topology.carriers import cable_routes
 
 _Result = TypeVar("_Result")
-_VENDOR_RULES = ("ST58", "SD26")
+_VENDOR_RULES = ("ST58", SUPPORT_RULE)
 _FAR_MIRROR_RULE = "ST59"
 
 
@@ -131,6 +132,12 @@ class Assessment:
         judged.errors = compliance.errors
         judged.cannot_mirror = compliance.cannot_mirror
         return judged
+
+    def with_vendor_support(self) -> "Assessment":
+        """Return a copy for ranking, as if the server vendor had confirmed its support for S2D stretch."""
+        supported = copy(self)
+        supported.awaits_support = False
+        return supported
 
     def with_total(self, total: TotalCost) -> "Assessment":
         """Return a copy for ranking, which has another total and this one's other conclusions."""
@@ -275,6 +282,13 @@ class Assessment:
     def unconfirmed_support(self) -> tuple[Finding, ...]:
         """What a vendor has yet to confirm. The architect records a confirmation by accepting the finding."""
         return tuple(finding for finding in self._open_findings if finding.rule in _VENDOR_RULES)
+
+    @cached_property
+    def awaits_support(self) -> bool:
+        """Whether it is S2D stretch without the server vendor's support, for a client who accepts other storage too."""
+        if self.design.cluster.requirements.accepted_storage is AcceptedStorage.S2D:
+            return False
+        return any(finding.rule == SUPPORT_RULE for finding in self.unconfirmed_support)
 
     @property
     def vendor_conditions(self) -> tuple[Message, ...]:

@@ -4,7 +4,8 @@ The client states the most bandwidth that can be had between the sites, say 1 Gb
 1.6 misses the target, however many circuits it has. So does one with a circuit that is set to 10 Gbit/s, since that
 cannot be ordered. An automatic circuit is never to blame: it is generated within the limit.
 
-A backup between the sites counts on the link that carries it, as it does when that link is sized.
+A route must carry all its steady traffic within the limit: storage, backup, the VMs' own and that of availability
+groups. Emptying a site does not count, since that only gets slower.
 """
 
 from math import inf
@@ -15,7 +16,7 @@ from designer.assessment.risks import HIGHEST_DATA_RANK, Risk
 from designer.assessment.targets import TargetCheck
 from designer.backup.plan import inter_site_backup_mbit
 from designer.base.record import record
-from designer.base.texts import Message, msg, sentences
+from designer.base.texts import Message, msg, msg_in, sentences
 from designer.base.units import rate_text
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink
@@ -23,27 +24,29 @@ from designer.model.value_kind import ValueKind
 from designer.planning.extent import inter_site_links
 from designer.planning.network.circuit_speeds import circuit_mbit
 from designer.planning.sizing.links import wan_need_mbit
-from designer.planning.sizing.route_need import route_sums
+from designer.planning.sizing.route_need import RouteNeed, route_sums
 from designer.replica.sizing import replica_load, replica_writes
 from designer.topology.carriers import carriers_of
 
 AVAILABLE_BANDWIDTH = "available-bandwidth"
 """The id of the target."""
+_REPLICATION = msg_in("bandwidth for", "replication")
+_BACKUP = msg_in("bandwidth for", "backup")
 
 
 @record
 class BandwidthLimit:
     """What a design needs between the sites, also after an array failure, beside the most that can be had.
 
-    ``is_assumed`` if the need rests on assumed writes. ``oversized`` are the links to be ordered whose circuits are set
-    to more than can be had. ``includes_backup`` if part of the need is that of a backup between the sites.
+    ``is_assumed`` if the need rests on assumed rates. ``oversized`` are the links to be ordered whose circuits are set
+    to more than can be had. ``terms`` name the kinds of traffic in the need, unless it is replication alone.
     """
 
     needed_mbit: float
     most_mbit: int
     is_assumed: bool
     oversized: tuple[NetworkLink | ReplicationLink, ...]
-    includes_backup: bool = False
+    terms: tuple[Message, ...] = ()
 
     @property
     def is_exceeded(self) -> bool:
@@ -82,7 +85,9 @@ class BandwidthLimit:
         rate = estimated_rate_text(self.needed_mbit)
         if self.is_assumed:
             rate = msg("about {rate}", rate=rate)
-        return msg("needs {rate} with backup", rate=rate) if self.includes_backup else msg("needs {rate}", rate=rate)
+        if self.terms:
+            return msg("needs {rate} for {traffic}", rate=rate, traffic=self.terms)
+        return msg("needs {rate}", rate=rate)
 
     @property
     def _gap(self) -> Message:
@@ -95,22 +100,34 @@ def bandwidth_limit(design: Design, demand: Demand) -> BandwidthLimit | None:
     if most_mbit is None:
         return None
     oversized = tuple(link for link in _set_circuits(design) if circuit_mbit(link) > most_mbit)
-    has_backup = inter_site_backup_mbit(design) > 0
     if replica_load(design).needed_mbit:
         is_assumed = replica_writes(design).is_assumed
-        return BandwidthLimit(wan_need_mbit(design), most_mbit, is_assumed, oversized, includes_backup=has_backup)
+        terms = (_REPLICATION, _BACKUP) if inter_site_backup_mbit(design) else ()
+        return BandwidthLimit(wan_need_mbit(design), most_mbit, is_assumed, oversized, terms)
 
     is_assumed = demand.writes.is_assumed
     mirrors_mbit = sum(load.total_mbit for load in demand.links)
     per_circuit_mbit = sum(load.per_circuit_mbit for load in demand.links)
     if per_circuit_mbit <= most_mbit < mirrors_mbit:  # only after an array failure, when all circuits are used
         mirrors_mbit = per_circuit_mbit
-    if has_backup:
-        # The backup crosses a route. Mirrors on links of their own do not compete with it.
-        routes_mbit = max((need.storage_mbit + need.backup_mbit for need in route_sums(design).values()), default=0)
-        if routes_mbit > mirrors_mbit:
-            return BandwidthLimit(routes_mbit, most_mbit, is_assumed, oversized, includes_backup=True)
-    return BandwidthLimit(mirrors_mbit, most_mbit, is_assumed, oversized)
+    # Mirrors on links of their own do not compete with the traffic of a route.
+    busiest = max(route_sums(design).values(), key=lambda need: need.traffic_mbit, default=None)
+    if busiest is None or busiest.traffic_mbit <= mirrors_mbit:
+        return BandwidthLimit(mirrors_mbit, most_mbit, is_assumed, oversized)
+    has_assumed_vm_traffic = bool(busiest.vm_mbit) and design.cluster.requirements.vm_traffic_mbit is None
+    is_assumed = is_assumed or has_assumed_vm_traffic
+    return BandwidthLimit(busiest.traffic_mbit, most_mbit, is_assumed, oversized, _terms_of(busiest))
+
+
+def _terms_of(need: RouteNeed) -> tuple[Message, ...]:
+    """Name the kinds of traffic that the route carries."""
+    rates = (
+        (msg_in("bandwidth for", "storage"), need.storage_mbit),
+        (_BACKUP, need.backup_mbit),
+        (msg_in("bandwidth for", "VM traffic"), need.vm_mbit),
+        (msg_in("bandwidth for", "availability groups"), need.group_mbit),
+    )
+    return tuple(name for name, mbit in rates if mbit)
 
 
 def link_limit_mbit(design: Design) -> int | None:

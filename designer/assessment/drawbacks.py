@@ -15,9 +15,9 @@ from designer.assessment.target_texts import missed_target_name
 from designer.assessment.targets import TargetCheck, exceeds_rto, tier_text
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
-from designer.base.units import percent_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase
+from designer.planning.extent import node_counts
 from designer.resilience.evaluation.reasons import never_running_text
 from designer.storage.racks import SiteText, worded_for
 
@@ -76,6 +76,13 @@ def drawbacks(variant: Assessment, rivals: Sequence[Assessment] | None = None) -
     return tuple(msg("{title}.", title=clause) for clause in clauses)
 
 
+def maintenance_drawback(design: Design) -> Message | None:
+    """Say what a stretched cluster of two servers lacks; None for any other design."""
+    if design.is_stretched and node_counts(design) == (1, 1):
+        return msg("While one server is patched, nothing can take over if the other fails.")
+    return None
+
+
 def tier_miss(variant: Assessment) -> Message | None:
     """Say in a sentence what the first tier with a missed target suffers, with the others that miss it alike."""
     missed = [check for check in variant.missed_targets if check.tier]
@@ -110,9 +117,12 @@ def _condition(variant: Assessment, case: FailureCase) -> Message:
     """Name the kind of failure if only one does harm, and otherwise the case."""
     design = variant.design
     kinds = {kind for kind, _ in _harmful_failures(variant, case)}
+    lacks_memory = _memory_drawback_in(variant, case) is not None
     if case is FailureCase.SITE:
-        is_one_kind = len(kinds) == 1 and memory_drawback(variant) is None
+        is_one_kind = len(kinds) == 1 and not lacks_memory
     else:
+        if lacks_memory:
+            kinds.add(FailureKind.NODE)
         is_one_kind = len(kinds) == 1 and FailureKind.ARRAY not in kinds
     condition = _ONLY.get(next(iter(kinds)), _ANY[case]) if is_one_kind else _ANY[case]
     if FailureKind.SITE in kinds:
@@ -167,7 +177,7 @@ def _harms(variant: Assessment, case: FailureCase) -> Iterator[_Harm]:
     missed = (check.tier for check in variant.missed_targets if check.case is case)
     if tiers := tuple(tier_text(name) for name in dict.fromkeys(missed) if name is not None):
         yield _Harm(_HarmKind.TIERS, msg("targets are missed for {tiers}", tiers=tiers), len(tiers))
-    memory = memory_drawback(variant) if case is FailureCase.SITE else None
+    memory = _memory_drawback_in(variant, case)
     if memory is not None and not any(effect.not_started for effect in effects):
         yield _Harm(_HarmKind.MEMORY, memory)
 
@@ -195,5 +205,13 @@ def memory_drawback(variant: Assessment) -> Message | None:
         return None
     if room.today.percent < 0:
         return msg("the VMs run with less memory")
-    little = msg("only {percent} of memory stays free", percent=percent_text(int(room.percent)))
-    return after_growth(variant.design, msg("no memory stays free") if room.percent < 1 else little)
+    if room.rounded_text is None:
+        return after_growth(variant.design, msg("no memory stays free"))
+    return after_growth(variant.design, msg("only {percent} of memory stays free", percent=room.rounded_text))
+
+
+def _memory_drawback_in(variant: Assessment, case: FailureCase) -> Message | None:
+    """Return the drawback if it belongs to this case: to a failed node if its own site is what lacks memory."""
+    is_on_site = variant.headroom is not None and variant.headroom.is_on_site
+    own_case = FailureCase.COMPONENT if is_on_site else FailureCase.SITE
+    return memory_drawback(variant) if case is own_case else None

@@ -53,7 +53,7 @@ def rate_failure(design: Design, effect: Effect) -> FailureRating:
 
 def _rate_automatic(design: Design, effect: Effect) -> FailureRating:
     kind = single_kind(design, effect)
-    if kind is FailureKind.NODE and effect.changes_site and design.cluster.targets.restart_on_site:
+    if kind is FailureKind.NODE and effect.changes_site and design.requires_restart_on_site:
         return FailureRating(Judgement.DOUBTFUL, msg("misses restart on site"))
     stops_vms = effect.response is not Means.UNAFFECTED and effect.stopped_count > 0
     if kind is FailureKind.LINK and stops_vms:

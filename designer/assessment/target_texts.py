@@ -9,10 +9,10 @@ from designer.assessment.recovery_texts import limits_text, with_limits
 from designer.assessment.targets import TargetCheck, tier_text
 from designer.base.grouping import multimap
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n
-from designer.base.units import US_PER_MS, exact_duration_text, percent_text, rate_text
+from designer.base.units import US_PER_MS, exact_duration_text, memory_text, percent_text, rate_text
 from designer.model.design import Design
 from designer.model.policy import FailureCase, RecoveryTargets
-from designer.model.requirements import Tier
+from designer.model.requirements import SMALL_CLIENT_MIB, SMALL_CLIENT_VMS, Tier
 from designer.model.tiers import tier_groups, tier_targets
 from designer.storage.racks import SiteText, worded_for
 
@@ -73,10 +73,22 @@ def targets_text(design: Design) -> Message:
     assert line is not None
     if design.cluster.has_only_assumed_targets and not by_tier:
         line = msg("{targets} (defaults)", targets=line)
+    if design.is_restart_on_site_dropped:
+        line = joined(line, dropped_restart_text(design)) or line
     most_mbit = link_limit_mbit(design)
     if most_mbit is None:
         return line
     return joined(line, msg("at most {rate} per circuit between the sites", rate=rate_text(most_mbit))) or line
+
+
+def dropped_restart_text(design: Design) -> Message:
+    """Say in lower case that a small client need not restart on site, and that the limits are ours."""
+    return msg(
+        "{target} is not required (our assumption for up to {count} VMs and {memory} in one location)",
+        target=worded_for(_ON_SITE, design),
+        count=SMALL_CLIENT_VMS,
+        memory=memory_text(SMALL_CLIENT_MIB),
+    )
 
 
 def required_text(design: Design, tier: Tier | None, case: FailureCase) -> Message:
@@ -183,14 +195,14 @@ def _tier_parts(design: Design) -> Iterator[Message]:
         else:
             each = tuple(msg("{value} ({origin})", value=tuple(names), origin=text) for text, names in alike.items())
             yield msg("{field}: {reason}", field=after, reason=each)
-    if design.cluster.targets.restart_on_site:
+    if design.requires_restart_on_site:
         yield worded_for(_NODE_ON_SITE, design)
 
 
 def _recovery_parts(design: Design) -> Iterator[Message]:
     """A restart on site is automatic, so it comes first where other components may be recovered by hand."""
     component, site = map(design.cluster.recovery_targets, FailureCase)
-    on_site = design.cluster.targets.restart_on_site
+    on_site = design.requires_restart_on_site
     nodes_first = on_site and not component.is_automatic
     if nodes_first:
         yield worded_for(_NODE_ON_SITE, design)

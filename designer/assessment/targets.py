@@ -243,7 +243,7 @@ def _is_automatic(effect: Effect) -> bool:
 
 
 def _restart_on_site(design: Design, nodes: tuple[Effect, ...]) -> Iterator[TargetCheck]:
-    if nodes and design.cluster.targets.restart_on_site:
+    if nodes and design.requires_restart_on_site:
         missed = tuple(effect for effect in nodes if effect.changes_site or not effect.is_automatic)
         effect = WorstCase(missed or nodes).gravest
         yield TargetCheck(

@@ -64,10 +64,10 @@ class Contender:
     def needed_mib(self, design: Design, nodes: Sequence[Node]) -> int:
         """Size one site's nodes for all VMs that they may get, and for their own VMs without one node."""
         needed = _with_margins_mib(design, self._vms_for(design, nodes[0]), len(nodes))
-        if not design.cluster.targets.restart_on_site or len(nodes) == 1:
+        if not design.requires_restart_on_site or len(nodes) == 1:
             return needed
         own = [vm for node in nodes for vm in design.vms_on(node.id)]
-        return max(needed, self._restart_mib(design, own, len(nodes) - 1))
+        return max(needed, _with_margins_mib(design, own, len(nodes) - 1))
 
     def survivors(self, primary: int, secondary: int, *, has_local_vms: bool) -> tuple[int, ...]:
         """Return, for each site, the most nodes over which sizing divides its load."""
@@ -94,9 +94,6 @@ class Contender:
 
     def _vms_for(self, design: Design, _node: Node) -> Sequence[VirtualMachine]:
         return design.vms
-
-    def _restart_mib(self, design: Design, vms: Sequence[VirtualMachine], node_count: int) -> int:
-        return _with_margins_mib(design, vms, node_count)
 
 
 class _OneSite(Contender):
@@ -151,10 +148,6 @@ class _Stretched(Contender):
         """Either site must reach it without the other."""
         del blueprint
         return WitnessPlace.THIRD
-
-    def _restart_mib(self, _design: Design, vms: Sequence[VirtualMachine], node_count: int) -> int:
-        """The other site provides the headroom."""
-        return memory_for_vms_mib(list(map(memory_need_mib, vms)), node_count, 0, 0)
 
 
 class _TwoClusters(Contender):

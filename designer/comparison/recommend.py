@@ -7,11 +7,11 @@ from typing import Protocol
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import status_sentence, with_open_errors
-from designer.assessment.drawbacks import drawbacks
+from designer.assessment.drawbacks import drawbacks, maintenance_drawback
 from designer.assessment.effects import FailureKind
 from designer.assessment.risks import Risk
 from designer.base.record import record
-from designer.base.texts import Message, sentences
+from designer.base.texts import Message, msg, sentences
 from designer.comparison.automatic_failover import FailoverAdvice, failover_advice, vote_trade_off
 from designer.comparison.proposal.considered_texts import unlisted_saving_text
 from designer.comparison.questions.question import OpenQuestion
@@ -74,7 +74,7 @@ class Reason:
 class Recommendation:
     """The top-ranked design. ``grounds`` holds the deciding reason, and ``price`` what the client accepts.
 
-    ``gives_up`` is that part of the price in which another variant does better.
+    ``gives_up`` is that part of the price in which another variant does better, or a third server would.
     ``takeover`` is the change that would make site failover automatic, None if it is impossible or a variant has it.
     ``tied_with`` holds the ids of the equals whose cost does not decide, and ``price_request`` says what would settle
     that. ``price_warning`` says why the costs may not compare. ``questions`` ask what could change the first place.
@@ -132,6 +132,7 @@ class ArchitectsChoice:
     """The design that the project recommends although another ranks first, with the architect's ``reason``.
 
     ``paragraph`` describes it. ``better`` names the rows that it wins against the first, ``worse`` those that it loses.
+    ``as_issued`` takes the place of the reason where the design has no star, and is chosen because it was issued.
     """
 
     design: str
@@ -139,6 +140,7 @@ class ArchitectsChoice:
     paragraph: Message
     better: tuple[Message, ...]
     worse: tuple[Message, ...]
+    as_issued: Message | None = None
 
 
 class _Ranked(Protocol):
@@ -162,11 +164,13 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
     working = [rival for rival in as_stated[1:] if not rival.idle_count and not is_ruled_out(rival)]
     for_votes = _given_up_for_votes(as_stated[0], working)
     for_mirror = _given_up_for_mirror(as_stated[0], working)
+    for_servers = tuple(filter(None, (maintenance_drawback(first.design),)))
+    price = (*drawbacks(as_stated[0]), *for_votes, *for_mirror) if rivals else _trade_offs(as_stated[0])
     return replace(
         first_place,
         grounds=tuple(_with_runner_up(reason, order) for reason in first_place.grounds),
-        price=(*drawbacks(as_stated[0]), *for_votes, *for_mirror) if rivals else _trade_offs(as_stated[0]),
-        gives_up=(*drawbacks(as_stated[0], working), *for_votes, *for_mirror),
+        price=(*price, *for_servers),
+        gives_up=(*drawbacks(as_stated[0], working), *for_votes, *for_mirror, *for_servers),
         dismissed=dismissed_questions(dismissed),
         takeover=None if any(map(_fails_over, order)) else first.derived(_advice),
         step_down=step_down(first, others),
@@ -204,11 +208,12 @@ def dismissed_questions(stored: Collection[str]) -> tuple[ReasonTopic, ...]:
 
 
 def overruling_choice(project: Project, comparison: _Ranked) -> Assessment | None:
-    """Return the project's own choice; None if it has none among the compared designs, or if that ranks first."""
+    """Return the starred or issued variant; None if there is none among the compared designs, or if it ranks first."""
     recommendation = comparison.recommendation
-    if recommendation is None or project.recommended == recommendation.design:
+    chosen_id = project.chosen_id
+    if recommendation is None or chosen_id == recommendation.design:
         return None
-    return next((variant for variant in comparison.assessments if variant.design.id == project.recommended), None)
+    return next((variant for variant in comparison.assessments if variant.design.id == chosen_id), None)
 
 
 def architects_choice(project: Project, comparison: _Ranked) -> ArchitectsChoice | None:
@@ -223,7 +228,16 @@ def architects_choice(project: Project, comparison: _Ranked) -> ArchitectsChoice
         paragraph=sentences(status_sentence(chosen), *_trade_offs(chosen)),
         better=() if chosen.idle_count > first.idle_count else wording.advantages(chosen, first),
         worse=wording.advantages(first, chosen),
+        as_issued=as_issued_text(project),
     )
+
+
+def as_issued_text(project: Project) -> Message | None:
+    """Say that the documented variant is that of the latest version; None if the star or the ranking decides."""
+    version = project.kept_version
+    if version is None:
+        return None
+    return msg("This is the variant that was issued as version {version}.", version=version.name)
 
 
 def _ranked_with_vms(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:

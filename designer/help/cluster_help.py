@@ -1,8 +1,10 @@
 """Help texts for the cluster-wide settings, with their sources."""
 
 from designer.base.texts import msg
+from designer.base.units import memory_text
 from designer.help.field_help import Meaning
 from designer.model.reference.limits import Standing
+from designer.model.requirements import SMALL_CLIENT_MIB, SMALL_CLIENT_VMS
 
 JUDGEMENT = Standing.JUDGEMENT
 PUBLISHED = Standing.PUBLISHED
@@ -107,7 +109,12 @@ CLUSTER_MEANINGS: dict[str, Meaning] = {
         msg("Clear this if the client accepts a restore from backup after the loss of a site or an array.")
     ),
     "Targets.restart_on_site": Meaning(
-        msg("The VMs of a failed node must restart at their own site, without a failover to the other one."),
+        msg(
+            "The VMs of a failed node must restart at their own site, without a failover to the other one. We assume "
+            "so, except for up to {count} VMs and {memory} in one location; both limits are our assumptions.",
+            count=SMALL_CLIENT_VMS,
+            memory=memory_text(SMALL_CLIENT_MIB),
+        ),
         standing=JUDGEMENT,
     ),
     "Targets.blackout_ms": Meaning(msg("The longest acceptable pause of a VM during a planned migration.")),

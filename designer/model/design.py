@@ -27,6 +27,7 @@ from designer.model.policy import ClusterSettings
 from designer.model.pool import StoragePool
 from designer.model.product_size import NO_LISTED_SIZES, ListedSizes
 from designer.model.replica import ReplicaProduct, ReplicaSettings
+from designer.model.requirements import RESTART_ON_SITE_ID, SMALL_CLIENT_MIB, SMALL_CLIENT_VMS
 from designer.model.site import Site, SiteRole
 from designer.model.storage.catalogue import BETWEEN_POOLS
 from designer.model.surroundings import Arrow, ExternalBox
@@ -227,6 +228,24 @@ class Design(Frozen):
     @property
     def is_single_site(self) -> bool:
         return self.architecture is Architecture.ONE_SITE
+
+    @property
+    def requires_restart_on_site(self) -> bool:
+        """Whether a failed node's VMs must restart at their site. Read this, and not the stored target."""
+        return self.cluster.targets.restart_on_site and not self.is_restart_on_site_dropped
+
+    @cached_property
+    def is_restart_on_site_dropped(self) -> bool:
+        """Whether the default target does not apply, because a small client has both sites in one location.
+
+        The stored target stays, so it returns with a distance or more VMs. One that was stated or confirmed holds.
+        """
+        requirements = self.cluster.requirements
+        is_assumed = self.cluster.targets.restart_on_site and RESTART_ON_SITE_ID not in requirements.confirmed
+        if not is_assumed or not requirements.one_location or self.is_single_site:
+            return False
+        memory_mib = sum(vm.memory.used_mib for vm in self.vms)
+        return 0 < len(self.vms) <= SMALL_CLIENT_VMS and memory_mib <= SMALL_CLIENT_MIB
 
     @property
     def is_stretched(self) -> bool:
@@ -480,6 +499,11 @@ class Design(Frozen):
                 subjects=(element_id,),
             )
         return element
+
+
+def deciding_restart_on_site(designs: Sequence[Design]) -> Sequence[Design]:
+    """Return the variants with two sites, or else all. A single site has nowhere else to restart its VMs."""
+    return [design for design in designs if not design.is_single_site] or designs
 
 
 def check_integrity(design: Design) -> None:

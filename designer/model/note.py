@@ -26,6 +26,10 @@ class Note(Frozen):
         return self.view is not View.OVERVIEW
 
 
+SUPPORT_RULE = "SD26"
+"""The rule that asks for the server vendor's support for S2D stretch."""
+
+
 class Waiver(Frozen):
     """An accepted finding: the rule, its subjects (all if empty), the reason and the owner.
 
@@ -37,6 +41,11 @@ class Waiver(Frozen):
     reason: str = Field(min_length=1, max_length=4000)
     owner: str = Field(default="", max_length=120)
     expires: str = Field(default="", pattern=r"^(\d{4}-\d{2}-\d{2})?$")
+
+    @property
+    def confirms_support(self) -> bool:
+        """Whether it records the server vendor's support for the whole project. One that expires does not."""
+        return self.rule == SUPPORT_RULE and not self.expires
 
 
 def remaining_notes(notes: Sequence[Note], present: Container[str]) -> tuple[Note, ...]:

@@ -239,7 +239,8 @@ class Targets(Frozen):
     ``site_targets_differ``: then a lost site has those that start with ``site_``. ``automatic_recovery`` is for a
     failed component; ``QuorumSettings.automatic_failover_wanted`` is the same for a lost site.
     Without ``covers_site_loss``, a lost site has no target at all.
-    ``restart_on_site`` means that a failed node's VMs must restart at their own site.
+    ``restart_on_site`` means that a failed node's VMs must restart at their own site;
+    ``Design.requires_restart_on_site`` says whether that is in force.
     ``blackout_ms`` is the longest pause of a planned migration, and ``write_ms`` the highest acceptable write latency.
     ``headroom_percent`` is the share of the surviving nodes' memory that must stay free after the worst failure.
     ``availability_percent`` is the least share of the year that the average VM must run.

@@ -1,6 +1,7 @@
 """The client's facts that belong to no element, other than the targets of the whole design."""
 
 from enum import StrEnum
+from typing import Self
 
 from pydantic import Field
 
@@ -18,6 +19,12 @@ USUAL_VM_TRAFFIC_MBIT = 10
 MOST_GROWTH_PERCENT = 1000
 MOST_TIERS, TIER_NAME_LENGTH = 12, 40
 FEWEST_VCPUS_PER_CORE, MOST_VCPUS_PER_CORE = 0.5, 16
+SMALL_CLIENT_VMS = 20
+SMALL_CLIENT_MIB = 256 * 1024
+"""The most VMs, and the most VM memory, of a small client. Both limits are our assumptions."""
+VENDOR_SUPPORT = "vendor-support"
+"""The id under which ``Requirements.confirmed`` holds that the server vendor supports S2D stretch."""
+RESTART_ON_SITE_ID = "restart-on-site"
 
 
 class FactOrigin(StrEnum):
@@ -73,7 +80,8 @@ class Requirements(Frozen):
     ``workload_growth_percent`` applies to memory, vCPUs, disks and writes. ``vcpus_per_core`` is the most that a core
     may carry after growth and the worst failure. ``distance_km`` is that between the two sites, 0 if it is not stated,
     and ``max_link_mbit`` the most bandwidth that can be had between them. ``confirmed`` holds the ids of the facts that
-    were stated with a value that is also the default. ``one_location`` says that a distance of 0 km was stated.
+    were stated with a value that is also the default, and ``VENDOR_SUPPORT``. ``one_location`` says that a distance of
+    0 km was stated.
     ``evacuation_s`` is the time in which one route should empty a site by live migration; None is the usual time.
     ``vm_traffic_mbit`` is what a route keeps for each VM's own traffic; None is the usual rate.
 
@@ -107,6 +115,16 @@ class Requirements(Frozen):
         """The start order by name. The empty name stands for the VMs without a tier."""
         early, late = ([it.name for it in self.tiers if it.after_others is after] for after in (False, True))
         return {name: rank for rank, name in enumerate((*early, "", *late))}
+
+    @property
+    def has_vendor_support(self) -> bool:
+        """Whether the server vendor has confirmed its support for S2D stretch."""
+        return VENDOR_SUPPORT in self.confirmed
+
+    def with_confirmation(self, fact_id: str, *, is_confirmed: bool = True) -> Self:
+        """Return the requirements with this fact confirmed, or with its confirmation withdrawn."""
+        others = [other for other in self.confirmed if other != fact_id]
+        return self.evolve(confirmed=tuple(sorted([*others, fact_id] if is_confirmed else others)))
 
     def tier_named(self, typed: str) -> Tier | None:
         return next((tier for tier in self.tiers if tier.name.casefold() == typed.strip().casefold()), None)

@@ -63,6 +63,11 @@ class VmMemory(Frozen):
         """The most the VM can hold: maximum for Dynamic Memory (startup when unset), else the static size."""
         return (self.maximum_mib or self.startup_mib) if self.is_dynamic else self.startup_mib
 
+    @property
+    def used_mib(self) -> int:
+        """What the guest uses, whether a variant gives it static or Dynamic Memory."""
+        return (self.is_dynamic and self.demand_mib) or self.startup_mib
+
     @cached_property
     def overhead_mib(self) -> int:
         """Host memory overhead of the VM: 32 MiB + 8 MiB for each GiB after the first (S52)."""

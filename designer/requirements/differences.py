@@ -21,7 +21,7 @@ from designer.requirements.fact import ClientFact
 from designer.requirements.primary_site import PRIMARY_SITE, building_name, reversed_designs
 from designer.requirements.site_swap import aligned_with
 from designer.requirements.table import BACKUP, FACTS, HOST_NAME
-from designer.requirements.vms import VM_FACTS, VmKey, by_name, can_hold_vms, differs, memory_size_mib
+from designer.requirements.vms import VM_FACTS, VmKey, by_name, can_hold_vms, differs
 
 VMS, WRITES, PEAK_WRITES = "vms", "writes", "peak-writes"
 """Ids of the facts that the VMs hold."""
@@ -166,7 +166,7 @@ def _of_writes(designs: Sequence[Design]) -> Iterator[FactDifference]:
 
 
 def _memory_mib(vm: VirtualMachine) -> int:
-    return memory_size_mib(vm.memory)
+    return vm.memory.used_mib
 
 
 def _one_of(name: str, count: int) -> Message:

@@ -19,6 +19,7 @@ class ClientFact:
     ``write`` takes some of the keys that ``read`` gave. ``subject`` names a key.
     With ``is_optional``, None means that a variant leaves the value open, which is no difference.
     A fact that is not ``is_listed`` is shared, but its difference is told by another.
+    ``derive`` gives the values in force, where those can differ from the stored ones that the variants share.
     """
 
     id: str
@@ -30,6 +31,11 @@ class ClientFact:
     subject: Callable[[Design, str], Message | str] = Design.name_of
     is_optional: bool = False
     is_listed: bool = True
+    derive: Callable[[Design], Values] | None = None
+
+    def in_force(self, design: Design) -> Values:
+        """Return the values that the design is sized and judged by, which are the ones to show."""
+        return (self.derive or self.read)(design)
 
     def settled(self, design: Design) -> Values:
         """Return the values that are not left open."""

@@ -161,7 +161,7 @@ def _with_known_disks(before: Design, design: Design, others: Sequence[Design]) 
 
 def _sizing_facts(design: Design) -> list[Values]:
     return [
-        fact.read(design)
+        fact.in_force(design)
         for fact in (*SIZING, *TARGETS, *TIER_TARGETS, BACKUP, DISTANCE, MAX_LINK, EVACUATION, VM_TRAFFIC, ERA, OWNED)
     ]
 

@@ -24,11 +24,13 @@ from designer.model.equipment import EquipmentKind
 from designer.model.era import Era, facts
 from designer.model.policy import ClusterSettings, FailureCase, RecoveryTargets
 from designer.model.requirements import (
+    RESTART_ON_SITE_ID,
     USUAL_DISTANCE_KM,
     USUAL_EVACUATION_S,
     USUAL_GROWTH_PERCENT,
     USUAL_VCPUS_PER_CORE,
     USUAL_VM_TRAFFIC_MBIT,
+    VENDOR_SUPPORT,
     AcceptedStorage,
     StatedNetwork,
 )
@@ -261,7 +263,10 @@ SITE_RPO = _recovery("site-rpo", _title("site_data_loss_s"), FailureCase.SITE, "
 AUTOMATIC_RECOVERY = _demand("automatic-recovery", "targets.automatic_recovery")
 AUTOMATIC_SITE_RECOVERY = _demand("automatic-site-recovery", "quorum.automatic_failover_wanted")
 COVERS_SITE_LOSS = _demand("site-loss", "targets.covers_site_loss")
-RESTART_ON_SITE = _demand("restart-on-site", "targets.restart_on_site")
+RESTART_ON_SITE = replace(
+    _demand(RESTART_ON_SITE_ID, "targets.restart_on_site"),
+    derive=lambda design: {"": design.requires_restart_on_site},
+)
 AVAILABILITY = _setting(
     "availability", "targets.availability_percent", lambda share: msg("{value}\u00a0%", value=_number(share))
 )
@@ -354,7 +359,11 @@ TARGETS = (
 )  # fmt: skip
 BUSY_VM_MIGRATION = "busy-vm-migration"
 """An assumption without a value: that the routes must be fast enough to migrate even the busiest VM."""
-_CONFIRMABLE = (*(fact.id for fact in (*SIZING, *TARGETS, DISTANCE, EVACUATION, VM_TRAFFIC)), BUSY_VM_MIGRATION)
+_CONFIRMABLE = (
+    *(fact.id for fact in (*SIZING, *TARGETS, DISTANCE, EVACUATION, VM_TRAFFIC)),
+    BUSY_VM_MIGRATION,
+    VENDOR_SUPPORT,
+)
 CONFIRMED = ClientFact(
     "confirmed",
     _title("confirmed"),

@@ -12,6 +12,7 @@ from designer.costs.older_prices.converting import with_sized_array_prices
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.project import Project
+from designer.model.requirements import VENDOR_SUPPORT
 from designer.model.set_values import (
     REPLICA_INTERVAL,
     Generated,
@@ -27,13 +28,13 @@ from designer.planning.owned_equipment import with_known_equipment
 from designer.planning.sizing.distance import known_distance_km, with_stated_distance
 from designer.planning.sizing.votes import with_kept_votes
 from designer.requirements.stored_texts import sizing_entries
-from designer.requirements.table import GROWTH, VCPU_RATIO
+from designer.requirements.table import CONFIRMED, GROWTH, VCPU_RATIO
 
 
 @memoize(same=is_)
 def upgrade(project: Project) -> Project:
     """Return the project with all that today's releases record; the very same one if it lacks nothing."""
-    project = _with_stated_sizing(project)
+    project = _with_accepted_support(_with_stated_sizing(project))
     if not all(design.records_set_values for design in project.designs):
         designs = with_known_equipment(project.designs)
         project = project.evolve(designs=tuple(map(_with_known_set_values, designs)))
@@ -49,6 +50,15 @@ def _with_stated_sizing(project: Project) -> Project:
         if stated and project.designs:
             project = project.evolve(designs=tuple(fact.write(design, {"": stated[-1]}) for design in project.designs))
     return project
+
+
+def _with_accepted_support(project: Project) -> Project:
+    """Confirm for all variants the server vendor's support, which before format 15 only a waiver in one recorded."""
+    is_accepted = any(waiver.confirms_support for design in project.designs for waiver in design.waivers)
+    is_confirmed = any(design.cluster.requirements.has_vendor_support for design in project.designs)
+    if is_confirmed or not is_accepted:
+        return project
+    return project.evolve(designs=tuple(CONFIRMED.write(design, {VENDOR_SUPPORT: True}) for design in project.designs))
 
 
 def _with_known_set_values(design: Design) -> Design:

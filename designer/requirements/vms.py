@@ -58,13 +58,8 @@ def can_hold_vms(design: Design) -> bool:
     return bool(design.vms or design.node_count(SiteRole.PRIMARY))
 
 
-def memory_size_mib(memory: VmMemory) -> int:
-    """Return what the guest uses. Whether it gets that as static or Dynamic Memory is the variant's choice."""
-    return (memory.is_dynamic and memory.demand_mib) or memory.startup_mib
-
-
 def with_memory_size(memory: VmMemory, size_mib: int) -> VmMemory:
-    if size_mib == memory_size_mib(memory):
+    if size_mib == memory.used_mib:
         return memory
     if not memory.is_dynamic:
         return memory.evolve(startup_mib=max(size_mib, 8))
@@ -146,15 +141,15 @@ def _followed_memory(own: VmMemory, old: VmMemory, new: VmMemory) -> VmMemory:
     if own == old:
         return new
     is_resized = not new.is_dynamic or (new.demand_mib and new.demand_mib != old.demand_mib)
-    is_agreed = memory_size_mib(own) == memory_size_mib(old)
-    return with_memory_size(own, memory_size_mib(new)) if is_resized and is_agreed else own
+    is_agreed = own.used_mib == old.used_mib
+    return with_memory_size(own, new.used_mib) if is_resized and is_agreed else own
 
 
 def _with_facts(vm: VirtualMachine, model: VirtualMachine) -> VirtualMachine:
     changed = vm.with_fields_of(model, VM_FACTS)
     if vm.memory.kind is model.memory.kind:
         return changed
-    return changed.evolve(memory=with_memory_size(vm.memory, memory_size_mib(model.memory)))
+    return changed.evolve(memory=with_memory_size(vm.memory, model.memory.used_mib))
 
 
 def with_changed_vms(design: Design, vms: Iterable[VirtualMachine]) -> Design:

@@ -150,7 +150,7 @@ class VariantHandlers(WindowPart):
         prices = controller.project.prices
         compared = {proposed.design.id for proposed in proposal if proposed.design}
         if len(compared) < MAX_VARIANTS:
-            compared.add(before.recommended or controller.design_id)  # what the proposal is to be weighed against
+            compared.add(before.chosen_id or controller.design_id)  # what the proposal is to be weighed against
         self.proposed.emit(tuple(design.id for design in designs if design.id in compared))
 
         reasons = [proposed.reason for proposed in proposal if proposed.reason]

@@ -9,7 +9,7 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import styled_label
 from designer.base.texts import msg, msg_in
-from designer.model.note import Waiver
+from designer.model.note import SUPPORT_RULE, Waiver
 
 _DATE_FORMATS = ("yyyy-M-d", "d.M.yyyy")
 """Dates with slashes are not accepted, because the order of day and month is ambiguous."""
@@ -43,6 +43,7 @@ class WaiverDialog(Dialog):
         rows = ((msg("Reason"), self.reason), (msg("Accepted by"), self.owner), (msg("Valid until"), self.expires))
         fields = form(*((context.text(name), field) for name, field in rows))
         fields.addRow("", self._error)
+        fields.setRowVisible(self.expires, self.finding.rule != SUPPORT_RULE)  # a confirmation does not expire
         return fields
 
     def waiver(self) -> Waiver:

@@ -1,10 +1,12 @@
 """The Requirements page's fields by section and row: which fact each shows, and the command that states it."""
 
+from collections.abc import Sequence
+
 from designer.base import quantities as q
 from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.editing.undo.command import Command
-from designer.model.design import Design
+from designer.model.design import Design, deciding_restart_on_site
 from designer.model.era import Era
 from designer.model.policy import FailureCase
 from designer.model.requirements import AcceptedStorage, FactOrigin
@@ -40,7 +42,11 @@ class PageField:
 
     def values(self, design: Design) -> Values:
         """Return the fact's values that the field stands for. It shows the first."""
-        return {key: value for key, value in self.fact.read(design).items() if key == self.key}
+        return {key: value for key, value in self.fact.in_force(design).items() if key == self.key}
+
+    def sources(self, designs: Sequence[Design]) -> Sequence[Design]:
+        """Return the designs whose value may be shown, the preferred one first."""
+        return deciding_restart_on_site(designs) if self.fact is table.RESTART_ON_SITE else designs
 
     def is_assumed(self, design: Design) -> bool:
         key, value = next(iter(self.values(design).items()))

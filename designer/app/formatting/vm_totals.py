@@ -6,7 +6,6 @@ from designer.base.quantities import MEMORY, SPACE
 from designer.base.texts import Translator, msg, msg_n
 from designer.model.design import Design
 from designer.model.write_load import write_load
-from designer.requirements.vms import memory_size_mib
 
 
 def vm_totals(design: Design | None, words: Translator, *, without: Container[str] = ()) -> str:
@@ -18,7 +17,7 @@ def vm_totals(design: Design | None, words: Translator, *, without: Container[st
     count = msg_n("{n} VM", "{n} VMs", len(vms))
     if len(vms) < len(all_vms):
         count = msg_n("{some} of {n} VM", "{some} of {n} VMs", len(all_vms), some=len(vms))
-    memory_mib = sum(memory_size_mib(vm.memory) for vm in vms)
+    memory_mib = sum(vm.memory.used_mib for vm in vms)
     disks_gib = sum(gib for vm_id, gib in write_load(design).disks_gib.items() if vm_id not in without)
     parts = (
         count,

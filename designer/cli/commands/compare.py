@@ -355,8 +355,15 @@ def _print_recommendation(project: Project, comparison: Comparison | Ranking, co
         risks = tuple(risk.sentence for risk in main_risks(recommendation.risks, _MOST_RISKS))
         console.section(msg("The worst risks that remain:"), risks)
     if choice := architects_choice(project, comparison):
-        title = msg("The architect recommends {label}:", label=project.design(choice.design).label)
-        _print_section(title, choice.reason or choice.paragraph, (*choice.better, *choice.worse), console)
+        _print_choice(choice, project.design(choice.design).label, console)
+
+
+def _print_choice(choice: ArchitectsChoice, label: str, console: Console) -> None:
+    title = msg("The architect recommends {label}:", label=label)
+    if choice.as_issued:
+        title = msg("The documents describe {label}:", label=label)
+    reason = choice.as_issued or choice.reason or choice.paragraph
+    _print_section(title, reason, (*choice.better, *choice.worse), console)
 
 
 def _print_section(title: Message, text: Message | str, items: Sequence[Message], console: Console) -> None:

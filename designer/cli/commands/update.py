@@ -47,6 +47,7 @@ from designer.model.requirements import (
     MOST_GROWTH_PERCENT,
     MOST_VCPUS_PER_CORE,
     TIER_NAME_LENGTH,
+    VENDOR_SUPPORT,
     AcceptedStorage,
     Tier,
     TierTargets,
@@ -57,7 +58,7 @@ from designer.persistence.codec import encode
 from designer.persistence.files import load, read_bytes, shortened_name
 from designer.report.wording.outdated import can_outdate_texts, missing_bases, with_bases
 from designer.requirements.changes import hardware_changes, size_changes
-from designer.requirements.commands import SetFact, SwapSites
+from designer.requirements.commands import ConfirmAssumptions, SetFact, SwapSites
 from designer.requirements.equipment_texts import site_name
 from designer.requirements.fit import FitState, VariantFit, fit_of
 from designer.requirements.inventory_update.plan import (
@@ -73,7 +74,16 @@ from designer.requirements.out_of_date import (
     out_of_date_designs,
 )
 from designer.requirements.primary_site import SITES_ALIKE, both_sites
-from designer.requirements.table import ACCEPTED_STORAGE, DISTANCE, ERA, GROWTH, HEADROOM, MAX_LINK, VCPU_RATIO
+from designer.requirements.table import (
+    ACCEPTED_STORAGE,
+    DISTANCE,
+    ERA,
+    GROWTH,
+    HEADROOM,
+    MAX_LINK,
+    RESTART_ON_SITE,
+    VCPU_RATIO,
+)
 from designer.requirements.tier_commands import AssignTier, SetTier
 from designer.requirements.tiers import matching_vms
 from designer.requirements.update import last_import_of
@@ -91,7 +101,9 @@ _FACTS = {
     "max_link_mbit": MAX_LINK,
     "era": ERA,
     "accept_storage": ACCEPTED_STORAGE,
+    "restart_on_site": RESTART_ON_SITE,
 }
+_YES_OR_NO = {"yes": True, "no": False}
 
 
 def add_options(options: Options) -> None:
@@ -111,6 +123,8 @@ def add_options(options: Options) -> None:
     )
     options.choice("--era", Era, about=msg("Windows Server version"))
     options.choice("--accept-storage", AcceptedStorage, about=msg("storage that the client accepts"))
+    options.choice("--restart-on-site", _YES_OR_NO, about=msg("whether a failed node's VMs must restart at their site"))
+    options.choice("--confirm", (VENDOR_SUPPORT,), about=msg("the server vendor supports S2D stretch"))
     options.flag("--swap-sites", about=msg("make the secondary site the primary"))
     options.repeatable(
         "--tier", metavar="NAME=RTO_S,RPO_S|backup", read=_tier, about=msg("a tier and its targets for a lost site")
@@ -137,7 +151,7 @@ def run(arguments: Namespace, console: Console) -> int:
     if not before.designs:
         raise DesignerError("project-empty", msg("The project {name} has no design yet.", name=arguments.file))
     update = _planned(before, arguments)
-    stated = {fact.id: value for name, fact in _FACTS.items() if (value := getattr(arguments, name)) is not None}
+    stated = _stated_facts(arguments)
     prices = read_price_options(arguments, arguments.output, console, before.prices.product_list)
     # An answer's keys are those of the stored parts, so it is loaded before any other change.
     updated = _edited(prices.loaded_into(before, follows=False), update, stated, arguments, own=own)
@@ -169,7 +183,8 @@ def run(arguments: Namespace, console: Console) -> int:
         console.json({"format": FORMAT, "file": arguments.output, **changes})
         return 0
     _print_update(update, console)
-    fact_lines = (*_fact_lines(project, stated), *service_lines(project, arguments.service), swap_text)
+    support_text = msg("The server vendor's support for S2D stretch is confirmed.") if arguments.confirm else None
+    fact_lines = (*_fact_lines(project, stated), support_text, *service_lines(project, arguments.service), swap_text)
     for line in filter(None, (*fact_lines, *price_lines, *text_lines, *stationery.report)):
         console.say(line)
     print_backup(project, arguments.backup, console)
@@ -182,6 +197,12 @@ def run(arguments: Namespace, console: Console) -> int:
         _print_variant(variant, console, is_stale=variant.design in out_of_date)
     console.say(msg("Project written to {file}.", file=arguments.output))
     return 0
+
+
+def _stated_facts(arguments: Namespace) -> dict[str, object]:
+    """Return the values that the options give, by the fact's id."""
+    options = vars(arguments) | {"restart_on_site": _YES_OR_NO.get(arguments.restart_on_site)}
+    return {fact.id: options[name] for name, fact in _FACTS.items() if options[name] is not None}
 
 
 def _unmatched_patterns(project: Project, arguments: Namespace) -> list[Message]:
@@ -218,6 +239,8 @@ def _edited(
     ids = tuple(design.id for design in before.designs)
     commands: list[Command] = [UpdateFromInventory(update, (own, *others_than(own.language)))] if update else []
     commands += (SetFact(key, fact_id, value) for fact_id, value in stated.items() for key in ids)
+    if arguments.confirm:
+        commands += (ConfirmAssumptions(key, (arguments.confirm,)) for key in ids)
     commands += backup_commands(before, arguments.backup)
     updated = revise(before, MacroCommand(tuple(commands), msg("Update from inventory")), follows=False).project
     of_vms = (*_tier_commands(updated, arguments), *service_commands(updated, arguments.service))

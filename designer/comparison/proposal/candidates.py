@@ -55,7 +55,7 @@ def count_candidates(design: Design, product: StorageProduct) -> list[CountCandi
     """
     sizing = _CountSizing(design, product)
     node_counts = sizing.quotable_counts()
-    if design.cluster.targets.restart_on_site:
+    if design.requires_restart_on_site:
         node_counts = _preferring(node_counts, _has_second_primary_node)
     node_counts = _preferring(node_counts, sizing.has_room_for_disks)
     node_counts = _preferring(node_counts, sizing.has_memory)

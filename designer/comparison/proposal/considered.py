@@ -11,7 +11,14 @@ from typing import Any
 from designer.assessment.assess import Assessment
 from designer.comparison.proposal.start import counts_of
 from designer.comparison.ranking.measures import SERVERS
-from designer.comparison.ranking.order import deciding_measure, difference_of, missed_only_by, standing
+from designer.comparison.ranking.order import (
+    deciding_measure,
+    difference_of,
+    is_clearly_cheaper,
+    lacks_only_support,
+    missed_only_by,
+    standing,
+)
 from designer.costs.total import total_of
 from designer.model.design import COLLECTIONS, Design
 from designer.model.policy import FailureCase
@@ -86,6 +93,9 @@ def _with_figures(option: ConsideredOption, variant: Assessment, winner: Assessm
 
 def _rejection(variant: Assessment, winner: Assessment) -> Rejection:
     """Return the first step of the ranking at which the variant is behind."""
+    if lacks_only_support(variant, winner):
+        # One that is clearly dearer would lose with the support too.
+        return Rejection.COST if is_clearly_cheaper(winner, variant) else Rejection.VENDOR_SUPPORT
     if standing(variant) > standing(winner):
         if variant.cannot_mirror:
             return Rejection.BANDWIDTH
@@ -98,10 +108,15 @@ def _rejection(variant: Assessment, winner: Assessment) -> Rejection:
 
 
 def _fingerprint(project: Project, design: Design) -> str:
-    """The total counts too, because a later release may have other rates."""
+    """Hash what an option rests on. The total counts too, because a later release may have other rates.
+
+    Of the confirmations, only two change the ranking. They add nothing where they do not apply, as in older files.
+    """
     contents = (
         design.model_dump_json(exclude_defaults=True, exclude=_WITHOUT_BEARING),
         project.model_dump_json(exclude_defaults=True, include={"prices", "reliability"}),
         str(round(total_of(design, project.prices).amount)),
+        "supported" if design.cluster.requirements.has_vendor_support else "",
+        "small" if design.is_restart_on_site_dropped else "",
     )
     return hashlib.sha256("".join(contents).encode()).hexdigest()

@@ -31,6 +31,7 @@ _REASONS = {
     Rejection.SITE_TARGET: msg("Misses a target for a lost site."),
     Rejection.OTHER_TARGET: msg("Misses a target for capacity, performance or availability."),
     Rejection.ERRORS: msg("Has design errors."),
+    Rejection.VENDOR_SUPPORT: msg("Needs the server vendor's support, which is not confirmed."),
 }
 
 

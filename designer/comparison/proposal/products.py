@@ -60,7 +60,7 @@ def has_own_disks(product: StorageProduct, site_nodes: int) -> bool:
 
 def is_for_own_disks(product: StorageProduct, design: Design) -> bool:
     """Whether the client accepts no array, but the product needs none if a single host at each site runs the VMs."""
-    if is_accepted(product, design) or not has_own_disks(product, 1) or design.cluster.targets.restart_on_site:
+    if is_accepted(product, design) or not has_own_disks(product, 1) or design.requires_restart_on_site:
         return False
     node = design.nodes[0]
     need = margins_of(design).share(totals_of(design.vms), 1)

@@ -22,7 +22,7 @@ from designer.comparison.proposal.products import is_for_own_disks, obstacle, pr
 from designer.comparison.proposal.search import CountSearch, SearchTerms, best_of, best_unlisted, is_replaceable
 from designer.comparison.proposal.shortfalls import shortfall_text, too_far_text
 from designer.comparison.proposal.start import agreeing_designs, counts_of, product_of, sizable_designs
-from designer.comparison.ranking.order import first_ranked, is_too_far, standing
+from designer.comparison.ranking.order import first_ranked, is_too_far, standing, winner_with_support
 from designer.costs.listed_sizes import with_listed_sizes
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
@@ -218,12 +218,17 @@ def _campus_suffices(results: dict[StorageProduct, CountSearch | _Refusal]) -> b
 
 
 def _shortlist(searches: Sequence[CountSearch]) -> _Chosen:
-    """Choose the best of each architecture and, for the one that wins, the best with the other kind of storage."""
+    """Choose the best of each architecture and, for the one that wins, the best with the other kind of storage.
+
+    If S2D stretch would win with the server vendor's support, it is that alternative, so that Compare can ask.
+    """
     if not searches:
         message = msg("No accepted storage can be built on this Windows version; accept arrays, or choose a later one.")
         raise DesignerError("proposal-storage", message)
     architectures = list(group_by(searches, lambda search: contender_of(search.product)).values())
     leaders = [best_of(peers) for peers in architectures]
+    unsupported = [best_of([search]) for search in searches if search.cheapest.awaits_support]
+    hopeful = winner_with_support([*leaders, *unsupported])
     winner = first_ranked(leaders)
 
     chosen = {}
@@ -231,7 +236,10 @@ def _shortlist(searches: Sequence[CountSearch]) -> _Chosen:
         product = _product(leader)
         chosen[product] = leader
         others = [search for search in peers if storage_of(search.product) is not storage_of(product)]
-        if leader is winner and others:
+        if hopeful is not None:
+            if any(search.product == _product(hopeful) for search in peers):
+                chosen.setdefault(_product(hopeful), hopeful)
+        elif leader is winner and others:
             alternative = best_of(others)
             # An alternative may cost more or miss a target, but it must be one that can be built.
             if len(alternative.errors) <= len(winner.errors):

@@ -317,7 +317,7 @@ def _is_quotable(candidate: CountCandidate, design: Design) -> bool:
         return False
     # VMs that are to restart at their site need a second node there.
     alone = (node for node in design.nodes if len(design.nodes_in(node.site)) == 1)
-    return not (design.cluster.targets.restart_on_site and any(design.vms_on(node.id) for node in alone))
+    return not (design.requires_restart_on_site and any(design.vms_on(node.id) for node in alone))
 
 
 def _is_final(variant: Assessment) -> bool:

@@ -17,6 +17,7 @@ class QuestionTopic(StrEnum):
     ROUTES = "routes"
     PRICES = "prices"
     DISTANCE = "distance"
+    SUPPORT = "support"
 
 
 @record
@@ -71,5 +72,6 @@ class OpenQuestion:
 
     @property
     def short_text(self) -> Message:
-        """For a slide. The price of storage that is not being bought would make no sense without its reason."""
-        return self.client_paragraph if self.topic is QuestionTopic.STORAGE else self.title
+        """For a slide. A question about storage that is not being bought would make no sense without its reason."""
+        is_about_rival = self.topic in {QuestionTopic.STORAGE, QuestionTopic.SUPPORT}
+        return self.client_paragraph if is_about_rival else self.title

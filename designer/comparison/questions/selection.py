@@ -10,6 +10,7 @@ from designer.comparison.questions.question import OpenQuestion
 from designer.comparison.questions.routes import full_route_question, routes_question, writes_question
 from designer.comparison.questions.single_servers import single_servers_question
 from designer.comparison.questions.storage import storage_question
+from designer.comparison.questions.support import support_question
 from designer.comparison.questions.targets import targets_questions
 
 _MOST_QUESTIONS = 3
@@ -26,6 +27,7 @@ def open_questions(order: Sequence[Assessment]) -> tuple[OpenQuestion, ...]:
         routes_question(order),
         writes_question(order[0]),
         prices_question(order, about_storage),
+        support_question(order),
         distance_question(order),
     )
     questions = _distinct(question for question in candidates if question is not None)

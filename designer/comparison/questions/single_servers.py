@@ -30,7 +30,7 @@ _TEXT = SiteText(
 def single_servers_question(order: Sequence[Assessment]) -> OpenQuestion | None:
     first = order[0]
     design = first.design
-    is_assumed = design.cluster.targets.restart_on_site and RESTART_ON_SITE.origin(design) is FactOrigin.DEFAULT
+    is_assumed = design.requires_restart_on_site and RESTART_ON_SITE.origin(design) is FactOrigin.DEFAULT
     if not (is_assumed and first.meets_targets):
         return None
     if any(_has_single_servers(variant.design) for variant in order):  # its own results say what it would miss

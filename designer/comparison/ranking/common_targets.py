@@ -14,9 +14,9 @@ from typing import TypeVar
 
 from designer.assessment.assess import Assessment, TargetCompliance
 from designer.base.grouping import multimap
-from designer.model.design import Design
+from designer.model.design import Design, deciding_restart_on_site
 from designer.model.policy import ClusterSettings, Costs, FailureCase, RecoveryTargets, Targets
-from designer.model.requirements import MOST_TIERS, Tier, TierTargets
+from designer.model.requirements import MOST_TIERS, RESTART_ON_SITE_ID, Tier, TierTargets
 from designer.model.tiers import tier_of, tier_targets
 from designer.planning.extent import inter_site_links
 from designer.requirements.vms import VmKey, by_name
@@ -33,7 +33,8 @@ def have_different_targets(designs: Iterable[Design]) -> bool:
     designs = [design for design in designs if design.vms]
     demands = {_demands(design.cluster) for design in designs}
     limits = {design.cluster.requirements.max_link_mbit for design in designs if inter_site_links(design)}
-    return len(demands) > 1 or len(limits) > 1 or _have_different_tiers(designs)
+    restarts = {design.requires_restart_on_site for design in deciding_restart_on_site(designs)}
+    return len(demands) > 1 or len(limits) > 1 or len(restarts) > 1 or _have_different_tiers(designs)
 
 
 def on_common_targets(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
@@ -52,9 +53,12 @@ def on_common_targets(variants: Sequence[Assessment]) -> tuple[Assessment, ...]:
         tiers = _strictest_tiers(designs)
         vm_tiers = _strictest_vm_tiers(designs, tiers)
 
+    restarts_on_site = any(design.requires_restart_on_site for design in deciding_restart_on_site(designs))
+
     judged = []
     for variant in variants:
         strictest = _with_strictest(variant.design.cluster, clusters)
+        strictest = _with_restart_on_site(variant.design, strictest, is_required=restarts_on_site)
         if tiers is not None:
             strictest = strictest.evolve(requirements=strictest.requirements.evolve(tiers=tiers))
         if not vm_tiers and strictest == variant.design.cluster:
@@ -128,7 +132,6 @@ def _with_strictest(settings: ClusterSettings, clusters: Sequence[ClusterSetting
         write_ms=_pick(min, (targets.write_ms for targets in stated)),
         headroom_percent=_pick(max, (targets.headroom_percent for targets in stated)),
         availability_percent=_pick(max, (targets.availability_percent for targets in stated)),
-        restart_on_site=any(targets.restart_on_site for targets in stated),
         covers_site_loss=any(targets.covers_site_loss for targets in stated),
     )
     component, site = (_recovery([cluster.recovery_targets(case) for cluster in clusters]) for case in FailureCase)
@@ -138,6 +141,14 @@ def _with_strictest(settings: ClusterSettings, clusters: Sequence[ClusterSetting
         max_link_mbit=_pick(min, (cluster.requirements.max_link_mbit for cluster in clusters)),
     )
     return settings.evolve(targets=strictest, requirements=requirements).with_recovery_targets(component, site)
+
+
+def _with_restart_on_site(design: Design, settings: ClusterSettings, *, is_required: bool) -> ClusterSettings:
+    """Put the target in force or out of it, even where it would be dropped for a small client."""
+    if design.requires_restart_on_site == is_required:
+        return settings.evolve(targets=settings.targets.evolve(restart_on_site=design.cluster.targets.restart_on_site))
+    requirements = settings.requirements.with_confirmation(RESTART_ON_SITE_ID)
+    return settings.evolve(targets=settings.targets.evolve(restart_on_site=is_required), requirements=requirements)
 
 
 def _recovery(stated: Sequence[RecoveryTargets]) -> RecoveryTargets:

@@ -8,7 +8,7 @@ by more than a minute. A restart after 2.1 minutes is therefore no better than o
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from enum import StrEnum
-from math import floor, inf
+from math import inf
 from operator import attrgetter, lt
 
 from designer.analysis.headroom import todays_load_note
@@ -114,11 +114,6 @@ def _loses_noticeably_less(rpo_s: float, other_s: float) -> bool:
 
 def time_text(time_s: float) -> Message:
     return msg("until repair") if time_s == inf else duration_text(microseconds(time_s))
-
-
-def free_percent(variant: Assessment) -> int:
-    """The memory headroom, rounded down so that a missed target never reads as met."""
-    return 0 if variant.headroom is None else max(floor(variant.headroom.percent), 0)
 
 
 def downtime_s(variant: Assessment) -> float:

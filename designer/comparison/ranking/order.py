@@ -1,6 +1,7 @@
 """The rule: the least costly variant that meets the targets ranks first (docs/compare.md#the-ranking).
 
-1. The :class:`VariantStanding` comes first: whether the variant can work at all, its missed targets, and its errors.
+1. The :class:`VariantStanding` comes first: whether the variant can work at all, its missed targets, its errors,
+   and what it needs that nobody has confirmed.
 2. Among variants of equal standing, one that another clearly undercuts drops out. Those that remain are tied on cost.
 3. Among those, a noticeably better outcome wins, then fewer servers, then the lower total. A shorter time alone does
    not justify both more servers and a higher total.
@@ -62,6 +63,8 @@ class VariantStanding:
     assumes_one_location: bool
     """Whether it is a campus cluster and no distance is stated. It then survives a lost rack and buys fibre, while its
     rivals survive a lost site and rent circuits, so neither its outcomes nor its total may win against theirs."""
+    awaits_support: bool = False
+    """Whether it is S2D stretch, and the server vendor has not confirmed its support."""
 
     @property
     def is_faultless(self) -> bool:
@@ -151,7 +154,23 @@ def standing(variant: Assessment) -> VariantStanding:
         lacks_local_node=lacks_local_node(variant),
         error_count=len(variant.errors),
         assumes_one_location=assumes_one_location(variant.design),
+        awaits_support=variant.awaits_support,
     )
+
+
+def lacks_only_support(rival: Assessment, variant: Assessment) -> bool:
+    """Whether the rival would stand equal to the variant if the server vendor's support were confirmed."""
+    return rival.awaits_support and standing(rival.with_vendor_support()) == standing(variant)
+
+
+def winner_with_support(variants: Sequence[Assessment]) -> Assessment | None:
+    """Return the variant that only the server vendor's unconfirmed support keeps from the first place, if any."""
+    if not any(variant.awaits_support for variant in variants):
+        return None
+    supported = [variant.with_vendor_support() for variant in variants]
+    best = first_ranked(supported)
+    winner = next(variant for variant, its_copy in zip(variants, supported, strict=True) if its_copy is best)
+    return winner if winner.awaits_support and winner is not first_ranked(variants) else None
 
 
 def is_ruled_out(variant: Assessment) -> bool:

@@ -188,6 +188,8 @@ def _shortfall(rival: Assessment, first: Assessment) -> Message:
         return msg_n("has the error {titles}", "has the errors {titles}", len(titles), titles=titles)
     if assumes_one_location(rival.design):
         return msg("survives only a lost rack, and needs one location, which is not confirmed")
+    if rival.awaits_support:
+        return msg("needs the server vendor's support, which is not confirmed")
     return msg("needs more bandwidth than can be had")
 
 

@@ -30,6 +30,7 @@ from designer.comparison.ranking.order import (
     is_ruled_out,
     is_too_far,
     lacks_local_node,
+    lacks_only_support,
     missed_counts,
     missed_only_by,
     needs_later_windows,
@@ -52,10 +53,41 @@ def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Messa
     # A link that rules out the first variant too does not explain its lead.
     is_out = has_unsuitable_storage if is_ruled_out(order[0]) else is_ruled_out
     ruled_out = [variant for variant in order if is_out(variant)]
-    if not ruled_out:
-        return _deciding(order)
-    topic, reason = _deciding([variant for variant in order if not is_out(variant)], ruled_out)
-    return topic, sentences(*_ruling_out(ruled_out), reason)
+    rest, unsupported = _split_by_support([variant for variant in order if not is_out(variant)])
+    if not ruled_out and not unsupported:
+        return _deciding(rest)
+    topic, reason = _deciding(rest, ruled_out, unsupported)
+    return topic, sentences(*_ruling_out(ruled_out), _unsupported_text(unsupported), reason)
+
+
+def _split_by_support(order: Sequence[Assessment]) -> tuple[list[Assessment], list[Assessment]]:
+    """Split off the rivals that lose for want of the server vendor's support, and return them second.
+
+    One that is clearly dearer too would lose anyway. It stays, and is worded like any equal rival.
+    """
+    first, *rivals = order
+    rest = [first]
+    unsupported = []
+    for rival in rivals:
+        if not lacks_only_support(rival, first):
+            rest.append(rival)
+        elif is_clearly_cheaper(first, rival):
+            rest.append(rival.with_vendor_support())
+        else:
+            unsupported.append(rival)
+    return rest, unsupported
+
+
+def _unsupported_text(variants: Sequence[Assessment]) -> Message | None:
+    labels = tuple(variant.design.label for variant in variants)
+    if not labels:
+        return None
+    return msg_n(
+        "{labels} ranks lower until the server vendor confirms its support.",
+        "{labels} rank lower until the server vendor confirms its support.",
+        len(labels),
+        labels=labels,
+    )
 
 
 def _ruling_out(ruled_out: Sequence[Assessment]) -> Iterator[Message]:
@@ -80,7 +112,10 @@ def _ruling_out(ruled_out: Sequence[Assessment]) -> Iterator[Message]:
         yield msg("The available bandwidth rules out {labels}.", labels=narrow)
 
 
-def _deciding(order: Sequence[Assessment], ruled_out: Sequence[Assessment] = ()) -> tuple[OverviewTopic, Message]:
+def _deciding(
+    order: Sequence[Assessment], ruled_out: Sequence[Assessment] = (), unsupported: Sequence[Assessment] = ()
+) -> tuple[OverviewTopic, Message]:
+    """Word the lead over the rivals in ``order``. The caller has said why the others are behind."""
     first, *rivals = order
     label = first.design.label
     if not rivals:
@@ -97,12 +132,14 @@ def _deciding(order: Sequence[Assessment], ruled_out: Sequence[Assessment] = ())
     if have_different_targets(variant.design for variant in order):
         return _by_strictest_targets(order)
     if missed_counts(first) < missed_counts(rival):
-        return OverviewTopic.TARGETS, _by_targets(first, rivals, ruled_out)
-    return _among_equals(first, rivals)
+        return OverviewTopic.TARGETS, _by_targets(first, rivals, (*ruled_out, *unsupported))
+    return _among_equals(first, rivals, is_of_rest=bool(unsupported))
 
 
-def _among_equals(first: Assessment, rivals: Sequence[Assessment]) -> tuple[OverviewTopic, Message]:
-    """Word the lead over variants that miss as many targets, or none."""
+def _among_equals(
+    first: Assessment, rivals: Sequence[Assessment], *, is_of_rest: bool = False
+) -> tuple[OverviewTopic, Message]:
+    """Word the lead over variants that miss as many targets, or none. ``is_of_rest`` if others were set aside."""
     label, rival = first.design.label, rivals[0]
     if standing(first) < standing(rival):
         topic, claim = _lead(first, rival)
@@ -113,20 +150,35 @@ def _among_equals(first: Assessment, rivals: Sequence[Assessment]) -> tuple[Over
     if outdone := [variant for variant in rivals if are_tied(first, variant)]:
         return _cheaper_and_better(first, outdone[0])
     equals = [variant for variant in rivals if standing(variant) == standing(first)]
-    cheaper = [variant for variant in rivals if variant.meets_targets and difference_of(variant, first).amount < 0]
     if not first.meets_targets:
         sentence = msg("{equal}, and {label} is the least costly", equal=_equal_text(first, equals), label=label)
-    elif any(len(variant.errors) > len(first.errors) for variant in cheaper):
-        sentence = msg(
+    else:
+        sentence = _least_cost_claim(first, rivals, is_of_rest=is_of_rest)
+    return OverviewTopic.COST, _with_basis(sentence, first, equals)
+
+
+def _least_cost_claim(first: Assessment, rivals: Sequence[Assessment], *, is_of_rest: bool) -> Message:
+    """Say among which of the variants that meet every target the first is the least costly."""
+    label = first.design.label
+    cheaper = [variant for variant in rivals if variant.meets_targets and difference_of(variant, first).amount < 0]
+    if any(len(variant.errors) > len(first.errors) for variant in cheaper):
+        of_all = msg(
             "Of those compared, {label} meets every target with the fewest errors and at the least cost", label=label
         )
+        of_rest = msg(
+            "Of the rest, {label} meets every target with the fewest errors and at the least cost", label=label
+        )
     elif cheaper:
-        sentence = msg(
+        of_all = msg(
             "Of those that do not rely on one location, {label} meets every target at the least cost", label=label
         )
+        of_rest = msg(
+            "Of the others that do not rely on one location, {label} meets every target at the least cost", label=label
+        )
     else:
-        sentence = msg("Of those compared, {label} is the least costly variant that meets every target", label=label)
-    return OverviewTopic.COST, _with_basis(sentence, first, equals)
+        of_all = msg("Of those compared, {label} is the least costly variant that meets every target", label=label)
+        of_rest = msg("Of the rest, {label} is the least costly variant that meets every target", label=label)
+    return of_rest if is_of_rest else of_all
 
 
 def _with_basis(claim: Message, first: Assessment, equals: Sequence[Assessment]) -> Message:
@@ -272,6 +324,7 @@ def advantages(variant: Assessment, rival: Assessment) -> tuple[Message, ...]:
     claims = (
         *(_target_claim(variant, check) for check in missed_only_by(rival, variant)[:1]),
         *(_lacks_errors(variant, rival),) * (len(variant.errors) < len(rival.errors)),
+        *_needs_no_support(variant, rival),
         *_saving(variant, rival),
         *(measure.advantage(variant, rival) for measure in (SERVERS,) if measure.is_ahead(variant, rival)),
         *(measure.advantage(variant, rival) for measure in better_outcomes(variant, rival)),
@@ -345,6 +398,12 @@ def _lead(first: Assessment, rival: Assessment) -> tuple[OverviewTopic, Message]
 def _lacks_errors(variant: Assessment, rival: Assessment) -> Message:
     titles = tuple(msg("“{title}”", title=title) for title in rival.errors if title not in variant.errors)
     return msg_n("does not have the error {titles}", "does not have the errors {titles}", len(titles), titles=titles)
+
+
+def _needs_no_support(variant: Assessment, rival: Assessment) -> tuple[Message, ...]:
+    if rival.awaits_support and not variant.unconfirmed_support:
+        return (msg("does not depend on a vendor's unconfirmed support"),)
+    return ()
 
 
 def _saving(variant: Assessment, rival: Assessment) -> tuple[Message, ...]:

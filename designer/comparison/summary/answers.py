@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from designer.analysis.availability.approximations import with_remarks
 from designer.analysis.availability.texts import nines_text
 from designer.analysis.figures.replication_link import estimated_rate_text
-from designer.analysis.headroom import after_growth, verdict_text
+from designer.analysis.headroom import after_growth, fullest_node, verdict_text
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import (
     errors_to_name,
@@ -29,7 +29,7 @@ from designer.base.units import milliseconds_text, percent_text, rate_text
 from designer.comparison import metrics
 from designer.comparison.by_architecture import contender_of, distinguishing_notes
 from designer.comparison.ranking.conditions import removed_votes_text
-from designer.comparison.ranking.measures import downtime_s, free_percent, has_third_site, memory_fit, time_text
+from designer.comparison.ranking.measures import downtime_s, has_third_site, memory_fit, time_text
 from designer.costs.bill import cost_reason, money_text
 from designer.costs.circuits import short_circuit_texts
 from designer.costs.difference import cost_difference
@@ -178,17 +178,28 @@ def headroom(variant: Assessment) -> OverviewAnswer:
     room, target = variant.headroom, variant.design.cluster.targets.headroom_percent
     if room is None:
         return blank_answer(msg("No VM runs after a node or site failure."))
-    free = free_percent(variant)
-    text = msg("{percent} free", percent=percent_text(free)) if free else msg("No free memory")
+    text = msg("{percent} free", percent=room.rounded_text) if room.rounded_text else msg("No free memory")
     text, reason = after_growth(variant.design, text), verdict_text(variant.design, room)
     if room.meets(target):
-        return OverviewAnswer(text, reason, _worst_loss_note(variant, room.lost))
+        note = joined(_worst_loss_note(variant, room.lost), _fullest_node_note(variant.design))
+        return OverviewAnswer(text, reason, note)
     note = None if target is None else msg("target of {target} missed", target=percent_text(target))
     if target is None and memory_fit(variant) is Fit.ENOUGH and not room.today.meets(None):
         note = msg("the VMs run with less memory")
     if memory_fit(variant) in {Fit.SQUEEZED, Fit.STARVED}:
         note = msg("VMs get less than they demand")
     return OverviewAnswer(text, reason, note, Judgement.DOUBTFUL if target is None else Judgement.BAD)
+
+
+def _fullest_node_note(design: Design) -> Message | None:
+    """Give the figure of a node that is below the target. It is not judged, since its VMs can be rebalanced."""
+    target = design.cluster.targets.headroom_percent
+    fullest = None if target is None else fullest_node(design)
+    if fullest is None or fullest.meets(target):
+        return None
+    if fullest.rounded_text is None:
+        return msg("fullest node: nothing free")
+    return msg("fullest node: {percent} free", percent=fullest.rounded_text)
 
 
 def _worst_loss_note(variant: Assessment, lost_id: str) -> Message:

@@ -204,7 +204,7 @@ def _cell(
 
 def _errors_decide(variants: Sequence[Assessment]) -> bool:
     """Whether two variants differ in their standing only by the number of their errors."""
-    standings = {standing(variant) for variant in on_common_targets(variants)}
+    standings = {standing(variant.with_vendor_support()) for variant in on_common_targets(variants)}
     without_errors = {replace(variant_standing, error_count=0) for variant_standing in standings}
     return len(without_errors) < len(standings)
 

@@ -17,7 +17,7 @@ from designer.model.note import Waiver
 from designer.model.project import Project
 from designer.model.project_data.priorities import Weight
 from designer.model.project_data.register import Option, RegisterEntry, RegisterKind, Translation
-from designer.model.requirements import USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE, Requirements
+from designer.model.requirements import USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE, VENDOR_SUPPORT, Requirements
 from designer.model.scenario import USUAL_START_MIN, Action, Movement, Scenario, ScenarioName
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.labels import label_beside
@@ -343,7 +343,10 @@ class RemoveRegisterEntry(BaseCommand):
 
 @record
 class AddWaiver(DesignCommand):
-    """Waive a finding with a reason, replacing any waiver with the same rule and subjects."""
+    """Waive a finding with a reason, replacing any waiver with the same rule and subjects.
+
+    Accepting SD26 also confirms the server vendor's support, which ``revise`` takes on to the other variants.
+    """
 
     waiver: Waiver
 
@@ -357,7 +360,7 @@ class AddWaiver(DesignCommand):
         others = tuple(
             waiver for waiver in design.waivers if not _is_about(waiver, self.waiver.rule, self.waiver.subjects)
         )
-        return design.evolve(waivers=(*others, self.waiver))
+        return _with_waivers(design, (*others, self.waiver))
 
 
 @record
@@ -374,7 +377,17 @@ class RemoveWaiver(DesignCommand):
         kept = tuple(waiver for waiver in design.waivers if not _is_about(waiver, self.rule, self.subjects))
         if len(kept) == len(design.waivers):
             raise refusal("no-waiver", msg("There is no waiver for {rule} here.", rule=self.rule), *self.subjects)
-        return design.evolve(waivers=kept)
+        return _with_waivers(design, kept)
+
+
+def _with_waivers(design: Design, waivers: tuple[Waiver, ...]) -> Design:
+    """Replace the waivers. The server vendor's support is confirmed or withdrawn with the waiver that records it."""
+    had_support = any(waiver.confirms_support for waiver in design.waivers)
+    has_support = any(waiver.confirms_support for waiver in waivers)
+    if has_support == had_support:
+        return design.evolve(waivers=waivers)
+    requirements = design.cluster.requirements.with_confirmation(VENDOR_SUPPORT, is_confirmed=has_support)
+    return design.evolve(waivers=waivers, cluster=design.cluster.evolve(requirements=requirements))
 
 
 def _design_ids(project: Project) -> tuple[str, ...]:

@@ -21,6 +21,7 @@ class Rejection(StrEnum):
     SITE_TARGET = "site-target"
     OTHER_TARGET = "other-target"
     ERRORS = "errors"
+    VENDOR_SUPPORT = "vendor-support"
     COST = "cost"
     WORSE_OUTCOME = "worse-outcome"
     MORE_SERVERS = "more-servers"

@@ -94,12 +94,18 @@ class Margins:
 
     def local_mib(self, vms: Sequence[VirtualMachine], nodes: int) -> int:
         """Return the memory with which a site's VMs stay there when one of its nodes fails; 0 if none would be left."""
-        return replace(self, headroom_percent=0).need(vms, nodes - 1).memory_mib if nodes > 1 else 0
+        return self.need(vms, nodes - 1).memory_mib if nodes > 1 else 0
 
 
 def margins_of(design: Design) -> Margins:
     wanted, headroom = design.cluster.requirements, design.cluster.targets.headroom_percent
     return Margins(wanted.planned_growth_percent, headroom or 0, wanted.vcpus_per_core or USUAL_VCPUS_PER_CORE)
+
+
+def local_margins_of(design: Design) -> Margins:
+    """Return the margins for a site that has lost a node. It keeps the headroom only if its VMs must restart there."""
+    margins = margins_of(design)
+    return margins if design.requires_restart_on_site else replace(margins, headroom_percent=0)
 
 
 def node_needs(design: Design, *, with_local_restart: bool = True) -> dict[str, NodeNeed]:
@@ -135,7 +141,7 @@ def _around_fixed(design: Design, nodes: Sequence[Node], needs: dict[str, NodeNe
         return {}
     need = needs[nodes[0].id]
     is_whole_cluster = each_cluster(design)[0].node_ids == {node.id for node in nodes}
-    spare = 1 if design.cluster.targets.restart_on_site or is_whole_cluster else 0
+    spare = 1 if design.requires_restart_on_site or is_whole_cluster else 0
 
     fixed_memory = [node for node in nodes if is_fixed(node, ValueKind.MEMORY)]
     lacking_mib = max(sum(need.memory_mib - node.available_mib for node in fixed_memory), 0)
@@ -298,8 +304,8 @@ def _common_need(
 
     # 3. The VMs of a failed node restart at their site, if that is a target. Confined VMs demand the same: the node's
     # other VMs start first, and must leave room for those that cannot change sites.
-    if with_local_restart and (cluster.cluster.targets.restart_on_site or confined_here):
-        needs += _needs_of_local_restart(cluster, margins, node_ids)
+    if with_local_restart and (cluster.requires_restart_on_site or confined_here):
+        needs += _needs_of_local_restart(cluster, local_margins_of(cluster), node_ids)
 
     return reduce(NodeNeed.joined, needs)
 

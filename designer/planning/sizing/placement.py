@@ -170,7 +170,7 @@ def _is_placed_by_hand(design: Design, vm: VirtualMachine) -> bool:
 
 def lone_standby(design: Design) -> Node | None:
     """Return the node that runs no VM of its own, such as S1 of a 2+1: it has no neighbour to restart them on site."""
-    if not design.cluster.targets.restart_on_site:
+    if not design.requires_restart_on_site:
         return None
     nodes_by_site = sorted(group_by(each_cluster(design)[0].nodes, lambda node: node.site).values(), key=len)
     if len(nodes_by_site) != 2 or not len(nodes_by_site[0]) == 1 < len(nodes_by_site[1]):

@@ -10,7 +10,7 @@ from designer.model.workload import VirtualMachine
 from designer.planning.arithmetic.packing import memory_need_mib
 from designer.planning.extent import main_sites, node_counts
 from designer.planning.sizing.listed import listed_servers
-from designer.planning.sizing.nodes import NodeNeed, fitted_node, margins_of, size_of
+from designer.planning.sizing.nodes import NodeNeed, fitted_node, local_margins_of, margins_of, size_of
 from designer.replica.links import site_links
 from designer.topology.carriers import cable_routes
 from designer.topology.down import Down
@@ -43,15 +43,17 @@ class PrimaryRoom:
         self._home, self._away = (site.id for site in main_sites(design))
         nodes, margins = design.nodes_in(self._home), margins_of(design)
         fixed = [vm for vm in design.vms if sites.get(vm.id) == self._home]
-        need, fixed_mib = margins.need(design.vms, len(nodes)), margins.local_mib(fixed, len(nodes))
-        need = need.joined(NodeNeed(fixed_mib if design.cluster.targets.restart_on_site else 0, 0, 0))
+        local_margins = local_margins_of(design)
+        need, fixed_mib = margins.need(design.vms, len(nodes)), local_margins.local_mib(fixed, len(nodes))
+        need = need.joined(NodeNeed(fixed_mib if design.requires_restart_on_site else 0, 0, 0))
         listed = listed_servers(design)
         fitted = [fitted_node(node, need, listed) for node in nodes]
         node_mib = min(node.available_mib for node in fitted)
         cores = min(size_of(node).cores for node in fitted)
         left, largest_mib = len(nodes) - 1, max(map(memory_need_mib, design.vms))
         today = left * 100 / (100 + margins.growth_percent)
-        self._free_mib = min(node_mib * today, node_mib * left - largest_mib * (left - 1))
+        usable_mib = node_mib * today * (100 - local_margins.headroom_percent) / 100
+        self._free_mib = min(usable_mib, node_mib * left - largest_mib * (left - 1))
         self._free_mib -= sum(map(memory_need_mib, fixed))
         self._confined_mib = node_mib * today * (100 - margins.headroom_percent) / 100 if fixed_mib <= node_mib else 0
         self._vcpus = cores * today * margins.vcpus_per_core

@@ -1,6 +1,6 @@
 """The compliance table: each target of the assessment beside the design's result."""
 
-from designer.analysis.headroom import checked_headroom, worst_cpu_load
+from designer.analysis.headroom import checked_headroom, on_site_note, worst_cpu_load
 from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
 from designer.assessment.targets import TargetCheck
@@ -48,6 +48,14 @@ def requirements_table(evidence: Evidence, *, with_tests: bool = True) -> Table 
 
 
 def _averages_note(variant: Assessment) -> Message | str:
+    averages = _averaged_losses(variant)
+    room = variant.headroom
+    if averages and room is not None and room.is_on_site:
+        return sentences(averages, on_site_note(variant.design))
+    return averages or ""
+
+
+def _averaged_losses(variant: Assessment) -> Message | None:
     cases = {"headroom": checked_headroom(variant.design), "vcpu-ratio": worst_cpu_load(variant.design)}
     lost = {}
     for check in variant.targets:
@@ -55,7 +63,7 @@ def _averages_note(variant: Assessment) -> Message | str:
         if check.target is not None and room is not None and room.lost:
             lost[check.id] = site_text(variant.design.name_of(room.lost))
     if not lost:
-        return ""
+        return None
     if len(set(lost.values())) == 1:
         _, failed = lost.popitem()
         return msg("Memory and CPU are averaged over the nodes that are left after the loss of {lost}.", lost=failed)

@@ -49,7 +49,7 @@ def need_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTyp
         parts.append(_tiers_table(design, groups, _room_above(paragraphs, _TIERS, typesetter), typesetter))
     else:
         figures = list(_figures(design, design.cluster.recovery_targets(case)))
-        if len(figures) < _MOST_FIGURES and design.cluster.targets.restart_on_site:
+        if len(figures) < _MOST_FIGURES and design.requires_restart_on_site:
             figures.append((msg("On site"), msg("restart of a failed server's VMs")))
         tiles = [_tile(value, meaning, typesetter) for value, meaning in figures]
         parts += typesetter.panels(_room_above(paragraphs, _FIGURES, typesetter), _GAP, tiles)

@@ -43,14 +43,14 @@ def requirement_changes(before: Design, after: Design, others: Sequence[Design] 
 
 def _changed_keys(fact: ClientFact, before: Design, after: Design) -> list[str]:
     """A site, node or network that only one design has is a change of the design."""
-    old = fact.read(before)
-    return [key for key, value in fact.read(after).items() if old.get(key, value) != value]
+    old = fact.in_force(before)
+    return [key for key, value in fact.in_force(after).items() if old.get(key, value) != value]
 
 
 def _facts(facts: Iterable[ClientFact], before: Design, after: Design) -> Iterator[Message]:
     for fact in facts:
         for key in _changed_keys(fact, before, after):
-            old, new = (fact.text(fact.read(design)[key]) for design in (before, after))
+            old, new = (fact.text(fact.in_force(design)[key]) for design in (before, after))
             yield change_row(fact.title_of(after, key), old, new)
 
 

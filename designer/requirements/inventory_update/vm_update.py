@@ -25,7 +25,7 @@ from designer.model.workload import VirtualMachine, VmMemory
 from designer.requirements.table import HOST_PEAK
 from designer.requirements.update import counts_text
 from designer.requirements.vm_placement import with_new_vms
-from designer.requirements.vms import VmKey, by_name, memory_size_mib, with_changed_vms, with_memory_size
+from designer.requirements.vms import VmKey, by_name, with_changed_vms, with_memory_size
 
 HEADINGS = (msg("Change"), msg("VM"), msg("Details"))
 Listing = tuple[tuple[str, Message], ...]
@@ -232,7 +232,7 @@ def _memory(own: VmMemory, read: VmMemory, last: ListedVm | None) -> VmMemory:
     is_resized = last is None or last.memory_mib != read.startup_mib
     own = _with_new_estimates(own, read)
     if own.kind is not read.kind:
-        return with_memory_size(own, memory_size_mib(read)) if is_resized else own
+        return with_memory_size(own, read.used_mib) if is_resized else own
     startup = read.startup_mib if is_resized or not own.is_dynamic else own.startup_mib
     demand = own.demand_mib if read.demand_mib is None else read.demand_mib
     if (startup, demand) == (own.startup_mib, own.demand_mib):
@@ -258,7 +258,7 @@ def _as_last_read(vm: Machine, last: LastImport) -> ListedVm:
 def _sizes(vms: Sequence[VirtualMachine]) -> _Values:
     return {
         msg("vCPUs"): sum(vm.vcpus for vm in vms),
-        msg("Memory"): memory_text(sum(memory_size_mib(vm.memory) for vm in vms)),
+        msg("Memory"): memory_text(sum(vm.memory.used_mib for vm in vms)),
         msg("Disk size"): memory_text(sum(vm.disk_gib or 0 for vm in vms) * MIB_PER_GIB),
     }
 

@@ -230,10 +230,11 @@ class RecommendationCard(QWidget):
             self._add_widget(card)
 
     def _show_choice(self, choice: ArchitectsChoice) -> None:
-        self._add_head(msg("The architect's choice"))
+        self._add_head(msg("The documents describe") if choice.as_issued else msg("The architect's choice"))
         name = plain_label(self._context, self._label_of(choice.design), points=12.0, face=Face.SEMIBOLD, wrap=True)
         self._add_widget(name)
-        self._add(choice.reason or msg("No reason is given yet."), Role.TEXT if choice.reason else Role.DIM)
+        reason = choice.as_issued or choice.reason
+        self._add(reason or msg("No reason is given yet."), Role.TEXT if reason else Role.DIM)
         self._add(choice.paragraph, Role.DIM)
 
     def _show_advice(self, comparison: Comparison | Ranking, recommendation: Recommendation) -> None:
@@ -319,7 +320,7 @@ class RecommendationCard(QWidget):
         if self._comparison is None or self._recommendation is None:
             return
         project = self._controller.project
-        chosen = project.recommended or self._recommendation.design
+        chosen = project.chosen_id or self._recommendation.design
         if chosen not in {variant.design.id for variant in self._comparison.assessments}:
             chosen = self._recommendation.design
         here = self._context.translator

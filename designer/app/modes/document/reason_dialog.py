@@ -23,7 +23,7 @@ class ReasonDialog(Dialog):
         super().__init__(parent, "reason", context.text(field_label("recommendation_reason")), size=(520, 260))
         self._controller = controller
         question = msg(
-            "The figures favour {favoured}. Why do you recommend {chosen}? The document prints your reason.",
+            "{favoured} ranks first. Why do you recommend {chosen}? The document prints your reason.",
             favoured=favoured,
             chosen=chosen,
         )

@@ -70,6 +70,7 @@ class FactEditor(QWidget):
 
     def show_first_of(self, designs: Sequence[Design]) -> None:
         """Show the value of the first design to which the fact applies."""
+        designs = self.field.sources(designs)
         having = [(design, next(iter(values.values()))) for design in designs if (values := self.field.values(design))]
         self.source, value = having[0] if having else (None, None)
         self._is_assumed = all(self.field.is_assumed(design) for design, own in having if own == value)

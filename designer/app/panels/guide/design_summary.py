@@ -127,7 +127,7 @@ def _targets(design: Design) -> Iterator[Message]:
     """Yield every target that Compare checks, including the default ones."""
     targets = design.cluster.targets
     yield from _by_case(design)
-    if targets.restart_on_site:
+    if design.requires_restart_on_site:
         yield msg("Restart on site")
     if targets.headroom_percent is not None:
         yield msg("{percent} free memory", percent=percent_text(targets.headroom_percent))

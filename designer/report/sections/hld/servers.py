@@ -4,7 +4,15 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from math import inf
 
-from designer.analysis.headroom import Pool, node_loads, tightest_pool, worst_cpu_load, worst_cpu_use
+from designer.analysis.headroom import (
+    Pool,
+    node_loads,
+    on_site_headrooms,
+    on_site_note,
+    tightest_pool,
+    worst_cpu_load,
+    worst_cpu_use,
+)
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.survivors import survivors_after
@@ -65,6 +73,8 @@ def _cases(assessment: Assessment) -> Iterator[tuple[Message, Pool | None]]:
     ):
         if room is not None and (room.lost in design.node_ids) == is_node:
             yield title, room.pool
+        elif is_node and (on_site := on_site_headrooms(design)):
+            yield title, min(on_site, key=lambda case: case.percent).pool
         elif survivors is not None:
             yield title, survivors.memory.pool
 
@@ -82,6 +92,7 @@ def _capacity_table(assessment: Assessment) -> Table:
     use_rows = tuple(_cpu_use_rows(design, stages))
     note = sentences(
         msg("The targets apply to the sum over the nodes that may run the VMs."),
+        on_site_note(design) if on_site_headrooms(design) else None,
         msg("A single node's row includes the VMs that restart on it, before any are moved.")
         if fullest_memory
         else None,

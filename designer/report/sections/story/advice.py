@@ -1,7 +1,7 @@
 """What the client is advised and asked to approve, as the summary and the slides both say it.
 
-The documented variant is the architect's choice, or else the one that ranks first. The sentences about the ranking are
-Compare's own.
+The documented variant is the starred one, the one that was issued, or else the one that ranks first. The sentences
+about the ranking are Compare's own.
 """
 
 from collections.abc import Iterator, Sequence
@@ -18,14 +18,14 @@ from designer.base.texts import Message, msg, msg_n, sentences, without_full_sto
 from designer.comparison.questions.question import OpenQuestion
 from designer.comparison.ranking.order import can_be_ranked, ranked
 from designer.comparison.ranking.steps import CostStep
-from designer.comparison.recommend import Recommendation
+from designer.comparison.recommend import Recommendation, as_issued_text
 from designer.comparison.suggestion import Suggestion, suggestion_for
 from designer.comparison.summary.key_rows import differences_note
 from designer.model.era import facts
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.requirements import errors_note
-from designer.report.sections.story.headlines import is_closest_to_targets
+from designer.report.sections.story.headlines import is_closest_to_targets, is_overruled_on_figures
 from designer.report.sections.story.need import need_text
 from designer.report.sections.story.site_names import layout_text
 from designer.requirements.like_for_like.unequal import unequal_note
@@ -58,7 +58,7 @@ class ClientAdvice:
 
     @property
     def is_overruled(self) -> bool:
-        """Whether the architect has chosen another variant than the one that ranks first."""
+        """Whether the architect has starred or issued another variant than the one that ranks first."""
         return self.ranking is not None and self.ranking.design != self.chosen.design.id
 
     @cached_property
@@ -130,10 +130,16 @@ class ClientAdvice:
                 yield targets_sentence(chosen)
             yield from self.shortfalls()
         elif self.is_overruled:
-            if own_reason := self.own_text(self.evidence.project.recommendation_reason):
+            if as_issued := as_issued_text(self.evidence.project):
+                yield as_issued
+            elif own_reason := self.own_text(self.evidence.project.recommendation_reason):
                 yield msg("{name}", name=own_reason)
             yield from self.shortfalls()
-            yield msg("By the figures alone: {sentence}", sentence=ranking.deciding)
+            if is_overruled_on_figures(self.evidence):
+                yield msg("By the figures alone: {sentence}", sentence=ranking.deciding)
+            else:
+                first = self.evidence.project.design(ranking.design).label
+                yield msg("Our ranking puts {label} first: {sentence}", label=first, sentence=ranking.deciding)
         else:
             yield ranking.client_reason or ranking.deciding
             yield from self.shortfalls()

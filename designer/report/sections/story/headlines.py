@@ -16,7 +16,7 @@ from designer.assessment.recovery_texts import outage_cell
 from designer.base.texts import Message, capitalised, msg, msg_in, msg_n
 from designer.base.units import duration_text, microseconds, rounded_s
 from designer.comparison.ranking.common_targets import have_different_targets
-from designer.comparison.ranking.order import difference_of, missed_counts
+from designer.comparison.ranking.order import difference_of, lacks_only_support, missed_counts
 from designer.engine.kernel.timeline import RunOutcome
 from designer.model.design import Design
 from designer.model.policy import FailureCase
@@ -69,8 +69,7 @@ def options_headline(evidence: Evidence) -> Message | None:
     chosen = evidence.chosen.assessment
     label = chosen.design.label
     if ranking.design != chosen.design.id:
-        first = evidence.project.design(ranking.design).label
-        return msg("We recommend {label}, although the figures favour {first}", label=label, first=first)
+        return _overruled_headline(evidence, first=evidence.project.design(ranking.design).label)
     if not chosen.meets_targets:
         closest = msg("{label} comes closest to the targets", label=label)
         first_of_equals = msg("{label} ranks first, but does not meet every target", label=label)
@@ -88,6 +87,20 @@ def options_headline(evidence: Evidence) -> Message | None:
         labels = tuple(rival.design.label for rival in tied)
         return msg("{label} meets every target, at about the cost of {tied}", label=label, tied=labels)
     return msg("{label} meets every target and ranks first", label=label)
+
+
+def _overruled_headline(evidence: Evidence, *, first: str) -> Message:
+    label = evidence.chosen.design.label
+    if is_overruled_on_figures(evidence):
+        return msg("We recommend {label}, although the figures favour {first}", label=label, first=first)
+    return msg("We recommend {label}, although {first} ranks first", label=label, first=first)
+
+
+def is_overruled_on_figures(evidence: Evidence) -> bool:
+    """Whether figures put the first variant ahead of the documented one, and not a vendor's unconfirmed support."""
+    ranking = evidence.compared.recommendation
+    first = None if ranking is None else ranking.assessment
+    return first is None or not lacks_only_support(evidence.chosen.assessment, first)
 
 
 def wins_on_cost_alone(evidence: Evidence) -> bool:

@@ -2,8 +2,9 @@
 
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import status_sentence
-from designer.assessment.target_texts import target_name, target_names, the_targets_text
-from designer.base.texts import Message, msg, msg_n, sentences
+from designer.assessment.target_texts import dropped_restart_text, target_name, target_names, the_targets_text
+from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
+from designer.model.design import Design
 from designer.model.requirements import FactOrigin
 from designer.model.tiers import tier_groups
 from designer.report.sections.story.headlines import as_sentence, need_headline
@@ -12,7 +13,12 @@ from designer.requirements.table import HEADROOM, RESTART_ON_SITE, VCPU_RATIO
 
 def requirements_conclusion(assessment: Assessment) -> Message:
     need = as_sentence(need_headline(assessment.design))
-    return sentences(need, _targets_met(assessment), _assumed_limits(assessment), defaults_sentence(assessment))
+    assumptions = _assumed_limits(assessment), defaults_sentence(assessment), _dropped_restart(assessment.design)
+    return sentences(need, _targets_met(assessment), *assumptions)
+
+
+def _dropped_restart(design: Design) -> Message | None:
+    return sentence_of(dropped_restart_text(design)) if design.is_restart_on_site_dropped else None
 
 
 def defaults_sentence(assessment: Assessment) -> Message | None:

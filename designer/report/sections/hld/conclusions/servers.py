@@ -7,6 +7,7 @@ from designer.analysis.figures.survivors import not_counted_text
 from designer.analysis.headroom import (
     Headroom,
     checked_headroom,
+    fullest_node,
     node_loads,
     today_and_grown,
     worst_cpu_load,
@@ -140,9 +141,11 @@ def _what_is_left(memory: Headroom, cpu: Headroom | None) -> Message:
     left = msg("no memory stays free")
     if memory.percent > 0:
         left = msg("{share} of the memory stays free", share=memory.text)
+    if memory.is_on_site:
+        left = msg("{free} where a failed server's VMs restart", free=left)
     if cpu is not None:
         left = msg("{memory} and the ratio of vCPUs to cores is {ratio}", memory=left, ratio=cpu.grown.ratio_text)
-    if memory.lost and len(memory.nodes) > 1:
+    if memory.lost and len(memory.nodes) > 1 and not memory.is_on_site:
         left = msg("{figures}, averaged over the remaining servers", figures=left)
     if memory.growth_percent:
         return msg("At worst, after {growth} growth, {left}.", growth=percent_text(memory.growth_percent), left=left)
@@ -151,7 +154,7 @@ def _what_is_left(memory: Headroom, cpu: Headroom | None) -> Message:
 
 def _fullest_node(design: Design, average: Headroom) -> Message | None:
     """Return None unless the VMs restart so that a node is noticeably fuller than the worst average."""
-    fullest = min(node_loads(design), key=lambda room: room.percent, default=None)
+    fullest = fullest_node(design)
     if fullest is None or max(fullest.percent, 0) > average.percent - _NOTICEABLE_PERCENT:
         return None
     return msg(
