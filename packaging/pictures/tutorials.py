@@ -91,7 +91,7 @@ def inventory(user: User) -> None:
     user.shoot("inventory-tiers")
     user.click("Propose variants")
     user.shoot("inventory-compare")
-    user.click("Recommend 2+2 S2D stretch")
+    user.click("Recommend 2+2 Storage Replica")
     (user.folder / PRICE_LIST.file_name).write_bytes(PRICE_LIST.content)
     user.click("Enter prices…")
     user.with_file(PRICE_LIST.file_name, user.click, "Load price list…")

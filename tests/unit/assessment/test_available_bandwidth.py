@@ -46,11 +46,13 @@ def plain(text):
     return ENGLISH.render(text).replace("\u00a0", " ")
 
 
-def limited(form, most_mbit, writes_mib_s=10):
+def limited(form, most_mbit, writes_mib_s=10, vm_traffic_mbit=0):
     """Return the generated design, with switches and without growth, whose VMs write this much in all."""
     design = fresh(form, NetworkLayout.CONVERGED)
     cluster = structure_of(design).with_usual_targets(design.cluster)
-    requirements = cluster.requirements.evolve(max_link_mbit=most_mbit, workload_growth_percent=0)
+    requirements = cluster.requirements.evolve(
+        max_link_mbit=most_mbit, workload_growth_percent=0, vm_traffic_mbit=vm_traffic_mbit
+    )
     design = design.evolve(cluster=cluster.evolve(requirements=requirements))
     return generate(writing(design, writes_mib_s / len(design.vms)))
 
@@ -248,7 +250,19 @@ def test_the_backup_copy_counts_on_the_line_that_it_shares(form, needed_mbit):
 
     assert missed(enough) == []
     assert missed(too_little) == [TARGET]
-    assert "with backup" in plain(Assessment(too_little).target(TARGET).gap)
+    assert " and backup;" in plain(Assessment(too_little).target(TARGET).gap)
+
+
+@pytest.mark.every_case
+def test_the_vms_own_traffic_counts_on_a_route_but_emptying_a_site_does_not():
+    """10 MiB/s need 125.8 Mbit/s with a mirror's margin, and each VM adds 50."""
+    needed_mbit = 126 + 50 * len(limited(FORMS[2], 1000).vms)
+    too_little = Assessment(limited(FORMS[2], needed_mbit - 1, vm_traffic_mbit=50))
+
+    assert missed(limited(FORMS[2], needed_mbit, vm_traffic_mbit=50)) == []
+    assert missed(too_little.design) == [TARGET]
+    assert " for storage and VM traffic;" in plain(too_little.target(TARGET).gap)
+    assert not too_little.cannot_mirror
 
 
 def test_the_backup_copy_does_not_add_to_a_dedicated_replication_link():

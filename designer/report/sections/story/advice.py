@@ -11,7 +11,7 @@ from designer.analysis.rules.products import figures_note
 from designer.analysis.run import RULES
 from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import missed_targets_text, shortage_sentences, targets_sentence
-from designer.assessment.drawbacks import memory_drawback
+from designer.assessment.drawbacks import maintenance_drawback, memory_drawback
 from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n, sentences, without_full_stop
@@ -145,6 +145,9 @@ class ClientAdvice:
             yield from self.shortfalls()
             if ranking.client_conditions is not None:
                 yield ranking.client_conditions
+            # The client has not asked for a design without a spare server, so is told what our assumption costs.
+            if chosen.design.is_restart_on_site_dropped and (drawback := maintenance_drawback(chosen.design)):
+                yield drawback
 
     def shortfalls(self) -> Iterator[Message]:
         """What the failures do is told apart, so this only names the missed targets and what is too small or slow."""

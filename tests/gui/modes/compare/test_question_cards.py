@@ -6,7 +6,9 @@ from PySide6.QtWidgets import QApplication
 
 from designer.app.document.document_controller import Mode
 from designer.app.modes.compare.question_card import QuestionCard
-from tests.support.open_questions import pool_or_arrays, stretch_or_replicate, with_dear_routes
+from designer.requirements.commands import SetFact
+from tests.support.client_facts import edited
+from tests.support.open_questions import pool_or_arrays, project_of, stretch_or_replicate, variant_on, with_dear_routes
 
 pytestmark = pytest.mark.slow
 
@@ -67,3 +69,32 @@ def test_the_lower_rate_is_set_in_one_step_and_changes_the_winner(qtbot, compare
     qtbot.waitUntil(lambda: window.pages.compare.card.name.text() == "storage-replica")
     assert [route.rate_mbit for route in workspace.controller.project.designs[0].routes] == [1000, 1000]
     assert list(links(window, "routes")) == ["Enter it…"]  # the VMs' own traffic, which is still assumed, does not fit
+
+
+def test_the_vendors_support_is_confirmed_on_its_card_and_undo_asks_again(qtbot, compared, workspace):
+    window = compared(project_of(variant_on("s2d-stretch"), variant_on("storage-replica"), array=200_000))
+    card = window.pages.compare.card
+
+    links(window, "support")["Confirm"].click()
+    qtbot.waitUntil(lambda: card.name.text() == "s2d-stretch")
+
+    workspace.controller.undo()
+    qtbot.waitUntil(lambda: "Does the server vendor support S2D stretch?" in card.texts())
+    assert card.name.text() == "storage-replica"
+
+
+def test_requirements_shows_restart_on_site_as_it_is_in_force(open_window, workspace):
+    """The single site comes first and keeps the stored target, but does not decide what is shown."""
+    project = project_of(variant_on("storage-replica"), variant_on("none", (2, 0)))
+    project = edited(project, SetFact("storage-replica", "distance", 0))
+    window = open_window(project.evolve(designs=project.designs[::-1]))
+    workspace.set_mode(Mode.REQUIREMENTS)
+    editor = window.pages.requirements.editors["restart-on-site"]
+    assert (editor.input.isChecked(), editor.mark.text()) == (False, "assumed")
+
+    editor.input.click()
+    assert (editor.input.isChecked(), editor.mark.text()) == (True, "")
+    assert workspace.controller.project.design("storage-replica").requires_restart_on_site
+
+    workspace.controller.undo()
+    assert (editor.input.isChecked(), editor.mark.text()) == (False, "assumed")
