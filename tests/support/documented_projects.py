@@ -101,6 +101,12 @@ def _unconfirmed_support() -> Project:
     return Project(designs=tuple(variant_on(product, vms=4) for product in products), recommended=products[0])
 
 
+def _cheaper_with_support() -> Project:
+    """S2D stretch would win with its vendor's support, and the winner has a runner-up."""
+    products = ("s2d-stretch", "storage-replica", "powerstore-metro")
+    return Project(designs=tuple(variant_on(product, vms=4) for product in products))
+
+
 def _cheap_step_up() -> Project:
     """The client accepts a manual failover, but a witness would make it automatic."""
     plain = with_settings(built(Blueprint(2, 1, vms=4)), "quorum", automatic_failover_wanted=False)
@@ -132,6 +138,7 @@ GUARDED: dict[str, Callable[[], Project]] = {
     "iscsi": partial(on_product, "powerstore-metro", san=SanProtocol.ISCSI),
     "pool-or-arrays": _pool_or_arrays,
     "unconfirmed-support": _unconfirmed_support,
+    "cheaper-with-support": _cheaper_with_support,
     "pool-at-one-site": lambda: Project(designs=(on_site_pools(3),)),
     "single-hosts": lambda: Project(designs=(replicated(1, 1, vms=2),)),
 }

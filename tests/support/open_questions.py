@@ -5,8 +5,10 @@ from functools import cache
 
 from designer.model.prices import EditedRate, PriceList, Rate
 from designer.model.project import Project
+from designer.model.requirements import VENDOR_SUPPORT
 from designer.planning.generate import generate
 from designer.requirements.commands import SetFact
+from designer.requirements.table import CONFIRMED
 from tests.support.client_facts import edited
 from tests.support.designs import changed
 from tests.support.estates import estate
@@ -34,8 +36,14 @@ def stretch_or_replicate():
     return project_of(variant_on("storage-replica"), variant_on("hyper-v-replica", (2, 1)), variant_on("none", (2, 0)))
 
 
+def supported(design):
+    """Confirm the server vendor's support, so that S2D stretch competes on cost."""
+    return CONFIRMED.write(design, {VENDOR_SUPPORT: True})
+
+
 def pool_or_arrays(drive_tib=1500):
-    return project_of(variant_on("s2d-stretch", vms=100), variant_on("storage-replica", vms=100), drive_tib=drive_tib)
+    designs = (supported(variant_on(product, vms=100)) for product in ("s2d-stretch", "storage-replica"))
+    return project_of(*designs, drive_tib=drive_tib)
 
 
 def with_dear_routes(*, is_busy):

@@ -183,8 +183,7 @@ def run(arguments: Namespace, console: Console) -> int:
         console.json({"format": FORMAT, "file": arguments.output, **changes})
         return 0
     _print_update(update, console)
-    support_text = msg("The server vendor's support for S2D stretch is confirmed.") if arguments.confirm else None
-    fact_lines = (*_fact_lines(project, stated), support_text, *service_lines(project, arguments.service), swap_text)
+    fact_lines = (*_fact_lines(project, arguments), *service_lines(project, arguments.service), swap_text)
     for line in filter(None, (*fact_lines, *price_lines, *text_lines, *stationery.report)):
         console.say(line)
     print_backup(project, arguments.backup, console)
@@ -335,10 +334,13 @@ def _proposal_document(before: Project, proposal: Sequence[ProposedVariant], con
     }
 
 
-def _fact_lines(project: Project, stated: Mapping[str, object]) -> Iterator[Message]:
+def _fact_lines(project: Project, arguments: Namespace) -> Iterator[Message]:
+    stated = _stated_facts(arguments)
     for fact in (fact for fact in _FACTS.values() if fact.id in stated):
         shown = fact.text(stated[fact.id]) if any(map(fact.read, project.designs)) else msg("applies to no variant")
         yield msg("{field}: {reason}", field=fact.title, reason=shown)
+    if arguments.confirm:
+        yield msg("The server vendor's support for S2D stretch is confirmed.")
 
 
 def _with_swapped_sites(project: Project) -> tuple[Project, Message]:

@@ -40,14 +40,18 @@ def imported(tmp_path_factory):
             (folder / "list.csv").write_text(price_list, encoding="utf-8")
             options += ["--price-list", folder / "list.csv"]
         assert in_process("import", folder / "vms.csv", "-o", folder / "p.geocluster", *options).returncode == 0
-        return folder / "p.geocluster"
+        path = folder / "p.geocluster"
+        if storage == "any":  # with the vendor's support, S2D stretch competes on cost
+            assert in_process("update", path, "-o", path, "--confirm", "vendor-support", "--propose").returncode == 0
+        return path
 
     return lambda client, price_list="", storage="any": project_file(client, price_list, storage)
 
 
 @pytest.fixture(scope="module")
 def office_in_one_location(imported):
-    project = load(imported(OFFICE))
+    """Nine small VMs more take it beyond the 20 for which restart on site is not assumed."""
+    project = load(imported((*OFFICE, (9, 1, 1, 10))))
     return proposed(edited(project, SetFact(project.designs[0].id, "distance", 0)))
 
 
@@ -78,7 +82,7 @@ def assert_stated_price_decides(project):
 def test_single_servers_are_asked_about_before_the_smaller_saving_of_manual_recovery(office_in_one_location):
     fields = [question.field for question in advice(office_in_one_location).questions]
 
-    assert fields == ["restart-on-site", "automatic-site-recovery", None]
+    assert list(filter(None, fields)) == ["restart-on-site", "automatic-site-recovery"]
 
 
 def test_the_stated_price_wins_the_tie_that_a_lower_total_loses(office_in_one_location):

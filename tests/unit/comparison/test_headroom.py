@@ -83,7 +83,7 @@ def test_better_failure_outcomes_come_before_headroom_which_is_then_a_trade_off(
     found = compare(Project(designs=(roomy, tight))).recommendation
 
     assert found.design == tight.id
-    assert str(found.price[0]) == "If a site is lost, no memory stays free."
+    assert str(found.price[0]) == "If a site is lost, only 0.3\u00a0% of memory stays free."  # 200 of 50,024 MiB
 
 
 @pytest.mark.slow
@@ -91,5 +91,5 @@ def test_the_recommendation_admits_a_target_that_every_variant_misses():
     found = compare(Project(designs=(cluster(2, 6 * VM_MIB + 100), cluster(3, 4 * VM_MIB + 100)))).recommendation
 
     assert str(found.deciding).startswith("No variant meets every target")
-    assert "no memory stays free" in str(found.paragraph)
+    assert "only 0.3\u00a0% of memory stays free" in str(found.paragraph)
     assert not any("keeps the required" in str(text) for text in found.price)

@@ -49,7 +49,7 @@ from tests.support.client_facts import edited
 from tests.support.commands import in_process
 from tests.support.tiers import STANDARD, TEST, tiered
 
-OWN, WINNER = "three-plus-three", "two-plus-two"
+OWN, WINNER = "three-plus-three", "two-plus-one"
 
 
 @cache
@@ -123,12 +123,11 @@ def test_s2d_alone_is_refused_before_windows_server_2016():
 
 @pytest.mark.every_case
 def test_four_variants_are_added_and_each_other_product_has_a_reason():
-    """Four small VMs cannot pay for arrays."""
+    """Four small VMs cannot pay for arrays, but S2D stretch lacks the vendor's support."""
     labels = [design.label for design in proposed().designs]
     names, reasons = zip(*considered_rows(proposed(), ENGLISH_NAMES), strict=True)
 
-    assert labels[:2] == ["3+3 active-active", "2+2 S2D stretch"]
-    assert labels[2] in {"2+1 Storage Replica", "2+1 active-active"}
+    assert labels[:3] == ["3+3 active-active", "2+1 Storage Replica", "2+2 S2D stretch"]
     assert labels[3:] == ["2+1 Replica S2D", "2+0 single-site S2D"]
     assert list(map(str, names[1:])) == [
         "Storage Spaces Direct campus",

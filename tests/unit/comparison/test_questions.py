@@ -24,6 +24,7 @@ from tests.support.open_questions import (
     project_of,
     stated_price,
     stretch_or_replicate,
+    supported,
     variant_on,
     with_dear_routes,
 )
@@ -83,11 +84,11 @@ def one_or_two_sites():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("distance_km", [15, 0])
-def test_one_site_is_not_offered_once_a_distance_is_stated(distance_km):
+@pytest.mark.parametrize(("distance_km", "assumptions"), [(15, [("restart-on-site",)]), (0, [])])
+def test_one_site_is_not_offered_once_a_distance_is_stated(distance_km, assumptions):
     project = edited(one_or_two_sites(), SetFact("storage-replica", "distance", distance_km))
 
-    assert [question.assumptions for question in advice(project).questions] == [("restart-on-site",)]
+    assert [question.assumptions for question in advice(project).questions] == assumptions
 
 
 @pytest.mark.slow
@@ -127,11 +128,12 @@ def test_restart_on_site_is_asked_about_where_one_server_at_each_site_would_hold
 @pytest.mark.parametrize(("mirror", "is_asked"), [("s2d-campus", True), ("storage-replica", False)])
 def test_restart_on_site_is_asked_about_where_it_lets_replica_win_against_a_mirror(mirror, is_asked):
     def variant(product, nodes):
-        return generate(with_site_distance(variant_on(product, nodes), 0))
+        """The target is assumed only for more than 20 VMs."""
+        return generate(with_site_distance(variant_on(product, nodes, vms=21), 0))
 
-    project = project_of(variant(mirror, (2, 2)), variant("hyper-v-replica", (2, 1)))
+    project = project_of(variant(mirror, (2, 2)), variant("hyper-v-replica", (2, 1)), drive=3000)
     project = edited(project, SetFact(mirror, "automatic-site-recovery", value=False))
-    (single,) = totals(project_of(variant(mirror, (1, 1))))
+    (single,) = totals(project_of(variant(mirror, (1, 1)), drive=3000))
 
     assert advice(project).design == "hyper-v-replica"
     assert ("targets" in asked(project), single < totals(project)[1]) == (is_asked, is_asked)
@@ -271,7 +273,8 @@ def test_typing_our_estimate_of_a_server_with_drives_changes_no_total():
 def test_three_questions_at_most_come_with_the_largest_amount_first(tmp_path):
     products = {"s2d-stretch": (2, 2), "storage-replica": (2, 2), "hyper-v-replica": (2, 1), "none": (2, 0)}
     project = project_of(
-        *(variant_on(name, nodes, vms=100, distance_km=0) for name, nodes in products.items()), drive_tib=1500
+        *(supported(variant_on(name, nodes, vms=100, distance_km=0)) for name, nodes in products.items()),
+        drive_tib=1500,
     )
     save(project, tmp_path / "p.geocluster")
 

@@ -4,13 +4,13 @@ import pytest
 
 from designer.assessment.assess import Assessment
 from designer.comparison.ranking.steps import runner_up
-from tests.support.open_questions import variant_on
+from tests.support.open_questions import supported, variant_on
 
 
 @pytest.mark.every_case
 @pytest.mark.parametrize(("cheaper", "is_told"), [("storage-replica", True), ("s2d-stretch", False)])
 def test_riding_through_a_failed_array_is_told_beside_a_variant_that_has_arrays_too(cheaper, is_told):
-    first, rival = (Assessment(variant_on(product)) for product in (cheaper, "powerstore-metro"))
+    first, rival = (Assessment(supported(variant_on(product))) for product in (cheaper, "powerstore-metro"))
 
     text = str(runner_up(first, [rival]).text)
 
