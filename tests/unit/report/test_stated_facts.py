@@ -31,6 +31,7 @@ def loaded(growth, ratio=None, shape=SHAPES[0]):
     design = changed_all(design, "vms", vcpus=2, disk_gib=100)
     (lun,) = design.luns
     design = changed_all(design, "luns", r1=lun.r1.evolve(size_gib=1600), r2=lun.r2 and lun.r2.evolve(size_gib=1600))
+    design = with_settings(design, "targets", restart_on_site=False)
     return with_settings(design, "requirements", workload_growth_percent=growth, vcpus_per_core=ratio)
 
 
