@@ -74,7 +74,7 @@ class Reason:
 class Recommendation:
     """The top-ranked design. ``grounds`` holds the deciding reason, and ``price`` what the client accepts.
 
-    ``gives_up`` is that part of the price in which another variant does better, or a third server would.
+    ``gives_up`` is that part of the price in which another variant does better, and what a 1+1 lacks.
     ``takeover`` is the change that would make site failover automatic, None if it is impossible or a variant has it.
     ``tied_with`` holds the ids of the equals whose cost does not decide, and ``price_request`` says what would settle
     that. ``price_warning`` says why the costs may not compare. ``questions`` ask what could change the first place.
@@ -165,11 +165,10 @@ def recommendation_of(variants: Sequence[Assessment], dismissed: Collection[str]
     for_votes = _given_up_for_votes(as_stated[0], working)
     for_mirror = _given_up_for_mirror(as_stated[0], working)
     for_servers = tuple(filter(None, (maintenance_drawback(first.design),)))
-    price = (*drawbacks(as_stated[0]), *for_votes, *for_mirror) if rivals else _trade_offs(as_stated[0])
     return replace(
         first_place,
         grounds=tuple(_with_runner_up(reason, order) for reason in first_place.grounds),
-        price=(*price, *for_servers),
+        price=(*drawbacks(as_stated[0]), *for_votes, *for_mirror) if rivals else _trade_offs(as_stated[0]),
         gives_up=(*drawbacks(as_stated[0], working), *for_votes, *for_mirror, *for_servers),
         dismissed=dismissed_questions(dismissed),
         takeover=None if any(map(_fails_over, order)) else first.derived(_advice),

@@ -7,6 +7,7 @@ import pypdfium2
 import pytest
 
 from designer.cli.main import main
+from designer.persistence.files import load, save
 
 pytestmark = pytest.mark.slow
 
@@ -45,8 +46,15 @@ def test_the_summary_of_a_changed_recommendation_that_misses_a_target_fits_one_p
     eased = ["--tier", "Gold=7200,900", "--tier", "Silver=28800,3600"]
     main(["update", project, "-o", project, *eased, "--max-link-mbit", "20", "--follow"])
 
+    kept = pages_with_budget(project, tmp_path / "kept.pdf", "en")
+    eased_project = load(project)
+    replica = next(design for design in eased_project.designs if design.replica)
+    save(eased_project.evolve(recommended=replica.id), project)
     summary = pages_with_budget(project, tmp_path / "hld.pdf", "en")[2]
 
+    for expected in ("This document describes", "was issued as version 1.0", "Decision requested"):
+        assert expected in kept[2]
+    assert not any("We recommend" in page or "(recommended)" in page for page in kept)
     for expected in ("1 Summary", "The recommendation has changed", "Decision requested", "Accept that it misses"):
         assert expected in summary
 

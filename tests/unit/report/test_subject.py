@@ -25,7 +25,7 @@ from tests.support.shipped import gathered
 PROJECT = Project(designs=tuple(build(Blueprint(*shape, vms=2)) for shape in ((1, 1), (2, 1))))
 """Without a witness, only 2+1 keeps quorum when a node fails."""
 OVERRULED = PROJECT.evolve(recommended="one-plus-one")
-WARNING = "The figures favour 2+1, and the recommendation has no reason."
+WARNING = "2+1 ranks first, and the recommendation has no reason."
 
 
 def text_of(blocks) -> str:

@@ -25,7 +25,7 @@ from designer.model.era import facts
 from designer.report.evidence import Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.requirements import errors_note
-from designer.report.sections.story.headlines import is_closest_to_targets, is_overruled_on_figures
+from designer.report.sections.story.headlines import is_closest_to_targets, is_only_kept, is_overruled_on_figures
 from designer.report.sections.story.need import need_text
 from designer.report.sections.story.site_names import layout_text
 from designer.requirements.like_for_like.unequal import unequal_note
@@ -120,7 +120,7 @@ class ClientAdvice:
     def _is_recommended(self) -> bool:
         is_only_variant = len(self.evidence.project.designs) == 1
         is_preferred = self.evidence.is_comparison or is_only_variant or self._is_architects_choice
-        return is_preferred and bool(self.chosen.design.vms)
+        return is_preferred and bool(self.chosen.design.vms) and not is_only_kept(self.evidence)
 
     def reasons(self) -> Iterator[Message]:
         """Say why this variant, and where it falls short. ``open_errors`` must follow."""
