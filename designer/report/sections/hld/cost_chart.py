@@ -2,11 +2,11 @@
 
 from designer.base.texts import msg, msg_n
 from designer.comparison.ranking.order import can_be_ranked
-from designer.comparison.summary.key_rows import cost_reference
 from designer.drawing.charts.cost_bars import percent_bars
 from designer.report.content import Figure
 from designer.report.evidence import Evidence
 from designer.report.paper import PORTRAIT
+from designer.report.sections.story.price import printed_reference
 
 _SCALE = 0.8
 """The chart is lettered for the screen; this gives its smallest text the size of a note's."""
@@ -14,7 +14,7 @@ _SCALE = 0.8
 
 def cost_chart(evidence: Evidence) -> tuple[Figure, ...]:
     """Return a bar for each variant, against the same variant as the tables; nothing if that has no cost."""
-    reference = cost_reference(evidence.compared) if evidence.is_comparison else evidence.chosen.assessment
+    reference = printed_reference(evidence)
     variants = [variant.assessment for variant in evidence.designs if can_be_ranked(variant.assessment)]
     if reference is None or not reference.total.amount or not variants:
         return ()

@@ -20,8 +20,7 @@ class ComparedCosts:
     """The costs of variants that stand in one table."""
 
     def __init__(self, evidence: Evidence, variants: Sequence[Assessment]) -> None:
-        first_ranked = cost_reference(evidence.compared) if evidence.is_comparison else None
-        self._reference = first_ranked or evidence.chosen.assessment
+        self._reference = printed_reference(evidence)
         self._variants = variants
         self._with_budget = evidence.project.document.indicative_budget
         self._in_earlier_form = evidence.has_earlier_cost_form
@@ -61,6 +60,15 @@ class ComparedCosts:
         if variant is self._reference:
             return percent_text(100)
         return cost_difference(variant.total, self._reference.total).percent_text
+
+
+def printed_reference(evidence: Evidence) -> Assessment:
+    """Return the variant whose cost is 100 %. One that is kept as issued stays so, even if another now ranks first."""
+    project, chosen = evidence.project, evidence.chosen.assessment
+    is_kept_as_issued = project.recommended is None and project.chosen_id == chosen.design.id
+    if is_kept_as_issued or not evidence.is_comparison:
+        return chosen
+    return cost_reference(evidence.compared) or chosen
 
 
 def price_sentence(evidence: Evidence) -> Message:

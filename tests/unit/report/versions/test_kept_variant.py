@@ -10,6 +10,7 @@ from designer.editing.commands.variants import RecommendDesign, RemoveDesign
 from designer.report.evidence import gather
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import options_headline
+from designer.report.sections.story.price import printed_reference
 from designer.report.subject import documented_design, find_subject
 from designer.report.versions.history import current_version
 from designer.report.versions.issuing import issue_command
@@ -56,6 +57,10 @@ def test_the_document_and_compare_tell_both_variants_alike():
     assert str(options_headline(evidence)) == "We recommend s2d-stretch, although storage-replica ranks first"
     assert "does not depend on a vendor's unconfirmed support" in str(choice.worse[0])
     assert (advice.to_confirm, advice.steps) == ((), ())
+
+
+def test_the_costs_stay_relative_to_the_issued_variant():
+    assert printed_reference(gather(issued_pool(), ENGLISH, BundledRuler())).design.id == POOL
 
 
 def test_a_star_comes_before_the_issued_variant():
