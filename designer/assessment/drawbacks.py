@@ -77,8 +77,8 @@ def drawbacks(variant: Assessment, rivals: Sequence[Assessment] | None = None) -
 
 
 def maintenance_drawback(design: Design) -> Message | None:
-    """Say what a stretched cluster of two servers lacks; None for any other design."""
-    if design.is_stretched and node_counts(design) == (1, 1):
+    """Say what one server at each site lacks; None for any other design."""
+    if node_counts(design) == (1, 1):
         return msg("While one server is patched, nothing can take over if the other fails.")
     return None
 

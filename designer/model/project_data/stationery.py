@@ -37,7 +37,7 @@ class DifferenceKind(StrEnum):
     OTHER = "other"
 
 
-class Difference(Frozen):
+class PrintDifference(Frozen):
     """A kind of difference, and the first page of the file that has it."""
 
     kind: DifferenceKind
@@ -48,7 +48,7 @@ class FirmPdf(Frozen):
     """A PDF file in Base64. ``differences`` is None for one that was stored before format 15, unchecked."""
 
     pdf: str = Field(pattern=_PDF, repr=False)
-    differences: tuple[Difference, ...] | None = None
+    differences: tuple[PrintDifference, ...] | None = None
 
     @property
     def file(self) -> bytes:

@@ -6,9 +6,9 @@ neither the text of a closed note nor its author is.
 
 from designer.base.record import record
 from designer.report.stationery import layers
-from designer.report.stationery.copying import Copier, Layers, TooComplex, resources_of
-from designer.report.stationery.firm_page import IDENTITY, Box, Matrix, PdfObject, new_form
-from designer.report.stationery.objects import Dictionary, Malformed, Stream, spelled
+from designer.report.stationery.copying import Copier, LayerUse, TooComplex, resources_of
+from designer.report.stationery.firm_page import IDENTITY, Matrix, PageBox, PdfObject, new_form
+from designer.report.stationery.objects import Dictionary, Malformed, PdfStream, spelled
 
 _HIDDEN_FLAG, _NO_VIEW_FLAG = 2, 32
 _MOST_ANNOTATIONS = 300
@@ -20,14 +20,14 @@ class Annotation:
     """``form`` draws it into ``box``, in the coordinates of its page."""
 
     form: PdfObject
-    box: Box
-    layers: Layers
+    box: PageBox
+    layers: LayerUse
     is_field: bool
     expected_text: str
     """The value of a field that a viewer draws anew, since the file says that its appearance may be out of date."""
 
 
-def copy_annotations(page: Dictionary, page_box: Box, copier: Copier) -> tuple[list[Annotation], bool]:
+def copy_annotations(page: Dictionary, page_box: PageBox, copier: Copier) -> tuple[list[Annotation], bool]:
     """Return the visible annotations from the lowest to the topmost, and whether those are all."""
     copies: list[Annotation] = []
     is_complete = True
@@ -51,22 +51,22 @@ def copy_annotations(page: Dictionary, page_box: Box, copier: Copier) -> tuple[l
     return copies, is_complete
 
 
-def _is_shown(annotation: Dictionary, page_box: Box) -> bool:
+def _is_shown(annotation: Dictionary, page_box: PageBox) -> bool:
     if annotation.get("/Rect") is None or annotation.get("/Subtype") == "/Popup":
         return False
     if int(annotation.number("/F", 0)) & (_HIDDEN_FLAG | _NO_VIEW_FLAG) or layers.is_hidden(annotation.get("/OC")):
         return False
-    visible = Box.between(annotation.numbers("/Rect", 4)).within(page_box)
+    visible = PageBox.between(annotation.numbers("/Rect", 4)).within(page_box)
     return visible.width > 0 and visible.height > 0
 
 
-def _appearance(annotation: Dictionary) -> Stream | None:
+def _appearance(annotation: Dictionary) -> PdfStream | None:
     """Return the normal appearance. A check box has one for each state."""
     appearance = annotation.dictionary("/AP").get("/N")
-    if isinstance(appearance, Dictionary) and not isinstance(appearance, Stream):
+    if isinstance(appearance, Dictionary) and not isinstance(appearance, PdfStream):
         state = annotation.get("/AS") or _field_entry(annotation, "/V")
         appearance = appearance.get(str(state))
-    return appearance if isinstance(appearance, Stream) else None
+    return appearance if isinstance(appearance, PdfStream) else None
 
 
 def _is_drawn_by_viewer(annotation: Dictionary) -> bool:
@@ -78,10 +78,10 @@ def _is_drawn_by_viewer(annotation: Dictionary) -> bool:
     return bool(_field_entry(annotation, "/V"))
 
 
-def _copied(annotation: Dictionary, appearance: Stream, page: Dictionary, copier: Copier) -> list[Annotation]:
+def _copied(annotation: Dictionary, appearance: PdfStream, page: Dictionary, copier: Copier) -> list[Annotation]:
     """Fit the appearance into the annotation's rectangle (12.5.5). An appearance without an area shows nothing."""
-    box = Box.between(annotation.numbers("/Rect", 4))
-    own_box = Box.between(appearance.numbers("/BBox", 4))
+    box = PageBox.between(annotation.numbers("/Rect", 4))
+    own_box = PageBox.between(appearance.numbers("/BBox", 4))
     own_matrix = _matrix_of(appearance)
     drawn = own_box.transformed(own_matrix)
     if drawn.width <= 0 or drawn.height <= 0:
@@ -96,7 +96,7 @@ def _copied(annotation: Dictionary, appearance: Stream, page: Dictionary, copier
     return [Annotation(placed, box, drawing.layers, is_field, _expected_text(annotation))]
 
 
-def _matrix_of(form: Stream) -> Matrix:
+def _matrix_of(form: PdfStream) -> Matrix:
     if form.get("/Matrix") is None:
         return IDENTITY
     a, b, c, d, e, f = form.numbers("/Matrix", 6)

@@ -8,10 +8,10 @@ from collections.abc import Iterator, Sequence
 import pypdfium2
 from PIL import Image, ImageChops, ImageFilter, ImageStat
 
-from designer.model.project_data.stationery import Difference, DifferenceKind
-from designer.report.stationery.copying import Layers
+from designer.model.project_data.stationery import DifferenceKind, PrintDifference
+from designer.report.stationery.copying import LayerUse
 from designer.report.stationery.embedding import redrawn
-from designer.report.stationery.firm_page import Box, FirmPage, new_form, stacked
+from designer.report.stationery.firm_page import FirmPage, PageBox, new_form, stacked
 from designer.report.stationery.placed import placed_characters, placed_objects
 from designer.report.stationery.reading import SourcePage
 
@@ -24,7 +24,7 @@ _LEAST_COVERED_SHARE = 0.8
 
 def differences(
     sources: Sequence[SourcePage], printed: Sequence[FirmPage], original: bytes | None
-) -> tuple[Difference, ...]:
+) -> tuple[PrintDifference, ...]:
     """Return each kind of difference, with the first page that has it.
 
     ``original`` is the file of the ``sources``. It is None if they were read from a stored copy.
@@ -36,11 +36,11 @@ def differences(
             kinds.append(DifferenceKind.OTHER)
         for kind in kinds:
             first_pages.setdefault(kind, index + 1)
-    return tuple(Difference(kind=kind, page=page) for kind, page in first_pages.items())
+    return tuple(PrintDifference(kind=kind, page=page) for kind, page in first_pages.items())
 
 
 def _known_differences(source: SourcePage, page: FirmPage) -> Iterator[DifferenceKind]:
-    if Layers.HIDDEN in source.layers:
+    if LayerUse.HIDDEN in source.layers:
         yield DifferenceKind.HIDDEN_LAYER
     if _has_cropped_content(page):
         yield DifferenceKind.CROPPED_CONTENT
@@ -50,14 +50,14 @@ def _known_differences(source: SourcePage, page: FirmPage) -> Iterator[Differenc
         yield DifferenceKind.MISSING_ANNOTATION
 
 
-def _content_boxes(page: FirmPage) -> list[Box]:
+def _content_boxes(page: FirmPage) -> list[PageBox]:
     """Return the places of the letters, digits and pictures. A line of dots or underscores says nothing."""
     pictures = [placed.box for placed in placed_objects(page) if placed.is_picture]
     return pictures + [box for _, box in placed_characters(page)]
 
 
 def _has_cropped_content(page: FirmPage) -> bool:
-    paper = Box(0, 0, page.width, page.height)
+    paper = PageBox(0, 0, page.width, page.height)
     return not all(box.touches(paper) for box in _content_boxes(page))
 
 
@@ -77,15 +77,15 @@ def _has_covered_content(source: SourcePage) -> bool:
 def _opaque_area(parts: Sequence[FirmPage]) -> Image.Image:
     """Return a picture that is white where these look the same on white and on black paper. A highlight does not."""
     width, height = parts[0].width, parts[0].height
-    black = new_form(b"0 0 %f %f re f" % (width, height), {}, Box(0, 0, width, height))
+    black = new_form(b"0 0 %f %f re f" % (width, height), {}, PageBox(0, 0, width, height))
     on_black = _rendered(stacked([FirmPage(black, width, height), *parts]))
     on_white = _rendered(stacked(parts))
     return ImageChops.invert(_above_tolerance(ImageChops.difference(on_black, on_white)))
 
 
-def _share_in(area: Image.Image, box: Box, page: FirmPage) -> float:
+def _share_in(area: Image.Image, box: PageBox, page: FirmPage) -> float:
     """Return the share of a box that is white in a picture of the page."""
-    if not box.touches(Box(0, 0, page.width, page.height)):
+    if not box.touches(PageBox(0, 0, page.width, page.height)):
         return 0
     left, top, right, bottom = _pixels_of(box, page)
     if left == right or top == bottom:
@@ -93,10 +93,10 @@ def _share_in(area: Image.Image, box: Box, page: FirmPage) -> float:
     return ImageStat.Stat(area.crop((left, top, right, bottom))).mean[0] / 255
 
 
-def _pixels_of(box: Box, page: FirmPage) -> tuple[int, int, int, int]:
+def _pixels_of(box: PageBox, page: FirmPage) -> tuple[int, int, int, int]:
     """Return the left, top, right and bottom, in a picture of the page, of a box that touches it."""
     scale = _scale_of(page)
-    visible = box.within(Box(0, 0, page.width, page.height))
+    visible = box.within(PageBox(0, 0, page.width, page.height))
     left, top, right, bottom = visible.transformed((scale, 0, 0, -scale, 0, scale * page.height)).sides
     return round(left), round(top), round(right), round(bottom)
 

@@ -18,7 +18,7 @@ from designer.report.stationery.appearance_keys import (
 )
 from designer.report.stationery.firm_page import PdfObject, PdfValue
 from designer.report.stationery.instructions import names_in, unescaped
-from designer.report.stationery.objects import Dictionary, Malformed, Stream, object_number, spelled
+from designer.report.stationery.objects import Dictionary, Malformed, PdfStream, object_number, spelled
 from designer.report.stationery.streams import JPEG, checked_size, without_metadata
 
 _MOST_INSTRUCTION_BYTES = 16 << 20
@@ -33,7 +33,7 @@ class TooComplex(Exception):
     """The drawings or pictures exceed a limit."""
 
 
-class Layers(Flag):
+class LayerUse(Flag):
     """What a drawing has of layers. Its copy has none, and shows the content of all."""
 
     NONE = 0
@@ -45,7 +45,7 @@ class Layers(Flag):
 class Drawing:
     instructions: bytes
     resources: PdfValue
-    layers: Layers
+    layers: LayerUse
 
 
 class Copier:
@@ -56,8 +56,8 @@ class Copier:
 
     def __init__(self, *, checks_streams: bool) -> None:
         self._checks_streams = checks_streams
-        self._copies: dict[int, tuple[PdfValue, Layers]] = {}
-        self._layers = Layers.NONE
+        self._copies: dict[int, tuple[PdfValue, LayerUse]] = {}
+        self._layers = LayerUse.NONE
         self._depth = 0
         self._value_count = 0
         self._instruction_bytes = 0
@@ -65,7 +65,7 @@ class Copier:
 
     def drawing(self, streams: list[object], resources: Dictionary) -> Drawing:
         """Copy the instructions in these streams. Raises ``Malformed`` or ``TooComplex``."""
-        self._layers, self._depth = Layers.NONE, 0
+        self._layers, self._depth = LayerUse.NONE, 0
         instructions = self._instructions(streams)
         copied_resources = self._resources(resources, instructions)
         return Drawing(instructions, copied_resources, self._layers)
@@ -73,7 +73,7 @@ class Copier:
     def _instructions(self, streams: list[object]) -> bytes:
         parts = []
         for stream in streams:
-            if not isinstance(stream, Stream):
+            if not isinstance(stream, PdfStream):
                 raise Malformed("instructions are not a stream")
             self._instruction_bytes += checked_size(stream, _MOST_INSTRUCTION_BYTES)
             if self._instruction_bytes > _MOST_INSTRUCTION_BYTES:
@@ -116,7 +116,7 @@ class Copier:
     def _shared_copy(self, number: int, reference: object, resources: Dictionary) -> PdfValue:
         layers_so_far = self._layers
         if number not in self._copies:
-            self._layers = Layers.NONE
+            self._layers = LayerUse.NONE
             copy = self._resolved_copy(resources.file.resolved(reference), resources)
             if copy != _NULL and not isinstance(copy, PdfObject):
                 copy = PdfObject(copy)
@@ -133,7 +133,7 @@ class Copier:
         if not isinstance(value, Dictionary):
             return spelled(value)
         self._layers |= _layers_of(value)
-        if isinstance(value, Stream):
+        if isinstance(value, PdfStream):
             return self._stream(value, resources)
         return self._dictionary(value, resources)
 
@@ -151,7 +151,7 @@ class Copier:
             copy[b"/Resources"] = self._resources(resources_of(source, resources), self._instructions(glyphs))
         return copy
 
-    def _stream(self, stream: Stream, resources: Dictionary) -> PdfObject:
+    def _stream(self, stream: PdfStream, resources: Dictionary) -> PdfObject:
         if stream.get("/Subtype") == "/PS":  # PostScript, which is a program for the printer
             return PdfObject({b"/Subtype": b"/Form", b"/BBox": [b"0"] * 4}, b"")
         self._check(stream)
@@ -169,7 +169,7 @@ class Copier:
             entries.pop(b"/DecodeParms", None)
         return PdfObject(entries, without_metadata(stream.unpacked_data()))
 
-    def _check(self, stream: Stream) -> None:
+    def _check(self, stream: PdfStream) -> None:
         is_image = stream.get("/Subtype") == "/Image"
         if is_image and stream.number("/Width") * stream.number("/Height") > MAX_PIXELS:
             raise TooComplex
@@ -187,12 +187,12 @@ def resources_of(form: Dictionary, inherited: Dictionary) -> Dictionary:
     return inherited
 
 
-def _layers_of(source: Dictionary) -> Layers:
+def _layers_of(source: Dictionary) -> LayerUse:
     """Say whether the dictionary is a layer, or is in one."""
     with suppress(Malformed):  # a viewer ignores a broken layer
         layer = source if layers.is_layer(source) else source.get("/OC")
         if layers.is_hidden(layer):
-            return Layers.ANY | Layers.HIDDEN
+            return LayerUse.ANY | LayerUse.HIDDEN
         if layers.is_layer(layer):
-            return Layers.ANY
-    return Layers.NONE
+            return LayerUse.ANY
+    return LayerUse.NONE

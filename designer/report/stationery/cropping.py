@@ -9,7 +9,7 @@ import zlib
 from collections.abc import Callable
 
 from designer.base.record import evolve
-from designer.report.stationery.firm_page import Box, FirmPage, PdfObject, PdfValue
+from designer.report.stationery.firm_page import FirmPage, PageBox, PdfObject, PdfValue
 from designer.report.stationery.instructions import Operation, names_in, operations, unescaped
 from designer.report.stationery.placed import NUMBER_KEY, placed_objects
 
@@ -21,7 +21,7 @@ _Edit = Callable[[int, Operation, bytes], bytes]
 
 def without_cropped_content(page: FirmPage) -> FirmPage:
     """Return the page without the pieces that are nowhere inside it. One that crosses the edge stays whole."""
-    paper = Box(0, 0, page.width, page.height)
+    paper = PageBox(0, 0, page.width, page.height)
     if all(placed.box.touches(paper) for placed in placed_objects(page)):
         return page
 

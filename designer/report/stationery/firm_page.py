@@ -24,7 +24,7 @@ IDENTITY: Matrix = (1, 0, 0, 1, 0, 0)
 
 
 @record
-class Box:
+class PageBox:
     """A rectangle with upright sides, in a page's coordinates."""
 
     left: float
@@ -33,7 +33,7 @@ class Box:
     top: float
 
     @classmethod
-    def between(cls, corners: Sequence[float]) -> "Box":
+    def between(cls, corners: Sequence[float]) -> "PageBox":
         """Return the least box around points whose x and y alternate, as in a PDF's rectangle."""
         across, upward = corners[::2], corners[1::2]
         return cls(min(across), min(upward), max(across), max(upward))
@@ -50,23 +50,23 @@ class Box:
     def height(self) -> float:
         return self.top - self.bottom
 
-    def within(self, other: "Box") -> "Box":
+    def within(self, other: "PageBox") -> "PageBox":
         """Return the common part. If there is none, its width or height is negative."""
         left, bottom = max(self.left, other.left), max(self.bottom, other.bottom)
-        return Box(left, bottom, min(self.right, other.right), min(self.top, other.top))
+        return PageBox(left, bottom, min(self.right, other.right), min(self.top, other.top))
 
-    def touches(self, other: "Box") -> bool:
+    def touches(self, other: "PageBox") -> bool:
         common = self.within(other)
         return common.width >= 0 and common.height >= 0
 
-    def transformed(self, matrix: Matrix) -> "Box":
+    def transformed(self, matrix: Matrix) -> "PageBox":
         """Return the least box around the transformed corners."""
         a, b, c, d, e, f = matrix
         corners: list[float] = []
         for x in (self.left, self.right):
             for y in (self.bottom, self.top):
                 corners += (a * x + c * y + e, b * x + d * y + f)
-        return Box.between(corners)
+        return PageBox.between(corners)
 
 
 @record
@@ -96,7 +96,7 @@ class FirmPage:
         return PageFit(scale, side=(width - scale * self.width) / 2, edge=(height - scale * self.height) / 2)
 
 
-def new_form(instructions: bytes, resources: PdfValue, box: Box, matrix: Matrix = IDENTITY) -> PdfObject:
+def new_form(instructions: bytes, resources: PdfValue, box: PageBox, matrix: Matrix = IDENTITY) -> PdfObject:
     """Return a form XObject, which draws what is inside ``box``."""
     entries: dict[bytes, PdfValue] = {
         b"/Type": b"/XObject",
@@ -116,5 +116,5 @@ def stacked(pages: Sequence[FirmPage]) -> FirmPage:
         return first
     forms: dict[bytes, PdfValue] = {b"/Page%d" % number: page.form for number, page in enumerate(pages)}
     instructions = b"\n".join(b"%b Do" % name for name in forms)
-    form = new_form(instructions, {b"/XObject": forms}, Box(0, 0, first.width, first.height))
+    form = new_form(instructions, {b"/XObject": forms}, PageBox(0, 0, first.width, first.height))
     return FirmPage(form, first.width, first.height)

@@ -78,7 +78,7 @@ class PdfFile:
             if value is None and reference.idnum in self._indexed_numbers:
                 raise Malformed("an object is lost")
         if isinstance(value, StreamObject):
-            return Stream(self, value)
+            return PdfStream(self, value)
         if isinstance(value, dict):
             return Dictionary(self, value)
         return None if isinstance(value, NullObject) else value
@@ -131,7 +131,7 @@ class Dictionary:
         return [_as_number(item) for item in items[:count]]
 
 
-class Stream(Dictionary):
+class PdfStream(Dictionary):
     def __init__(self, file: PdfFile, stream: StreamObject) -> None:
         super().__init__(file, stream)
         self._stream = stream

@@ -9,7 +9,7 @@ from pypdfium2 import raw
 
 from designer.base.record import record
 from designer.report.stationery.embedding import redrawn
-from designer.report.stationery.firm_page import Box, FirmPage, Matrix
+from designer.report.stationery.firm_page import FirmPage, Matrix, PageBox
 
 NUMBER_KEY = b"GeoclusterPiece"
 """The property of marked content by which a caller can recognise a text or picture."""
@@ -19,7 +19,7 @@ NUMBER_KEY = b"GeoclusterPiece"
 class Placed:
     """A text, picture or form as it is drawn once. ``number`` is that of the innermost mark with ``NUMBER_KEY``."""
 
-    box: Box
+    box: PageBox
     is_picture: bool
     number: int | None
 
@@ -32,7 +32,7 @@ def placed_objects(page: FirmPage) -> list[Placed]:
         return list(_placed(handles, ()))
 
 
-def placed_characters(page: FirmPage) -> list[tuple[str, Box]]:
+def placed_characters(page: FirmPage) -> list[tuple[str, PageBox]]:
     """Return each letter and digit that can be copied from the page, with its place."""
     characters = []
     with pypdfium2.PdfDocument(redrawn([page])) as document:
@@ -40,7 +40,7 @@ def placed_characters(page: FirmPage) -> list[tuple[str, Box]]:
         for index in range(text.count_chars()):
             code = raw.FPDFText_GetUnicode(text, index)
             if code <= 0x10FFFF and chr(code).isalnum():
-                characters.append((chr(code), Box.between(text.get_charbox(index))))
+                characters.append((chr(code), PageBox.between(text.get_charbox(index))))
     return characters
 
 
@@ -51,7 +51,7 @@ def _placed(handles: list[Any], matrices: tuple[Matrix, ...]) -> Iterator[Placed
         if kind in {raw.FPDF_PAGEOBJ_TEXT, raw.FPDF_PAGEOBJ_IMAGE, raw.FPDF_PAGEOBJ_FORM}:
             sides = [ctypes.c_float() for _ in range(4)]
             raw.FPDFPageObj_GetBounds(handle, *sides)
-            box = Box.between([side.value for side in sides])
+            box = PageBox.between([side.value for side in sides])
             for outer in matrices:
                 box = box.transformed(outer)
             yield Placed(box, kind == raw.FPDF_PAGEOBJ_IMAGE, _number_of(handle))

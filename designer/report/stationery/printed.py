@@ -98,13 +98,13 @@ def _pages_of(stored: str, part: StationeryPart) -> tuple[FirmPage, ...]:
 def _warnings_of_unchecked(stored: str, part: StationeryPart) -> tuple[Message, ...]:
     """Check a file that was stored without a comparison. The copy no longer says whether its layers were hidden."""
     from designer.report.stationery.comparing import differences  # noqa: PLC0415 - only older stationery needs PDFium
-    from designer.report.stationery.copying import Layers  # noqa: PLC0415 - only stationery needs pypdf
+    from designer.report.stationery.copying import LayerUse  # noqa: PLC0415 - only stationery needs pypdf
 
     sources = _read(stored, part)
     warnings = []
     if found := differences(sources, _pages_of(stored, part), None):
         warnings.append(refusals.differs_from_viewer(_name_of(part), found))
-    if any(source.layers == Layers.ANY for source in sources):
+    if any(source.layers == LayerUse.ANY for source in sources):
         warnings.append(refusals.unchecked_layers(_name_of(part)))
     return tuple(warnings)
 

@@ -11,8 +11,8 @@ from designer.base.record import record
 from designer.base.texts import Message
 from designer.report.stationery import refusals
 from designer.report.stationery.annotations import Annotation, copy_annotations
-from designer.report.stationery.copying import Copier, Drawing, Layers, TooComplex
-from designer.report.stationery.firm_page import Box, FirmPage, Matrix, PdfValue, new_form, stacked
+from designer.report.stationery.copying import Copier, Drawing, LayerUse, TooComplex
+from designer.report.stationery.firm_page import FirmPage, Matrix, PageBox, PdfValue, new_form, stacked
 from designer.report.stationery.layers import has_layers_turned_off
 from designer.report.stationery.objects import Dictionary, Encrypted, Malformed, PdfFile
 
@@ -23,10 +23,10 @@ _LEAST_PAGE, _MOST_PAGE = 72, 14_400
 
 
 @record
-class Frame:
+class PrintedArea:
     """The part of a page that is printed, and the degrees by which a viewer turns it clockwise."""
 
-    box: Box
+    box: PageBox
     rotation: float
 
     @property
@@ -55,13 +55,13 @@ class Frame:
 class SourcePage:
     """A page of a file, in the parts that a viewer draws over each other."""
 
-    frame: Frame
+    frame: PrintedArea
     drawing: Drawing
     annotations: tuple[Annotation, ...]
     has_all_annotations: bool
 
     @property
-    def layers(self) -> Layers:
+    def layers(self) -> LayerUse:
         layers = self.drawing.layers
         for annotation in self.annotations:
             layers |= annotation.layers
@@ -119,27 +119,27 @@ def _checked_pages(file: PdfFile, name: Message | str) -> list[Dictionary]:
     return pages
 
 
-def _frame(page: Dictionary, can_serve: SizeCheck | None) -> Frame:
+def _frame(page: Dictionary, can_serve: SizeCheck | None) -> PrintedArea:
     """Return the finished page: what is left of the paper when it is cropped, and trimmed of a printer's marks."""
     rotation = page.number("/Rotate", 0) % 360
     if rotation not in {0, 90, 180, 270}:
         raise Malformed("a page is turned by no right angle")
-    paper = Box.between(page.numbers("/MediaBox", 4))
-    cropped = Frame(_cut(paper, page, "/CropBox"), rotation)
+    paper = PageBox.between(page.numbers("/MediaBox", 4))
+    cropped = PrintedArea(_cut(paper, page, "/CropBox"), rotation)
     if not _is_page_size(cropped.box):
         raise Malformed("a page is too small or too large")
-    trimmed = Frame(_cut(cropped.box, page, "/TrimBox"), rotation)
+    trimmed = PrintedArea(_cut(cropped.box, page, "/TrimBox"), rotation)
     if _is_page_size(trimmed.box) and (can_serve is None or can_serve(*trimmed.size)):
         return trimmed
     return cropped
 
 
-def _cut(box: Box, page: Dictionary, key: str) -> Box:
+def _cut(box: PageBox, page: Dictionary, key: str) -> PageBox:
     """Cut a box to one of the page's. Like a viewer, ignore one that is missing or broken."""
     with suppress(Malformed):
-        return box.within(Box.between(page.numbers(key, 4)))
+        return box.within(PageBox.between(page.numbers(key, 4)))
     return box
 
 
-def _is_page_size(box: Box) -> bool:
+def _is_page_size(box: PageBox) -> bool:
     return _LEAST_PAGE <= min(box.width, box.height) <= max(box.width, box.height) <= _MOST_PAGE

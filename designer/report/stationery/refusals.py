@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from designer.base.errors import ReportFailed
 from designer.base.texts import Message, msg, sentences
-from designer.model.project_data.stationery import Difference, DifferenceKind
+from designer.model.project_data.stationery import DifferenceKind, PrintDifference
 
 MOST_PAGES = 20
 _PRINT_AGAIN = msg("Print the file to a new PDF, and choose that.")
@@ -37,7 +37,7 @@ def hidden_layers(name: Message | str) -> ReportFailed:
     return ReportFailed("stationery-has-layers", sentences(text, _PRINT_AGAIN))
 
 
-def differs_from_viewer(name: Message | str, differences: Sequence[Difference]) -> Message:
+def differs_from_viewer(name: Message | str, differences: Sequence[PrintDifference]) -> Message:
     """Say what differs, and what to do about it."""
     lead = msg("The file {name} cannot be printed as a viewer shows it.", name=name)
     return sentences(lead, *map(_difference_text, differences), _PRINT_AGAIN)
@@ -55,7 +55,7 @@ def not_portrait(name: Message | str) -> ReportFailed:
     return ReportFailed("stationery-not-portrait", text)
 
 
-def _difference_text(difference: Difference) -> Message:
+def _difference_text(difference: PrintDifference) -> Message:
     page = difference.page
     match difference.kind:
         case DifferenceKind.HIDDEN_LAYER:

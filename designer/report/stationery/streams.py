@@ -5,7 +5,7 @@ import zlib
 
 from PIL import Image
 
-from designer.report.stationery.objects import Malformed, Stream, ascii85_decoded
+from designer.report.stationery.objects import Malformed, PdfStream, ascii85_decoded
 
 JPEG = "/DCTDecode"
 _JPEG_START, _START_OF_SCAN = b"\xff\xd8", 0xDA
@@ -14,7 +14,7 @@ _JPEG_METADATA = frozenset({*range(0xE1, 0xEE), 0xEF, 0xFE})
 _CHUNK = 1 << 20
 
 
-def checked_size(stream: Stream, most: int) -> int:
+def checked_size(stream: PdfStream, most: int) -> int:
     """Return the size of the unpacked data, or stop counting above ``most``. Raises ``Malformed`` if it is damaged.
 
     pypdf would return as much of a damaged stream as it can read, which prints half a page.

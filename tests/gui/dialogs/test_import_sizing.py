@@ -103,7 +103,7 @@ def test_one_variant_of_each_architecture_is_proposed_on_request(open_wizard, tm
 
     command = wizard.command()
     assert labels(wizard.target.variants) == [design.label for design in (command.design, *command.others)]
-    assert (command.design.label, len(command.others), len(command.also_considered)) == ("2+2 S2D stretch", 3, 4)
+    assert (command.design.label, len(command.others), len(command.also_considered)) == ("2+1 Storage Replica", 3, 4)
 
 
 def test_only_the_ticked_clusters_and_vms_are_taken(open_wizard, tmp_path):

@@ -9,7 +9,7 @@ from pypdf import PdfReader, PdfWriter
 from pypdf.generic import NameObject, StreamObject
 
 from designer.model.project_data.authoring import Template
-from designer.model.project_data.stationery import Difference, DifferenceKind, Stationery, StationeryPart
+from designer.model.project_data.stationery import DifferenceKind, PrintDifference, Stationery, StationeryPart
 from designer.report.stationery.choosing import choose_pdf
 from designer.report.stationery.printed import size_warnings
 from tests.support.pdf_files import FONTS, MISSING, annotated, covered_line, form, line, one_page, stream
@@ -256,7 +256,7 @@ DIFFERENT = {
 def test_what_differs_is_named(choose, case):
     file, kind = DIFFERENT[case]
     chosen = choose(file)
-    assert chosen.stored.differences == (Difference(kind=kind, page=1),)
+    assert chosen.stored.differences == (PrintDifference(kind=kind, page=1),)
     assert str(chosen.difference_warning).endswith("Print the file to a new PDF, and choose that.")
 
 
