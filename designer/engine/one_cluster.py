@@ -60,7 +60,7 @@ class OneCluster:
             self._idle.add((self.now_us, entry.event))
         self.state = effect.state
         for call in effect.calls:
-            self.agenda.enter(call.time_us, call.priority, call.event, call.cause)
+            self.agenda.enter(call.time_us, call.priority, call.event, call.cause, action=call.action)
         self._next_n += len(effect.steps)
         return effect.steps
 

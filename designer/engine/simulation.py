@@ -140,8 +140,7 @@ class Simulation:
             self._steps.append(step)
             state = step.state
         self._schedule.end(self._step_count)
-        spans = self._schedule.spans[len(self.results) :]
-        self.results += results_of(spans, clusters.start, self._steps, self._planned)
+        self.results += results_of(self._schedule.spans, len(self.results), clusters.start, self._steps, self._planned)
 
     def timeline(self) -> Timeline:
         """Return the run so far."""

@@ -50,6 +50,7 @@ class EventResult:
 def react(plan: Plan, state: ClusterState, entry: QueuedEvent, next_n: int) -> EventResult:  # noqa: C901, PLR0912 - one case per event
     """Apply one event to a state; steps are numbered from ``next_n``."""
     context = EventContext(plan, state, now_us=entry.time_us, next_n=next_n, cause=entry.cause)
+    context.action = entry.action
     match entry.event:
         case Fail(losses):
             fail(context, losses)

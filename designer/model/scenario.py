@@ -72,6 +72,8 @@ EVERY_MOVEMENT = "movement"
 
 FAULT_KINDS = frozenset({ActionKind.FAIL, ActionKind.REPAIR})
 """The kinds whose target is a fault expression, not an id."""
+RECOVERIES = frozenset({ActionKind.REPAIR, ActionKind.START, ActionKind.FAILOVER, ActionKind.RESUME})
+"""The kinds that can end an outage which another action has caused."""
 KINDS_WITH_DESTINATION = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE, ActionKind.MOVE_VOLUME})
 KINDS_WITHOUT_TARGET = frozenset(
     {ActionKind.FAILBACK, ActionKind.PLANNED_FAILOVER, ActionKind.FAILOVER, ActionKind.REVERSE, ActionKind.WAIT}

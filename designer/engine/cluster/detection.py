@@ -24,9 +24,9 @@ def unheard_nodes(context: EventContext, survivors: tuple[str, ...]) -> tuple[Un
         if node_id in known:
             unheard.append(known[node_id])
         elif context.state.node(node_id).is_switched_off:
-            unheard.append(UnheardNode(node_id, context.now_us, context.now_us))
+            unheard.append(UnheardNode(node_id, context.now_us, context.now_us, context.action))
         else:
             since_us = known[survivors[0]].since_us if has_changed_sides else context.now_us
             threshold_us = detection_us(context.plan.design, (node_id,), survivors)
-            unheard.append(UnheardNode(node_id, since_us, since_us + threshold_us))
+            unheard.append(UnheardNode(node_id, since_us, since_us + threshold_us, context.action))
     return tuple(sorted(unheard, key=lambda node: node.noticed_us))

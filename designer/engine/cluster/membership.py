@@ -99,7 +99,10 @@ def regroup_if_needed(context: EventContext, *, contact_changed: bool) -> None:
         return
     context.drop_procedure_of(CLUSTER)
     context.set(quorum=replace(context.state.quorum, settled=False))
-    context.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", membership(plan, wait_us), unheard=unheard))
+    # The regroup, and so the recovery, stays with the action that cut the nodes off.
+    action = running.action if running is not None and unheard and unheard == running.unheard else None
+    stages = membership(plan, wait_us)
+    context.start(Procedure(0, ProcedureKind.MEMBERSHIP, CLUSTER, "", "", stages, unheard=unheard, action=action))
 
 
 def _detection_end_us(regrouping: Procedure) -> int | None:
@@ -248,7 +251,7 @@ def settle(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     waited = paused(context.state)
     before = _membership_text(context)
     held = context.state.quorum.living
-    stopped = _apply(context, count)
+    stopped = _apply(context, count, {unheard.node: unheard.action for unheard in procedure.unheard})
     _backdate_outages(context, procedure, held)
     after = _membership_text(context)
     waiting = _by_votes(context).living
@@ -319,8 +322,11 @@ def _keep_off(context: EventContext) -> None:
         context.record(explain_manual_start(plan.name(vm.id)), phase=Phase.MANUAL, subject=vm.id)
 
 
-def _apply(context: EventContext, count: Quorum) -> tuple[str, ...]:
-    """Store the regroup result in the state; return the VMs that went down with their nodes."""
+def _apply(context: EventContext, count: Quorum, cut_off_by: Mapping[str, int | None]) -> tuple[str, ...]:
+    """Store the regroup result in the state; return the VMs that went down with their nodes.
+
+    ``cut_off_by`` has the action that cut each lost node off, which is the cause of its VMs' outage.
+    """
     plan, old = context.plan, context.state.quorum
     living = count.living
     for node in context.state.nodes:
@@ -347,10 +353,15 @@ def _apply(context: EventContext, count: Quorum) -> tuple[str, ...]:
         for vm in context.state.vms
         if vm.condition in ON_A_NODE and vm.node not in living and vm.id in plan.group_index
     ]
-    stopped = tuple(vm_id for vm_id in outside if not keep_on_isolated_node(context, vm_id))
+    stopped = []
+    for vm_id in outside:
+        with context.acting_for(cut_off_by.get(context.vm(vm_id).node)):
+            if not keep_on_isolated_node(context, vm_id):
+                stopped.append(vm_id)
     for vm_id in stopped:
-        context.crash(vm_id)
-    return stopped
+        with context.acting_for(cut_off_by.get(context.vm(vm_id).node)):
+            context.crash(vm_id)
+    return tuple(stopped)
 
 
 def _with_settled_votes(

@@ -22,7 +22,7 @@ from designer.engine.narration.movement import (
 def cancel(context: EventContext, procedure: Procedure, reason: Message, *, phase: Phase) -> None:
     """End a migration whose VM keeps running on the source."""
     context.drop(procedure)
-    context.conclude(procedure.subject, RunOutcome.CANCELLED)
+    context.conclude(procedure.subject, RunOutcome.CANCELLED, procedure.action)
     vm, source = context.plan.name(procedure.subject), context.plan.name(procedure.source)
     service_stopped = lacks_enabler(context.state, procedure.subject, procedure.source)
     explain = explain_service_stopped if service_stopped else explain_cancellation
@@ -35,7 +35,7 @@ def fail_movement(context: EventContext, procedure: Procedure, reason: Message) 
     """End a migration whose VM went down."""
     context.drop(procedure)
     context.resources_do(procedure.subject, ResourceTrigger.LOSE_OWNER, ResourceTrigger.SETTLE_OFFLINE)
-    context.conclude(procedure.subject, RunOutcome.FAILED)
+    context.conclude(procedure.subject, RunOutcome.FAILED, procedure.action)
     vm, phase = context.vm(procedure.subject), procedure.phase or Phase.PRE_CHECK
     narration = explain_failed_move(context.plan.name(vm.id), reason, vm.condition, is_vm=context.plan.is_vm(vm.id))
     context.record(narration, phase=phase, subject=vm.id, before="moving", after=vm.condition.value)
@@ -46,7 +46,7 @@ def fail_movement(context: EventContext, procedure: Procedure, reason: Message) 
 def abort_movement(context: EventContext, procedure: Procedure) -> None:
     """Abort a migration whose VM is paused on an isolated node."""
     context.drop(procedure)
-    context.conclude(procedure.subject, RunOutcome.FAILED)
+    context.conclude(procedure.subject, RunOutcome.FAILED, procedure.action)
     vm = context.vm(procedure.subject)
     narration = explain_abort(context.plan.name(vm.id), context.plan.name(vm.node))
     context.record(narration, phase=procedure.phase or Phase.PRE_CHECK, subject=vm.id)

@@ -5,6 +5,7 @@ follows its transition table in :mod:`designer.engine.kernel.machines`.
 """
 
 from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from itertools import chain
 from typing import Any, TypeVar
 
@@ -42,6 +43,7 @@ from designer.engine.kernel.timeline import RunOutcome, Step
 from designer.engine.kernel.tracking.rope import spliced
 from designer.engine.kernel.write_accounting import STORAGE_PATHS, after_change, swapped_by, updated_writes, writing
 from designer.model.array import PairState
+from designer.resilience.cluster.votes import Quorum
 from designer.storage.failover_table import CopyAge
 from designer.topology.down import Down
 
@@ -82,6 +84,7 @@ class Narration:
     otherwise: Message
     source: str
     kind: StepKind = StepKind.OTHER
+    count: Quorum | None = None
 
     def naming(self, **names: str) -> "Narration":
         """Fill the names into the sentences of a table's row."""
@@ -98,10 +101,17 @@ class ScheduledEvent:
     priority: Priority
     event: Event
     cause: int | None
+    action: int | None = None
 
 
 class EventContext:
-    """The context in which one event is handled. Mutable; the states that it produces are immutable."""
+    """The context in which one event is handled. Mutable; the states that it produces are immutable.
+
+    ``action`` is the index of the scenario's action from which the event follows. The steps, events, procedures, moves
+    and outages that begin here inherit it.
+    """
+
+    action: int | None = None
 
     def __init__(self, plan: Plan, state: ClusterState, *, now_us: int, next_n: int, cause: int | None) -> None:
         self.plan = plan
@@ -142,6 +152,8 @@ class EventContext:
             source=narration.source,
             state=self.state,
             kind=narration.kind,
+            action=self.action,
+            count=narration.count,
         )
         self.steps.append(step)
         self.cause = step.n
@@ -174,6 +186,14 @@ class EventContext:
             yield item
             self.cause = cause
 
+    @contextmanager
+    def acting_for(self, action: int | None) -> Iterator[None]:
+        """Attribute what happens inside to another action than that of the event; None changes nothing."""
+        own = self.action
+        self.action = own if action is None else action
+        yield
+        self.action = own
+
     @property
     def down(self) -> Down:
         """The components that have failed by now."""
@@ -184,7 +204,7 @@ class EventContext:
     def call(self, event: Event, priority: Priority | None = None, delay_us: int = 0) -> None:
         """Schedule an event after ``delay_us``, by default with the priority of its type."""
         priority = _PRIORITY_OF_EVENT[type(event)] if priority is None else priority
-        self.calls.append(ScheduledEvent(self.now_us + delay_us, priority, event, self.cause))
+        self.calls.append(ScheduledEvent(self.now_us + delay_us, priority, event, self.cause, self.action))
 
     def reevaluate(self, *, parts: bool = True) -> None:
         """Schedule an evaluation of the storage and then of the groups; ``parts`` is whether a component changed."""
@@ -212,7 +232,7 @@ class EventContext:
             for pair_id in self.plan.vms[vm_id].luns:
                 self.count_writes(pair_id)
         if ran and not runs and vm.down_since_us is None:
-            changed = evolve(changed, down_since_us=self.now_us)
+            changed = evolve(changed, down_since_us=self.now_us, down_by=self.action)
         if runs and not ran and vm.down_since_us is not None:
             changed = evolve(changed, down_since_us=None, outage_us=max(vm.outage_us, self.now_us - vm.down_since_us))
         self.put_vm(changed)
@@ -346,7 +366,8 @@ class EventContext:
         stages = procedure.stages
         if procedure.subject in self.plan.group_index:
             stages = apply_timeouts(self.plan.chain(procedure.subject), stages)
-        numbered = evolve(procedure, serial=serial, since_us=self.now_us, cause=self.cause, stages=stages)
+        action = self.action if procedure.action is None else procedure.action
+        numbered = evolve(procedure, serial=serial, since_us=self.now_us, cause=self.cause, stages=stages, action=action)
         self._count_shared_writes(swapped_by(numbered))
         self._exchange(serial, numbered, next_serial=serial + 1)
         self.call(Advance(serial), PRIORITY_OF[procedure.kind])
@@ -385,9 +406,10 @@ class EventContext:
         queued = tuple(moves)
         self.set(queued_moves=queued, queue=tuple(move.vm for move in queued))
 
-    def conclude(self, vm_id: str, outcome: RunOutcome) -> None:
-        """Record the outcome of a VM's migration."""
-        self.set(moved=(*self.state.moved, Moved(vm_id, outcome.value)))
+    def conclude(self, vm_id: str, outcome: RunOutcome, action: int | None = None) -> None:
+        """Record the outcome of a VM's migration. ``action`` has requested it, if that is not the event's own."""
+        moved = Moved(vm_id, outcome.value, self.action if action is None else action)
+        self.set(moved=(*self.state.moved, moved))
 
 
 def _apply_trigger(resource: ResourceState, trigger: ResourceTrigger) -> ResourceState:

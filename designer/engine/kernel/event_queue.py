@@ -22,7 +22,8 @@ class Priority(IntEnum):
 class QueuedEvent(NamedTuple):
     """A queued event. Entries sort by their fields; the first three are always unique together.
 
-    ``cause`` is the number of the step that scheduled the event.
+    ``cause`` is the number of the step that scheduled the event, and ``action`` the index of the scenario's action
+    from which it follows.
     """
 
     time_us: int
@@ -30,6 +31,7 @@ class QueuedEvent(NamedTuple):
     sequence: int
     event: Event
     cause: int | None = None
+    action: int | None = None
 
 
 class EventQueue:
@@ -44,10 +46,10 @@ class EventQueue:
     def __len__(self) -> int:
         return len(self._heap)
 
-    def enter(self, time_us: int, priority: Priority, event: Event, cause: int | None = None) -> int:
+    def enter(self, time_us: int, priority: Priority, event: Event, cause: int | None = None, *, action: int | None = None) -> int:
         """Add an event and return its sequence number."""
         self._last_sequence = sequence = self._last_sequence + 1
-        heappush(self._heap, QueuedEvent(time_us, priority, sequence, event, cause))
+        heappush(self._heap, QueuedEvent(time_us, priority, sequence, event, cause, action))
         return sequence
 
     def take(self) -> QueuedEvent:

@@ -24,21 +24,29 @@ class OutageKind(StrEnum):
 
 @record
 class EndedOutage:
+    """An outage that is over. ``action`` is the index of the action that caused it."""
+
     vm: str
     start_us: int
     end_us: int
     kind: OutageKind
+    action: int | None = None
 
     @property
     def length_us(self) -> int:
         return self.end_us - self.start_us
 
 
-def outages_ending(before: Sequence[VmState], after: Sequence[VmState], time_us: int) -> Iterator[OutageStart]:
-    """Yield the outages that end between two states. A long I/O pause is only added to its VMs afterwards."""
+def outages_ending(
+    before: Sequence[VmState], after: Sequence[VmState], time_us: int, action: int | None
+) -> Iterator[tuple[str, int, int | None]]:
+    """Yield the VM, the start and the causing action of each outage that ends between two states.
+
+    A long I/O pause is only added to its VMs afterwards, by a step of the ``action`` that caused it.
+    """
     for place in changed_places(before, after):
         old, new = before[place], after[place]
         if old.down_since_us is not None and new.down_since_us is None:
-            yield new.id, old.down_since_us
+            yield new.id, old.down_since_us, old.down_by
         elif new.outage_us > old.outage_us:
-            yield new.id, time_us - new.outage_us
+            yield new.id, time_us - new.outage_us, action

@@ -28,6 +28,11 @@ def silent(default: _Value) -> _Value:
     return field(default=default, metadata={SILENT: True})
 
 
+def action_field() -> int | None:
+    """Declare a field that holds the index of a scenario's action. It only reports: equality and fingerprints omit it."""
+    return field(default=None, compare=False, repr=False)
+
+
 class ResourceStatus(IntEnum):
     """CLUSTER_RESOURCE_STATE with its numbers (docs/model/failover.md, S2)."""
 
@@ -347,7 +352,8 @@ class VmState:
 
     While the VM is paused for storage, ``only_copies`` names each LUN with the only array that has all its writes.
     ``is_held_off`` marks a VM that its cluster never starts: a copy of Hyper-V Replica, or one unfit for its node.
-    One that ``is_shut_down`` stays off until an administrator starts it.
+    One that ``is_shut_down`` stays off until an administrator starts it. ``down_by`` is the index of the action
+    that caused its latest outage.
     """
 
     id: str
@@ -363,6 +369,7 @@ class VmState:
     booted_on: str = silent("")
     is_held_off: bool = silent(False)
     is_shut_down: bool = silent(False)
+    down_by: int | None = action_field()
 
 
 @record
@@ -523,11 +530,15 @@ class Stage:
 
 @record
 class UnheardNode:
-    """A member whose heartbeats have been missed since ``since_us``. It reaches its threshold at ``noticed_us``."""
+    """A member whose heartbeats have been missed since ``since_us``. It reaches its threshold at ``noticed_us``.
+
+    ``action`` is the index of the action that cut it off.
+    """
 
     node: str
     since_us: int
     noticed_us: int
+    action: int | None = action_field()
 
     @property
     def threshold_us(self) -> int:
@@ -540,7 +551,8 @@ class Procedure:
 
     ``subject`` is a VM, a pair, a node, ``cluster`` or, for a retry or the wait before a failback, a group. ``source``
     and ``target`` are nodes, or the arrays of a resync; but see :attr:`is_rollback` and :attr:`moved_lun`.
-    ``reserved_mib`` is memory reserved on the target, and ``cause`` the step that started the procedure.
+    ``reserved_mib`` is memory reserved on the target, and ``cause`` the step that started the procedure. Its steps
+    belong to the scenario's action with the index ``action``.
 
     For transfers: ``network`` is the network chosen by a live migration, ``rate_bps`` the current bandwidth share of
     the migration or resync, and ``round_since_us`` the start of the current memory round. ``since_us`` is then the time
@@ -564,6 +576,7 @@ class Procedure:
     round_since_us: int = 0
     left_kib: int = 0
     unheard: tuple[UnheardNode, ...] = ()
+    action: int | None = action_field()
 
     @property
     def stage(self) -> Stage | None:
@@ -604,10 +617,12 @@ class Moved:
     """The outcome of one VM's migration, as an ``Outcome`` value.
 
     ``vm`` holds a node id if that node could not be drained, and a LUN id if that volume could not be moved.
+    ``action`` is the index of the action that asked for the move.
     """
 
     vm: str
     outcome: str
+    action: int | None = action_field()
 
 
 @record
@@ -615,7 +630,8 @@ class QueuedMove:
     """A move that waits for its turn. The VM goes to the first of ``nodes`` that can then take it.
 
     ``leaves`` is the node that is being emptied, if any: a VM that has left it meanwhile needs no move. ``awaits`` is
-    the serial number of the procedure that the VM was in when the move was requested.
+    the serial number of the procedure that the VM was in when the move was requested, and ``action`` the index of the
+    action that requested it.
     """
 
     vm: str
@@ -623,6 +639,7 @@ class QueuedMove:
     kind: ProcedureKind
     leaves: str = ""
     awaits: int | None = None
+    action: int | None = action_field()
 
 
 @record

@@ -57,8 +57,8 @@ REPORT_ONLY_FIELDS = {
 }
 """Report-only fields, which cannot affect the rest of a run."""
 
-NAMES_ONLY = frozenset({"serial", "cause", "next_serial"})
-"""Fields that number procedures and steps."""
+NAMES_ONLY = frozenset({"serial", "cause", "next_serial", "action", "down_by"})
+"""Fields that number procedures, steps and actions."""
 
 _HANDLED_SEPARATELY = frozenset({"procedures", "writes"}) | NAMES_ONLY | REPORT_ONLY_FIELDS[ClusterState]
 _Timestamps = tuple[tuple[str, int], ...]

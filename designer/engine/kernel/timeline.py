@@ -13,6 +13,7 @@ from designer.engine.kernel.safety import Violation
 from designer.engine.kernel.state import ClusterState, Phase, Procedure, ProcedureKind, Stage, VmCondition, VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.model.scenario import Action
+from designer.resilience.cluster.votes import Quorum
 
 _WITHOUT_SESSIONS = frozenset({VmCondition.OFF, VmCondition.FAILED, VmCondition.SAVED, VmCondition.STARTING})
 
@@ -41,6 +42,9 @@ class Step:
     ``duration_us`` is the duration of what begins here (0 if instantaneous). ``subject`` is an element's id; ``before``
     and ``after`` are its state names. ``cause`` is the number of the step that led here. ``kind`` is what happens and
     ``text`` says it; ``why`` is the reason, ``otherwise`` what would happen without it, ``source`` the rule's source.
+
+    ``action`` is the index, in ``Timeline.actions``, of the action from which the step follows. A step that counts the
+    votes keeps that ``count``, since the state has the votes as they are adjusted afterwards.
     """
 
     n: int
@@ -57,6 +61,8 @@ class Step:
     source: str
     state: ClusterState
     kind: StepKind = StepKind.OTHER
+    action: int | None = None
+    count: Quorum | None = None
 
     @property
     def end_us(self) -> int:
@@ -134,7 +140,10 @@ class SentRound:
 
 @record
 class ActionResult:
-    """What happened from an action's start until the cluster had settled. Actions that overlap share their steps.
+    """What happened from an action's start until the cluster had settled.
+
+    Actions that overlap share their steps, but each has only its own moves, restarts, outages and lost changes. One
+    that ends an outage, such as a repair, reports it too. ``busy_us`` is the time that its own steps took.
 
     ``steps`` are the indices of those steps, and ``refusal`` says why the action changed nothing. ``outcome`` is that
     of its moves, or None if it asked for none; ``moved`` names the VMs and LUNs that arrived, and ``stayed`` the rest.
@@ -170,6 +179,7 @@ class ActionResult:
     back_from_planned_off: tuple[str, ...] = ()
     planned_off_us: int = 0
     protected_outage_us: int = 0
+    busy_us: int = 0
 
     @property
     def left_down(self) -> tuple[str, ...]:
@@ -251,14 +261,14 @@ class Timeline:
         for step in self.steps:
             if step.kind is StepKind.VM_BOOTING:
                 booted.add(step.subject)
-            for vm_id, start_us in outages_ending(before.vms, step.state.vms, step.time_us):
+            for vm_id, start_us, action in outages_ending(before.vms, step.state.vms, step.time_us, step.action):
                 if (vm_id, start_us) in self.planned_outages:
                     kind = OutageKind.PLANNED_OFF
                 elif vm_id in booted or step.time_us - start_us > self.tcp_tolerance_us:
                     kind = OutageKind.OUTAGE
                 else:
                     kind = OutageKind.PAUSE
-                outages.append(EndedOutage(vm_id, start_us, step.time_us, kind))
+                outages.append(EndedOutage(vm_id, start_us, step.time_us, kind, action))
                 booted.discard(vm_id)
             before = step.state
         return tuple(outages)

@@ -14,11 +14,10 @@ from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
 from designer.help.role_texts import counted
 from designer.model.design import Design
-from designer.model.scenario import Action, ActionKind
+from designer.model.scenario import RECOVERIES, Action, ActionKind
 from designer.model.workload import VirtualMachine
 
 _MOVES_OF_VMS = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE})
-_RECOVERIES = frozenset({ActionKind.REPAIR, ActionKind.START, ActionKind.FAILOVER, ActionKind.RESUME})
 _POWER = frozenset({ActionKind.SHUTDOWN, ActionKind.START})
 _MOVING_ALL = frozenset({ActionKind.DRAIN, ActionKind.EVACUATE, ActionKind.FAILBACK})
 _NOTICED_PAUSE_US = 2_000_000
@@ -71,13 +70,14 @@ def brief_text(design: Design, line: ScenarioLine) -> Message | None:
         return msg("Off as planned: {what}", what=_vms(design, result.shut_down))
     if had_nothing_to_move(result):
         return msg("Nothing to move")
-    if (took_us := result.end_us - result.start_us) >= US_PER_MIN:
-        return msg("No interruption; takes {time}", time=duration_text(took_us))
+    if result.busy_us >= US_PER_MIN:
+        return msg("No interruption; takes {time}", time=duration_text(result.busy_us))
     return msg("No interruption")
 
 
 def had_nothing_to_move(result: ActionResult) -> bool:
-    return result.action.kind in _MOVING_ALL and not (result.moved or result.stayed)
+    """Whether a request to move everything found nothing. A VM that is down may well have been there."""
+    return result.action.kind in _MOVING_ALL and not (result.moved or result.stayed or result.vms_down)
 
 
 def is_only_pause(design: Design, result: ActionResult) -> bool:
@@ -113,7 +113,7 @@ def _interruption(design: Design, result: ActionResult) -> Message | None:
         return msg("Moved {moved}; {what} could not move", moved=_counted(design, result.moved), what=staying)
     if result.protected_restarts:
         what, time = _vms(design, result.protected_restarts), duration_text(result.protected_outage_us)
-        if result.action.kind in _RECOVERIES:  # the outage began earlier
+        if result.action.kind in RECOVERIES:  # the outage began earlier
             return msg("{what} back after an outage of up to {time}", what=what, time=time)
         outage = msg("Outage of {what}: up to {time}", what=what, time=time)
         pause = other_vms_pause(result)
@@ -124,7 +124,7 @@ def _interruption(design: Design, result: ActionResult) -> Message | None:
 def _moves(design: Design, result: ActionResult) -> Message | None:
     if not result.moved:
         return None
-    time = duration_text(result.end_us - result.start_us)
+    time = duration_text(result.busy_us)
     moved = msg("Moved {what} in {time}", what=_counted(design, result.moved), time=time)
     if result.protected_outage_us < _NOTICED_PAUSE_US:
         return moved
@@ -211,6 +211,7 @@ def _combined(results: Sequence[ActionResult]) -> ActionResult:
         restarted=_unique(key for result in results for key in result.restarted),
         outage_us=max(result.outage_us for result in results),
         io_pause_us=max(result.io_pause_us for result in results),
+        busy_us=max(result.busy_us for result in results),
         vm_pause_us=max(result.vm_pause_us for result in results),
         back_from_planned_off=_unique(key for result in results for key in result.back_from_planned_off),
         planned_off_us=max(result.planned_off_us for result in results),

@@ -71,6 +71,7 @@ def explain_regroup(design: Design, count: Quorum) -> Narration:
         msg("Both sides would run the same VMs on diverging copies."),
         "docs/model/quorum.md; S42, S43",
         StepKind.REGROUP,
+        count,
     )
 
 
@@ -97,6 +98,7 @@ def explain_quorum_loss(design: Design, count: Quorum) -> Narration:
         msg("Nodes that cannot communicate could each run the same VMs (split brain)."),
         "docs/model/quorum.md, docs/model/failures.md; S42",
         StepKind.QUORUM_LOST,
+        count,
     )
 
 
@@ -236,6 +238,7 @@ def explain_quorum_retained(design: Design, count: Quorum, *, is_forced: bool) -
         msg("Without a majority every node would stop, and an administrator would have to force quorum."),
         "docs/model/quorum.md; S42, S43",
         StepKind.QUORUM_RETAINED,
+        count,
     )
 
 

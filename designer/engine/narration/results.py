@@ -92,12 +92,11 @@ def partner_texts(design: Design, timeline: Timeline) -> Iterator[Message]:
 
 
 def _time_taken(result: ActionResult) -> Message | None:
-    if result.action.kind is ActionKind.WAIT or result.end_us == result.start_us:
+    if result.action.kind is ActionKind.FAIL and result.end_us > result.start_us:
+        return msg("Settled after {time}.", time=duration_text(result.end_us - result.start_us))
+    if result.action.kind is ActionKind.WAIT or not result.busy_us:
         return None
-    time = duration_text(result.end_us - result.start_us)
-    if result.action.kind is ActionKind.FAIL:
-        return msg("Settled after {time}.", time=time)
-    return msg("Took {time}.", time=time)
+    return msg("Took {time}.", time=duration_text(result.busy_us))
 
 
 def _moves(design: Design, result: ActionResult) -> Iterator[Message]:

@@ -88,7 +88,7 @@ def _end_movement(context: EventContext, movement: Procedure) -> None:
     group = context.group(vm_id)
     resource = None if group is None else group.resource(ResourceKind.VM)
     is_off = resource is not None and resource.status is ResourceStatus.OFFLINE
-    context.conclude(vm_id, RunOutcome.FAILED)
+    context.conclude(vm_id, RunOutcome.FAILED, movement.action)
     if is_off and context.vm(vm_id).node == movement.target:
         context.put_procedure(_as_restart(context, movement))
     else:

@@ -106,7 +106,8 @@ def queued_move(
 def enqueue(context: EventContext, moves: Iterable[QueuedMove]) -> tuple[str, ...]:
     """Queue the moves by priority, in the place of their VMs' earlier ones. Return the VMs in that order."""
     plan = context.plan
-    ordered = sorted(moves, key=lambda move: priority_rank(plan.design, plan.vms[move.vm]))
+    requested = (replace(move, action=context.action) for move in moves)
+    ordered = sorted(requested, key=lambda move: priority_rank(plan.design, plan.vms[move.vm]))
     vm_ids = tuple(move.vm for move in ordered)
     unqueue(context, vm_ids)
     context.put_queue((*context.state.queued_moves, *ordered))
@@ -137,10 +138,11 @@ def move_next(context: EventContext) -> None:
             held_up.add(source)
             continue
         unqueue(context, (move.vm,))
-        if target is None:
-            _refuse(context, move.vm, msg("it has no other possible owner to go to"))
-        else:
-            _begin(context, move.vm, target, move.kind)
+        with context.acting_for(move.action):
+            if target is None:
+                _refuse(context, move.vm, msg("it has no other possible owner to go to"))
+            else:
+                _begin(context, move.vm, target, move.kind)
         blocked = _nodes_at_limit(context)
 
 
@@ -162,21 +164,21 @@ def cancel_on_request(context: EventContext, vm_id: str | None) -> None:
 
     Cancelling is allowed from setup until the VM is paused, and refused in other phases (docs/model/migration.md; S9).
     """
-    waiting = tuple(queued for queued in context.state.queue if vm_id in {None, queued})
+    waiting = [move for move in context.state.queued_moves if vm_id in {None, move.vm}]
     running = [
         migration
         for migration in context.state.procedures
         if migration.kind in MOVEMENTS and vm_id in {None, migration.subject}
     ]
     if waiting:
-        unqueue(context, waiting)
+        unqueue(context, (move.vm for move in waiting))
     volumes = volume_moves(context.state) if vm_id is None else ()
     for procedure in volumes:
         abort_volume_move(context, procedure, msg("an administrator requested it"))
     for procedure in running:
         _cancel_one(context, procedure)
-    for queued_vm in waiting:
-        _cancel_waiting(context, queued_vm)
+    for move in waiting:
+        _cancel_waiting(context, move)
     if not running and not waiting and not volumes:
         what = context.plan.design.cluster.name if vm_id is None else context.plan.name(vm_id)
         state = "–" if vm_id is None else context.vm(vm_id).condition.value
@@ -221,9 +223,10 @@ def _cancel_one(context: EventContext, procedure: Procedure) -> None:
         context.record(explain_not_cancelled(context.plan.name(vm_id), reason), phase=phase, subject=vm_id)
 
 
-def _cancel_waiting(context: EventContext, vm_id: str) -> None:
+def _cancel_waiting(context: EventContext, move: QueuedMove) -> None:
+    vm_id = move.vm
     _end_automatic_failback(context, vm_id)
-    context.conclude(vm_id, RunOutcome.CANCELLED)
+    context.conclude(vm_id, RunOutcome.CANCELLED, move.action)
     vm, node = map(context.plan.name, (vm_id, context.vm(vm_id).node))
     reason = msg("an administrator requested it before it started")
     narration = explain_cancellation(vm, node, reason, is_vm=context.plan.is_vm(vm_id))

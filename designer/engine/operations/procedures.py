@@ -57,6 +57,8 @@ def advance(context: EventContext, serial: int, index: int | None = None) -> Non
     procedure = context.plan.procedures.numbered(context.state, serial)
     if procedure is None or _is_stale_event(procedure, index, context.now_us):
         return
+    if procedure.action is not None:
+        context.action = procedure.action  # another action may have rescheduled the stage
     advanced = evolve(procedure, index=procedure.index + 1, since_us=context.now_us)
     advanced = begin_transfer(context, advanced)
     stage = advanced.stages[advanced.index]

@@ -20,7 +20,7 @@ def disconnect_vms(context: EventContext) -> None:
     plan = context.plan
     for vm in context.with_same_cause(_running_on(context, nodes_without_uplink(plan.design, context.down))):
         if vm.down_since_us is None:
-            context.put_vm(replace(vm, down_since_us=context.now_us))
+            context.put_vm(replace(vm, down_since_us=context.now_us, down_by=context.action))
             protected = is_protected(plan.design, plan.vms[vm.id])
             narration = explain_disconnected(plan.name(vm.id), plan.name(vm.node), is_protected=protected)
             context.record(narration, phase=Phase.DETECT, subject=vm.id)

@@ -129,7 +129,8 @@ def abort_volume_move(context: EventContext, procedure: Procedure, reason: Messa
     luns = _luns_of(procedure)
     is_paused = procedure.stage is not None and procedure.stage.act is Act.HOLD_VOLUME
     outcome = RunOutcome.FAILED if is_paused else RunOutcome.CANCELLED
-    _give_up(context, procedure.moved_lun, luns, reason, outcome=outcome)
+    with context.acting_for(procedure.action):
+        _give_up(context, procedure.moved_lun, luns, reason, outcome=outcome)
     if is_paused:
         _resume_io(context, procedure)
     context.reevaluate()

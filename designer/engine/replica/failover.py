@@ -47,6 +47,8 @@ class ReplicaFailovers:
         """Those whose guest shuts down."""
         self._leaving = run.primary
         """The sender of that planned failover."""
+        self._request: int | None = None
+        """The index of the action that asked for it."""
         self._old_copies: dict[str, Side] = {}
         self._told_of_need: set[Side] = set()
         self._told_of_return: set[Side] = set()
@@ -135,6 +137,7 @@ class ReplicaFailovers:
             self.refuse(reason)
             return
         self._leaving = sender = situation.leaving_side
+        self._request = run.action
         starts = situation.planned_starts
         placed = [start for start in starts if start.node is not None]
         off_ids = {vm.id for vm in situation.leaving_vms if vm.is_shut_down}
@@ -155,7 +158,8 @@ class ReplicaFailovers:
             self._tell_left(list(vm_ids), reason, RunOutcome.REFUSED)
 
     def refuse(self, reason: Message) -> None:
-        self._conclude(self._run.primary, (REPLICA,), RunOutcome.REFUSED)
+        with self._run.acting(self._run.primary) as context:
+            context.conclude(REPLICA, RunOutcome.REFUSED)
         self._run.tell(narration.explain_planned_refusal(reason), Phase.PRE_CHECK)
 
     def cancel(self, vm_id: str | None) -> bool:
@@ -184,7 +188,7 @@ class ReplicaFailovers:
     def _conclude(self, side: Side, subjects: Iterable[str], outcome: RunOutcome) -> None:
         with self._run.acting(side) as context:
             for subject in subjects:
-                context.conclude(subject, outcome)
+                context.conclude(subject, outcome, self._request)
 
     def _abandon(self, vm_ids: Iterable[str]) -> list[str]:
         """End the planned failover of those VMs that crashed during their shutdown, and return them."""
@@ -372,6 +376,6 @@ def _hold_off(context: EventContext, vm_id: str) -> None:
 def _take_over(context: EventContext, old: VmState) -> None:
     """Let a replica run in the place of the ``old`` copy. What befell it when it last ran here is forgotten."""
     replica = VmState(old.id, context.vm(old.id).node, VmCondition.OFF, 0, restarted=old.restarted)
-    context.put_vm(evolve(replica, down_since_us=old.down_since_us, outage_us=old.outage_us))
+    context.put_vm(evolve(replica, down_since_us=old.down_since_us, down_by=old.down_by, outage_us=old.outage_us))
     if (group := context.group(old.id)) is not None:
         context.put_group(GroupState(group.id, group.vm, group.owner, group.resources))

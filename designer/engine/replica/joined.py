@@ -169,7 +169,10 @@ class JoinedRun:
         self.qualities: dict[str, Quality] = {}
         self.agenda = EventQueue()
         self.side_of_entry: dict[int, Side] = {}
-        self._stories: list[tuple[int, int, Story]] = []
+        self._stories: list[tuple[int, int, Story, int | None]] = []
+        """A heap by time and order. Each story keeps the action that began it."""
+        self.action: int | None = None
+        """The index of the action from which the present event or story follows."""
         self._timers: set[Story] = set()
         self.now_us = 0
         self.steps: list[Step] = []
@@ -209,7 +212,7 @@ class JoinedRun:
 
     def begin(self, story: Story, delay_us: int = 0, *, is_timer: bool = False) -> None:
         """Go on with a story after the delay. The clusters can settle while a timer runs."""
-        heappush(self._stories, (self.now_us + delay_us, next(self._order), story))
+        heappush(self._stories, (self.now_us + delay_us, next(self._order), story, self.action))
         if is_timer:
             self._timers.add(story)
 
@@ -224,7 +227,7 @@ class JoinedRun:
         self._timers.difference_update(stories)
 
     def continue_story(self) -> None:
-        self.now_us, _, story = heappop(self._stories)
+        self.now_us, _, story, self.action = heappop(self._stories)
         is_timer = story in self._timers
         self._timers.discard(story)
         self.start(story, is_timer=is_timer)
@@ -248,6 +251,7 @@ class JoinedRun:
     def acting(self, side: Side) -> Iterator[EventContext]:
         """Change one cluster as the kernel does. A step follows from the last about its VM, or about replication."""
         context = EventContext(side.plan, side.state, now_us=self.now_us, next_n=self.next_n, cause=None)
+        context.action = self.action
         yield context
         causes, steps = self._causes, context.steps
         caused = tuple(evolve(step, cause=causes.get(step.subject, causes.get(REPLICA))) for step in steps)
@@ -283,7 +287,8 @@ class JoinedRun:
         side.state = state
         self.next_n += len(steps)
         for call in calls:
-            self.side_of_entry[self.agenda.enter(call.time_us, call.priority, call.event, call.cause)] = side
+            sequence = self.agenda.enter(call.time_us, call.priority, call.event, call.cause, action=call.action)
+            self.side_of_entry[sequence] = side
 
     def _take_sites(self, side: Side, sites: Iterable[PartState]) -> None:
         own = {site.id: site for site in sites if self.side_of(site.id) is side}

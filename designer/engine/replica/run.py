@@ -94,7 +94,7 @@ class TwoClusters:
         return self._new_steps()
 
     def handle(self, entry: QueuedEvent) -> Iterable[Step]:
-        self._run.now_us = entry.time_us
+        self._run.now_us, self._run.action = entry.time_us, entry.action
         self._protection.pass_time()
         self._handle(entry)
         self._follow_lent_witness(entry)
@@ -232,6 +232,7 @@ class TwoClusters:
         run, side = self._run, self._run.primary
         subject = action.target if action.target in run.design.by_id else CLUSTER
         context = EventContext(side.plan, side.state, now_us=run.now_us, next_n=run.next_n, cause=None)
+        context.action = run.action
         words = explain_refused_action(action_title(run.design, action), reason)
         context.record(words, phase=Phase.PRE_CHECK, subject=subject, before="–")
         run.take(side, context.state, tuple(context.steps), ())

@@ -1,14 +1,20 @@
-"""Give each action its own result, in one pass over the steps, and a sequence its outcome."""
+"""Give each action its own result, in one pass over the steps, and a sequence its outcome.
 
-from collections.abc import Callable, Collection, Sequence
+Every step, move and outage names the action from which it follows. If an empty S2 fails, and P1 seven seconds later,
+both actions last until the VMs of P1 run again, but only the second reports their outage.
+"""
+
+from collections import Counter
+from collections.abc import Callable, Collection, Iterator, Sequence
 
 from designer.base.texts import Message
 from designer.engine.kernel.outages import OutageStart, outages_ending
 from designer.engine.kernel.state import ClusterState, Moved
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step
+from designer.engine.kernel.tracking.differences import changed_places
 from designer.engine.sequence.schedule import ActionSpan
-from designer.model.scenario import MOVEMENT_KINDS, ActionKind
+from designer.model.scenario import MOVEMENT_KINDS, RECOVERIES, ActionKind
 
 _SINGLE_MOVES = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE})
 _MOVING = frozenset({*MOVEMENT_KINDS, ActionKind.EVACUATE, ActionKind.RESUME})
@@ -32,45 +38,55 @@ class PlannedOutages:
 
 
 class _Tally:
-    """What has happened so far during one action."""
+    """What one action has caused or ended so far. ``index`` is its place among the run's actions."""
 
-    def __init__(self, span: ActionSpan, before: ClusterState, planned: PlannedOutages) -> None:
-        self.span, self.before = span, before
+    def __init__(self, index: int, span: ActionSpan, before: ClusterState, planned: PlannedOutages) -> None:
+        self.index, self.span, self.before = index, span, before
         self._planned = planned
+        self.overlapping: set[int] = set()
+        """The other actions that were under way at some time during this one."""
         self.planned_outages_us: dict[str, int] = {}
         self.outages_us: dict[str, int] = {}
         self.moves: dict[str, RunOutcome] = {}
         self.reasons: dict[str, Message] = {}
         self.booted: dict[str, None] = {}
         self.io_pause_us = 0
+        self.losses_us: Counter[str] = Counter()
+        self.has_unbounded_loss = False
+        self.last_step_us = span.start_us
 
-    def note(self, step: Step, ended: Sequence[OutageStart], moves: Sequence[Moved]) -> None:
-        for vm_id, start_us in ended:
-            is_planned = (vm_id, start_us) in self._planned.starts
-            outages_us = self.planned_outages_us if is_planned else self.outages_us
-            outages_us[vm_id] = max(step.time_us - start_us, outages_us.get(vm_id, 0))
+    def note_outage(self, vm_id: str, start_us: int, end_us: int) -> None:
+        is_planned = (vm_id, start_us) in self._planned.starts
+        outages_us = self.planned_outages_us if is_planned else self.outages_us
+        outages_us[vm_id] = max(end_us - start_us, outages_us.get(vm_id, 0))
+
+    def note_move(self, moved: Moved, step: Step) -> None:
         action = self.span.action
-        for moved in moves:
-            if action.kind not in _SINGLE_MOVES or moved.vm == action.target:
-                self.moves[moved.vm] = RunOutcome(moved.outcome)
-                if moved.outcome != RunOutcome.COMPLETED:
-                    self.reasons.setdefault(moved.vm, step.text)
-        if step.kind in {StepKind.ROLLBACK_STARTED, StepKind.VM_LEFT_BEHIND}:
-            self.reasons[step.subject] = step.text
-        if step.kind is StepKind.VM_LEFT_BEHIND and action.kind not in _SINGLE_MOVES:
+        if action.kind not in _SINGLE_MOVES or moved.vm == action.target:
+            self.moves[moved.vm] = RunOutcome(moved.outcome)
+            if moved.outcome != RunOutcome.COMPLETED:
+                self.reasons.setdefault(moved.vm, step.text)
+
+    def note_step(self, before: ClusterState, step: Step) -> None:
+        """Note one of the action's own steps."""
+        self.last_step_us = step.time_us
+        is_single_move = self.span.action.kind in _SINGLE_MOVES
+        if step.kind is StepKind.VM_LEFT_BEHIND and not is_single_move:
             self.moves[step.subject] = RunOutcome.REFUSED
-        if step.kind is StepKind.VOLUME_OWNER_CHANGED and action.kind not in _SINGLE_MOVES:
+        if step.kind is StepKind.VOLUME_OWNER_CHANGED and not is_single_move:
             self.moves[step.subject] = RunOutcome.COMPLETED
-        if step.kind is StepKind.VM_BOOTING:
-            self.booted[step.subject] = None
         if step.pauses_io:
             self.io_pause_us = max(self.io_pause_us, step.duration_us)
+        for subject, lost_us in _losses(before, step.state):
+            self.has_unbounded_loss |= lost_us is None
+            self.losses_us[subject] += lost_us or 0
 
     def result(self, end: ClusterState) -> ActionResult:
         span = self.span
         down = {vm.id: vm for vm in end.vms if vm.down_since_us is not None}
         planned_off = self._planned.note(end)
-        lasting_us = {vm.id: span.end_us - (vm.down_since_us or 0) for vm in down.values() if not vm.is_shut_down}
+        lasting = (vm for vm in down.values() if not vm.is_shut_down and vm.down_by not in self.overlapping)
+        lasting_us = {vm.id: span.end_us - (vm.down_since_us or 0) for vm in lasting}
         protected_us = [time_us for vm_id, time_us in lasting_us.items() if vm_id not in planned_off]
         protected_us += self.outages_us.values()
         planned_off_us = max(self.planned_outages_us.values(), default=0)
@@ -90,7 +106,7 @@ class _Tally:
             outage_us=max((planned_off_us, *protected_us, *lasting_us.values())),
             io_pause_us=self.io_pause_us,
             vms_down=tuple(down),
-            lost_us=_lost_us(self.before, end),
+            lost_us=None if self.has_unbounded_loss else max(self.losses_us.values(), default=0),
             why_stayed=tuple(self.reasons[key] for key in stayed),
             shut_down=tuple(vm.id for vm in down.values() if vm.is_shut_down),
             vm_pause_us=self._vm_pause_us(),
@@ -98,6 +114,7 @@ class _Tally:
             back_from_planned_off=tuple(self.planned_outages_us),
             planned_off_us=planned_off_us,
             protected_outage_us=max(protected_us, default=0),
+            busy_us=(self.last_step_us if self.overlapping else span.end_us) - span.start_us,
         )
 
     def _vm_pause_us(self) -> int:
@@ -115,31 +132,71 @@ class _Tally:
         return RunOutcome.FAILED if is_interrupted or RunOutcome.FAILED in unfinished.values() else RunOutcome.CANCELLED
 
 
+class _OpenActions:
+    """The tallies of the actions that are under way, by index. It gives each of them what is its own."""
+
+    def __init__(self) -> None:
+        self.tallies: dict[int, _Tally] = {}
+
+    def begin(self, tally: _Tally) -> None:
+        for other in self.tallies.values():
+            other.overlapping.add(tally.index)
+        tally.overlapping.update(self.tallies)
+        self.tallies[tally.index] = tally
+
+    def note(self, before: ClusterState, step: Step) -> None:
+        if not self.tallies:
+            return
+        self._tally_of(step.action).note_step(before, step)
+        for vm_id, start_us, cause in outages_ending(before.vms, step.state.vms, step.time_us, step.action):
+            for tally in self._reporting(cause, step.action):
+                tally.note_outage(vm_id, start_us, step.time_us)
+        if step.kind is StepKind.VM_BOOTING:
+            for tally in self._reporting(step.state.vm(step.subject).down_by, step.action):
+                tally.booted[step.subject] = None
+        for moved in _new_moves(before.moved, step.state.moved):
+            self._tally_of(moved.action).note_move(moved, step)
+        if step.kind in {StepKind.ROLLBACK_STARTED, StepKind.VM_LEFT_BEHIND}:
+            for tally in self.tallies.values():
+                tally.reasons[step.subject] = step.text
+
+    def _tally_of(self, action: int | None) -> _Tally:
+        """Return the action's tally. What the timer of an earlier action does belongs to the latest one."""
+        return self.tallies[action if action in self.tallies and action is not None else max(self.tallies)]
+
+    def _reporting(self, cause: int | None, ender: int | None) -> list[_Tally]:
+        """Return who reports an outage: the action that caused it, and a recovery that ends it."""
+        ending = self._tally_of(ender)
+        if cause is None or cause not in self.tallies:
+            return [ending]
+        is_recovery = ending.index != cause and ending.span.action.kind in RECOVERIES
+        return [self.tallies[cause], ending] if is_recovery else [self.tallies[cause]]
+
+
 def results_of(
-    spans: Sequence[ActionSpan], start: ClusterState, steps: Sequence[Step], planned: PlannedOutages
+    spans: Sequence[ActionSpan], done: int, start: ClusterState, steps: Sequence[Step], planned: PlannedOutages
 ) -> list[ActionResult]:
-    """Return the results of closed spans, in their order. ``start`` and ``steps`` are those of the whole run."""
-    if not spans:
+    """Return the results of a run's closed spans, without the first ``done``. The other arguments cover the whole run."""
+    if done == len(spans):
         return []
     results: dict[int, ActionResult] = {}
-    tallies: dict[int, _Tally] = {}
-    begun = 0
-    first = spans[0].first_step
+    under_way = _OpenActions()
+    begun = done
+    first = spans[done].first_step
     state = steps[first - 1].state if first else start
-    for index in range(first, max(span.end_step for span in spans) + 1):
-        while begun < len(spans) and spans[begun].first_step == index:
-            tallies[begun] = _Tally(spans[begun], state, planned)
+    for index in range(first, max(span.end_step for span in spans[done:]) + 1):
+        # An action that ends here does not overlap one that begins here, which may end here too.
+        while True:
+            for tally in [tally for tally in under_way.tallies.values() if tally.span.end_step == index]:
+                results[tally.index] = under_way.tallies.pop(tally.index).result(state)
+            if begun == len(spans) or spans[begun].first_step != index:
+                break
+            under_way.begin(_Tally(begun, spans[begun], state, planned))
             begun += 1
-        for number in [number for number, tally in tallies.items() if tally.span.end_step == index]:
-            results[number] = tallies.pop(number).result(state)
         if index < len(steps):
-            step = steps[index]
-            ended = list(outages_ending(state.vms, step.state.vms, step.time_us))
-            moves = _new_moves(state.moved, step.state.moved)
-            for tally in tallies.values():
-                tally.note(step, ended, moves)
-            state = step.state
-    return [results[number] for number in range(len(spans))]
+            under_way.note(state, steps[index])
+            state = steps[index].state
+    return [results[number] for number in range(done, len(spans))]
 
 
 def _new_moves(before: tuple[Moved, ...], after: tuple[Moved, ...]) -> Sequence[Moved]:
@@ -149,14 +206,13 @@ def _new_moves(before: tuple[Moved, ...], after: tuple[Moved, ...]) -> Sequence[
     return [moved for moved in after if id(moved) not in known]
 
 
-def _lost_us(before: ClusterState, after: ClusterState) -> int | None:
-    """Return the longest time whose changes a volume or a replica has lost between two states."""
-    lost_us = [new.lost_us - old.lost_us for old, new in zip(before.writes, after.writes, strict=True)]
-    for _, replica_lost_us in after.replica_losses[len(before.replica_losses) :]:
-        if replica_lost_us is None:
-            return None
-        lost_us.append(replica_lost_us)
-    return max(lost_us, default=0)
+def _losses(before: ClusterState, after: ClusterState) -> Iterator[tuple[str, int | None]]:
+    """Yield each volume or VM that has lost changes between two states, with their time; None if that has no bound."""
+    for place in changed_places(before.writes, after.writes):
+        old, new = before.writes[place], after.writes[place]
+        if new.lost_us > old.lost_us:
+            yield new.pair, new.lost_us - old.lost_us
+    yield from after.replica_losses[len(before.replica_losses) :]
 
 
 def sequence_outcome(results: Sequence[ActionResult], *, is_any_vm_left_down: bool) -> RunOutcome:

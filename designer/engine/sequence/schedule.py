@@ -56,7 +56,8 @@ class Schedule:
         self._timed: list[tuple[int, Rank, int, Entry]] = []
         """A heap by time, rank and number. Entries are numbered in the order of the scenario."""
         self._once_settled: tuple[int, Entry] | None = None
-        self._following: deque[Event] = deque()
+        self._following: deque[tuple[Event, int]] = deque()
+        """The further events of the actions that have begun, each with its action's index."""
         self._entered: dict[int, tuple[int, Entry]] = {}
         """The entries in the event queue, by its sequence number."""
         self._numbers = count()
@@ -92,8 +93,10 @@ class Schedule:
 
         # An action that has begun enters all its events before the next one may begin.
         if self._following:
-            if self._is_ready_for(self._following[0]):
-                self._agenda.enter(self._clusters.now_us, Priority.FAULT, self._following.popleft())
+            event, action = self._following[0]
+            if self._is_ready_for(event):
+                self._following.popleft()
+                self._agenda.enter(self._clusters.now_us, Priority.FAULT, event, action=action)
                 return
         elif self._once_settled is not None:
             number, entry = self._once_settled
@@ -145,13 +148,15 @@ class Schedule:
             return queued
 
         self._last_begun, entry = self._entered.pop(queued.sequence)
+        index = len(self.spans)
+        queued = queued._replace(action=index)
         span = self._open_span(entry.action, queued.time_us, step_count)
         self._arm()
         if span.refusal is not None:
             return queued._replace(event=Refuse(entry.action, span.refusal))
         if entry.action.wait_ms:
-            self._agenda.enter(span.end_us, Priority.WORKLOAD, WaitEnds())
-        self._following += entry.following
+            self._agenda.enter(span.end_us, Priority.WORKLOAD, WaitEnds(), action=index)
+        self._following += ((event, index) for event in entry.following)
         return queued
 
     def _open_span(self, action: Action, start_us: int, first_step: int) -> ActionSpan:

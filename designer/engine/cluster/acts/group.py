@@ -118,7 +118,7 @@ def end_in_failure(
             return
         if context.vm(vm_id).condition in ON_A_NODE:
             context.vm_does(vm_id, VmTrigger.CRASH)
-        context.conclude(vm_id, RunOutcome.FAILED)
+        context.conclude(vm_id, RunOutcome.FAILED, procedure.action)
         context.call(MoveNext())
     context.drop(procedure)
     fail_resource(context, vm_id, key, saying, phase=procedure.phase or Phase.RESTART, is_late=is_late)
