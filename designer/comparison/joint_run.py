@@ -2,22 +2,17 @@
 
 from collections.abc import Sequence
 
-from designer.assessment.run_kind import needs_headline, told_outcome
-from designer.assessment.run_pause import paused_outcome
 from designer.base.errors import DesignerError, UnknownElement
 from designer.base.record import record
-from designer.base.texts import Message, msg, msg_n, sentences
-from designer.base.units import duration_text
+from designer.base.texts import Message, msg
 from designer.engine.kernel.state import VmState
-from designer.engine.kernel.timeline import RunOutcome, Timeline
+from designer.engine.kernel.timeline import Timeline
 from designer.engine.kernel.tracking.differences import GroupIndex
-from designer.engine.narration.results import headline
 from designer.engine.run import run
 from designer.engine.scripted_failover import with_failover
-from designer.help.role_texts import has_only_vms
+from designer.engine.status.ending import ending_of
 from designer.model.design import Design
 from designer.model.scenario import Scenario
-from designer.resilience.failover.planned_off import planned_off_text
 
 
 @record
@@ -63,14 +58,10 @@ class JointRun:
 
     @property
     def ending(self) -> Message:
-        """A short summary of the result with its time, or the reason the run did not start."""
+        """The title of the run's ending, or the reason the run did not start."""
         if self.timeline is None:
             return self.refusal or msg("This event does not apply to this variant.")
-        if needs_headline(self.timeline):
-            return headline(self.design, self.timeline)[0]
-        if paused := paused_outcome(self.timeline):
-            return paused
-        return _ending(self.timeline, self.runs_again_us, only_vms=has_only_vms(self.design))
+        return ending_of(self.design, self.timeline).title
 
 
 def run_jointly(designs: Sequence[Design], scenario: Scenario) -> tuple[JointRun, ...]:
@@ -95,37 +86,3 @@ def _run_one(design: Design, scenario: Scenario, designs: Sequence[Design]) -> J
 def _name_elsewhere(element: str, designs: Sequence[Design]) -> str:
     """Look up the name of a missing element in the other variants."""
     return next((design.name_of(element) for design in designs if element in design.by_id), element)
-
-
-def _ending(timeline: Timeline, runs_again_us: int | None, *, only_vms: bool) -> Message:
-    match told_outcome(timeline):
-        case RunOutcome.COMPLETED if timeline.is_idle:
-            return msg("There was nothing to move.")
-        case RunOutcome.COMPLETED:
-            return msg(
-                "Completed in {time}; blackout {blackout}",
-                time=duration_text(timeline.total_us),
-                blackout=duration_text(timeline.blackout_us),
-            )
-        case RunOutcome.CANCELLED:
-            return msg("Cancelled; no VM was interrupted") if only_vms else msg("Cancelled; no role was interrupted")
-        case RunOutcome.REFUSED:
-            return msg("Refused; the move did not start")
-        case RunOutcome.UNAFFECTED:
-            return msg("No VM is interrupted") if only_vms else msg("No role is interrupted")
-    if timeline.planned_off and not timeline.left_down:
-        longest = msg("The longest downtime of a VM was {time}.", time=duration_text(timeline.blackout_us))
-        return sentences(longest if runs_again_us else None, planned_off_text(len(timeline.planned_off)))
-    if runs_again_us is not None:
-        time = duration_text(runs_again_us)
-        return (
-            msg("All VMs recovered after {time}", time=time)
-            if only_vms
-            else msg("All roles recovered after {time}", time=time)
-        )
-    down = len(timeline.left_down)
-    return (
-        msg_n("{n} VM is down until manual intervention", "{n} VMs are down until manual intervention", down)
-        if only_vms
-        else msg_n("{n} role is down until manual intervention", "{n} roles are down until manual intervention", down)
-    )

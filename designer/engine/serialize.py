@@ -4,15 +4,17 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
-from designer.base.texts import Translator, msg, sentence_of, sentences
+from designer.base.texts import Translator, msg
 from designer.base.units import KIB_PER_MIB, US_PER_MS, US_PER_S
 from designer.engine.kernel.fingerprint import state_digests
 from designer.engine.kernel.state import ClusterState, PairCondition, PairWrites
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step, Timeline
 from designer.engine.narration.replica import replica_warnings
-from designer.engine.narration.results import headline, result_text
+from designer.engine.narration.results import result_text
 from designer.engine.operations.pool_repair import HEALTHY, pool_health
 from designer.engine.sequence.older_form import as_sequence
+from designer.engine.status.ending import ending_of
+from designer.engine.status.run_status import status_of
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.products import words_of
@@ -58,8 +60,7 @@ def run_json(timeline: Timeline, translator: Translator, design: Design | None =
 
 
 def actions_json(design: Design, scenario: Scenario, timeline: Timeline, translator: Translator) -> dict[str, Any]:
-    """Serialize the headline of the scenario's run, each action with its result, and the nodes' final state."""
-    title, detail = headline(design, timeline)
+    """Serialize the ending and the final status of the scenario's run, each action's result, and the nodes' state."""
     # In the older form, the engine refuses a move only after it has begun, so only the run's outcome tells.
     is_move_refused = not scenario.sequence and timeline.outcome is RunOutcome.REFUSED
     actions = []
@@ -71,15 +72,29 @@ def actions_json(design: Design, scenario: Scenario, timeline: Timeline, transla
                 "refused": result.refusal is not None or (is_move_refused and result.outcome is not None),
                 **_result_json(result),
                 "text": translator.render(result_text(design, result)),
+                "status": _status_json(design, timeline.state_after(result.steps.stop - 1), translator),
             }
         )
     return {
-        "headline": translator.render(sentences(sentence_of(title), detail)),
+        "headline": translator.render(ending_of(design, timeline).text),
+        "status": _status_json(design, timeline.end, translator),
         "actions": actions,
         "nodes": {
             node.id: {"state": node.condition.value, "paused": node.paused, "switched_off": node.is_switched_off}
             for node in timeline.end.nodes
         },
+    }
+
+
+def _status_json(design: Design, state: ClusterState, translator: Translator) -> dict[str, Any]:
+    status = status_of(design, state)
+    return {
+        "vms_running": status.running_count,
+        "vms_down": len(status.not_running),
+        "has_quorum": status.has_quorum,
+        "unprotected_volumes": len(status.unprotected),
+        "data_lost": status.has_lost_data,
+        "not_as_designed": [translator.render(text) for text in status.not_as_designed],
     }
 
 

@@ -140,7 +140,8 @@ class Simulation:
             self._steps.append(step)
             state = step.state
         self._schedule.end(self._step_count)
-        self.results += results_of(self._schedule.spans, len(self.results), clusters.start, self._steps, self._planned)
+        done = len(self.results)
+        self.results += results_of(self._schedule.spans, clusters.start, self._steps, self._planned, done=done)
 
     def timeline(self) -> Timeline:
         """Return the run so far."""

@@ -18,8 +18,10 @@ class Beat:
     """Consecutive steps that are told as one, under one caption.
 
     ``steps`` are indices into the timeline; the opening and the closing have none. ``start_s`` and ``length_s`` are
-    screen time at normal speed. A beat that ``is_pause`` borrows the last step of the one before, to tell that time
-    passes after it.
+    screen time at normal speed. A beat that ``is_pause`` still shows the last step of the one before, while the time
+    after that step passes. It may have no steps of its own.
+
+    ``time_us`` is the simulated time by which the title has come true.
     """
 
     kind: BeatKind
@@ -29,6 +31,7 @@ class Beat:
     start_s: float
     length_s: float
     is_pause: bool = False
+    time_us: int = 0
 
 
 @record

@@ -14,6 +14,7 @@ from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.link import LinkKind, cross, directed, stroke_of
 from designer.drawing.symbols.pill import label, label_style, label_width
 from designer.engine.kernel.compile import down_of
+from designer.engine.kernel.guest_status import GuestStatus, guest_status
 from designer.engine.kernel.state import Act, ClusterState, Moved, Phase, Procedure, ProcedureKind, VmCondition, VmState
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.transfer.bandwidth import rate_text_of
@@ -164,7 +165,7 @@ def clock_items(
     vm = state.vm(migration.vm)
     has_failed = vm.restarted or Moved(vm.id, RunOutcome.FAILED.value) in state.moved
     outage_name = BLACKOUT if migration.kind is ProcedureKind.LIVE and not has_failed else msg("downtime")
-    role, condition = _guest_look(vm, is_role=migration.is_role)
+    role, condition = _guest_look(state, vm, is_role=migration.is_role)
     gap = layout.gap
     y = max(gap.y + 154, gap.centre.y + 40)
 
@@ -184,13 +185,14 @@ def clock_items(
         yield item(key, migration.vm, marks if opacity == 1 else (Group(marks, opacity=opacity),), LABEL_Z)
 
 
-def _guest_look(vm: VmState, *, is_role: bool) -> tuple[Role, Message]:
+def _guest_look(state: ClusterState, vm: VmState, *, is_role: bool) -> tuple[Role, Message]:
     """Return the colour of the blackout clock, and the words that say whether it is counting."""
-    if vm.down_since_us is None and vm.condition is VmCondition.RUNNING:
+    status = guest_status(state, vm)
+    if status is GuestStatus.RUNNING:
         return Role.ONLINE, msg("service running") if is_role else msg("VM running")
     if vm.condition is VmCondition.PAUSED and not is_role:
         return Role.PENDING, msg_in("VM in a sketch", "VM paused")
-    if vm.condition is VmCondition.RUNNING:
+    if status is GuestStatus.UNREACHABLE:
         return Role.PENDING, msg_in("state of a VM", "unreachable")
     words = msg("service not running") if is_role else msg("VM not running")
     if vm.condition is VmCondition.FAILED:

@@ -3,7 +3,6 @@
 from collections.abc import Iterable
 from math import ceil
 
-from designer.assessment.run_kind import has_one_move_at_most
 from designer.base.record import record
 from designer.drawing.diagram.placement import places_of
 from designer.drawing.graphics.geometry import Rect, rectangle
@@ -11,6 +10,7 @@ from designer.drawing.graphics.marks import Mark, bounds_of
 from designer.drawing.graphics.scene import SYMBOL_Z, SceneItem
 from designer.engine.kernel.state import MOVEMENTS, ClusterState, Phase, Procedure, ProcedureKind
 from designer.engine.kernel.timeline import Timeline
+from designer.engine.status.run_kind import has_one_move_at_most
 from designer.model.design import Design
 from designer.planning.auto_layout import witness_site
 

@@ -20,12 +20,12 @@ from designer.engine.kernel.timeline import Timeline
 from designer.film.act_heading import act_heading, heading_rect
 from designer.film.beat import BeatKind, Cue
 from designer.film.caption_bar import bar_rect, caption_bar
-from designer.film.closeup import CloseUp, has_closeup
+from designer.film.closeup import CloseUp
 from designer.film.finale import finale_caption, finale_scene, has_visible_difference
 from designer.film.lateral import compare_with_lateral
 from designer.film.network_frames import NetworkFrames
 from designer.film.overview import FilmOverview
-from designer.film.script import Script, script_of
+from designer.film.script import Script, is_told_by_action, script_of
 from designer.film.traffic import is_about_network
 from designer.model.design import Design
 from designer.resilience.network.migration_options import saving_percent
@@ -66,11 +66,11 @@ class Film:
             earlier=earlier.script if earlier is not None and earlier.design is design else None,
         )
         self.acts, self.beats, self._starts_s = self.script.acts, self.script.beats, self.script.starts_s
-        self.named_acts = self.acts if self.script.stretches and len(self.acts) > 1 else ()
+        self.named_acts = self.acts if is_told_by_action(timeline) and len(self.acts) > 1 else ()
         """The acts, if the film names them as it plays. A single move or failure is told by its phases instead."""
         self._times_us = (*timeline.times_us, timeline.total_us)
         self.length_s = self.beats[-1].start_s + self.beats[-1].length_s
-        self.is_closeup = has_closeup(timeline)
+        self.is_closeup = self.script.is_closeup
         self._diagram = NetworkFrames if is_about_network(design, timeline) else FilmOverview
         self._options = options
         self._has_counters = True
@@ -146,9 +146,16 @@ class Film:
         if step == len(self.timeline.steps):
             progress = 1.0 if screen_s >= self.length_s else (screen_s - start) / self.beats[-1].length_s
             return Cue(len(self.beats) - 1, step - 1, self.timeline.total_us, progress)
-        progress = (screen_s - start) / (self._starts_s[step + 1] - start)
         begins, ends = self._times_us[step : step + 2]
-        return Cue(self.script.beat_of(step), step, begins + round(progress * (ends - begins)), progress)
+        beat, end = self.script.beat_of(step), self._starts_s[step + 1]
+        pause = self.script.pause_after(step)
+        if pause is not None and screen_s < self.beats[pause].start_s:
+            return Cue(beat, step, begins, (screen_s - start) / (self.beats[pause].start_s - start))
+        if pause is not None:
+            passed = (screen_s - self.beats[pause].start_s) / (end - self.beats[pause].start_s)
+            return Cue(pause, step, begins + round(passed * (ends - begins)))
+        progress = (screen_s - start) / (end - start)
+        return Cue(beat, step, begins + round(progress * (ends - begins)), progress)
 
     def screen_time(self, step: int, time_us: int | None = None) -> float:
         """Return the screen time at which the step with this index begins, or reaches ``time_us``.
@@ -161,6 +168,8 @@ class Film:
         begins, ends = self._times_us[step : step + 2]
         if time_us is None or time_us <= begins or ends == begins:
             return start
+        if (pause := self.script.pause_after(step)) is not None:
+            start = self.beats[pause].start_s
         return min(start + (end - start) * (time_us - begins) / (ends - begins), nextafter(end, start))
 
     def step_cue(self, step: int) -> Cue:

@@ -13,8 +13,8 @@ from designer.drawing.graphics.marks import Group, Mark, area, card, line
 from designer.drawing.graphics.scene import SYMBOL_Z, Scene, SceneItem
 from designer.engine.kernel.state import Phase
 from designer.engine.kernel.timeline import SentRound, Timeline
+from designer.engine.status.ending import Ending
 from designer.film.lateral import MigrationComparison, phase_times
-from designer.film.topics import Caption
 
 _WIDTH, _HEIGHT = 760.0, 420.0
 _LEFT, _RIGHT = 22.0, 738.0
@@ -76,7 +76,7 @@ def has_visible_difference(comparison: MigrationComparison) -> bool:
     return any(abs(difference) >= _VISIBLE_US for difference in differences)
 
 
-def finale_caption(comparison: MigrationComparison) -> Caption:
+def finale_caption(comparison: MigrationComparison) -> Ending:
     """Say what crossing sites costs; only a difference below ten seconds is called small."""
     across, within = comparison.across, comparison.within
     extra, extra_blackout = across.total_us - within.total_us, across.blackout_us - within.blackout_us
@@ -88,19 +88,21 @@ def finale_caption(comparison: MigrationComparison) -> Caption:
         title = msg("Migrating to the other site takes {time} longer", time=duration_text(extra))
     blackout, local_blackout = duration_text(across.blackout_us), duration_text(within.blackout_us)
     if str(blackout) == str(local_blackout):
-        return title, msg(
+        detail = msg(
             "{vm} runs on {node} after a blackout of {time}, the same as within the site.",
             vm=comparison.vm,
             node=comparison.target,
             time=blackout,
         )
-    return title, msg(
+        return Ending(title, detail)
+    detail = msg(
         "{vm} runs on {node} after a blackout of {across}; within the site it would be {within}.",
         vm=comparison.vm,
         node=comparison.target,
         across=blackout,
         within=local_blackout,
     )
+    return Ending(title, detail)
 
 
 def finale_scene(

@@ -4,14 +4,14 @@ from collections import Counter
 from collections.abc import Iterator
 from itertools import count
 
-from designer.assessment.run_kind import is_single_move
 from designer.base.errors import DesignerError
 from designer.base.record import record
 from designer.engine.kernel.state import Phase, ProcedureKind
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.operations.volume_move import volume_moves
 from designer.engine.run import run
-from designer.film.topics import moving_vms
+from designer.engine.status.run_kind import is_single_move
+from designer.film.closeup_layout import single_migration
 from designer.model.design import Design
 from designer.model.node import Node
 from designer.model.scenario import Action, ActionKind, Scenario
@@ -41,18 +41,18 @@ def compare_with_lateral(design: Design, timeline: Timeline) -> MigrationCompari
         return None
     if any(step.phase in _DISTURBANCES for step in timeline.steps):
         return None
-    movements = list(moving_vms(timeline.steps).values())
+    migration = single_migration(timeline)
     if any(volume_moves(step.state) for step in timeline.steps):
         return None
-    if len(movements) != 1 or movements[0].kind is not ProcedureKind.LIVE:
+    if migration is None or migration.kind is not ProcedureKind.LIVE:
         return None
-    vm, source, target = movements[0].subject, design.node(movements[0].source), design.node(movements[0].target)
+    vm, source, target = migration.vm, design.node(migration.source), design.node(migration.target)
     if source.site == target.site or timeline.end.vm(vm).through:
         return None
     for variant, node in _candidates(design, source):
-        migration = Action(kind=ActionKind.MIGRATE, target=vm, to=node.id)
+        request = Action(kind=ActionKind.MIGRATE, target=vm, to=node.id)
         try:
-            within = run(variant, Scenario(id="lateral", name="Lateral", sequence=(migration,)))
+            within = run(variant, Scenario(id="lateral", name="Lateral", sequence=(request,)))
         except DesignerError:
             continue
         if within.outcome is RunOutcome.COMPLETED:

@@ -13,7 +13,8 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.compile import Plan, down_of
-from designer.engine.kernel.state import NodeCondition, QuorumState, VmCondition, Waiting
+from designer.engine.kernel.guest_status import is_powered_on
+from designer.engine.kernel.state import NodeCondition, QuorumState, Waiting
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
 from designer.engine.operations.volume_move import can_change_sides
@@ -277,9 +278,13 @@ class _Administrator:
 
     def _repair(self) -> Iterator[_Proposal]:
         """Repair all remaining faults, after the outage that the runbook assumes."""
-        failures = (result.action for result in self._results if result.action.kind is ActionKind.FAIL)
-        named = dict.fromkeys(replace(loss, quality=None) for action in failures for loss in self._losses(action))
-        faults = self._untried(filter(self._needs_repair, named))
+        last_kinds = {
+            replace(loss, quality=None): result.action.kind
+            for result in self._results
+            for loss in self._losses(result.action)
+        }
+        unrepaired = (loss for loss, kind in last_kinds.items() if kind is ActionKind.FAIL)
+        faults = self._untried(filter(self._needs_repair, unrepaired))
         if faults:
             label = msg("Repair: {what}", what=describe(self._design, (faults,)))
             yield _Proposal(label, _repairs(faults), self._repaired_ms)
@@ -318,7 +323,7 @@ class _Administrator:
         placed = {(vm_id, result.action.to) for result in requests for vm_id in result.moved}
         for group in self._design.groups:
             vm, home = self._state.vm(group.vm), (*group.preferred_owners, self._design.vm(group.vm).node)[0]
-            is_away = vm.condition is VmCondition.RUNNING and vm.node != home and (vm.id, vm.node) not in placed
+            is_away = is_powered_on(self._state, vm) and vm.node != home and (vm.id, vm.node) not in placed
             is_volume_away = vm.node == home and bool(vm.through) and self._can_return_volume(vm.id, home)
             if (is_away or is_volume_away) and any(
                 {vm.node, home} <= set(quorum.living) for quorum in self._state.quorums

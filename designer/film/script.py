@@ -5,19 +5,22 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import chain
 
-from designer.assessment.run_kind import needs_headline
-from designer.base.texts import Message
+from designer.base.texts import Message, msg, sentences
 from designer.drawing.overlays.replica_state import with_backlog_of
-from designer.engine.kernel.state import ClusterState
+from designer.engine.kernel.guest_status import is_running
+from designer.engine.kernel.state import ClusterState, Phase
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.narration.lines import lines_of
-from designer.film.beat import Beat, FilmAct
+from designer.engine.status.ending import Ending, ending_of, running_title
+from designer.engine.status.run_kind import is_longer_scenario, single_move_of_vm
+from designer.engine.status.run_status import status_of
+from designer.film.beat import Beat, BeatKind, FilmAct
+from designer.film.captions.topics import FilmPhase
 from designer.film.closeup import has_closeup
-from designer.film.overview_vms import Visit, visits_in
-from designer.film.pacing import action_beats, closing_beat, opening_beat, starts_within
-from designer.film.stretches import Stretch, landmarks_in, stretches_of
-from designer.film.topics import Caption
+from designer.film.overview_vms import Visit
+from designer.film.pacing import CLOSING_S, FINALE_S, OPENING_S
+from designer.film.stretches import Stretch, stretches_of
 from designer.model.design import Design
 
 
@@ -25,7 +28,7 @@ from designer.model.design import Design
 class Script:
     """``starts_s`` has the screen time at which each step begins, and then that of the closing.
 
-    ``visits`` are the VMs that come to a node, in order of arrival. A single move or failure has no ``stretches``.
+    ``visits`` are the VMs that come to a node, in order of arrival.
     """
 
     acts: tuple[FilmAct, ...]
@@ -34,13 +37,25 @@ class Script:
     visits: tuple[Visit, ...]
     landmarks: tuple[Step, ...]
     stretches: tuple[Stretch, ...]
+    is_closeup: bool
+
+    @property
+    def phases(self) -> tuple[FilmPhase | Phase, ...]:
+        """The phase of each step on the timeline."""
+        return tuple(chain.from_iterable(stretch.phases for stretch in self.stretches))
 
     def beat_of(self, step: int) -> int:
         """Return the index of the beat that tells the step with this index."""
         return bisect_right(self.beats, step, key=lambda beat: beat.steps.start) - 1
 
+    def pause_after(self, step: int) -> int | None:
+        """Return the index of the beat in which the time after this step passes, if that is not the step's own."""
+        following = self.beat_of(step) + 1
+        is_pause = self.beats[following].is_pause and self.beats[following].steps.start == step + 1
+        return following if is_pause else None
+
     def state_shown(self, timeline: Timeline, step: int) -> ClusterState:
-        """Return the state after the step. During a wait it has the backlog of the wait's end, as the caption does."""
+        """Return the state after the step. During a wait it has the backlog of the wait's end."""
         state = timeline.state_after(step)
         told = self.beats[self.beat_of(step)].steps if step >= 0 else range(0)
         if not told or timeline.steps[told.start].kind is not StepKind.WAITING:
@@ -50,37 +65,69 @@ class Script:
 
 def is_told_by_action(timeline: Timeline) -> bool:
     """Whether the film tells one action after another, and not the phases of a single move or failure."""
-    return needs_headline(timeline) and not has_closeup(timeline)
+    return is_longer_scenario(timeline) and not has_closeup(timeline)
 
 
 def script_of(
     design: Design,
     timeline: Timeline,
     *,
-    finale: Caption | None = None,
+    finale: Ending | None = None,
     notes: Sequence[Message] = (),
     earlier: Script | None = None,
 ) -> Script:
-    """``earlier`` is the script of a run of the same design, which this run may continue."""
-    lines = lines_of(design, timeline)
-    beats = [opening_beat(design, timeline)]
-    stretches: tuple[Stretch, ...] = ()
-    if is_told_by_action(timeline):
-        stretches = stretches_of(design, timeline, lines, earlier.stretches if earlier else ())
-        beats += chain.from_iterable(stretch.beats for stretch in stretches)
-        starts_s = list(chain.from_iterable(stretch.starts_s for stretch in stretches))
-        visits = tuple(chain.from_iterable(stretch.visits for stretch in stretches))
-        landmarks = tuple(chain.from_iterable(stretch.landmarks for stretch in stretches))
-    else:
-        beats += action_beats(design, timeline)
-        starts_s = [start_s for beat in beats for start_s in starts_within(beat, timeline)]
-        visits = visits_in(timeline.start, timeline.steps)
-        landmarks = landmarks_in(timeline.steps)
-    closing = closing_beat(design, timeline, beats[-1], finale=finale, notes=notes)
-    starts_s.append(closing.start_s)
+    """Tell a run. A ``finale`` replaces its ending, and ``notes`` follow that.
 
+    ``earlier`` is the script of a run of the same design, which this run may continue.
+    """
+    lines = lines_of(design, timeline)
+    is_closeup = has_closeup(timeline)
+    reusable = earlier.stretches if earlier is not None and not (is_closeup or earlier.is_closeup) else ()
+    stretches = stretches_of(design, timeline, lines, reusable, is_closeup=is_closeup)
+    beats = [_opening(design, timeline), *chain.from_iterable(stretch.beats for stretch in stretches)]
+    closing = _closing(design, timeline, beats[-1], finale=finale, notes=notes)
+    starts_s = (*chain.from_iterable(stretch.starts_s for stretch in stretches), closing.start_s)
     edges_s = [*(starts_s[line.result.steps.start] for line in lines), closing.start_s]
     acts = tuple(
         FilmAct(line, edges_s[number], edges_s[number + 1] - edges_s[number]) for number, line in enumerate(lines)
     )
-    return Script(acts, (*beats, closing), tuple(starts_s), visits, landmarks, stretches)
+    return Script(
+        acts=acts,
+        beats=(*beats, closing),
+        starts_s=starts_s,
+        visits=tuple(chain.from_iterable(stretch.visits for stretch in stretches)),
+        landmarks=tuple(chain.from_iterable(stretch.landmarks for stretch in stretches)),
+        stretches=stretches,
+        is_closeup=is_closeup,
+    )
+
+
+def _opening(design: Design, timeline: Timeline) -> Beat:
+    """Describe the state before the first step, and the aim of a single migration."""
+    title = running_title(design, status_of(design, timeline.start))
+    detail = msg("The starting point: {design}.", design=design.label)
+    move = single_move_of_vm(timeline)
+    if move is not None and move is timeline.actions[0] and move.refusal is None:
+        vm, target = timeline.start.vm(move.action.target), design.node(move.action.to or "")
+        if is_running(timeline.start, vm):
+            title = msg("{vm} is running on {node}", vm=design.name_of(vm.id), node=design.name_of(vm.node))
+            detail = msg(
+                "It is to move to {node} ({site}). Variant: {design}.",
+                design=design.label,
+                node=target.name,
+                site=design.name_of(target.site),
+            )
+    return Beat(BeatKind.OPENING, range(0), title, detail, 0.0, OPENING_S)
+
+
+def _closing(
+    design: Design, timeline: Timeline, last: Beat, *, finale: Ending | None, notes: Sequence[Message]
+) -> Beat:
+    """Return the beat after the ``last`` one. Each note adds the time to read it."""
+    count = len(timeline.steps)
+    title, detail = finale or ending_of(design, timeline)
+    if notes and finale is None:
+        detail = sentences(detail, *notes)
+    start_s = last.start_s + last.length_s
+    length_s = FINALE_S if finale else CLOSING_S * (1 + len(notes))
+    return Beat(BeatKind.CLOSING, range(count, count), title, detail, start_s, length_s, time_us=timeline.total_us)

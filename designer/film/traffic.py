@@ -4,8 +4,6 @@ from collections.abc import Iterator, Sequence
 from itertools import accumulate, pairwise
 from math import dist
 
-from designer.assessment.run_kind import has_one_move_at_most
-from designer.base.texts import Message, msg
 from designer.drawing.graphics.geometry import Point, circle, joined
 from designer.drawing.graphics.ink import Role, Stroke
 from designer.drawing.graphics.marks import Group, Path, bounds_of
@@ -14,6 +12,7 @@ from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Timeline
+from designer.engine.status.run_kind import has_one_move_at_most
 from designer.model.design import Design
 from designer.model.link import NetworkLink
 from designer.topology.links import links_in
@@ -43,19 +42,6 @@ def is_about_network(design: Design, timeline: Timeline) -> bool:
 def _is_connected(design: Design, state: ClusterState) -> bool:
     links = links_in(design, down_of(state))
     return all(links.sites_connected(link.a, link.b) for link in design.network_links)
-
-
-def detour_text(design: Design, before: ClusterState, after: ClusterState) -> Message | None:
-    """Name the switches and routes that take over the traffic of those that have just failed."""
-    old, new = down_of(before), down_of(after)
-    teams = ([port.switch for port in node.team] for node in design.nodes)
-    hit = [team for team in teams if not (new.switches - old.switches).isdisjoint(team)]
-    switches = [switch for team in hit for switch in team if switch is not None and switch not in new.switches]
-    working = [link for link in design.network_links if links_in(design, new).ip_link_works(link)]
-    lost = [link for link in design.network_links if links_in(design, old).ip_link_works(link) and link not in working]
-    routes = [link.id for link in working if _ends(link) in map(_ends, lost)]
-    names = tuple(map(design.name_of, dict.fromkeys((*switches, *routes))))
-    return msg("Traffic moves to {names}.", names=names) if names else None
 
 
 def _ends(link: NetworkLink) -> set[str]:

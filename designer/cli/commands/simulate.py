@@ -2,31 +2,30 @@
 
 import json
 from argparse import Namespace
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from designer.analysis.caveats import Result, caveats_note
 from designer.analysis.rules.products import figures_note
-from designer.assessment.run_pause import paused_outcome
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
-from designer.base.units import duration_text, seconds_text
+from designer.base.units import US_PER_S, duration_text, seconds_text
 from designer.cli.console import Console
 from designer.cli.playing import play
 from designer.cli.projects import PreparedOutput, add_project_options, open_design, refuse_onto_input
 from designer.cli.scenario import add_scenario_options
 from designer.cli.usage import Options
-from designer.engine.kernel.state import REPLICA, VmCondition
+from designer.engine.kernel.guest_status import is_running
+from designer.engine.kernel.state import REPLICA
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.narration.actions import action_title
-from designer.engine.narration.by_architecture import simulation_warnings
-from designer.engine.narration.results import headline, partner_texts, result_text
-from designer.engine.narration.simplifications import simplification_texts
+from designer.engine.narration.results import result_text
 from designer.engine.serialize import actions_json, run_json, trace_lines
-from designer.film.replica_captions import protection_texts
+from designer.engine.status.ending import ending_of
+from designer.film.beat import Beat
+from designer.film.script import script_of
 from designer.model.design import Design
 from designer.model.scenario import ActionKind, Scenario
 from designer.replica.clusters import clusters_of
-from designer.report.terms import PHASE, RUN_OUTCOME
-from designer.resilience.failover.planned_off import planned_off_text
+from designer.report.terms import PHASE
 from designer.resilience.network.migration_options import saving_note
 from designer.runbook.timing.resync_time import resync_time
 from designer.storage.io_pause import crossing_text, io_pause_text
@@ -36,6 +35,7 @@ def add_options(options: Options) -> None:
     add_project_options(options)
     add_scenario_options(options)
     options.option("--trace", metavar="OUT.jsonl", about=msg("write every step and its state hash as JSON Lines"))
+    options.flag("--captions", about=msg("also give the captions of the run's film"))
     options.json_flag()
 
 
@@ -48,20 +48,29 @@ def run(arguments: Namespace, console: Console) -> int:
     if arguments.trace is not None:
         lines = [json.dumps(line, ensure_ascii=False) for line in trace_lines(timeline, console.translator)]
         console.put_after_answer(PreparedOutput("".join(f"{line}\n" for line in lines).encode(), arguments.trace))
+    captions = script_of(design, timeline, notes=played.notes).beats if arguments.captions else ()
     if arguments.json:
         document = run_json(timeline, console.translator, design)
         document["warnings"] += map(console.text, played.notes)
-        console.json(document | actions_json(design, scenario, timeline, console.translator))
+        document |= actions_json(design, scenario, timeline, console.translator)
+        if arguments.captions:
+            document["captions"] = [_caption_json(caption, console) for caption in captions]
+        console.json(document)
     else:
         _print_steps(timeline, console)
+        if captions:
+            _print_captions(captions, console)
         if scenario.sequence or len(timeline.actions) > 1:
             _print_actions(design, timeline, console)
-            texts = _ending_of_actions(design, timeline, played.notes)
-        else:
-            texts = _ending_of_one_action(design, timeline)
-        for text in (*texts, *_final_notes(design, timeline), *_move_hints(design, scenario)):
+        ending = _ending(design, timeline, played.notes)
+        for text in (*ending, *_final_notes(design, timeline), *_move_hints(design, scenario)):
             console.say(text)
     return 0 if timeline.outcome.is_favourable else 1
+
+
+def _caption_json(beat: Beat, console: Console) -> dict[str, object]:
+    detail = None if beat.detail is None else console.text(beat.detail)
+    return {"time_s": beat.time_us / US_PER_S, "title": console.text(beat.title), "detail": detail}
 
 
 def _print_steps(timeline: Timeline, console: Console) -> None:
@@ -91,27 +100,20 @@ def _print_actions(design: Design, timeline: Timeline, console: Console) -> None
     console.line("")
 
 
-def _ending_of_actions(design: Design, timeline: Timeline, scenario_notes: Iterable[Message]) -> list[Message]:
+def _print_captions(captions: Sequence[Beat], console: Console) -> None:
+    rows = [(_time(beat.time_us), sentences(msg("{title}.", title=beat.title), beat.detail)) for beat in captions]
+    console.table((msg("time"), msg("caption")), rows, right=(0,))
+    console.line("")
+
+
+def _ending(design: Design, timeline: Timeline, scenario_notes: Iterable[Message]) -> list[Message]:
     """Tell the final state first, however well the actions before it went."""
-    title, detail = headline(design, timeline)
+    title, detail = ending_of(design, timeline)
     texts = [msg("{design}: {outcome}.", design=design.label, outcome=title)]
     if detail is not None:
         texts.append(detail)
-    texts += scenario_notes
     total = msg("Total time {total}.", total=duration_text(timeline.total_us))
-    texts.append(sentences(total, _transfer(timeline)))
-    return [*texts, *simulation_warnings(timeline.end), *_notes(design, timeline)]
-
-
-def _ending_of_one_action(design: Design, timeline: Timeline) -> list[Message]:
-    """Tell the outcome of a single move or failure in the older form."""
-    texts = [_outcome(design, timeline)]
-    if not timeline.is_idle:
-        texts.append(_totals(timeline, has_roles=_involves_roles(design, timeline)))
-    texts += (*protection_texts(timeline.end), *_notes(design, timeline))
-    if timeline.planned_off:
-        texts.append(planned_off_text(len(timeline.planned_off)))
-    return [*texts, *partner_texts(design, timeline), *simplification_texts(design, timeline)]
+    return [*texts, *scenario_notes, sentences(total, _transfer(timeline)), *_notes(design, timeline)]
 
 
 def _involves_roles(design: Design, timeline: Timeline) -> bool:
@@ -120,12 +122,8 @@ def _involves_roles(design: Design, timeline: Timeline) -> bool:
 
 
 def _final_notes(design: Design, timeline: Timeline) -> Iterator[Message]:
-    """Name the VMs that should run and do not, those whose sessions were dropped, and any bug of the engine."""
+    """Name the VMs whose sessions were dropped, and any bug of the engine."""
     has_roles = _involves_roles(design, timeline)
-    as_planned = timeline.planned_off.union(timeline.shut_down)
-    stopped = (vm.id for vm in timeline.end.vms if vm.condition is not VmCondition.RUNNING)
-    if off := tuple(design.name_of(vm_id) for vm_id in stopped if vm_id not in as_planned):
-        yield _not_running(off, has_roles=has_roles)
     if timeline.dropped_sessions:
         yield _dropped(tuple(map(design.name_of, timeline.dropped_sessions)), has_roles=has_roles)
     for violation in timeline.violations:
@@ -134,12 +132,6 @@ def _final_notes(design: Design, timeline: Timeline) -> Iterator[Message]:
             promise=violation.promise,
             step=violation.step,
         )
-
-
-def _outcome(design: Design, timeline: Timeline) -> Message:
-    if paused := paused_outcome(timeline):
-        return msg("{design}: {ending}", design=design.label, ending=paused)
-    return msg("{design}: {outcome}.", design=design.label, outcome=RUN_OUTCOME[timeline.outcome])
 
 
 def _move_hints(design: Design, scenario: Scenario) -> Iterator[Message]:
@@ -154,7 +146,7 @@ def _move_hints(design: Design, scenario: Scenario) -> Iterator[Message]:
 
 def _notes(design: Design, timeline: Timeline) -> list[Message]:
     """The assumptions and caveats behind the figures of this run."""
-    running = ((vm.id, vm.node) for vm in timeline.end.vms if vm.condition is VmCondition.RUNNING)
+    running = ((vm.id, vm.node) for vm in timeline.end.vms if is_running(timeline.end, vm))
     serving = {pair.id: pair.source for pair in timeline.end.pairs if len(pair.arrays_writable) > 1}
     notes = [
         io_pause_text(design, timeline.arbitration_pause_us),
@@ -187,22 +179,6 @@ def _has_recovery_among_actions(timeline: Timeline) -> bool:
     return has_failure and has_restart and timeline.outcome is RunOutcome.COMPLETED
 
 
-def _not_running(names: tuple[str, ...], *, has_roles: bool) -> Message:
-    if has_roles:
-        return msg_n(
-            "{n} role is not running at the end: {names}.",
-            "{n} roles are not running at the end: {names}.",
-            len(names),
-            names=names,
-        )
-    return msg_n(
-        "{n} VM is not running at the end: {names}.",
-        "{n} VMs are not running at the end: {names}.",
-        len(names),
-        names=names,
-    )
-
-
 def _dropped(names: tuple[str, ...], *, has_roles: bool) -> Message:
     if has_roles:
         return msg_n(
@@ -217,24 +193,6 @@ def _dropped(names: tuple[str, ...], *, has_roles: bool) -> Message:
         len(names),
         names=names,
     )
-
-
-def _totals(timeline: Timeline, *, has_roles: bool) -> Message:
-    total = _time(timeline.total_us)
-    is_open = bool(timeline.left_down) or (timeline.is_lasting and not timeline.blackout_us)
-    if is_open and has_roles:
-        times = msg("The simulation ends after {total}; roles are still down.", total=total)
-    elif is_open:
-        times = msg("The simulation ends after {total}; VMs are still down.", total=total)
-    elif has_roles:
-        times = msg(
-            "Total time {total}; longest downtime {blackout}.", total=total, blackout=_time(timeline.blackout_us)
-        )
-    else:
-        times = msg(
-            "Total time {total}; longest VM downtime {blackout}.", total=total, blackout=_time(timeline.blackout_us)
-        )
-    return sentences(times, _transfer(timeline))
 
 
 def _transfer(timeline: Timeline) -> Message | None:

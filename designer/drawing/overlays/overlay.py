@@ -23,6 +23,7 @@ from designer.drawing.symbols.display_state import (
     standby_key,
 )
 from designer.engine.kernel.compile import down_of
+from designer.engine.kernel.guest_status import GuestStatus, guest_status
 from designer.engine.kernel.state import (
     MOVEMENTS,
     ClusterState,
@@ -40,17 +41,14 @@ from designer.resilience.cluster.votes import is_witness_unreachable
 from designer.storage.access import is_witness_down
 
 _GUESTS = {
-    VmCondition.RUNNING: VmStatus.RUNNING,
-    VmCondition.PAUSED: VmStatus.PAUSED,
-    VmCondition.PAUSED_CRITICAL: VmStatus.PAUSED,
-    VmCondition.STALLED: VmStatus.PAUSED,
-    VmCondition.STARTING: VmStatus.PENDING,
-    VmCondition.STOPPING: VmStatus.OFFLINE,
-    VmCondition.SAVING: VmStatus.PAUSED,
-    VmCondition.SAVED: VmStatus.OFFLINE,
-    VmCondition.OFF: VmStatus.OFFLINE,
-    VmCondition.FAILED: VmStatus.FAILED,
+    GuestStatus.RUNNING: VmStatus.RUNNING,
+    GuestStatus.UNREACHABLE: VmStatus.UNREACHABLE,
+    GuestStatus.PAUSED: VmStatus.PAUSED,
+    GuestStatus.STARTING: VmStatus.PENDING,
+    GuestStatus.DOWN: VmStatus.FAILED,
+    GuestStatus.SHUT_DOWN: VmStatus.OFFLINE,
 }
+_STOPPED_CLEANLY = frozenset({VmCondition.STOPPING, VmCondition.SAVED, VmCondition.OFF})
 _NODES = {
     NodeCondition.UP: Health.UP,
     NodeCondition.ISOLATED: Health.ISOLATED,
@@ -141,10 +139,9 @@ def off_as_planned_in(
 
 
 def vm_statuses(state: ClusterState) -> dict[str, VmStatus]:
-    """Return each VM's status. The VMs of a lost node are down at once, although the engine has a step for each."""
-    lost = {node.id for node in state.nodes if node.condition is NodeCondition.DOWN}
+    """Return each VM's status as the diagram shows it, where one that has stopped cleanly has not failed."""
     return {
-        vm.id: VmStatus.FAILED if vm.node in lost and vm.condition is VmCondition.RUNNING else _GUESTS[vm.condition]
+        vm.id: VmStatus.OFFLINE if vm.condition in _STOPPED_CLEANLY else _GUESTS[guest_status(state, vm)]
         for vm in state.vms
     }
 

@@ -73,7 +73,7 @@ def _with_standby_witness(shown: DisplayState, replica: ReplicaState) -> Display
 
 def _writing_vms(shown: DisplayState, state: ClusterState, replica: ReplicaState) -> set[str]:
     """Return the VMs that run, except those whose initial replication is interrupted."""
-    running = {vm_id for vm_id, vm in shown.vms.items() if vm.status is VmStatus.RUNNING}
+    running = {vm_id for vm_id, vm in shown.vms.items() if vm.status in {VmStatus.RUNNING, VmStatus.UNREACHABLE}}
     is_transferring = state.procedure_of(REPLICA) is not None
     return running if is_transferring else running.difference(replica.copying)
 

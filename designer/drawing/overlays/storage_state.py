@@ -8,7 +8,8 @@ from designer.drawing.diagram.storage_links import path_key
 from designer.drawing.symbols.display_state import Health, MemoryTransfer, PairLook
 from designer.drawing.symbols.volume_look import look_of
 from designer.engine.kernel.compile import down_of
-from designer.engine.kernel.state import Act, ClusterState, PairCondition, VmCondition
+from designer.engine.kernel.guest_status import is_powered_on
+from designer.engine.kernel.state import Act, ClusterState, PairCondition
 from designer.model.design import Design
 from designer.storage.arbitration import reaches_mediator
 from designer.storage.pool_quorum import complete_racks
@@ -52,7 +53,7 @@ def paused_volumes(state: ClusterState) -> frozenset[str]:
 
 def redirected_flows(state: ClusterState) -> Iterator[MemoryTransfer]:
     """Yield a flow from each node with running VMs in redirected access to the node that carries their I/O."""
-    routes = Counter((vm.node, vm.through) for vm in state.vms if vm.through and vm.condition is VmCondition.RUNNING)
+    routes = Counter((vm.node, vm.through) for vm in state.vms if vm.through and is_powered_on(state, vm))
     for (node, through), count in routes.items():
         words = msg_n("redirected I/O · {n} VM", "redirected I/O · {n} VMs", count)
         yield MemoryTransfer(f"{node}:{through}", node, through, words, is_io=True)

@@ -22,6 +22,7 @@ class VmStatus(StrEnum):
     PAUSED = "paused"
     OFFLINE = "offline"
     FAILED = "failed"
+    UNREACHABLE = "unreachable"
 
 
 class Health(StrEnum):
@@ -59,6 +60,7 @@ STATUS_ROLE: Mapping[VmStatus, Role] = MappingProxyType(
         VmStatus.PAUSED: Role.PENDING,
         VmStatus.OFFLINE: Role.OFFLINE,
         VmStatus.FAILED: Role.FAILED,
+        VmStatus.UNREACHABLE: Role.PENDING,
     }
 )
 STATUS_LETTER: Mapping[VmStatus, str] = MappingProxyType(
@@ -68,6 +70,7 @@ STATUS_LETTER: Mapping[VmStatus, str] = MappingProxyType(
         VmStatus.PAUSED: "II",
         VmStatus.OFFLINE: "O",
         VmStatus.FAILED: "F",
+        VmStatus.UNREACHABLE: "U",
     }
 )
 """The letter of each state, not translated; the legend explains it."""
@@ -86,6 +89,8 @@ def status_name(status: VmStatus) -> Message:
             return msg_in("state of a VM", "offline")
         case VmStatus.FAILED:
             return msg_in("state of a VM", "failed")
+        case VmStatus.UNREACHABLE:
+            return msg_in("state of a VM", "unreachable")
 
 
 @record

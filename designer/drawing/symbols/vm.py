@@ -106,7 +106,7 @@ def kind_icon(kind: WorkloadKind, left: Point, role: Role = Role.TEXT) -> tuple[
 
 
 def state_dot(lettering: Lettering, centre: Point, status: VmStatus) -> tuple[Mark, ...]:
-    """Draw a state's letter on a disc (running, pending, paused) or in a ring (offline, failed)."""
+    """Draw a state's letter on a disc (running, pending, paused) or in a ring (any other)."""
     if lettering.least:
         return (_state_sign(centre, _RADIUS, status),)
     role = STATUS_ROLE[status]

@@ -6,7 +6,7 @@ from designer.drawing.symbols.display_state import STATUS_ROLE, VmStatus
 
 
 def vm_mark(status: VmStatus, size: float) -> Mark:
-    """Draw a state in a square at the origin: a square, triangle, pause sign, hollow square or cross."""
+    """Draw a state in a square at the origin: a square, triangle, pause sign, hollow square, cross or diamond."""
     box, role = Rect(0, 0, size, size), STATUS_ROLE[status]
     match status:
         case VmStatus.RUNNING:
@@ -15,6 +15,11 @@ def vm_mark(status: VmStatus, size: float) -> Mark:
             return area(polyline((Point(size / 2, 0), Point(size, size), Point(0, size)), closed=True), role)
         case VmStatus.PAUSED:
             return area(joined(rectangle(Rect(size * left, 0, size * 0.3, size)) for left in (0.1, 0.6)), role)
+        case VmStatus.UNREACHABLE:
+            half = size / 2
+            return area(
+                polyline((Point(half, 0), Point(size, half), Point(half, size), Point(0, half)), closed=True), role
+            )
         case VmStatus.OFFLINE:
             return line(rounded_rectangle(box.grown(-size / 14), size / 5), role, size / 7)
         case VmStatus.FAILED:

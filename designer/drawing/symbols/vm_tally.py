@@ -18,6 +18,7 @@ _COUNTED = (
     (VmStatus.RUNNING, msg_in("count of VMs", "running")),
     (VmStatus.PENDING, msg_in("count of VMs", "starting")),
     (VmStatus.PAUSED, msg_in("count of VMs", "paused")),
+    (VmStatus.UNREACHABLE, msg_in("count of VMs", "unreachable")),
     (VmStatus.FAILED, msg_in("count of VMs", "down")),
     (VmStatus.OFFLINE, msg_in("count of VMs", "off as planned")),
 )

@@ -367,7 +367,9 @@ class EventContext:
         if procedure.subject in self.plan.group_index:
             stages = apply_timeouts(self.plan.chain(procedure.subject), stages)
         action = self.action if procedure.action is None else procedure.action
-        numbered = evolve(procedure, serial=serial, since_us=self.now_us, cause=self.cause, stages=stages, action=action)
+        numbered = evolve(
+            procedure, serial=serial, since_us=self.now_us, cause=self.cause, stages=stages, action=action
+        )
         self._count_shared_writes(swapped_by(numbered))
         self._exchange(serial, numbered, next_serial=serial + 1)
         self.call(Advance(serial), PRIORITY_OF[procedure.kind])

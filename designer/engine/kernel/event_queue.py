@@ -46,7 +46,9 @@ class EventQueue:
     def __len__(self) -> int:
         return len(self._heap)
 
-    def enter(self, time_us: int, priority: Priority, event: Event, cause: int | None = None, *, action: int | None = None) -> int:
+    def enter(
+        self, time_us: int, priority: Priority, event: Event, cause: int | None = None, *, action: int | None = None
+    ) -> int:
         """Add an event and return its sequence number."""
         self._last_sequence = sequence = self._last_sequence + 1
         heappush(self._heap, QueuedEvent(time_us, priority, sequence, event, cause, action))

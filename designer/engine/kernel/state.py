@@ -29,7 +29,7 @@ def silent(default: _Value) -> _Value:
 
 
 def action_field() -> int | None:
-    """Declare a field that holds the index of a scenario's action. It only reports: equality and fingerprints omit it."""
+    """Declare a field for the index of a scenario's action. It only reports, so equality and fingerprints omit it."""
     return field(default=None, compare=False, repr=False)
 
 

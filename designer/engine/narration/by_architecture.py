@@ -1,14 +1,10 @@
 """The step explanations that depend on whether a cluster spans sites."""
 
-from collections.abc import Iterator
-
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import msg
 from designer.base.units import US_PER_S, seconds_text
 from designer.engine.kernel.event_context import Narration
-from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.narration.quorum import explain_intervention_on_site, explain_manual_intervention
-from designer.engine.narration.replica import backlog_text, replica_warnings
 from designer.engine.narration.waiting import explain_unreachable_disk
 from designer.model.architecture import Architecture
 from designer.model.design import Design
@@ -75,31 +71,3 @@ _NARRATORS = {Architecture.ONE_SITE: ClusterNarrator(), Architecture.STRETCHED: 
 def narrator_for(cluster: Design) -> ClusterNarrator:
     """Return the narrator of one cluster. Each of two clusters runs as a design with one site."""
     return _NARRATORS[cluster.architecture]
-
-
-def missing_replicas(state: ClusterState) -> Iterator[Message]:
-    """Say which VMs of two clusters have no current replica."""
-    if (replica := state.replica) is None:
-        return
-    if replica.unreversed:
-        yield msg_n(
-            "{n} VM has no replica until replication is reversed.",
-            "{n} VMs have no replica until replication is reversed.",
-            len(replica.unreversed),
-        )
-    outdated = {*replica.behind, *replica.resync_due, *replica.copying}.difference(replica.unreversed)
-    if due := outdated.intersection(replica.resync_due):
-        yield msg_n(
-            "{n} VM has no current replica until it is resynchronized in the off-peak window.",
-            "{n} VMs have no current replica until they are resynchronized in the off-peak window.",
-            len(due),
-        )
-    if others := outdated - due:
-        yield msg_n("{n} VM has no current replica.", "{n} VMs have no current replica.", len(others))
-    if replica.behind and (backlog_mb := replica.backlog_mb[1]):
-        yield msg("The backlog is {size}.", size=backlog_text(backlog_mb / 1000))
-
-
-def simulation_warnings(state: ClusterState) -> tuple[Message, ...]:
-    """Say where Windows would have acted otherwise than the run up to this state."""
-    return replica_warnings(state.replica)

@@ -12,7 +12,7 @@ from designer.base.texts import Message, capitalised, msg, msg_n, with_semicolon
 from designer.base.units import US_PER_MIN, US_PER_MS, duration_text
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
-from designer.help.role_texts import counted
+from designer.engine.narration.names import vms_text
 from designer.model.design import Design
 from designer.model.scenario import RECOVERIES, Action, ActionKind
 from designer.model.workload import VirtualMachine
@@ -67,7 +67,7 @@ def brief_text(design: Design, line: ScenarioLine) -> Message | None:
     if fact is not None or result.action.kind is ActionKind.WAIT:
         return fact
     if result.shut_down:
-        return msg("Off as planned: {what}", what=_vms(design, result.shut_down))
+        return msg("Off as planned: {what}", what=vms_text(design, result.shut_down))
     if had_nothing_to_move(result):
         return msg("Nothing to move")
     if result.busy_us >= US_PER_MIN:
@@ -89,10 +89,10 @@ def is_only_pause(design: Design, result: ActionResult) -> bool:
 def planned_off_fact(design: Design, result: ActionResult) -> Message | None:
     """Tell of the VMs that are or were off as their tier plans. Their time is no part of the outage."""
     if result.back_from_planned_off:
-        vms, time = _vms(design, result.back_from_planned_off), duration_text(result.planned_off_us)
+        vms, time = vms_text(design, result.back_from_planned_off), duration_text(result.planned_off_us)
         return msg("{vms} back after {time} off as planned", vms=vms, time=time)
     if result.planned_off:
-        return msg("{vms} off as planned", vms=_vms(design, result.planned_off))
+        return msg("{vms} off as planned", vms=vms_text(design, result.planned_off))
     return None
 
 
@@ -105,14 +105,14 @@ def other_vms_pause(result: ActionResult) -> Message | None:
 
 def _interruption(design: Design, result: ActionResult) -> Message | None:
     if result.left_down:
-        return msg("Down: {what}", what=_vms(design, result.left_down))
+        return msg("Down: {what}", what=vms_text(design, result.left_down))
     if result.stayed:
         staying = _counted(design, result.stayed)
         if not result.moved:
             return msg("Not moved: {what}", what=staying)
         return msg("Moved {moved}; {what} could not move", moved=_counted(design, result.moved), what=staying)
     if result.protected_restarts:
-        what, time = _vms(design, result.protected_restarts), duration_text(result.protected_outage_us)
+        what, time = vms_text(design, result.protected_restarts), duration_text(result.protected_outage_us)
         if result.action.kind in RECOVERIES:  # the outage began earlier
             return msg("{what} back after an outage of up to {time}", what=what, time=time)
         outage = msg("Outage of {what}: up to {time}", what=what, time=time)
@@ -142,7 +142,7 @@ def stop_fact(design: Design, result: ActionResult) -> Message:
 def _counted(design: Design, ids: Sequence[str]) -> Message | str:
     """Count the VMs, or else the volumes."""
     if vm_ids := [key for key in ids if isinstance(design.find(key), VirtualMachine)]:
-        return _vms(design, vm_ids)
+        return vms_text(design, vm_ids)
     return msg_n("{n} volume", "{n} volumes", len(ids))
 
 
@@ -150,12 +150,6 @@ def _pause(design: Design, result: ActionResult) -> Message | None:
     if result.io_pause_us > result.protected_outage_us:
         return msg("I/O pauses for {time}", time=duration_text(result.io_pause_us))
     return capitalised(stop_fact(design, result)) if result.protected_outage_us else None
-
-
-def _vms(design: Design, vm_ids: Sequence[str]) -> Message | str:
-    if len(vm_ids) == 1:
-        return design.name_of(vm_ids[0])
-    return counted(len(vm_ids), roles=not all(design.vm(vm_id).is_vm for vm_id in vm_ids))
 
 
 def _places_by_line(design: Design, actions: Sequence[Action]) -> Iterator[range]:

@@ -174,9 +174,9 @@ class _OpenActions:
 
 
 def results_of(
-    spans: Sequence[ActionSpan], done: int, start: ClusterState, steps: Sequence[Step], planned: PlannedOutages
+    spans: Sequence[ActionSpan], start: ClusterState, steps: Sequence[Step], planned: PlannedOutages, *, done: int
 ) -> list[ActionResult]:
-    """Return the results of a run's closed spans, without the first ``done``. The other arguments cover the whole run."""
+    """Return the results of a run's closed spans, without those of the first ``done``."""
     if done == len(spans):
         return []
     results: dict[int, ActionResult] = {}

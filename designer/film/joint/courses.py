@@ -12,17 +12,17 @@ from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind, effect_of, single_effects
 from designer.assessment.failure_answers import failure_answer, kept_data_note
 from designer.assessment.outcome_words import Judgement, joined
-from designer.assessment.run_kind import is_single_move, needs_headline, recovery_step, told_outcome
 from designer.base.errors import DesignerError, UnknownElement
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.base.units import microseconds
-from designer.comparison.joint_run import JointRun, refusal_text
+from designer.comparison.joint_run import refusal_text
 from designer.engine.kernel.timeline import Timeline
-from designer.engine.narration.results import headline
 from designer.engine.run import PlayedScenario, run
 from designer.engine.scripted_failover import with_failover
 from designer.engine.sequence.older_form import single_failure
+from designer.engine.status.ending import ending_of
+from designer.engine.status.run_kind import is_single_move, recovery_step, told_outcome
 from designer.film.joint.counterparts import counterpart, scenario_counterpart
 from designer.film.joint.events import JointEvent, failure_name
 from designer.film.joint.run_counts import counts_of_run
@@ -225,14 +225,14 @@ def _run_with_administrator(design: Design, scenario: Scenario) -> tuple[Scenari
 
 def _played(design: Design, scenario: Scenario) -> VariantCourse:
     scenario, timeline = _run_with_administrator(design, scenario)
-    counts = counts_of_run(design, timeline)
+    counts, ending = counts_of_run(design, timeline), ending_of(design, timeline)
     done = (result for result in timeline.actions if result.refusal is None)
     acts = {result.start_us: _BY_HAND[step] for result in done if (step := recovery_step(result.action))}
     tone = Judgement.GOOD if told_outcome(timeline).is_favourable and not acts else Judgement.DOUBTFUL
     return VariantCourse(
         design,
-        JointRun(design, timeline).ending,
-        note=headline(design, timeline)[1] if needs_headline(timeline) else None,
+        ending.title,
+        note=ending.detail,
         tone=Judgement.BAD if timeline.left_down else tone,
         counts=counts,
         acts=tuple(sorted(acts.items())),

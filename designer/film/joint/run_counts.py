@@ -7,8 +7,9 @@ from designer.drawing.by_architecture import architecture_look
 from designer.drawing.overlays.storage_state import pair_look
 from designer.drawing.symbols.volume_look import look_of
 from designer.engine.kernel.compile import down_of
+from designer.engine.kernel.guest_status import GuestStatus, own_status
 from designer.engine.kernel.outages import OutageKind, OutageStart
-from designer.engine.kernel.state import ClusterState, VmCondition, VmState
+from designer.engine.kernel.state import ClusterState, VmState
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.kernel.tracking.differences import GroupIndex
 from designer.film.joint.census import Census
@@ -18,7 +19,6 @@ from designer.topology.down import Down
 
 _DRAWN = ("nodes", "arrays", "sites", "links", "switches", "drives", "paths", "fabrics", "witness", "mediator")
 """The failures that a card shows."""
-_NOT_UP = frozenset({VmCondition.OFF, VmCondition.FAILED, VmCondition.SAVED, VmCondition.STARTING})
 _STARTING, _SHUT_DOWN, _DOWN = "(starting)", "(shut down)", "(down)"
 """Where a VM is counted that runs on no node. No id has brackets."""
 
@@ -93,10 +93,7 @@ def _unwritten_sites(design: Design, state: ClusterState) -> frozenset[str]:
 
 def _place(ignored_pauses: set[OutageStart], vm: VmState) -> str:
     """Return the node on which the VM serves its users, or else why it does not."""
-    if vm.down_since_us is None and vm.condition not in _NOT_UP:
+    status = own_status(vm)
+    if status is GuestStatus.RUNNING or (vm.id, vm.down_since_us) in ignored_pauses:
         return vm.node
-    if (vm.id, vm.down_since_us) in ignored_pauses:
-        return vm.node
-    if vm.condition is VmCondition.STARTING:
-        return _STARTING
-    return _SHUT_DOWN if vm.is_shut_down else _DOWN
+    return {GuestStatus.STARTING: _STARTING, GuestStatus.SHUT_DOWN: _SHUT_DOWN}.get(status, _DOWN)

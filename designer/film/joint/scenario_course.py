@@ -7,8 +7,8 @@ from designer.assessment.outcome_words import Judgement
 from designer.base.texts import Message, msg, sentences
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.lines import Harm, ScenarioLine, lines_of
-from designer.engine.narration.results import headline
 from designer.engine.run import PlayedScenario
+from designer.engine.status.ending import ending_of
 from designer.film.joint.counterparts import skipped_text
 from designer.film.joint.run_counts import counts_of_run
 from designer.film.joint.variant_course import VariantCourse
@@ -23,7 +23,7 @@ def scenario_course(design: Design, played: PlayedScenario, skipped: Sequence[Me
     if counts[-1].time_us < timeline.total_us:
         counts = (*counts, replace(counts[-1], time_us=timeline.total_us))
     lines = lines_of(design, timeline)
-    title, detail = headline(design, timeline)
+    title, detail = ending_of(design, timeline)
     return VariantCourse(
         design,
         title,

@@ -2,12 +2,13 @@
 
 from designer.base.texts import Message, msg, msg_in
 from designer.base.units import duration_text, memory_text
+from designer.engine.status.ending import ending_of
 from designer.model.array import Array
 from designer.model.era import facts
 from designer.model.node import Node
 from designer.report.content import Block, Cell, Column, Facts, Paragraph, Row, Section, Table, Text
 from designer.report.evidence import AnalysedDesign
-from designer.report.terms import EDITION, RUN_OUTCOME, interruption_text
+from designer.report.terms import EDITION, interruption_text
 
 _BLANK = "\u00a0"
 _ROOM_TO_SIGN = "\u00a0\n\u00a0"
@@ -40,7 +41,7 @@ def validation_section(studied: AnalysedDesign) -> Section:
     if run is not None:
         facts_shown: tuple[tuple[Text, Cell | Text], ...] = (
             (msg_in("record", "Run"), msg("live migration to the other site")),
-            (msg("Result"), RUN_OUTCOME[run.outcome]),
+            (msg("Result"), ending_of(studied.design, run).title),
             (msg("Steps"), str(len(run.steps))),
             (msg("Total time"), duration_text(run.total_us)),
             (msg("Interruption"), interruption_text(run)),

@@ -13,6 +13,7 @@ from designer.drawing.charts.phase_bars import phase_bars
 from designer.drawing.diagram.compose import PictureOptions
 from designer.drawing.graphics.lettering import Lettering
 from designer.engine.kernel.state import Phase
+from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome, Step, Timeline
 from designer.film.film import Film
 from designer.model.design import Design
@@ -291,7 +292,12 @@ def _frame(film: Film, number: int, span: PhaseSpan) -> StoryFrame:
     indices = range(span.steps[0].n - 1, span.steps[-1].n)
     step = min(max(film.timeline.index_at(span.shown_us), indices[0]), indices[-1])
     cue = replace(film.step_cue(step), time_us=span.shown_us)
-    beats = (film.beats[beat] for beat in dict.fromkeys(film.step_cue(index).beat for index in indices))
+    if span.phase is Phase.RESUME:  # its caption says that the VM runs again
+        step = indices[-1]
+        cue = film.step_cue(step)
+    # The step that resumes the VM ends the caption of the phase before.
+    told = (index for index in indices if film.timeline.steps[index].kind is not StepKind.VM_RESUMED)
+    beats = (film.beats[beat] for beat in dict.fromkeys(film.step_cue(index).beat for index in told))
     return StoryFrame(
         number=number,
         scene=film.frame(cue, reduced_motion=True),

@@ -306,7 +306,8 @@ def may_survive_even_split(design: Design, quorum: Quorum) -> bool:
     if not has_preferred_site(design) or not has_dynamic_witness(design):
         return False
     node_votes = quorum.total - quorum.votes.witness
-    halves = [side for side in quorum.standings if 2 * side.own == node_votes]
+    members = set(quorum.votes.members)
+    halves = [side for side in quorum.standings if 2 * side.own == node_votes and not members.isdisjoint(side.nodes)]
     # To the preferred site, the loss of the other one looks the same as a split.
     preferred_votes = quorum.votes.of(node.id for node in design.nodes if node.site == preferred_site(design))
     at_preferred = [side for side in halves if not _outside(design, side.nodes, preferred_site(design))]

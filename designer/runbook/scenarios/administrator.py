@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg
-from designer.engine.kernel.state import VmCondition
+from designer.engine.kernel.guest_status import is_powered_on
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.simulation import Simulation
 from designer.model.design import Design
@@ -90,7 +90,8 @@ class Administrator:
 
     def _switch_off(self, element_id: str) -> None:
         design, node_ids = self._design, node_ids_of(self._design, element_id)
-        running = [vm for vm in self._simulation.state.vms if vm.condition is VmCondition.RUNNING]
+        state = self._simulation.state
+        running = [vm for vm in state.vms if is_powered_on(state, vm)]
         staying = [vm.id for vm in running if vm.node in node_ids]
         if staying:
             self.notes.append(notes.cannot_leave(design, staying, element_id, self._simulation.results))

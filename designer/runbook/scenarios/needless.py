@@ -2,7 +2,8 @@
 
 from collections.abc import Callable
 
-from designer.engine.kernel.state import ClusterState, VmCondition
+from designer.engine.kernel.guest_status import is_powered_on
+from designer.engine.kernel.state import ClusterState
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
 from designer.resilience.cluster.fault_syntax import LossKind, format_target, parse_target
@@ -81,11 +82,11 @@ def _is_reversed(_design: Design, state: ClusterState, _action: Action) -> bool:
 
 
 def _is_off(_: Design, state: ClusterState, action: Action) -> bool:
-    return state.vm(action.target).condition is not VmCondition.RUNNING
+    return not is_powered_on(state, state.vm(action.target))
 
 
 def _is_running(_: Design, state: ClusterState, action: Action) -> bool:
-    return state.vm(action.target).condition is VmCondition.RUNNING
+    return is_powered_on(state, state.vm(action.target))
 
 
 _IS_DONE: dict[ActionKind, Callable[[Design, ClusterState, Action], bool]] = {

@@ -10,7 +10,8 @@ from dataclasses import replace
 from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import Message
-from designer.engine.kernel.state import ClusterState, VmCondition, Waiting
+from designer.engine.kernel.guest_status import is_powered_on
+from designer.engine.kernel.state import ClusterState, Waiting
 from designer.engine.narration.movement import explain_refusal
 from designer.engine.simulation import Simulation
 from designer.model.array import LunPair, PairState
@@ -168,7 +169,7 @@ def home_node(design: Design, group: ResourceGroup) -> str:
 def vms_away(design: Design, state: ClusterState) -> list[str]:
     """Return the clustered VMs that run elsewhere than on their own node."""
     homes = {group.vm: home_node(design, group) for group in design.groups}
-    return [vm.id for vm in state.vms if vm.condition is VmCondition.RUNNING and vm.node != homes.get(vm.id, vm.node)]
+    return [vm.id for vm in state.vms if is_powered_on(state, vm) and vm.node != homes.get(vm.id, vm.node)]
 
 
 def _stale_pair(design: Design, lun: LunPair, state: PairState, writable: str) -> StalePair:

@@ -1,10 +1,10 @@
 """A run says where Windows would have acted otherwise, and only if it reaches that situation."""
 
 import pytest
+from designer.film.end_captions import closing_caption
 
 from designer.engine.narration.results import headline
-from designer.engine.narration.simplifications import simplification_texts
-from designer.film.end_captions import closing_caption
+from designer.engine.status.simplifications import simplification_texts
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.scenario import Movement, MovementKind

@@ -7,13 +7,13 @@ from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import column, grows, row
 from designer.app.modes.simulate.scenarios.forking import Branches, ForkedRun, instant_text
 from designer.app.modes.simulate.scenarios.standard_scenarios import scenario_title
-from designer.app.modes.simulate.views.run_facts import outcome_role, outcome_text
+from designer.app.modes.simulate.views.run_facts import outcome_role
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, named, plain_label
-from designer.assessment.run_kind import told_outcome
 from designer.base.texts import Message, msg
 from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Face, Role
+from designer.engine.status.run_kind import told_outcome
 
 _INDEX_ROLE = int(Qt.ItemDataRole.UserRole)
 _ICONS = {Role.ONLINE: "circle-check", Role.PENDING: "info-circle", Role.FAILED: "alert-triangle"}
@@ -65,7 +65,7 @@ class BranchesPanel(QWidget):
         timeline = branch.facts.timeline
         how = msg(
             "{outcome} {length} in total",
-            outcome=outcome_text(branch.facts.design, timeline),
+            outcome=msg("{title}.", title=branch.facts.ending.title),
             length=duration_text(timeline.total_us),
         )
         return f"{self._context.text(_branch_title(branch))}\n{self._context.text(how)}"

@@ -8,10 +8,8 @@ from designer.base.lazy import cached_property
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.lines import lines_of
 from designer.film.beat import BeatKind, Cue
-from designer.film.chapters import told_phases
 from designer.film.film import Film
-from designer.film.script import is_told_by_action
-from designer.film.topics import spans_between_rests
+from designer.film.script import is_told_by_action, script_of
 from designer.model.design import Design
 
 
@@ -19,8 +17,8 @@ def track_of(design: Design, timeline: Timeline) -> Track:
     """Return the track of a run: by its lines if it has several, and else by its phases."""
     lines = lines_of(design, timeline) if is_told_by_action(timeline) else ()
     if len(lines) < 2:
-        action_starts = tuple(span.start for span in spans_between_rests(timeline))
-        return Track(timeline.times_us, told_phases(timeline), timeline.total_us, action_starts)
+        action_starts = tuple(result.steps.start for result in timeline.actions)
+        return Track(timeline.times_us, script_of(design, timeline).phases, timeline.total_us, action_starts)
     starts = tuple(line.result.steps.start for line in lines)
     numbers: list[str] = []
     for number, stop in enumerate((*starts[1:], len(timeline.steps))):
@@ -82,9 +80,9 @@ class FilmPace(Pace):
         if cursor.screen_s is not None:
             return self.film.cue_at(cursor.screen_s)
         cue = replace(self.film.step_cue(cursor.step), time_us=cursor.time_us)
-        if self.film.beats[cue.beat].is_pause and cursor == self.track.start_of(cursor.step):
-            return replace(cue, beat=cue.beat - 1)  # no time has passed yet
-        return cue
+        pause = self.film.script.pause_after(cursor.step)
+        has_time_passed = cursor != self.track.start_of(cursor.step)
+        return replace(cue, beat=pause) if pause is not None and has_time_passed else cue
 
     def _on_screen(self, screen_s: float) -> Cursor:
         cue = self.film.cue_at(screen_s)

@@ -25,7 +25,7 @@ from designer.app.modes.simulate.scenarios.standard_scenarios import (
     scenario_title,
 )
 from designer.app.modes.simulate.simulation_job import Runner, RunNews, RunOrder, play_in_worker
-from designer.app.modes.simulate.views.run_facts import RunFacts, outcome_text
+from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice
@@ -425,7 +425,7 @@ class SimulatePage(QWidget):
     def _show_run(self, run: ForkedRun, request: RunRequest, *, continues: bool = False) -> None:
         facts, focused = run.facts, self.window().focusWidget()
         if facts.timeline.actions and not facts.timeline.steps:
-            self._show_message(outcome_text(facts.design, facts.timeline), msg("The run has no steps."))
+            self._show_message(facts.ending.text, msg("The run has no steps."))
             return
         self._facts, self._is_computing = facts, False
         self._name_scenario(request)

@@ -13,7 +13,7 @@ from designer.engine.narration.lines import (
     planned_off_fact,
     stop_fact,
 )
-from designer.engine.narration.results import headline
+from designer.engine.status.ending import ending_of
 from designer.help.role_texts import counted
 from designer.model.design import Design
 from designer.model.scenario import ActionKind
@@ -40,7 +40,7 @@ _MEANINGS = {
 
 def scenario_result(told: ToldScenario) -> Message:
     """Tell the final state, and the worst on the way."""
-    final_state, detail = headline(told.design, told.timeline)
+    final_state, detail = ending_of(told.design, told.timeline)
     return sentences(msg("{state} when the scenario ends.", state=final_state), detail)
 
 

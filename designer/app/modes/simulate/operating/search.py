@@ -9,7 +9,8 @@ from designer.app.modes.simulate.operating.choices import Choice, StateChoices
 from designer.app.modes.simulate.operating.wording import FAIL, verb_of
 from designer.app.services.context import AppContext
 from designer.base.lazy import cached_property
-from designer.engine.kernel.state import CLUSTER, VmCondition
+from designer.engine.kernel.guest_status import is_powered_on
+from designer.engine.kernel.state import CLUSTER
 from designer.engine.sequence.rules import USUAL_WAIT_MS
 from designer.model.scenario import LONGEST_MS, Action, ActionKind
 
@@ -41,7 +42,7 @@ class ActionSearch:
         design = choices.design
         self._vm_names = {vm.id: _folded(vm.name) for vm in design.vms}
         self._volume_names = {lun.id: _folded(lun.name) for lun in design.luns}
-        self._stopped = {vm.id for vm in choices.state.vms if vm.condition is not VmCondition.RUNNING}
+        self._stopped = {vm.id for vm in choices.state.vms if not is_powered_on(choices.state, vm)}
         self.is_partial = max(len(design.vms), len(design.luns)) > _MOST_SEARCHED
         """Whether a VM or a volume may be found only by its name."""
 

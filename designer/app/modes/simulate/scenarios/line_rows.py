@@ -48,6 +48,8 @@ def played_row(design: Design, line: ScenarioLine, action: Action) -> LineRow:
     icon, role = _MARKS[line.harm]
     if action.kind is ActionKind.WAIT and line.harm is Harm.NONE:
         icon, role = "clock", Role.DIM
+    elif action.kind is ActionKind.FAIL and line.harm is Harm.NONE:
+        icon, role = "alert-triangle", Role.PENDING  # no VM was hurt, but a part is broken
     return LineRow(
         line.places, action, line.title, icon, role, brief_text(design, line), result_text(design, line.result)
     )

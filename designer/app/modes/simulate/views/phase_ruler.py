@@ -33,7 +33,7 @@ from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Face, Role
 from designer.engine.kernel.state import Phase
 from designer.film.act_heading import act_role
-from designer.film.chapters import FilmChapter
+from designer.film.captions.topics import FilmPhase
 
 _HEAD = 8
 _BAND = 24
@@ -46,7 +46,7 @@ _SHORTEST_NAME = 6
 _MAX_NAMES_SHARE = 0.9
 _UNPLAYED_TINT = 0.32
 _MOST_BANDS_OF_ONE_MOVE = 12
-_NOT_OF_A_MOVE = frozenset({*FilmChapter, Phase.RESYNC})
+_NOT_OF_A_MOVE = frozenset({*FilmPhase, Phase.RESYNC})
 
 
 @record

@@ -5,18 +5,16 @@ from PySide6.QtWidgets import QWidget
 from designer.analysis.caveats import Result, caveats
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import column
-from designer.app.modes.simulate.views.run_facts import KIB_PER_MIB, RunFacts, outcome_text, vm_role, vm_text
+from designer.app.modes.simulate.views.run_facts import KIB_PER_MIB, RunFacts, vm_role, vm_text
 from designer.app.modes.simulate.views.storage_facts import pair_role
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
 from designer.app.widgets.fact_table import FactCell, FactRow, FactTable
-from designer.base.texts import Decimal, Message, msg, msg_n
+from designer.base.texts import Decimal, Message, msg
 from designer.base.units import US_PER_S, duration_text, percent_text
 from designer.drawing.graphics.ink import Face, Role
+from designer.engine.kernel.guest_status import is_running
 from designer.engine.kernel.state import PairWrites, VmState
-from designer.film.replica_captions import protection_texts
-from designer.help.role_texts import has_only_vms
-from designer.resilience.failover.planned_off import planned_off_text
 from designer.resilience.network.migration_options import saving_percent
 
 _NONE = "–"
@@ -28,56 +26,16 @@ def lost_mib(account: PairWrites) -> float:
 
 
 def ending_texts(facts: RunFacts) -> tuple[Message, ...]:
-    """Return the parts of the summary: outcome, data loss, VMs down, dropped sessions and duration."""
+    """Return the parts of the summary: the run's ending, its length, and what its figures assume."""
     timeline = facts.timeline
-    texts = [outcome_text(facts.design, timeline)]
-    texts += _losses(facts)
-    texts.append(msg("{length} in total", length=duration_text(timeline.total_us)))
+    texts = [facts.ending.text, msg("{length} in total", length=duration_text(timeline.total_us))]
     if timeline.rounds and (saving := saving_percent(facts.design)):
         texts.append(msg("memory copy assumed {saving} shorter than over TCP/IP", saving=percent_text(saving)))
     if timeline.has_resync:
         texts += (caveat.text for caveat in caveats(facts.design, Result.RESYNC))
-    texts.append(
-        msg("no split brain or other safety violation")
-        if not timeline.violations
-        else msg("safety violation: please report this as a bug")
-    )
+    if timeline.violations:
+        texts.append(msg("safety violation: please report this as a bug"))
     return tuple(texts)
-
-
-def _losses(facts: RunFacts) -> list[Message]:
-    timeline = facts.timeline
-    lost = sum(lost_mib(account) for account in timeline.end.writes)
-    longest = max((account.lost_us for account in timeline.end.writes), default=0)
-    texts, only_vms = [*protection_texts(timeline.end)], has_only_vms(facts.design)
-    if all(lost_us == 0 for lost_us in facts.lost_us.values()):
-        texts.insert(0, _lost_text(lost, longest))
-    if timeline.planned_off and timeline.left_down:
-        texts.append(planned_off_text(len(timeline.planned_off)))
-    if (down := len(timeline.left_down)) > 0:
-        texts.append(
-            msg_n("{n} VM is down", "{n} VMs are down", down)
-            if only_vms
-            else msg_n("{n} role is down", "{n} roles are down", down)
-        )
-    if (dropped := len(timeline.dropped_sessions)) > 0:
-        texts.append(
-            msg_n("sessions of {n} VM dropped", "sessions of {n} VMs dropped", dropped)
-            if only_vms
-            else msg_n("sessions of {n} role dropped", "sessions of {n} roles dropped", dropped)
-        )
-    return texts
-
-
-def _lost_text(lost: float, written_us: int) -> Message:
-    if not lost:
-        return msg("no acknowledged write lost")
-    amount = msg("{value}\u00a0MiB", value=Decimal(lost, 1))
-    return msg(
-        "{amount} of acknowledged writes lost (RPO achieved: {time})",
-        amount=amount,
-        time=duration_text(written_us),
-    )
 
 
 class EndingLine(ElidedLabel):
@@ -128,8 +86,8 @@ class EndingTable(QWidget):
         self.table.set_widths((120, 130, 150, 110, 110, 110, 110), stretch=2)
 
     def _vm_row(self, facts: RunFacts, vm: VmState, *, is_dropped: bool) -> FactRow:
-        text = self._context.text
-        is_down = vm.down_since_us is not None
+        text, end = self._context.text, facts.timeline.end
+        is_down = vm.id in facts.ran_at_start and not is_running(end, vm)
         outage = vm.outage_us
         if vm.down_since_us is not None:
             outage = max(outage, facts.timeline.total_us - vm.down_since_us)
@@ -145,7 +103,7 @@ class EndingTable(QWidget):
             (
                 FactCell(facts.name_of(vm.id), bold=True),
                 FactCell(facts.name_of(vm.node)),
-                FactCell(text(vm_text(vm)), vm_role(vm), bold=True),
+                FactCell(text(vm_text(end, vm)), vm_role(end, vm), bold=True),
                 FactCell(text(length), Role.FAILED if is_down and not vm.is_shut_down else Role.TEXT, right=True),
                 FactCell(text(sessions), Role.PENDING if is_dropped else Role.DIM),
                 FactCell(_NONE, Role.DIM, right=True),

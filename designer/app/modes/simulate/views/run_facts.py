@@ -12,14 +12,13 @@ from designer.app.modes.simulate.film_playback import track_of
 from designer.app.modes.simulate.playback import Track
 from designer.app.modes.simulate.views.number_strip import StripMetric
 from designer.app.modes.simulate.views.storage_facts import SWITCHED_OFF, ObjectState, StorageFacts, health_words
-from designer.assessment.run_kind import needs_headline, told_outcome
-from designer.assessment.run_pause import paused_outcome
 from designer.base.lazy import cached_property
 from designer.base.record import evolve
 from designer.base.texts import Decimal, Message, msg, msg_in, msg_n, sentences
 from designer.base.units import US_PER_S, duration_text
 from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.compile import Plan, down_of
+from designer.engine.kernel.guest_status import GuestStatus, guest_status, is_running
 from designer.engine.kernel.state import (
     CLUSTER,
     REPLICA,
@@ -27,7 +26,6 @@ from designer.engine.kernel.state import (
     ClusterState,
     NodeCondition,
     PartHealth,
-    Phase,
     Procedure,
     ProcedureKind,
     QuorumState,
@@ -35,13 +33,12 @@ from designer.engine.kernel.state import (
     VmState,
 )
 from designer.engine.kernel.timeline import Moment, RunOutcome, Step, Timeline
-from designer.engine.narration.results import headline
+from designer.engine.status.ending import Ending, ending_of
 from designer.film.clocks import downtime_so_far_us
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
 from designer.model.policy import MigrationTransport
 from designer.replica.clusters import each_cluster, is_single_host
-from designer.resilience.failover.planned_off import planned_off_text
 from designer.resilience.network.migration_options import saving_note, transport_of
 from designer.storage.access import is_witness_host_down
 
@@ -68,7 +65,11 @@ class RunFacts:
     @cached_property
     def ran_at_start(self) -> frozenset[str]:
         """The VMs that were running at the start."""
-        return frozenset(vm.id for vm in self.timeline.start.vms if vm.condition is VmCondition.RUNNING)
+        return frozenset(vm.id for vm in self.timeline.start.vms if is_running(self.timeline.start, vm))
+
+    @cached_property
+    def ending(self) -> Ending:
+        return ending_of(self.design, self.timeline)
 
     @cached_property
     def lost_us(self) -> dict[str, int | None]:
@@ -145,7 +146,7 @@ class RunFacts:
     def _blackout(self, moment: Moment) -> StripMetric:
         vms = [vm for vm in moment.state.vms if vm.id not in self.timeline.planned_off and not vm.is_shut_down]
         longest = downtime_so_far_us(self.timeline, moment.state, moment.time_us)
-        is_down = any(vm.down_since_us is not None for vm in vms)
+        is_down = any(vm.id in self.ran_at_start and not is_running(moment.state, vm) for vm in vms)
         if is_down and moment.time_us >= self.timeline.total_us:
             origin = msg("VMs are still down at the end of the run; recovery needs manual intervention or a repair.")
             shown = msg("over {length}", length=duration_text(longest))
@@ -205,7 +206,7 @@ class RunFacts:
                 text, role = msg_in("node", "being shut down"), Role.PENDING
             elif node.paused and node.condition is NodeCondition.UP:
                 text, role = msg_in("node", "paused for maintenance"), Role.PENDING
-            running = sum(vm.node == node.id and vm.condition is VmCondition.RUNNING for vm in state.vms)
+            running = sum(vm.node == node.id and is_running(state, vm) for vm in state.vms)
             detail = (
                 msg_n("{n} VM running", "{n} VMs running", running)
                 if only_vms
@@ -237,7 +238,7 @@ class RunFacts:
             resources = self._resources_text(state, vm.id)
             detail = msg("on {node}: {resources}", node=self.name_of(vm.node), resources=resources or _NONE)
             kind = msg("Virtual machine") if self.design.vm(vm.id).is_vm else msg("Role")
-            yield ObjectState(vm.id, self.name_of(vm.id), kind, vm_text(vm), vm_role(vm), detail)
+            yield ObjectState(vm.id, self.name_of(vm.id), kind, vm_text(state, vm), vm_role(state, vm), detail)
 
     def _resources_text(self, state: ClusterState, vm_id: str) -> str:
         """Name the group's resources with their states, dependents first."""
@@ -274,66 +275,22 @@ def votes_figure(quorum: QuorumState) -> StripMetric:
     return StripMetric(msg("votes"), msg("{held} of {n}", held=quorum.votes_held, n=quorum.total), Role.TEXT, origin)
 
 
-def outcome_text(design: Design, timeline: Timeline) -> Message:
-    if needs_headline(timeline):
-        return msg("{title}.", title=headline(design, timeline)[0])
-    return _single_outcome_text(timeline, only_vms=has_only_vms(design))
-
-
-def _single_outcome_text(timeline: Timeline, *, only_vms: bool) -> Message:
-    outcome = told_outcome(timeline)
-    if outcome is RunOutcome.COMPLETED and timeline.is_idle:
-        return msg("There was nothing to move.")
-    if outcome is not RunOutcome.COMPLETED and _is_planned_failover(timeline):
-        return msg("The planned failover did not move every replicated VM.")
-    if timeline.planned_off and not timeline.left_down:
-        return planned_off_text(len(timeline.planned_off))
-    if outcome is RunOutcome.STOPPED and not timeline.still_down:
-        return (
-            msg("All VMs run again after manual intervention or a repair.")
-            if only_vms
-            else msg("All roles run again after manual intervention or a repair.")
-        )
-    if paused := paused_outcome(timeline):
-        return paused
-    if not only_vms:
-        return {
-            RunOutcome.COMPLETED: msg("Completed: all roles are running at their destination."),
-            RunOutcome.CANCELLED: msg("Cancelled: the role kept running at the source without interruption."),
-            RunOutcome.FAILED: msg("The move failed; the role was interrupted."),
-            RunOutcome.REFUSED: msg("Rejected: the move did not start."),
-            RunOutcome.UNAFFECTED: msg("No role was affected."),
-            RunOutcome.RECOVERED: msg("All roles recovered automatically."),
-            RunOutcome.STOPPED: msg("Roles stay down until manual intervention or a repair."),
-        }[outcome]
-    return {
-        RunOutcome.COMPLETED: msg("Completed: all VMs are running at their destination."),
-        RunOutcome.CANCELLED: msg("Cancelled: the VM kept running at the source without interruption."),
-        RunOutcome.FAILED: msg("The migration failed; the VM was interrupted."),
-        RunOutcome.REFUSED: msg("Rejected: the migration did not start."),
-        RunOutcome.UNAFFECTED: msg("No VM was affected."),
-        RunOutcome.RECOVERED: msg("All VMs recovered automatically."),
-        RunOutcome.STOPPED: msg("VMs stay down until manual intervention or a repair."),
-    }[outcome]
-
-
-def _is_planned_failover(timeline: Timeline) -> bool:
-    return any(step.subject == REPLICA and step.phase is Phase.PRE_CHECK for step in timeline.steps)
-
-
 def outcome_role(outcome: RunOutcome) -> Role:
     if outcome in {RunOutcome.COMPLETED, RunOutcome.UNAFFECTED, RunOutcome.RECOVERED}:
         return Role.ONLINE
     return Role.PENDING if outcome in {RunOutcome.CANCELLED, RunOutcome.REFUSED} else Role.FAILED
 
 
-def vm_text(vm: VmState) -> Message:
-    if vm.is_shut_down and vm.condition is VmCondition.OFF:
+def vm_text(state: ClusterState, vm: VmState) -> Message:
+    """Give the VM's status, in the words of Hyper-V where it does not run."""
+    status = guest_status(state, vm)
+    if status is GuestStatus.RUNNING:
+        return msg_in("VM", "running with redirected access") if vm.through else msg_in("VM", "running")
+    if status is GuestStatus.UNREACHABLE:
+        return msg_in("state of a VM", "unreachable")
+    if status is GuestStatus.SHUT_DOWN and vm.condition is VmCondition.OFF:
         return msg_in("VM", "shut down")
-    if vm.condition is VmCondition.RUNNING and vm.through:
-        return msg_in("VM", "running with redirected access")
     return {
-        VmCondition.RUNNING: msg_in("VM", "running"),
         VmCondition.PAUSED: msg_in("VM", "paused"),
         VmCondition.PAUSED_CRITICAL: msg_in("VM", "paused (PausedCritical)"),
         VmCondition.STALLED: msg_in("VM", "waiting for its disk"),
@@ -342,13 +299,13 @@ def vm_text(vm: VmState) -> Message:
         VmCondition.SAVING: msg_in("VM", "saving"),
         VmCondition.SAVED: msg_in("VM", "saved"),
         VmCondition.OFF: msg_in("VM", "off"),
-        VmCondition.FAILED: msg_in("VM", "failed"),
-    }[vm.condition]
+    }.get(vm.condition, msg_in("VM", "failed"))
 
 
-def vm_role(vm: VmState) -> Role:
-    if vm.condition is VmCondition.RUNNING:
+def vm_role(state: ClusterState, vm: VmState) -> Role:
+    status = guest_status(state, vm)
+    if status is GuestStatus.RUNNING:
         return Role.PENDING if vm.through else Role.ONLINE
-    if vm.condition is VmCondition.FAILED:
-        return Role.FAILED
-    return Role.OFFLINE if vm.condition in {VmCondition.OFF, VmCondition.SAVED} else Role.PENDING
+    if vm.condition in {VmCondition.OFF, VmCondition.SAVED}:
+        return Role.OFFLINE
+    return Role.FAILED if status is GuestStatus.DOWN and vm.condition is not VmCondition.STOPPING else Role.PENDING

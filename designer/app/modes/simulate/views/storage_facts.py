@@ -19,7 +19,7 @@ from designer.engine.kernel.state import (
     PartState,
     ReplicaStatus,
 )
-from designer.film.replica_captions import protection_texts
+from designer.engine.status.run_status import replica_texts
 from designer.model.array import LunPair, PairState
 from designer.model.design import Design
 from designer.model.pool import StoragePool
@@ -122,7 +122,7 @@ class StorageFacts:
 
     def objects(self, state: ClusterState) -> Iterator[ObjectState]:
         if state.replica is not None:
-            words, detail = _REPLICA_STATES[state.replica.status], sentences(*protection_texts(state))
+            words, detail = _REPLICA_STATES[state.replica.status], sentences(*replica_texts(self.design, state))
             yield ObjectState(REPLICA, clusters_of(self.design).settings.title, msg("Replication"), *words, detail)
         for array in state.arrays:
             yield ObjectState(array.id, self.design.name_of(array.id), msg("Array"), *_array_words(array))

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from designer.base.texts import Message, msg, msg_n
 from designer.base.units import US_PER_MIN
 from designer.engine.kernel.compile import Plan
+from designer.engine.kernel.guest_status import is_powered_on
 from designer.engine.kernel.queries import can_start_on, is_open
 from designer.engine.kernel.state import ClusterState, NodeCondition, ProcedureKind, VmCondition, VmState
 from designer.engine.kernel.step_kind import StepKind
@@ -80,7 +81,7 @@ def _source_sites(design: Design, state: ClusterState) -> dict[str, str]:
 def _would_follow(plan: Plan, state: ClusterState, vm: VmState, owner_sites: dict[str, str]) -> bool:
     """Whether the cluster could migrate the VM to the other site, which owns its CSV."""
     sites = {owner_sites[lun_id] for lun_id in plan.vms[vm.id].luns if lun_id in owner_sites}
-    if not sites or plan.nodes[vm.node].site in sites or vm.condition is not VmCondition.RUNNING:
+    if not sites or plan.nodes[vm.node].site in sites or not is_powered_on(state, vm):
         return False
     is_moving = vm.id in state.queue or plan.procedures.of(state, vm.id) is not None
     if is_moving or vm.id not in plan.group_index or not plan.is_vm(vm.id):

@@ -1,13 +1,10 @@
-"""Tell a single move and a single failure from a longer scenario.
+"""Tell a single move and a single failure from a longer scenario, which is shown action by action."""
 
-Each of the two has its own words for how it ends, such as "The migration is cancelled" or "The VMs recovered
-automatically". Any other run is summed up by the headline of :mod:`designer.engine.narration.results`.
-"""
-
-from designer.engine.kernel.timeline import RunOutcome, Timeline
+from designer.engine.kernel.timeline import ActionResult, RunOutcome, Timeline
 from designer.model.scenario import FAULT_KINDS, MOVEMENT_KINDS, Action, ActionKind
 from designer.resilience.cluster.fault_syntax import LossKind
 
+_MOVES_OF_ONE_VM = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE})
 _RECOVERY_STEPS = frozenset({LossKind.QUORUM, LossKind.PROMOTE, LossKind.FAILOVER, LossKind.VM})
 
 
@@ -34,7 +31,15 @@ def is_single_failure(timeline: Timeline) -> bool:
     return first.kind is ActionKind.FAIL and all(recovery_step(action) for action in later)
 
 
-def needs_headline(timeline: Timeline) -> bool:
+def single_move_of_vm(timeline: Timeline) -> ActionResult | None:
+    """Return the result of the run's only planned action, if that is the migration or move of one VM."""
+    if not has_one_move_at_most(timeline):
+        return None
+    return next((result for result in timeline.actions if result.action.kind in _MOVES_OF_ONE_VM), None)
+
+
+def is_longer_scenario(timeline: Timeline) -> bool:
+    """Whether the run is neither a single move nor a single failure."""
     return bool(timeline.actions) and not is_single_move(timeline) and not is_single_failure(timeline)
 
 

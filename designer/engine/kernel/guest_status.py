@@ -1,0 +1,47 @@
+"""Whether a VM runs, as its users see it. Nothing that reports on a run decides that in any other way."""
+
+from enum import StrEnum
+
+from designer.engine.kernel.state import ON_A_NODE, ClusterState, NodeCondition, VmCondition, VmState
+
+
+class GuestStatus(StrEnum):
+    """Only a ``RUNNING`` VM serves its users. An ``UNREACHABLE`` one runs, but its clients cannot reach it."""
+
+    RUNNING = "running"
+    UNREACHABLE = "unreachable"
+    PAUSED = "paused"
+    STARTING = "starting"
+    DOWN = "down"
+    SHUT_DOWN = "shut-down"
+
+
+_PAUSED = frozenset({VmCondition.PAUSED, VmCondition.PAUSED_CRITICAL, VmCondition.STALLED, VmCondition.SAVING})
+
+
+def guest_status(state: ClusterState, vm: VmState) -> GuestStatus:
+    """Return the VM's status. The VMs of a lost node are down at once, although the engine has a step for each."""
+    if vm.condition in ON_A_NODE and state.node(vm.node).condition is NodeCondition.DOWN:
+        return GuestStatus.SHUT_DOWN if vm.is_shut_down else GuestStatus.DOWN
+    return own_status(vm)
+
+
+def own_status(vm: VmState) -> GuestStatus:
+    """Return the VM's status in the last state of an instant, when it has followed its node."""
+    if vm.condition is VmCondition.RUNNING:
+        return GuestStatus.RUNNING if vm.down_since_us is None else GuestStatus.UNREACHABLE
+    if vm.condition in _PAUSED:
+        return GuestStatus.PAUSED
+    if vm.condition is VmCondition.STARTING:
+        return GuestStatus.STARTING
+    return GuestStatus.SHUT_DOWN if vm.is_shut_down else GuestStatus.DOWN
+
+
+def is_running(state: ClusterState, vm: VmState) -> bool:
+    """Whether the VM serves its users."""
+    return guest_status(state, vm) is GuestStatus.RUNNING
+
+
+def is_powered_on(state: ClusterState, vm: VmState) -> bool:
+    """Whether the guest runs, even if its clients cannot reach it. Only such a VM can migrate or shut down."""
+    return guest_status(state, vm) in {GuestStatus.RUNNING, GuestStatus.UNREACHABLE}

@@ -1,0 +1,248 @@
+"""The ending of a run, for the terminal, the film, the window and the documents.
+
+The title is the final state, so that a move which succeeded cannot hide the failure after it. Of what is over, the
+detail tells only the longest outage and lost data. Then it names all that is still to put right::
+
+    The VMs recovered automatically
+    The longest downtime was 2.7 min. Praha is down. 4 volumes are unprotected.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from designer.base.texts import Message, msg, msg_n, sentences
+from designer.base.units import duration_text
+from designer.engine.kernel.guest_status import is_running
+from designer.engine.kernel.outages import OutageKind
+from designer.engine.kernel.state import VmState
+from designer.engine.kernel.step_kind import StepKind
+from designer.engine.kernel.timeline import ActionResult, Timeline
+from designer.engine.narration.actions import action_title
+from designer.engine.narration.lines import lines_of
+from designer.engine.narration.names import Names, nodes_text
+from designer.engine.narration.replica import lost_text, replica_warnings
+from designer.engine.status.reasons import WHY_WAITING, detour_text
+from designer.engine.status.run_kind import is_single_failure, single_move_of_vm
+from designer.engine.status.run_status import RunStatus, status_of
+from designer.engine.status.simplifications import simplification_texts
+from designer.engine.status.unfinished import unfinished_actions
+from designer.help.role_texts import has_only_vms
+from designer.model.design import Design
+from designer.model.services import services_of
+from designer.resilience.evaluation.name_lists import abbreviated_list, named
+from designer.resilience.failover.planned_off import planned_off_text
+
+
+class Ending(NamedTuple):
+    """The ``title`` has no full stop. The ``detail`` is in sentences, or None if there is nothing to add."""
+
+    title: Message
+    detail: Message | None
+
+    @property
+    def text(self) -> Message:
+        """The whole ending in sentences."""
+        return sentences(msg("{title}.", title=self.title), self.detail)
+
+
+def ending_of(design: Design, timeline: Timeline) -> Ending:
+    """Word how the run has ended."""
+    status = status_of(design, timeline.end)
+    details = (
+        *_lasting_outage(design, timeline),
+        *_partners(design, timeline),
+        _longest_interruption(design, timeline),
+        None if status.lost_us == 0 else lost_text(status.lost_us),
+        *_unfinished(design, timeline),
+        *_off_as_planned(design, timeline),
+        *status.faults,
+        detour_text(design, timeline.start, timeline.end),
+        _race(design, timeline),
+        *replica_warnings(timeline.end.replica),
+        *simplification_texts(design, timeline),
+    )
+    return Ending(_title(design, timeline, status), sentences(*details) if any(details) else None)
+
+
+def running_title(design: Design, status: RunStatus) -> Message:
+    """Say how many VMs run."""
+    running, total, only_vms = status.running_count, status.vm_count, has_only_vms(design)
+    if not total:
+        return msg("The design has no VMs")
+    if running == total:
+        return msg("All VMs are running") if only_vms else msg("All roles are running")
+    if not running:
+        return msg("No VM is running") if only_vms else msg("No role is running")
+    if only_vms:
+        return msg_n("{n} of {total} VMs is running", "{n} of {total} VMs are running", running, total=total)
+    return msg_n("{n} of {total} roles is running", "{n} of {total} roles are running", running, total=total)
+
+
+def _title(design: Design, timeline: Timeline, status: RunStatus) -> Message:
+    if timeline.left_down:
+        return _down_title(design, status)
+    if (move := single_move_of_vm(timeline)) is not None and (title := _move_title(design, timeline, move)):
+        return title
+    running = running_title(design, status)
+    if status.not_running or not status.vm_count:
+        return running
+    if is_single_failure(timeline) and timeline.ended(OutageKind.OUTAGE):
+        return _recovery_title(design, is_manual=len(timeline.actions) > 1)
+    return _with_places(design, timeline, status, running)
+
+
+def _down_title(design: Design, status: RunStatus) -> Message:
+    down, total, only_vms = len(status.not_running), status.vm_count, has_only_vms(design)
+    if down == total:
+        return msg("All VMs are down") if only_vms else msg("All roles are down")
+    if only_vms:
+        return msg_n("{n} of {total} VMs is down", "{n} of {total} VMs are down", down, total=total)
+    return msg_n("{n} of {total} roles is down", "{n} of {total} roles are down", down, total=total)
+
+
+def _move_title(design: Design, timeline: Timeline, move: ActionResult) -> Message | None:
+    """Say where the VM of a run's only move is, if that is all that has changed."""
+    vm = timeline.end.vm(move.action.target)
+    if not is_running(timeline.end, vm) or any(
+        old.node != new.node for old, new in _vms_before_and_after(timeline) if old.id != vm.id
+    ):
+        return None
+    name, node = design.name_of(vm.id), design.name_of(vm.node)
+    if vm.node == timeline.start.vm(vm.id).node:
+        return msg("{vm} stays on {node}", vm=name, node=node)
+    return msg("{vm} is now on {node}", vm=name, node=node)
+
+
+def _vms_before_and_after(timeline: Timeline) -> Iterator[tuple[VmState, VmState]]:
+    return zip(timeline.start.vms, timeline.end.vms, strict=True)
+
+
+def _recovery_title(design: Design, *, is_manual: bool) -> Message:
+    if has_only_vms(design):
+        return (
+            msg("The VMs are back after manual intervention") if is_manual else msg("The VMs recovered automatically")
+        )
+    return (
+        msg("The roles are back after manual intervention") if is_manual else msg("The roles recovered automatically")
+    )
+
+
+def _with_places(design: Design, timeline: Timeline, status: RunStatus, running: Message) -> Message:
+    if not status.away:
+        return msg("{running} on their original nodes", running=running)
+    sites_before = {design.node(vm.node).site for vm in timeline.start.vms}
+    sites_after = {design.node(vm.node).site for vm in timeline.end.vms}
+    if len(sites_after) == 1 and sites_after != sites_before:
+        return msg("{running} at {site}", running=running, site=design.name_of(sites_after.pop()))
+    return msg_n("{running}, {n} on another node", "{running}, {n} on other nodes", len(status.away), running=running)
+
+
+def _left_down(timeline: Timeline) -> list[VmState]:
+    """Return the VMs that should run and do not, the one that has been down longest first."""
+    left_down = set(timeline.left_down)
+    return sorted((vm for vm in timeline.end.vms if vm.id in left_down), key=lambda vm: vm.down_since_us or 0)
+
+
+def _lasting_outage(design: Design, timeline: Timeline) -> Iterator[Message]:
+    """Name the cause of the outage that has lasted longest, and say what the VMs wait for."""
+    vms = _left_down(timeline)
+    if vms and (cause := _cause_title(design, timeline, vms[0].down_by)):
+        yield msg("The outage began with “{action}”.", action=cause)
+    reasons = dict.fromkeys(vm.waits_for for vm in vms)
+    yield from (WHY_WAITING[reason] for reason in reasons if reason in WHY_WAITING)
+    if vms and _awaits_failover(timeline):
+        yield msg("Only an administrator can start the replicas.")
+
+
+def _awaits_failover(timeline: Timeline) -> bool:
+    """Whether the engine has asked for a failover between two clusters, and none has followed."""
+    kinds = (step.kind for step in reversed(timeline.steps))
+    last = next((kind for kind in kinds if kind in {StepKind.FAILOVER_NEEDED, StepKind.FAILOVER_STARTED}), None)
+    return last is StepKind.FAILOVER_NEEDED
+
+
+def _cause_title(design: Design, timeline: Timeline, action: int | None) -> Message | None:
+    """Name the line with this action; None if the run has no other line that could be blamed."""
+    lines = lines_of(design, timeline)
+    if len(lines) == 1 or is_single_failure(timeline):
+        return None
+    return next((line.title for line in lines if action in line.places), None)
+
+
+def _partners(design: Design, timeline: Timeline) -> Iterator[Message]:
+    """Say where a service outlives a member that ends down, since the engine plays only VMs."""
+    down, end = set(timeline.still_down), timeline.end
+    for service in services_of(design):
+        running = [vm.id for vm in service.members if is_running(end, end.vm(vm.id))]
+        if not running or all(vm.id not in down for vm in service.members):
+            continue
+        if service.is_group and service.active.id in running:
+            yield msg("{vm} carries on with {service}.", vm=service.active.name, service=service.name)
+        else:
+            partner = design.name_of(running[0])
+            yield msg("{vm} takes over {service}, which is not simulated.", vm=partner, service=service.name)
+
+
+def _longest_interruption(design: Design, timeline: Timeline) -> Message | None:
+    """Give the longest outage that has ended, unless a longer one still lasts. Without any, give the longest pause."""
+    outage = max(timeline.ended(OutageKind.OUTAGE), key=lambda outage: outage.length_us, default=None)
+    if lasting := _left_down(timeline):
+        if outage is None or outage.length_us <= timeline.total_us - (lasting[0].down_since_us or 0):
+            return None
+        return msg("An earlier outage lasted {time}.", time=duration_text(outage.length_us))
+    if outage is None:
+        return _longest_pause(design, timeline)
+    time = duration_text(outage.length_us)
+    longest = msg("The longest downtime was {time}.", time=time)
+    if timeline.planned_outages:
+        longest = msg("Apart from the backup tiers, the longest downtime was {time}.", time=time)
+    cause = _cause_title(design, timeline, outage.action)
+    return sentences(longest, cause and msg("It began with “{action}”.", action=cause))
+
+
+def _longest_pause(design: Design, timeline: Timeline) -> Message | None:
+    pause_us = max((pause.length_us for pause in timeline.ended(OutageKind.PAUSE)), default=0)
+    if timeline.io_pause_us > pause_us:
+        time = duration_text(timeline.io_pause_us)
+        if timeline.io_pause_us > timeline.arbitration_pause_us:
+            return msg("Disk I/O paused for an assumed {time}.", time=time)
+        return msg("Disk I/O paused for {time}.", time=time)
+    if pause_us:
+        return msg("The longest pause was {time}.", time=duration_text(pause_us))
+    if timeline.ended_outages or timeline.still_down or not design.vms:
+        return None
+    return msg("No VM was interrupted.") if has_only_vms(design) else msg("No role was interrupted.")
+
+
+def _unfinished(design: Design, timeline: Timeline) -> Iterator[Message]:
+    """Name what was refused or left undone. A single such action is given with its reason."""
+    results = list(unfinished_actions(design, timeline))
+    refused = [result for result in results if result.refusal is not None]
+    incomplete = [result for result in results if result.refusal is None]
+    if len(refused) == 1 and (reason := refused[0].refusal):
+        yield msg("“{action}” was refused: {reason}.", action=action_title(design, refused[0].action), reason=reason)
+    elif refused:
+        yield msg("Refused: {reason}.", reason=_titles(design, refused))
+    if incomplete:
+        yield msg("Not completed: {actions}.", actions=_titles(design, incomplete))
+    if incomplete and incomplete[-1] is timeline.actions[-1]:
+        yield msg("{title}.", title=incomplete[-1].why_stayed[0])
+
+
+def _titles(design: Design, results: Sequence[ActionResult]) -> Names:
+    return abbreviated_list([msg("“{name}”", name=action_title(design, result.action)) for result in results])
+
+
+def _off_as_planned(design: Design, timeline: Timeline) -> Iterator[Message]:
+    if timeline.shut_down:
+        yield msg("Shut down as planned: {names}.", names=named(design, timeline.shut_down))
+    if timeline.planned_off:
+        yield planned_off_text(len(timeline.planned_off))
+
+
+def _race(design: Design, timeline: Timeline) -> Message | None:
+    rivals = timeline.end.quorum.rivals
+    if len(rivals) < 2:
+        return None
+    winners = nodes_text(design, rivals[0])
+    return msg("The race for the witness can also end the other way, with {nodes} out of the cluster.", nodes=winners)

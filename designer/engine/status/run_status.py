@@ -1,0 +1,248 @@
+"""The status of a state: how many VMs run, quorum, second copies, lost data, and all that is not as designed."""
+
+from collections.abc import Iterator
+
+from designer.base.grouping import group_by
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_n
+from designer.engine.kernel.compile import down_of
+from designer.engine.kernel.guest_status import GuestStatus
+from designer.engine.kernel.state import CLUSTER, STANDBY_CLUSTER, ClusterState, NodeCondition, PartHealth
+from designer.engine.narration.names import at_sentence_start, nodes_text, outermost, parts_text, vms_text
+from designer.engine.narration.replica import backlog_text, lost_text, replica_warnings
+from designer.engine.status.facts import DataLoss, Fact, FactKind, FactReader, ReplicaGap
+from designer.model.design import Design
+from designer.replica.clusters import each_cluster, is_single_host
+from designer.resilience.cluster.fault_syntax import Loss, LossKind
+from designer.resilience.cluster.votes import Votes, last_voter
+from designer.resilience.evaluation.name_lists import named
+from designer.resilience.evaluation.vote_texts import LAST_NODE_NEEDS_WITNESS
+from designer.storage.access import is_witness_host_down
+from designer.storage.capacity.logs import log_volumes
+
+
+@record
+class RunStatus:
+    """How things stand in one state.
+
+    ``not_running`` gives the status of each VM that does not serve its users. ``has_quorum`` is whether a cluster with
+    VMs runs. ``unprotected`` are the volumes that lack a second copy which the design gives them. ``lost_us`` is the
+    longest time of changes that was lost so far: 0 without a loss, and None if that has no bound.
+
+    ``faults`` has a sentence for all that is down, paused, changed or unprotected. ``away`` are the running VMs on
+    another node than in the design, and ``places`` words them, the VMs that do not run, and the switched volumes.
+    """
+
+    vm_count: int
+    not_running: tuple[tuple[str, GuestStatus], ...]
+    has_quorum: bool
+    unprotected: tuple[str, ...]
+    lost_us: int | None
+    faults: tuple[Message, ...]
+    away: tuple[str, ...]
+    places: tuple[Message, ...]
+
+    @property
+    def running_count(self) -> int:
+        return self.vm_count - len(self.not_running)
+
+    @property
+    def has_lost_data(self) -> bool:
+        return self.lost_us != 0
+
+    @property
+    def not_as_designed(self) -> tuple[Message, ...]:
+        return *self.faults, *self.places
+
+
+def status_of(design: Design, state: ClusterState) -> RunStatus:
+    """Say how things stand in a state of a run of the design."""
+    facts = _StateFacts(design, state)
+    not_running = {fact.subject: GuestStatus(str(fact.detail)) for fact in facts.of(FactKind.GUEST)}
+    away = tuple(vm_id for vm_id in facts.subjects(FactKind.AWAY) if vm_id not in not_running)
+    return RunStatus(
+        vm_count=len(state.vms),
+        not_running=tuple(not_running.items()),
+        has_quorum=facts.has_quorum(),
+        unprotected=facts.unprotected_volumes(),
+        lost_us=longest_loss_us(facts.of(FactKind.DATA_LOST)),
+        faults=(*facts.equipment(), *facts.quorum(), *facts.settings(), *facts.storage(), *facts.replicas()),
+        away=away,
+        places=(*_places(design, tuple(not_running), away), *facts.switched_volumes()),
+    )
+
+
+def replica_texts(design: Design, state: ClusterState) -> tuple[Message, ...]:
+    """Say what the failovers between two clusters have lost, and which VMs have no current replica."""
+    facts = _StateFacts(design, state)
+    lost_us = longest_loss_us(facts.of(FactKind.DATA_LOST))
+    return *(() if lost_us == 0 else (lost_text(lost_us),)), *facts.replicas(), *replica_warnings(state.replica)
+
+
+def longest_loss_us(facts: list[Fact]) -> int | None:
+    """Return the longest time of changes that these facts call lost; None if one has no bound."""
+    losses_us = [fact.detail.lost_us for fact in facts if isinstance(fact.detail, DataLoss)]
+    return None if None in losses_us else max((lost_us or 0 for lost_us in losses_us), default=0)
+
+
+def whole_sites_down(design: Design, state: ClusterState) -> set[str]:
+    """Return the sites that are down with all their nodes and arrays."""
+    working = {design.node(node.id).site for node in state.nodes if node.condition is not NodeCondition.DOWN}
+    working |= {design.site_of(array.id) for array in state.arrays if array.health is PartHealth.UP}
+    return {site.id for site in state.sites if site.health is PartHealth.DOWN} - working
+
+
+def _places(design: Design, not_running: tuple[str, ...], away: tuple[str, ...]) -> Iterator[Message]:
+    if not_running:
+        yield msg_n(
+            "{who} is not running.", "{who} are not running.", len(not_running), who=vms_text(design, not_running)
+        )
+    if away:
+        yield msg_n("{who} runs on another node.", "{who} run on other nodes.", len(away), who=vms_text(design, away))
+
+
+class _StateFacts:
+    """Words the facts of one state, by subject."""
+
+    def __init__(self, design: Design, state: ClusterState) -> None:
+        self._design, self._state = design, state
+        self._by_kind = group_by(FactReader(design).facts(state), lambda fact: fact.kind)
+
+    def of(self, kind: FactKind) -> list[Fact]:
+        return list(self._by_kind.get(kind, ()))
+
+    def subjects(self, kind: FactKind) -> list[str]:
+        return [fact.subject for fact in self.of(kind)]
+
+    def has_quorum(self) -> bool:
+        stopped = self.subjects(FactKind.NO_QUORUM)
+        clusters = dict(zip((CLUSTER, STANDBY_CLUSTER), each_cluster(self._design), strict=False))
+        hosts = {vm.node for vm in self._state.vms}
+        with_vms = [key for key, cluster in clusters.items() if not hosts.isdisjoint(cluster.node_ids)]
+        return any(key not in stopped for key in with_vms or clusters)
+
+    def unprotected_volumes(self) -> tuple[str, ...]:
+        design = self._design
+        pools = {design.pool_by_node[node_id].id for node_id in self.subjects(FactKind.POOL_BEHIND)}
+        pools.update(self.subjects(FactKind.POOL_OFFLINE))
+        lun_ids = set(self.subjects(FactKind.UNPROTECTED))
+        lun_ids.update(lun_id for vm_id in self.subjects(FactKind.NO_REPLICA) for lun_id in design.vm(vm_id).luns)
+        # A volume that is replicated to another pool has its second copy there.
+        lun_ids.update(lun.id for lun in design.luns if lun.r2 is None and not pools.isdisjoint(lun.arrays))
+        return tuple(lun.id for lun in design.luns if lun.id in lun_ids and lun.id not in log_volumes(design))
+
+    def equipment(self) -> Iterator[Message]:
+        design, whole = self._design, whole_sites_down(self._design, self._state)
+        failed = self._parts(FactKind.FAILED)
+        if self._is_witness_down_with_host():
+            failed.append(Loss(LossKind.WITNESS, CLUSTER))
+        if failed := outermost(design, failed, whole):
+            names = at_sentence_start(parts_text(design, failed, whole))
+            yield msg_n("{parts} is down.", "{parts} are down.", _grammatical_count(failed), parts=names)
+        if off := outermost(design, self._parts(FactKind.SWITCHED_OFF), whole):
+            names = at_sentence_start(parts_text(design, off, whole))
+            yield msg_n("{parts} is switched off.", "{parts} are switched off.", len(off), parts=names)
+        if degraded := self._parts(FactKind.DEGRADED):
+            yield msg("Degraded: {parts}.", parts=parts_text(design, degraded, whole))
+
+    def _is_witness_down_with_host(self) -> bool:
+        witness = self._state.witness
+        is_up = witness is not None and witness.health is PartHealth.UP
+        return is_up and is_witness_host_down(each_cluster(self._design)[0], down_of(self._state))
+
+    def _parts(self, kind: FactKind) -> list[Loss]:
+        parts = (fact.detail for fact in self.of(kind) if isinstance(fact.detail, Loss))
+        return sorted(parts, key=lambda part: (part.kind is not LossKind.SITE, part.kind is not LossKind.NODE))
+
+    def quorum(self) -> Iterator[Message]:
+        design, state, stopped = self._design, self._state, self.subjects(FactKind.NO_QUORUM)
+        outside = set(self.subjects(FactKind.OUT_OF_CLUSTER))
+        for key, cluster, quorum in zip((CLUSTER, STANDBY_CLUSTER), each_cluster(design), state.quorums, strict=False):
+            if key not in stopped:
+                continue
+            running = outside.intersection(cluster.node_ids)
+            outside -= running
+            if running and not is_single_host(cluster):
+                yield _no_quorum_text(key, has_two_clusters=state.replica is not None)
+            if last_voter(cluster, Votes(quorum.votes, quorum.witness_votes, quorum.members)) in running:
+                yield LAST_NODE_NEEDS_WITNESS
+        if outside:
+            names = nodes_text(design, outside)
+            yield msg_n("{nodes} is out of the cluster.", "{nodes} are out of the cluster.", len(outside), nodes=names)
+        if forced := self.subjects(FactKind.FORCED):
+            yield msg("Quorum is forced on {nodes}.", nodes=nodes_text(design, forced))
+
+    def settings(self) -> Iterator[Message]:
+        """Yield what an administrator has changed."""
+        design = self._design
+        off = self.subjects(FactKind.SWITCHED_OFF)
+        if paused := [node_id for node_id in self.subjects(FactKind.NODE_PAUSED) if node_id not in off]:
+            yield msg_n("{nodes} is paused.", "{nodes} are paused.", len(paused), nodes=nodes_text(design, paused))
+        if changed := self.subjects(FactKind.VOTE):
+            names = nodes_text(design, changed)
+            yield msg_n(
+                "The vote of {nodes} is not as designed.",
+                "The votes of {nodes} are not as designed.",
+                len(changed),
+                nodes=names,
+            )
+        for site_id in self.subjects(FactKind.TEMPORARY_WITNESS):
+            yield msg("A temporary share at {site} is the witness.", site=design.name_of(site_id))
+        if preferred := self.subjects(FactKind.PREFERRED):
+            yield msg_n("{n} volume prefers the other array.", "{n} volumes prefer the other array.", len(preferred))
+
+    def storage(self) -> Iterator[Message]:
+        design = self._design
+        if self.of(FactKind.POOL_OFFLINE):
+            yield msg("A storage pool is offline.")
+        elif self.of(FactKind.POOL_BEHIND):
+            yield msg("A storage pool is degraded.")
+        if count := len(self.of(FactKind.UNPROTECTED)):
+            yield msg_n("{n} volume is unprotected.", "{n} volumes are unprotected.", count)
+        if carriers := {str(fact.detail) for fact in self.of(FactKind.REDIRECTED)}:
+            yield msg("Disk I/O is redirected through {nodes}.", nodes=nodes_text(design, carriers))
+
+    def switched_volumes(self) -> Iterator[Message]:
+        design = self._design
+        writable = self.of(FactKind.WRITABLE)
+        if switched := [fact for fact in writable if fact.detail != design.lun(fact.subject).writable_array]:
+            stores = named(design, dict.fromkeys(str(fact.detail) for fact in switched))
+            yield msg_n(
+                "{n} volume has switched to {arrays}.",
+                "{n} volumes have switched to {arrays}.",
+                len(switched),
+                arrays=stores,
+            )
+
+    def replicas(self) -> Iterator[Message]:
+        gaps = [fact.detail for fact in self.of(FactKind.REPLICA_GAP)]
+        if count := gaps.count(ReplicaGap.UNREVERSED):
+            yield msg_n(
+                "{n} VM has no replica until replication is reversed.",
+                "{n} VMs have no replica until replication is reversed.",
+                count,
+            )
+        if count := gaps.count(ReplicaGap.RESYNC_DUE):
+            yield msg_n(
+                "{n} VM has no current replica until it is resynchronized in the off-peak window.",
+                "{n} VMs have no current replica until they are resynchronized in the off-peak window.",
+                count,
+            )
+        if count := gaps.count(ReplicaGap.COPYING) + gaps.count(ReplicaGap.BEHIND):
+            yield msg_n("{n} VM has no current replica.", "{n} VMs have no current replica.", count)
+        replica = self._state.replica
+        if replica is not None and replica.behind and (backlog_mb := replica.backlog_mb[1]):
+            yield msg("The backlog is {size}.", size=backlog_text(backlog_mb / 1000))
+
+
+def _grammatical_count(parts: list[Loss]) -> int:
+    """Count the parts for a verb. "All host fabrics of a site" is a plural by itself."""
+    return len(parts) + sum(part.kind is LossKind.FABRIC for part in parts)
+
+
+def _no_quorum_text(cluster: str, *, has_two_clusters: bool) -> Message:
+    if not has_two_clusters:
+        return msg("The cluster has no quorum.")
+    return (
+        msg("The primary cluster has no quorum.") if cluster == CLUSTER else msg("The standby cluster has no quorum.")
+    )

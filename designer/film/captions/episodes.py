@@ -1,0 +1,133 @@
+"""The episodes of a part of a run: for each fact, the steps from which and until which it holds."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+
+from designer.engine.kernel.state import ClusterState
+from designer.engine.kernel.timeline import Step, Timeline
+from designer.engine.status.facts import Fact, FactKind, FactReader
+from designer.model.design import Design
+
+_LONG_LIVED = frozenset(
+    {FactKind.OUTAGE, FactKind.MOVE, FactKind.UNPROTECTED, FactKind.POOL_BEHIND, FactKind.NO_REPLICA}
+)
+"""The end of such an episode is told with what else has happened to its subject meanwhile."""
+
+
+@dataclass(eq=False, slots=True)
+class Episode:
+    """A fact that holds after the step ``first``, and no longer after the step ``end``. The start is step -1.
+
+    It ``is_told`` once its beginning, or a part of it, has had a remark. Its end then needs one too.
+    """
+
+    fact: Fact
+    first: int
+    end: int | None = None
+    is_told: bool = False
+
+    @property
+    def subject(self) -> str:
+        return self.fact.subject
+
+    def holds_at(self, step: int) -> bool:
+        return self.first <= step and (self.end is None or step < self.end)
+
+
+def episodes_at_start(reader: FactReader, timeline: Timeline) -> tuple[Episode, ...]:
+    return tuple(Episode(fact, -1, is_told=True) for fact in reader.facts(timeline.start))
+
+
+class Episodes:
+    """The episodes during the steps with these ``indices``, which end at ``until_us``. Later steps are never read.
+
+    ``carried`` are the episodes that were :meth:`handed_on` by the part before.
+    """
+
+    def __init__(
+        self,
+        design: Design,
+        timeline: Timeline,
+        indices: range,
+        until_us: int,
+        *,
+        reader: FactReader,
+        carried: tuple[Episode, ...],
+    ) -> None:
+        self.design, self.timeline, self.indices, self.until_us = design, timeline, indices, until_us
+        found = [replace(episode) for episode in carried]
+        lasting = {episode.fact: episode for episode in found if episode.end is None}
+        before = self.state(indices.start - 1)
+        for index in indices:
+            after = timeline.steps[index].state
+            ended, begun = reader.changes(before, after)
+            for fact in ended:
+                lasting.pop(fact).end = index
+            for fact in begun:
+                lasting[fact] = Episode(fact, index)
+                found.append(lasting[fact])
+            before = after
+
+        # The states within one instant are half updated, so a fact that does not outlive its instant says nothing.
+        self.all = [episode for episode in found if not self._is_momentary(episode)]
+        self._by_subject: dict[tuple[FactKind, str], list[Episode]] = {}
+        for episode in self.all:
+            self._by_subject.setdefault((episode.fact.kind, episode.subject), []).append(episode)
+
+    def _is_momentary(self, episode: Episode) -> bool:
+        is_inside = episode.first in self.indices and episode.end is not None
+        return is_inside and not self.length_us(episode) and episode.fact.kind is not FactKind.MOVE
+
+    def handed_on(self) -> tuple[Episode, ...]:
+        """Return what the next part needs: the episodes that last, and what their subjects have gone through."""
+        since: dict[str, int] = {}
+        for episode in self.all:
+            if episode.end is None and episode.fact.kind in _LONG_LIVED:
+                since.setdefault(episode.subject, episode.first)
+        last = self.indices.stop
+        return tuple(
+            episode for episode in self.all if episode.end is None or episode.end >= since.get(episode.subject, last)
+        )
+
+    def step(self, index: int) -> Step:
+        return self.timeline.steps[index]
+
+    def state(self, index: int) -> ClusterState:
+        return self.timeline.state_after(index)
+
+    def time_us(self, index: int) -> int:
+        return self.timeline.steps[index].time_us if index >= 0 else 0
+
+    def next_us(self, index: int) -> int:
+        """Return when the step after this one begins, or this part ends."""
+        return self.time_us(index + 1) if index + 1 in self.indices else self.until_us
+
+    def end_us(self, episode: Episode) -> int:
+        return self.until_us if episode.end is None else self.time_us(episode.end)
+
+    def length_us(self, episode: Episode) -> int:
+        return self.end_us(episode) - self.time_us(episode.first)
+
+    def outage_us(self, outage: Episode) -> int:
+        """Return the length of an outage that has ended. The engine dates some back, such as those after a cut."""
+        assert outage.end is not None
+        since_us = self.state(outage.end - 1).vm(outage.subject).down_since_us
+        return self.length_us(outage) if since_us is None else self.end_us(outage) - since_us
+
+    def of(self, kind: FactKind, subject: str) -> list[Episode]:
+        return self._by_subject.get((kind, subject), [])
+
+    def holding(self, kind: FactKind, subject: str, index: int) -> Episode | None:
+        """Return the subject's episode of this kind that holds after the step."""
+        return next((episode for episode in self.of(kind, subject) if episode.holds_at(index)), None)
+
+    def during(self, outer: Episode, kind: FactKind, subject: str) -> Iterator[Episode]:
+        """Yield the subject's episodes of this kind that share some time with the ``outer`` one."""
+        for episode in self.of(kind, subject):
+            if self.time_us(episode.first) < self.end_us(outer) and self.time_us(outer.first) < self.end_us(episode):
+                yield episode
+
+    def ended_at(self, kind: FactKind, subject: str, time_us: int) -> Episode | None:
+        """Return the subject's episode of this kind that has ended at the instant."""
+        ended = (episode for episode in self.of(kind, subject) if episode.end is not None)
+        return next((episode for episode in ended if self.end_us(episode) == time_us), None)

@@ -1,0 +1,107 @@
+"""Gather remarks into passages, put these in order, and word them.
+
+A passage plays up to the step of its last remark, so time only advances, and its title is true when it ends. Ten VMs
+that boot one after another are one passage. Passages that end with the same step share a caption.
+"""
+
+from bisect import bisect_right
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import groupby
+
+from designer.base.record import record
+from designer.base.texts import Message, msg, sentences
+from designer.engine.narration.lines import ScenarioLine
+from designer.engine.status.facts import FactKind
+from designer.film.captions.episodes import Episodes
+from designer.film.captions.migration_stages import stage_remarks
+from designer.film.captions.remarks import remarks_on
+from designer.film.captions.topics import AT_ONCE, Remark, Topic
+from designer.film.captions.wording import caption_for
+from designer.model.array import LunPair
+
+_JOINED_IF_ADJACENT = frozenset({Topic.SWITCHED_OFF, Topic.LATER})
+"""A site goes off part by part, and timers divide a wait."""
+_Gathered = list[Remark]
+
+
+@record
+class Passage:
+    """The steps with these ``indices``, under one caption.
+
+    ``lead`` is the last of the remarks that give it its title, which has come true by ``time_us``.
+    One that ``is_pause`` begins with the time that passes after the step before its own, and may have none of its own.
+    """
+
+    indices: range
+    title: Message
+    detail: Message | None
+    lead: Remark
+    time_us: int
+    is_pause: bool
+
+
+def passages_of(
+    episodes: Episodes, lines: Sequence[ScenarioLine], said: set[Message], *, is_closeup: bool
+) -> list[Passage]:
+    """Return passages that cover the steps. ``said`` has the rules that the film has given, and gets the new ones."""
+    stages = list(stage_remarks(episodes)) if is_closeup else []
+    gathered = _in_order(_gather(episodes, remarks_on(episodes, lines, stages)))
+    passages: list[Passage] = []
+    start = episodes.indices.start
+    for _, sharing in groupby(gathered, key=lambda remarks: (remarks[-1].step, remarks[0].topic is Topic.LATER)):
+        lead, *others = sharing
+        title, detail = _words(episodes, lead, others, said)
+        last = lead[-1]
+        is_later = last.topic is Topic.LATER
+        time_us = episodes.next_us(last.step) if is_later else episodes.time_us(last.step)
+        passages.append(
+            Passage(range(start, last.step + 1), title, detail, last, time_us, is_later and lead[0].step < start)
+        )
+        start = last.step + 1
+    final = passages.pop()  # it takes the steps that are left
+    return [*passages, replace(final, indices=range(final.indices.start, episodes.indices.stop))]
+
+
+def _gather(episodes: Episodes, remarks: Sequence[Remark]) -> list[_Gathered]:
+    """Gather like remarks until a part goes down. A subject that does the same again begins a new passage."""
+    harms = (episode for episode in episodes.all if episode.fact.kind in {FactKind.FAILED, FactKind.SWITCHED_OFF})
+    harmful_steps = sorted({harm.first for harm in harms})
+    turns = [next(steps) for _, steps in groupby(harmful_steps, key=episodes.time_us)]
+    gathered: list[_Gathered] = []
+    latest: dict[object, tuple[_Gathered, set[str]]] = {}
+    for remark in sorted(remarks, key=lambda remark: remark.step):
+        period = episodes.time_us(remark.step) if remark.topic in AT_ONCE else bisect_right(turns, remark.step)
+        is_volume = isinstance(episodes.design.find(remark.subject), LunPair)
+        key = remark.topic, period, remark.variant, is_volume
+        if key not in latest or (remark.subject in latest[key][1] and remark.topic not in AT_ONCE):
+            latest[key] = [], set()
+            gathered.append(latest[key][0])
+        own, subjects = latest[key]
+        own.append(remark)
+        subjects.add(remark.subject)
+    return gathered
+
+
+def _in_order(gathered: list[_Gathered]) -> Iterator[_Gathered]:
+    ordered = sorted(gathered, key=lambda remarks: (remarks[-1].step, remarks[0].topic.value))
+    for topic, adjacent in groupby(ordered, key=lambda remarks: remarks[0].topic):
+        if topic in _JOINED_IF_ADJACENT:
+            yield [remark for remarks in adjacent for remark in remarks]
+        else:
+            yield from adjacent
+
+
+def _words(
+    episodes: Episodes, lead: _Gathered, others: Sequence[_Gathered], said: set[Message]
+) -> tuple[Message, Message | None]:
+    """Return the title and the detail. What else ends with the same step takes the place of the rule."""
+    caption = caption_for(episodes, lead)
+    details = [caption.reason]
+    for remarks in others:
+        other = caption_for(episodes, remarks)
+        details += (msg("{title}.", title=other.title), other.reason)
+    if not others and caption.rule is not None and caption.rule not in said:
+        said.add(caption.rule)
+        details.append(caption.rule)
+    return caption.title, sentences(*dict.fromkeys(details)) if any(details) else None

@@ -1,0 +1,160 @@
+"""The captions on missed heartbeats and on the count of the votes. They use the count that the engine has recorded."""
+
+from collections.abc import Sequence
+
+from designer.base.texts import Message, msg, msg_n
+from designer.engine.kernel.state import CLUSTER, ClusterState, NodeCondition, QuorumState
+from designer.engine.kernel.step_kind import StepKind
+from designer.engine.kernel.timeline import Step
+from designer.engine.narration.names import Names, nodes_text
+from designer.engine.status.facts import FactKind
+from designer.film.captions.caption import Caption, range_text
+from designer.film.captions.episodes import Episode, Episodes
+from designer.film.captions.topics import Remark, Topic
+from designer.model.design import Design
+from designer.model.scenario import RECOVERIES
+from designer.model.witness import WitnessKind
+from designer.replica.clusters import each_cluster, is_single_host
+from designer.resilience.cluster.votes import Quorum
+from designer.resilience.evaluation.vote_texts import tie_break_text
+
+_MAJORITY = msg("Only a group with more than half of the votes may run roles.")
+_WITNESS = msg("The witness gives its vote to one group only, so two halves cannot both win.")
+_STOPPED = msg(
+    "A cluster without a majority stays stopped until enough votes return, or an administrator forces quorum."
+)
+_RECOUNT = msg("Dynamic quorum adjusts the votes after each change, to survive the next one.")
+
+
+def heartbeat_remark(episodes: Episodes, unheard: Episode, end: int) -> Topic | None:
+    """Return the topic for a node whose heartbeats are no longer awaited; None if nobody has missed them."""
+    step, node_id = episodes.step(end), unheard.subject
+    if step.kind is StepKind.REGROUP and step.count is not None:
+        listeners = _listeners(episodes, unheard, end)
+        is_missed = node_id in _unheard_since_us(step) and node_id not in listeners
+        return Topic.HEARTBEATS_MISSED if listeners and is_missed else None
+    is_member = step.state.node(node_id).condition is NodeCondition.UP
+    is_still_unheard = episodes.holding(FactKind.UNHEARD, node_id, end) is not None
+    return Topic.HEARTBEATS_BACK if is_member and not is_still_unheard and step.kind is StepKind.REPAIR else None
+
+
+def _unheard_since_us(regroup: Step) -> dict[str, int]:
+    """Return the nodes whose heartbeats have been missed, also one that has failed since the step before."""
+    procedure = regroup.state.procedure_of(regroup.subject)
+    unheard = procedure.unheard if procedure else ()
+    return {node.node: node.since_us for node in unheard if node.threshold_us and node.since_us < regroup.time_us}
+
+
+def _listeners(episodes: Episodes, unheard: Episode, end: int) -> list[str]:
+    """Return the members of the strongest group that have run for as long as the heartbeats were missed."""
+    count = episodes.step(end).count
+    strongest = () if count is None or count.strongest is None else count.strongest.nodes
+    states = (episodes.state(unheard.first), episodes.state(end))
+    return [key for key in strongest if all(state.node(key).condition is NodeCondition.UP for state in states)]
+
+
+def heartbeats_missed(episodes: Episodes, remarks: Sequence[Remark]) -> Caption:
+    step = episodes.step(remarks[-1].step)
+    longest = min((remark.episode for remark in remarks if remark.episode), key=lambda episode: episode.first)
+    listening = _listeners(episodes, longest, remarks[-1].step)
+    since_us = {node_id: time_us for node_id, time_us in _unheard_since_us(step).items() if node_id not in listening}
+    title = msg_n(
+        "{nodes} misses the heartbeats of {lost} for {time}",
+        "{nodes} miss the heartbeats of {lost} for {time}",
+        len(listening),
+        nodes=nodes_text(episodes.design, listening),
+        lost=nodes_text(episodes.design, since_us),
+        time=range_text([step.time_us - time_us for time_us in since_us.values()]),
+    )
+    return Caption(title)
+
+
+def is_count_worth_telling(episodes: Episodes, index: int) -> bool:
+    return _caption(episodes, index) is not None
+
+
+def vote_count(episodes: Episodes, remarks: Sequence[Remark]) -> Caption:
+    caption = _caption(episodes, remarks[0].step)
+    assert caption is not None
+    return caption
+
+
+def _caption(episodes: Episodes, index: int) -> Caption | None:
+    """Word the result of a regroup; None if it changes nothing, or only follows a clean shutdown."""
+    design, step = episodes.design, episodes.step(index)
+    place = 0 if step.subject == CLUSTER else 1
+    cluster, count = each_cluster(design)[place], step.count
+    old, new = episodes.state(index - 1).quorums[place], step.state.quorums[place]
+    if count is None or is_single_host(cluster):
+        return None
+    if not new.living:
+        is_attempt = step.action is not None and episodes.timeline.actions[step.action].action.kind in RECOVERIES
+        before = episodes.state(index - 1)
+        has_run = any(before.node(node_id).condition is NodeCondition.UP for node_id in old.living)
+        if count.strongest is None:
+            return Caption(msg("The cluster stops: no node is left")) if old.living else None
+        return _without_quorum(cluster, count, has_run=has_run) if old.living or is_attempt else None
+    if not old.living:
+        return Caption(msg("The cluster runs again, on {nodes}", nodes=nodes_text(design, new.living)))
+    lost = set(old.living).difference(new.living)
+    if any(not step.state.node(node_id).is_switched_off for node_id in lost) and new.forced_by is None:
+        return _kept(cluster, count, new.living)
+    if joined := _joined(episodes.state(index - 1), new):
+        return Caption(
+            msg_n(
+                "{nodes} joins the cluster", "{nodes} join the cluster", len(joined), nodes=nodes_text(design, joined)
+            )
+        )
+    if not lost and (old.votes, old.witness_votes) != (new.votes, new.witness_votes):
+        voters = _voters(design, dict(new.votes), new.living, has_witness=new.witness_holder is not None)
+        return Caption(msg("The cluster now counts the votes of {voters}", voters=voters), rule=_RECOUNT)
+    return None
+
+
+def _joined(before: ClusterState, quorum: QuorumState) -> list[str]:
+    return [node_id for node_id in quorum.living if before.node(node_id).condition is not NodeCondition.UP]
+
+
+def _kept(cluster: Design, count: Quorum, living: tuple[str, ...]) -> Caption:
+    side = next(standing for standing in count.standings if standing.nodes == living)
+    assert count.votes is not None
+    voters = _voters(cluster, dict(count.votes.nodes), side.nodes, has_witness=side.reaches_witness)
+    title = msg_n(
+        "Votes are counted: {voters} has {held} of {total}",
+        "Votes are counted: {voters} have {held} of {total}",
+        side.gathered,
+        voters=voters,
+        held=side.gathered,
+        total=count.total,
+    )
+    race = msg("The other side could have won the witness too.") if count.is_race else None
+    return Caption(title, race or tie_break_text(cluster, count), _WITNESS if count.needed_witness else _MAJORITY)
+
+
+def _without_quorum(cluster: Design, count: Quorum, *, has_run: bool) -> Caption:
+    assert count.strongest is not None
+    held, total = count.strongest.gathered, count.total
+    if has_run:
+        title = msg("Quorum is lost: no group of nodes has more than {held} of {total} votes", held=held, total=total)
+    else:
+        title = msg(
+            "The cluster stays stopped: no group of nodes has more than {held} of {total} votes", held=held, total=total
+        )
+    return Caption(title, _outdated_text(cluster, count) or tie_break_text(cluster, count), _STOPPED)
+
+
+def _outdated_text(cluster: Design, count: Quorum) -> Message | None:
+    """Say why the witness is of no use, if no running node was a member of the last cluster."""
+    if count.votes is None or not count.votes.witness or cluster.witness is None:
+        return None
+    running = {node_id for side in count.standings for node_id in side.nodes}
+    if cluster.witness.kind is WitnessKind.DISK or not running.isdisjoint(count.votes.members):
+        return None
+    return msg("Nodes that have missed changes of the cluster cannot use the witness.")
+
+
+def _voters(design: Design, votes: dict[str, int], node_ids: Sequence[str], *, has_witness: bool) -> Names:
+    """Name those of the nodes that have a vote, and the witness."""
+    voting = [node_id for node_id in node_ids if votes.get(node_id)]
+    witness: tuple[Message, ...] = (msg("the witness"),) if has_witness else ()
+    return *(nodes_text(design, voting) if voting else ()), *witness
