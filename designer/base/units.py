@@ -66,7 +66,7 @@ def duration_text(time_us: int) -> Message:
         return msg("{value}\u00a0ms", value=value)
     if (value := two_digits(time_us / US_PER_S)).value < 60:
         return msg("{value}\u00a0s", value=value)
-    if (value := two_digits(time_us / US_PER_MIN)).value < 100:
+    if (value := two_digits(max(time_us / US_PER_MIN, 1))).value < 100:  # 59.6 s is 1 min, not 0.99
         return msg("{value}\u00a0min", value=value)
     return msg("{value}\u00a0h", value=two_digits(time_us / US_PER_H))
 
@@ -75,8 +75,10 @@ def rounded_s(time_s: float) -> float:
     """Round an estimated duration as :func:`duration_text` does, so that what reads the same compares as equal."""
     if time_s == inf:
         return inf
-    unit_s = 1 if two_digits(time_s).value < 60 else 60 if two_digits(time_s / 60).value < 100 else 3600
-    return two_digits(time_s / unit_s).value * unit_s
+    if two_digits(time_s).value < 60:
+        return two_digits(time_s).value
+    unit_s = 60 if two_digits(time_s / 60).value < 100 else 3600
+    return two_digits(max(time_s / unit_s, 1)).value * unit_s
 
 
 def exact_duration_text(time_us: int) -> Message:

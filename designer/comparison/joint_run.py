@@ -58,10 +58,10 @@ class JointRun:
 
     @property
     def ending(self) -> Message:
-        """The title of the run's ending, or the reason the run did not start."""
+        """The run's ending, or the reason the run did not start."""
         if self.timeline is None:
             return self.refusal or msg("This event does not apply to this variant.")
-        return ending_of(self.design, self.timeline).title
+        return ending_of(self.design, self.timeline).text
 
 
 def run_jointly(designs: Sequence[Design], scenario: Scenario) -> tuple[JointRun, ...]:

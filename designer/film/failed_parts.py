@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState
+from designer.engine.status.facts import faulty_resources
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by
 from designer.topology.down import Down
@@ -34,7 +35,7 @@ class FailedParts:
         self._design = design
         self._degraded = {degraded.link for degraded in state.degraded}
         down = down_of(state)
-        resources = frozenset(f"{group.id}/{name}" for group in state.groups for name in group.faults)
+        resources = frozenset(loss.id for group in state.groups for loss in faulty_resources(group))
         # A site that has lost all its fabrics has lost each path, too.
         down = replace(down, resources=resources, paths=down.paths | down.fabrics)
         self._switched_off = _parts(_switched_off(design, state))

@@ -33,6 +33,11 @@ def volumes_text(design: Design, lun_ids: Collection[str]) -> Message | str:
     return msg_n("{n} volume", "{n} volumes", len(lun_ids))
 
 
+def first_names(design: Design, element_ids: Iterable[str]) -> Names:
+    """Name three of the elements, and count the others."""
+    return abbreviated_list([design.name_of(element_id) for element_id in element_ids], listed=3)
+
+
 def nodes_text(design: Design, node_ids: Collection[str]) -> Names:
     """Name the nodes in the order of the design."""
     return abbreviated_list([node.name for node in design.nodes if node.id in node_ids])

@@ -11,13 +11,12 @@ from designer.engine.narration.lines import (
     other_vms_pause,
     planned_off_fact,
 )
-from designer.engine.narration.names import vms_text, volumes_text
+from designer.engine.narration.names import first_names, vms_text, volumes_text
 from designer.engine.narration.replica import lost_text
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.scenario import ActionKind
 from designer.model.workload import VirtualMachine
-from designer.resilience.evaluation.name_lists import named
 
 
 def result_text(design: Design, result: ActionResult) -> Message:
@@ -61,7 +60,7 @@ def _stays(design: Design, result: ActionResult) -> Iterator[Message]:
     if result.why_stayed:
         yield msg("{title}.", title=result.why_stayed[0])
     if len(result.stayed) > 1:
-        yield msg("Not moved either: {names}.", names=named(design, result.stayed[1:]))
+        yield msg("Not moved either: {names}.", names=first_names(design, result.stayed[1:]))
 
 
 def _restarts(design: Design, result: ActionResult) -> Message | None:
@@ -77,7 +76,7 @@ def _interruptions(design: Design, result: ActionResult) -> Iterator[Message]:
     time = duration_text(result.protected_outage_us)
     if result.left_down:
         # The time is left out: an outage that goes on is only as long as the action happens to be.
-        yield msg("Down: {names}.", names=named(design, result.left_down))
+        yield msg("Down: {names}.", names=first_names(design, result.left_down))
     elif not is_only_pause(design, result):
         yield msg("Longest outage: {time}.", time=time)
     elif result.protected_outage_us:
@@ -89,6 +88,6 @@ def _interruptions(design: Design, result: ActionResult) -> Iterator[Message]:
     if planned := planned_off_fact(design, result):
         yield sentence_of(planned)
     if result.shut_down:
-        yield msg("Shut down as planned: {names}.", names=named(design, result.shut_down))
+        yield msg("Shut down as planned: {names}.", names=first_names(design, result.shut_down))
     if not (result.vms_down or result.outage_us or result.io_pause_us):
         yield msg("No outage.")

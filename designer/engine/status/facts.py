@@ -33,6 +33,7 @@ from designer.engine.kernel.tracking.differences import changed_places, exchange
 from designer.model.array import PairState
 from designer.model.design import Design
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
+from designer.resilience.failover.dependencies import WORDS
 from designer.resilience.network.link_quality import Quality
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.lookup import kind_of
@@ -105,6 +106,7 @@ class Move(NamedTuple):
     serial: int
 
 
+_KEYWORDS = {name: keyword for keyword, name in WORDS.items()}
 _IN_SYNC = frozenset({PairState.SYNCHRONIZED, PairState.CONSISTENT})
 _equipment_of = attrgetter(
     "nodes", "arrays", "fabrics", "sites", "links", "witness", "quorum", "degraded", "switches_down",
@@ -286,7 +288,12 @@ def _of_writes(account: PairWrites) -> Iterable[Fact]:
 
 
 def _of_group(group: GroupState) -> Iterable[Fact]:
-    return [_down(Loss(LossKind.RESOURCE, f"{group.id}/{resource}")) for resource in group.faults]
+    return map(_down, faulty_resources(group))
+
+
+def faulty_resources(group: GroupState) -> list[Loss]:
+    """Return the group's resources that need a repair. The state knows a built-in one by its name, not its keyword."""
+    return [Loss(LossKind.RESOURCE, f"{group.id}/{_KEYWORDS.get(name, name)}") for name in group.faults]
 
 
 def _of_procedure(procedure: Procedure) -> Iterator[Fact]:

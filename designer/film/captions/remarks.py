@@ -103,9 +103,15 @@ def remarks_on(episodes: Episodes, lines: Sequence[ScenarioLine], stages: Sequen
     remarks += guest_remarks(episodes)
     remarks += _under_way(episodes)
     if stages:
-        remarks = [remark for remark in remarks if remark.topic not in {Topic.LIVE_MIGRATED, Topic.MOVED, Topic.MOVING}]
+        remarks = [remark for remark in remarks if not _is_told_by_stage(remark, stages)]
     remarks += _on_gaps(episodes, lines)
     return [*remarks, *_on_silent_lines(episodes, lines, remarks)]
+
+
+def _is_told_by_stage(remark: Remark, stages: Sequence[Remark]) -> bool:
+    if remark.topic in {Topic.CONTINUING, Topic.RUNNING_AGAIN}:
+        return any((stage.subject, stage.step) == (remark.subject, remark.step) for stage in stages)
+    return remark.topic in {Topic.LIVE_MIGRATED, Topic.MOVED, Topic.MOVING}
 
 
 def _variant(episode: Episode) -> object:

@@ -202,6 +202,7 @@ IN_PHASES_OF_THE_ENGINE = frozenset(
         Topic.VOLUME_OWNER,
         Topic.COPIES_CURRENT,
         Topic.POOL_REPAIRED,
+        Topic.REPLICAS_CURRENT,
     }
 )
 """The engine's phases tell a move or a copy in order. Any other topic continues the phase before it."""

@@ -1,8 +1,9 @@
 """The captions on missed heartbeats and on the count of the votes. They use the count that the engine has recorded."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg, msg_n, sentences
 from designer.engine.kernel.state import CLUSTER, ClusterState, NodeCondition, QuorumState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
@@ -23,6 +24,7 @@ _WITNESS = msg("The witness gives its vote to one group only, so two halves cann
 _STOPPED = msg(
     "A cluster without a majority stays stopped until enough votes return, or an administrator forces quorum."
 )
+_STANDBY = msg("This concerns the standby cluster.")
 _RECOUNT = msg("Dynamic quorum adjusts the votes after each change, to survive the next one.")
 
 
@@ -91,9 +93,10 @@ def _caption(episodes: Episodes, index: int) -> Caption | None:
         is_attempt = step.action is not None and episodes.timeline.actions[step.action].action.kind in RECOVERIES
         before = episodes.state(index - 1)
         has_run = any(before.node(node_id).condition is NodeCondition.UP for node_id in old.living)
-        if count.strongest is None:
-            return Caption(msg("The cluster stops: no node is left")) if old.living else None
-        return _without_quorum(cluster, count, has_run=has_run) if old.living or is_attempt else None
+        if not (old.living or (is_attempt and count.strongest is not None)):
+            return None
+        stopped = _without_quorum(cluster, count, has_run=has_run)
+        return replace(stopped, reason=sentences(_STANDBY, stopped.reason)) if place else stopped
     if not old.living:
         return Caption(msg("The cluster runs again, on {nodes}", nodes=nodes_text(design, new.living)))
     lost = set(old.living).difference(new.living)
@@ -132,7 +135,8 @@ def _kept(cluster: Design, count: Quorum, living: tuple[str, ...]) -> Caption:
 
 
 def _without_quorum(cluster: Design, count: Quorum, *, has_run: bool) -> Caption:
-    assert count.strongest is not None
+    if count.strongest is None:
+        return Caption(msg("The cluster stops: no node is left"))
     held, total = count.strongest.gathered, count.total
     if has_run:
         title = msg("Quorum is lost: no group of nodes has more than {held} of {total} votes", held=held, total=total)

@@ -63,7 +63,7 @@ _OF_NODES = {
     Topic.NODE_RESUMED: msg_n("{nodes} is resumed", "{nodes} are resumed", 0),
     Topic.HEARTBEATS_BACK: msg_n("{nodes} is heard again in time", "{nodes} are heard again in time", 0),
     Topic.QUARANTINED: msg_n("{nodes} is quarantined", "{nodes} are quarantined", 0),
-    Topic.POOL_BEHIND: msg_n("The pool loses its copies on {nodes}", "The pool loses its copies on {nodes}", 0),
+    Topic.POOL_BEHIND: msg_n("The pool loses copies on {nodes}", "The pool loses copies on {nodes}", 0),
 }
 _OF_SUBJECTS = {
     Topic.POOL_OFFLINE: msg_n("{who} goes offline", "{who} go offline", 0),

@@ -32,13 +32,13 @@ def named(design: Design, element_ids: Iterable[str]) -> tuple[str | Message, ..
     return abbreviated_list([design.name_of(element_id) for element_id in element_ids])
 
 
-def abbreviated_list(names: Sequence[str | Message]) -> tuple[str | Message, ...]:
+def abbreviated_list(names: Sequence[str | Message], *, listed: int = _LISTED) -> tuple[str | Message, ...]:
     """List the first few names, then how many more there are; a dash for none."""
     if not names:
         return ("–",)
-    if len(names) <= _LISTED + 1:
+    if len(names) <= listed + 1:
         return tuple(names)
-    return (*names[:_LISTED], msg_n("{n} more", "{n} more", len(names) - _LISTED))
+    return (*names[:listed], msg_n("{n} more", "{n} more", len(names) - listed))
 
 
 def _text(design: Design, node_ids: Sequence[str], *, first: _AllNodesPhrase, other: _AllNodesPhrase) -> Message:

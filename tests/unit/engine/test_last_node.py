@@ -2,7 +2,7 @@
 
 import pytest
 
-from designer.engine.narration.results import headline
+from designer.engine.status.ending import ending_of
 from designer.model.era import Era
 from designer.model.witness import WitnessKind
 from designer.planning.blueprint import Blueprint, WitnessPlace
@@ -30,8 +30,8 @@ def test_four_nodes_that_leave_in_turn_keep_three_votes_and_stop_with_the_witnes
 
     assert (alone.end.quorum.living, votes(alone)) == (("p1",), ({"p1", "p2"}, 1, 2))
     assert (without_witness.end.quorum.living, without_witness.still_down) == ((), ("vm-01",))
-    assert CAVEAT in str(headline(design, without_witness)[1])
-    assert CAVEAT not in str(headline(design, played(design, *leaving, "fail node:p1"))[1])
+    assert CAVEAT in str(ending_of(design, without_witness)[1])
+    assert CAVEAT not in str(ending_of(design, played(design, *leaving, "fail node:p1"))[1])
 
 
 @pytest.mark.parametrize("era", [Era.W2012R2, Era.W2025])

@@ -1,9 +1,9 @@
-"""The short result of a line, and the headline beside it."""
+"""The short result of a line, and the ending beside it."""
 
 import pytest
 
 from designer.engine.narration.lines import brief_text, lines_of
-from designer.engine.narration.results import headline
+from designer.engine.status.ending import ending_of
 from designer.film.clocks import clock_readings
 from tests.support.operating import played
 from tests.support.shipped import sample_project
@@ -30,10 +30,10 @@ def test_a_repair_is_not_blamed_for_the_outage_that_it_ends():
     assert repair == "40 VMs back after 8.1\N{NO-BREAK SPACE}h off as planned"
 
 
-def test_the_headline_counts_the_vms_that_rely_on_backup_among_those_down():
+def test_the_ending_counts_the_vms_that_rely_on_backup_among_those_down():
     design = variant("three-plus-zero")
 
-    title, _ = headline(design, played(design, "fail site:site-p"))
+    title, _ = ending_of(design, played(design, "fail site:site-p"))
 
     assert str(title) == "All VMs are down"
 
@@ -50,7 +50,7 @@ def test_a_shortage_of_memory_names_the_nodes_that_cannot_run_the_vm_at_all():
 def test_an_outage_belongs_to_the_line_at_whose_last_instant_it_began():
     design = sample_project("article").design("two-plus-one")
 
-    _, detail = headline(design, played(design, "evacuate site-p", "shutdown site-p", "start site-p"))
+    _, detail = ending_of(design, played(design, "evacuate site-p", "shutdown site-p", "start site-p"))
 
     assert "began with “Shut down the primary site”" in str(detail)
 
@@ -59,7 +59,7 @@ def test_a_blackout_is_not_called_the_longest_outage_while_every_vm_is_down():
     design = sample_project("article").design("two-plus-one")
     timeline = played(design, "migrate vm-01 s1", "fail site:site-p")
 
-    _, detail = headline(design, timeline)
+    _, detail = ending_of(design, timeline)
     _, downtime = clock_readings(timeline, len(timeline.steps) - 1, timeline.total_us)
 
     assert "Longest outage" not in str(detail)
@@ -92,9 +92,9 @@ def test_the_downtime_clock_leaves_out_the_vms_that_were_off_as_planned():
     assert timeline.blackout_us > 28_800_000_000
 
 
-def test_the_headline_says_when_the_replicas_of_crashed_vms_are_resynchronized():
+def test_the_ending_says_when_the_replicas_of_crashed_vms_are_resynchronized():
     design = variant("three-plus-two")
 
-    _, detail = headline(design, played(design, "fail site:site-p", "wait 600", "repair site:site-p"))
+    _, detail = ending_of(design, played(design, "fail site:site-p", "wait 600", "repair site:site-p"))
 
     assert "80 VMs have no current replica until they are resynchronized in the off-peak window." in str(detail)

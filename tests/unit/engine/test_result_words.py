@@ -1,10 +1,11 @@
-"""The words for an action's result and for the headline of a run."""
+"""The words for an action's result and for the ending of a run."""
 
 import pytest
 
 from designer.cli.actions import typed_action
-from designer.engine.narration.results import headline, result_text
+from designer.engine.narration.results import result_text
 from designer.engine.run import run
+from designer.engine.status.ending import ending_of
 from designer.model.scenario import Scenario
 from designer.planning.blueprint import Blueprint, WitnessPlace
 from tests.support.blueprints import built
@@ -15,10 +16,10 @@ DESIGN = built(Blueprint(2, 2, witness=WitnessPlace.THIRD, vms=2))
 
 
 def told(design, *commands):
-    """Return the text of each action, and then the headline's title and detail."""
+    """Return the text of each action, and then the ending's title and detail."""
     sequence = tuple(typed_action(command, design) for command in commands)
     timeline = run(design, Scenario(id="s", name="S", sequence=sequence))
-    texts = (*(result_text(design, result) for result in timeline.actions), *headline(design, timeline))
+    texts = (*(result_text(design, result) for result in timeline.actions), *ending_of(design, timeline))
     return [text and str(text).replace("\u00a0", " ") for text in texts]
 
 

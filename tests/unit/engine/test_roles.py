@@ -10,9 +10,6 @@ from designer.base.texts import ENGLISH
 from designer.engine.kernel.timeline import RunOutcome, Timeline
 from designer.engine.serialize import run_json
 from designer.engine.verify.explore import single_faults
-from designer.film.captions import caption_of
-from designer.film.end_captions import closing_caption, opening_caption
-from designer.film.topics import passages_of
 from designer.model.design import Design
 from designer.model.era import Era
 from designer.model.scenario import Movement, MovementKind
@@ -22,6 +19,7 @@ from designer.resilience.failover.dependencies import resources_of
 from designer.resilience.failover.pausing import pause_us
 from tests.support.agreement import differences
 from tests.support.designs import changed, changed_all, with_settings
+from tests.support.film_beats import beats_of
 from tests.support.roles import ROLE, ROLE_KINDS, with_role
 from tests.support.scripts import fails, moves, ran, repairs, running_on, with_share
 
@@ -191,9 +189,6 @@ def test_steps_and_captions_do_not_speak_of_a_vm(movement):
         said |= {
             text for step in timeline.steps if step.subject == ROLE for text in (step.text, step.why, step.otherwise)
         }
-        captions = [caption_of(design, passage) for passage in passages_of(timeline)]
-        said |= {
-            title for title, _ in (opening_caption(design, timeline), *captions, closing_caption(design, timeline))
-        }
+        said |= {beat.title for beat in beats_of(design, timeline)}
 
     assert sorted(str(text) for text in said if VM_WORDS.search(str(text))) == []

@@ -1,9 +1,8 @@
 """A run says where Windows would have acted otherwise, and only if it reaches that situation."""
 
 import pytest
-from designer.film.end_captions import closing_caption
 
-from designer.engine.narration.results import headline
+from designer.engine.status.ending import ending_of
 from designer.engine.status.simplifications import simplification_texts
 from designer.model.era import Era
 from designer.model.products import product_named
@@ -28,7 +27,7 @@ def cluster(product="storage-replica", **options):
 
 
 def detail(design, *lines):
-    return str(headline(design, played(design, *lines))[1])
+    return str(ending_of(design, played(design, *lines))[1])
 
 
 @pytest.mark.parametrize("product", ["storage-replica", "active-active"])
@@ -40,7 +39,7 @@ def test_a_scenario_with_absolute_times_has_the_note_too():
     design = cluster()
     timeline = ran(design, Movement(kind=MovementKind.LIVE, vm="vm-01", to="s1"), fails("witness", 3600))
 
-    assert FOLLOWS in str(closing_caption(design, timeline)[1])
+    assert FOLLOWS in str(ending_of(design, timeline)[1])
 
 
 @pytest.mark.parametrize(

@@ -132,17 +132,20 @@ def test_the_last_frame_has_room_for_all_notes():
     notes = [msg("These VMs are to return to their home nodes: {vms}.", vms=f"note-{number}") for number in range(12)]
     film = played(*PATCH[:2], notes=notes)
     shown = " ".join(texts_of(film.captioned(film.cue_at(film.length_s))))
-    assert "Longest pause" in shown
+    assert "The longest pause was" in shown
     assert "note-11." in shown
 
 
 def test_a_continued_film_tells_only_the_new_action_and_equals_one_built_anew(monkeypatch):
     simulation = Simulation(designs("storage-replica")[0])
     told = []
-    passages_in = stretches.passages_in
-    monkeypatch.setattr(
-        stretches, "passages_in", lambda run, span, **options: told.append(span) or passages_in(run, span, **options)
-    )
+    passages_of = stretches.passages_of
+
+    def noting_steps(episodes, *others, **options):
+        told.append(episodes.indices)
+        return passages_of(episodes, *others, **options)
+
+    monkeypatch.setattr(stretches, "passages_of", noting_steps)
     film = None
     for count, action in enumerate((*PATCH, DRAIN, Action(kind=ActionKind.FAIL, target="node:p2"))):
         (result,) = simulation.play(action)

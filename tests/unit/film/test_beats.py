@@ -62,17 +62,17 @@ def migration() -> Film:
         (move(to="p2"), (), "sql-01 is now on P2"),
         (move(MovementKind.QUICK), (), "sql-01 is now on S1"),
         (move(MovementKind.MOVE), (), "sql-01 is now on S1"),
-        (Movement(kind=MovementKind.DRAIN, node="p1"), (), "3 VMs have moved"),
-        (Movement(kind=MovementKind.FAILBACK), (), "All VMs are running"),
+        (Movement(kind=MovementKind.DRAIN, node="p1"), (), "All VMs are running, 3 on other nodes"),
+        (Movement(kind=MovementKind.FAILBACK), (), "All VMs are running on their original nodes"),
         (
             move(),
             (Action(kind=ActionKind.CANCEL, target="movement", at_ms=5000),),
-            "All VMs are running on their original nodes",
+            "sql-01 stays on P1",
         ),
         (move(), (fail("node:p1", 5000),), "All VMs are running, 3 on other nodes"),
         (None, (fail("node:p1"),), "The VMs recovered automatically"),
-        (None, (fail("site:site-p"),), "6 VMs stay down"),
-        (None, (), "All VMs are running"),
+        (None, (fail("site:site-p"),), "All VMs are down"),
+        (None, (), "All VMs are running on their original nodes"),
     ],
 )
 def test_every_run_is_told_in_order_from_opening_to_outcome(
@@ -120,7 +120,14 @@ def test_the_captions_tell_the_order_of_the_handover(migration: Film) -> None:
 def test_like_steps_of_many_vms_are_one_beat() -> None:
     told = titles(film_of(None, fail("node:p1")))
 
-    assert told[1:-1] == ["Failure: node P1", "The cluster has quorum", "3 VMs start on P2"]
+    assert told[1:-1] == [
+        "Failure: node P1",
+        "3 VMs go down with P1",
+        "P2 and S1 miss the heartbeats of P1 for 5 s",
+        "Votes are counted: P2 and S1 have 2 of 3",
+        "3 VMs start on P2",
+        "3 VMs run again after 1.2 min to 1.3 min",
+    ]
 
 
 @pytest.mark.every_case
@@ -130,24 +137,18 @@ def test_the_runbook_of_a_site_loss_is_told_in_one_beat_for_each_action() -> Non
     told = titles(film)
 
     assert [title for title in told if "administrator" in title] == [
-        "The cluster waits for an administrator",
-        "An administrator forces quorum on S1",
-        "6 VMs wait for an administrator",
-        "An administrator promotes the storage on CLARiiON S",
-        "An administrator resumes replication",
+        "An administrator forces quorum on S1; the other nodes are started with prevent quorum",
+        "An administrator makes 6 volumes writable on CLARiiON S",
+        "An administrator resumes replication for 6 volumes",
     ]
-    assert told[-3:] == [
-        "The failback begins",
-        "6 VMs move to P1 and P2",
-        "All VMs are running on their original nodes",
-    ]
+    assert told[-2:] == ["6 VMs migrate live to P1 and P2 in 12 min", "All VMs are running on their original nodes"]
     assert film.length_s < 95
 
 
 def test_a_rejected_resumption_is_not_told_as_done() -> None:
     resume = Action(kind=ActionKind.REPAIR, target="pair:lun-01", at_ms=60_000)
 
-    assert "An administrator resumes replication" not in titles(film_of(None, fail("array:array-s"), resume))
+    assert "administrator resumes" not in " ".join(titles(film_of(None, fail("array:array-s"), resume)))
 
 
 def test_a_design_without_vms_says_so() -> None:

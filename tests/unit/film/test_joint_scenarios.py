@@ -10,7 +10,7 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Group, Path
 from designer.editing.support.stale_scenarios import why_not_playable
 from designer.engine.narration.lines import brief_text
-from designer.engine.narration.results import headline
+from designer.engine.status.ending import ending_of
 from designer.film.joint.chart import joint_chart
 from designer.film.joint.counterparts import scenario_counterpart
 from designer.film.joint.courses import joint_courses
@@ -87,14 +87,14 @@ def test_targets_destinations_and_sites_are_matched_by_position():
 
 
 @pytest.mark.slow
-def test_each_variant_plays_its_own_patch_night_and_ends_on_its_headline():
+def test_each_variant_plays_its_own_patch_night_and_ends_on_its_ending_of():
     event = joint_generated(ScenarioName.PATCH_NIGHT)
     courses = joint_courses(BOTH, event, play=play_scenario)
 
     for design, course in zip(BOTH, courses.courses, strict=True):
         drained = [action.target for action in course.scenario.sequence if action.kind is ActionKind.DRAIN]
         assert drained == [node.id for node in design.nodes]
-        assert (course.ending, course.note) == headline(design, play_scenario(design, event.what).timeline)
+        assert (course.ending, course.note) == ending_of(design, play_scenario(design, event.what).timeline)
     assert JointFilm(courses, RULER, translator("en")).length_s < 75
 
 

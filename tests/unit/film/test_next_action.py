@@ -6,8 +6,8 @@ import pytest
 
 from designer.base.texts import ENGLISH
 from designer.engine.kernel.state import VmCondition
-from designer.engine.narration.results import headline
 from designer.engine.run import run
+from designer.engine.status.ending import ending_of
 from designer.film.next_action import due_ms, next_action
 from designer.model.array import PairState
 from designer.model.scenario import Action, ActionKind, Scenario
@@ -237,7 +237,7 @@ def test_volumes_that_a_failed_array_left_at_the_other_site_are_told_and_failed_
     labels, runs = followed(storage_replica, Scenario(id="a", name="A", sequence=(act("fail", "array:array-p"),)))
 
     assert labels == ["Repair: Array P", "Fail the VMs back"]
-    assert "Disk I/O is redirected through S1." in str(headline(storage_replica, runs[1])[1])
+    assert "Disk I/O is redirected through S1." in str(ending_of(storage_replica, runs[1])[1])
     assert not any(vm.through for vm in runs[-1].end.vms)
 
 

@@ -5,10 +5,11 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.comparison.joint_run import run_jointly
 from designer.engine.kernel.timeline import RunOutcome
-from designer.film.chapters import FilmChapter, told_phases
-from designer.film.end_captions import closing_caption
+from designer.engine.status.ending import ending_of
+from designer.film.captions.topics import FilmPhase
 from designer.model.link import SanProtocol
 from designer.model.scenario import Action, ActionKind, Scenario
+from tests.support.film_beats import told_phases
 from tests.support.routes import between_sites
 
 
@@ -33,5 +34,5 @@ def test_the_ending_names_the_pause(product, san, target, time):
 
     assert joint.timeline.outcome is RunOutcome.UNAFFECTED
     assert plain(joint.ending) == expected
-    assert plain(closing_caption(design, joint.timeline)[1]).endswith(expected)
-    assert FilmChapter.HARMLESS not in told_phases(joint.timeline)
+    assert plain(ending_of(design, joint.timeline)[1]).endswith(expected)
+    assert FilmPhase.IO_PAUSE in told_phases(design, joint.timeline)

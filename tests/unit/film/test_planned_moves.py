@@ -3,8 +3,7 @@
 import pytest
 
 from designer.engine.kernel.step_kind import StepKind
-from designer.film.chapters import told_phases
-from designer.film.end_captions import closing_caption
+from designer.engine.status.ending import ending_of
 from designer.film.lateral import compare_with_lateral
 from designer.film.next_action import next_action
 from designer.model.array import ReplicationMode
@@ -12,6 +11,7 @@ from designer.model.era import Era
 from designer.model.scenario import Movement, MovementKind, action_of
 from designer.model.witness import WitnessKind
 from tests.support.designs import changed_all
+from tests.support.film_beats import told_phases
 from tests.support.replica import replicated
 from tests.support.scripts import fails, moves, phases, ran, script
 
@@ -41,15 +41,16 @@ def test_no_phase_of_a_failure_appears_even_if_the_vm_hosts_the_witness(product,
     design = replicated(1, 1, product=product)
     witness = design.witness.evolve(kind=WitnessKind.FILE_SHARE, site="site-p", hosted_by="vm-01")
 
-    timeline = ran(design.evolve(witness=witness), movement)
+    design = design.evolve(witness=witness)
+    timeline = ran(design, movement)
 
-    assert not OF_A_FAILURE & {*phases(timeline), *told_phases(timeline)}
+    assert not OF_A_FAILURE & {*phases(timeline), *told_phases(design, timeline)}
 
 
 def test_a_migration_that_leaves_its_volume_behind_ends_on_its_result():
     design = replicated()
     timeline = ran(design, moves())
-    title, detail = closing_caption(design, timeline)
+    title, detail = ending_of(design, timeline)
 
     assert phases(timeline) == [
         "pre-check",

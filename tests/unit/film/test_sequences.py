@@ -9,13 +9,12 @@ from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.engine.kernel.state import CLUSTER
 from designer.engine.simulation import Simulation
-from designer.film.chapters import told_phases
 from designer.film.closeup import has_closeup
 from designer.film.film import Film
 from designer.film.lateral import compare_with_lateral
 from designer.film.overview_counts import counts_in
 from designer.model.scenario import Action, ActionKind
-from tests.support.film_beats import beats_of
+from tests.support.film_beats import beats_of, told_phases
 from tests.support.replica import replicated
 
 DESIGN = replicated(product="activecluster")
@@ -54,7 +53,7 @@ def test_a_node_that_is_switched_off_is_not_told_as_a_failure():
 
     assert {"P1 is switched off", "P1 is switched on", "P1 is resumed"} <= set(titles(timeline))
     assert not [title for title in titles(timeline) if "fail" in title.lower() or "down" in title.split()]
-    assert {"failure", "detection", "repair"}.isdisjoint(told_phases(timeline))
+    assert {"failure", "detection", "repair"}.isdisjoint(told_phases(DESIGN, timeline))
 
 
 @pytest.mark.every_case

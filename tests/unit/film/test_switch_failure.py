@@ -5,16 +5,15 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.drawing.diagram.compose import DEFAULT_OPTIONS, PictureOptions
 from designer.engine.run import run
+from designer.engine.status.ending import ending_of
 from designer.film.beat import Cue
-from designer.film.captions import caption_of
-from designer.film.chapters import FilmChapter, told_phases
-from designer.film.end_captions import closing_caption
+from designer.film.captions.topics import FilmPhase
 from designer.film.film import Film
 from designer.film.overview import FilmOverview
-from designer.film.topics import passages_of
 from designer.model.scenario import Action, ActionKind, Scenario
 from designer.model.storage.catalogue import ACTIVECLUSTER
 from tests.support.cabled_designs import cabled, on_one_switch
+from tests.support.film_beats import beats_of, told_phases
 from tests.support.pictures import RULER, sample_designs, words_of
 
 DESIGN = cabled(2, ACTIVECLUSTER)
@@ -22,7 +21,7 @@ FAILURE = Scenario(id="switch", name="Switch", actions=(Action(kind=ActionKind.F
 
 
 def first_detail(design):
-    return ENGLISH.render(caption_of(design, passages_of(run(design, FAILURE))[0])[1])
+    return ENGLISH.render(beats_of(design, run(design, FAILURE))[1].detail)
 
 
 def test_the_caption_tells_who_depended_on_the_switch():
@@ -31,7 +30,7 @@ def test_the_caption_tells_who_depended_on_the_switch():
 
 
 def test_the_closing_caption_still_tells_where_the_traffic_has_gone():
-    detail = closing_caption(DESIGN, run(DESIGN, FAILURE))[1]
+    detail = ending_of(DESIGN, run(DESIGN, FAILURE))[1]
     assert ENGLISH.render(detail) == "Traffic moves to Switch P-B and LAN B. No VM was interrupted."
 
 
@@ -61,7 +60,7 @@ def test_the_traffic_moves_to_the_other_route_without_an_interruption(target):
     assert dots(before, "link-lan") > 0 == dots(after, "link-lan")
     assert dots(after, "link-lan-b") == pytest.approx(2 * dots(before, "link-lan-b"), abs=1)
     assert "LAN B." in ENGLISH.render(film.beats[1].detail)
-    assert set(told_phases(film.timeline)) == {FilmChapter.HARMLESS}
+    assert set(told_phases(DESIGN, film.timeline)) == {FilmPhase.FAILURE}
     assert film.bounds.contains(after.bounds)
 
 

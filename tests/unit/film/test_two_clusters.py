@@ -7,10 +7,9 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.drawing.overlays.overlay import condition_at
 from designer.engine.run import run
-from designer.film.chapters import told_phases
 from designer.film.next_action import next_action
 from designer.model.scenario import Movement, MovementKind
-from tests.support.film_beats import beats_of
+from tests.support.film_beats import beats_of, told_phases
 from tests.support.unstretched import PLANNED, replicated, script, single_site
 
 
@@ -39,7 +38,7 @@ def test_the_loss_of_the_primary_is_told_in_four_phases_and_ends_with_the_data_l
     beats = beats_of(design, timeline)
 
     assert len(beats) == 8
-    assert list(dict.fromkeys(told_phases(timeline))) == ["failure", "administrator", "start", "addresses"]
+    assert list(dict.fromkeys(told_phases(design, timeline))) == ["failure", "administrator", "start", "addresses"]
     assert "of changes are lost" in ENGLISH.render(beats[-1].detail)
 
 

@@ -8,7 +8,7 @@ from designer.base.texts import ENGLISH
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.run import run
 from designer.engine.serialize import run_json
-from designer.film.replica_captions import protection_texts
+from designer.engine.status.ending import ending_of
 from designer.model.link import PortUse
 from designer.model.replica import ReplicaAuthentication
 from designer.resilience.evaluation.matrix import row
@@ -139,8 +139,9 @@ def test_heavy_packet_loss_stalls_replication():
     ],
 )
 def test_a_run_warns_of_what_it_leaves_out(events, warning):
-    timeline = run(free_space(50), script(*events))
+    design = free_space(50)
+    timeline = run(design, script(*events))
     warnings = run_json(timeline, ENGLISH)["warnings"]
 
     assert [warning in text for text in warnings] == [True] * bool(warning)
-    assert set(warnings) <= set(map(ENGLISH.render, protection_texts(timeline.end)))
+    assert all(text in ENGLISH.render(ending_of(design, timeline).text) for text in warnings)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from designer.app.modes.simulate.views.run_facts import RunFacts, outcome_text, votes_figure
+from designer.app.modes.simulate.views.run_facts import RunFacts, votes_figure
 from designer.base.texts import ENGLISH
 from designer.model.array import PairState
 from tests.support.estates import estate
@@ -53,8 +53,8 @@ def test_the_outcome_follows_the_administrators_actions():
     waiting, rescued = ran(design, None, loss), ran(design, None, loss, *rescue)
 
     assert str(votes_figure(waiting.end.quorum).value) == "no quorum"
-    assert str(outcome_text(design, waiting)).startswith("VMs stay down")
-    assert str(outcome_text(design, rescued)).startswith("All VMs run again")
+    assert str(RunFacts(design, waiting).ending.title) == "All VMs are down"
+    assert str(RunFacts(design, rescued).ending.title) == "The VMs are back after manual intervention"
 
 
 def test_a_rate_that_compression_raises_says_so():
