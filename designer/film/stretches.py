@@ -6,7 +6,7 @@ run up to its end, so the film of a continued run keeps the stretches that it ha
 """
 
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import field, replace
 from itertools import groupby
 from operator import is_
 
@@ -53,8 +53,8 @@ class Stretch:
     phases: tuple[FilmPhase | Phase, ...]
     visits: tuple[Visit, ...]
     landmarks: tuple[Step, ...]
-    episodes: tuple[Episode, ...]
     said: frozenset[Message]
+    episodes: tuple[Episode, ...] = field(compare=False)
 
 
 def stretches_of(

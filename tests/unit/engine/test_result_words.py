@@ -24,14 +24,18 @@ def told(design, *commands):
 
 
 def test_a_wait_does_not_repeat_its_time():
-    assert told(DESIGN, "wait 20min") == ["No outage.", "All VMs are running on their original nodes", None]
+    assert told(DESIGN, "wait 20min") == [
+        "No outage.",
+        "All VMs are running on their original nodes",
+        "No VM was interrupted.",
+    ]
 
 
 def test_the_longest_outage_belongs_to_the_action_during_which_it_began():
     *_, title, detail = told(DESIGN, "migrate vm-01 s1", "shutdown vm-02", "wait 8h", "start vm-02")
 
     assert title == "All VMs are running, 1 on another node"
-    assert detail == "The longest outage, 8 h, began with “Shut down VM-02”."
+    assert detail == "The longest downtime was 8 h. It began with “Shut down VM-02”."
 
 
 @pytest.mark.slow
@@ -42,7 +46,10 @@ def test_the_vms_that_stay_have_a_reason_and_a_long_list_is_shortened():
 
     assert second.startswith("The migration of VM-01 is refused: S1 is paused.")
     assert "Not moved either: VM-02, VM-03, VM-04, and 4 more." in second
-    assert detail == "Not completed: “Drain P1”. P1 and S1 are still paused."
+    assert detail == (
+        "No VM was interrupted. Not completed: “Drain P1”. The migration of VM-01 is refused: S1 is paused. "
+        "P1 and S1 are paused."
+    )
 
 
 def test_a_role_that_is_no_vm_is_called_a_role():

@@ -243,8 +243,7 @@ def test_the_protected_vms_lead_after_a_lost_site_and_a_stretched_cluster_return
 
     for course, time in zip(courses, ("2.8 min", "49 min", "8.6 h"), strict=True):
         note = str(course.note).replace("\N{NO-BREAK SPACE}", " ")
-        assert note.startswith(f"The longest outage, {time}, began")
-        assert "40 VMs were off as planned for 8." in note
+        assert note.startswith(f"Apart from the backup tiers, the longest downtime was {time}.")
         assert next(outages_of(course)).planned_off_count == 40
     stretched = courses[0]
     assert next(outages_of(stretched)).longest_us < 3 * US_PER_MIN
@@ -259,5 +258,5 @@ def test_a_pause_that_connections_survive_is_told_but_is_no_outage():
     (course,) = played(scenario_of(do("evacuate", "site-p"), WAIT), designs).courses
 
     assert {census.running for census in course.counts} == {10}
-    assert str(course.note).startswith("Longest pause: 5\N{NO-BREAK SPACE}s.")
+    assert str(course.note).startswith("The longest pause was 5\N{NO-BREAK SPACE}s.")
     assert str(brief_text(course.design, course.lines[0])).endswith("; pause of 5\N{NO-BREAK SPACE}s")

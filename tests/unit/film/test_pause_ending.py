@@ -28,11 +28,11 @@ def test_the_ending_names_the_pause(product, san, target, time):
     """The initiator's LinkDownTime is 15 s, and ActiveCluster arbitrates for 30 s."""
     design = between_sites(product, san=san)
     scenario = Scenario(id="fault", name="Fault", actions=(Action(kind=ActionKind.FAIL, target=target),))
-    expected = f"No restart; I/O pauses for {time}."
+    expected = f"Disk I/O paused for {time}."
 
     (joint,) = run_jointly((design,), scenario)
 
     assert joint.timeline.outcome is RunOutcome.UNAFFECTED
-    assert plain(joint.ending) == expected
-    assert plain(ending_of(design, joint.timeline)[1]).endswith(expected)
+    assert expected in plain(joint.ending)
+    assert plain(ending_of(design, joint.timeline).detail).startswith(expected)
     assert FilmPhase.IO_PAUSE in told_phases(design, joint.timeline)

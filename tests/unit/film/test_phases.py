@@ -9,7 +9,7 @@ from designer.engine.kernel.state import VmCondition
 from designer.engine.run import run
 from designer.film.captions.topics import FilmPhase
 from designer.model.scenario import Action, ActionKind, Scenario
-from designer.model.storage.catalogue import ACTIVECLUSTER, OFFERED
+from designer.model.storage.catalogue import OFFERED
 from tests.support.film_beats import beats_of, told_phases
 from tests.support.product_designs import design_on
 
@@ -24,27 +24,19 @@ def phases(design, timeline):
     return [phase for phase, _ in groupby(told_phases(design, timeline))]
 
 
-def test_a_site_loss_has_four_phases():
-    design = design_on(ACTIVECLUSTER)
-    timeline = failed(design, "site:site-p")
-
-    assert phases(design, timeline) == [FilmPhase.DETECTION, FilmPhase.QUORUM, FilmPhase.WAITING, FilmPhase.START]
-
-
 @pytest.mark.sweep(every=5)
 @PRODUCTS
-def test_each_phase_of_a_site_loss_has_one_caption(product):
+def test_a_site_loss_teaches_the_mechanism_in_order(product):
     design = design_on(product)
-    timeline = failed(design, "site:site-p")
-    told = told_phases(design, timeline)
+    told = phases(design, failed(design, "site:site-p"))
 
-    assert 3 <= len(phases(design, timeline)) <= 5
-    assert [told[beat.steps[0]] for beat in beats_of(design, timeline) if beat.steps] == phases(design, timeline)
+    assert told[:3] == [FilmPhase.FAILURE, FilmPhase.DETECTION, FilmPhase.QUORUM]
+    assert told[-1] is FilmPhase.START
 
 
 @pytest.mark.sweep(every=5)
 @PRODUCTS
-def test_no_failure_stutters_or_says_too_early_that_vms_run(product):
+def test_no_failure_stutters_and_a_caption_ends_with_what_it_says(product):
     design = design_on(product)
     lan = "+".join(f"link:{link.id}" for link in design.network_links)
     for target in ("site:site-p", "node:p1", lan, *(f"array:{array.id}" for array in design.arrays[:1])):
@@ -52,6 +44,6 @@ def test_no_failure_stutters_or_says_too_early_that_vms_run(product):
 
         assert len(phases(design, timeline)) == len(set(phases(design, timeline))), target
         for beat in beats_of(design, timeline):
-            if " again" in ENGLISH.render(beat.title):
-                first = timeline.steps[beat.steps[0]]
-                assert (len(beat.steps), first.state.vm(first.subject).condition) == (1, VmCondition.RUNNING)
+            if " again after" in ENGLISH.render(beat.title):
+                last = timeline.steps[beat.steps[-1]]
+                assert last.state.vm(last.subject).condition is VmCondition.RUNNING

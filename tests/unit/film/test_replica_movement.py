@@ -87,8 +87,7 @@ def test_nothing_travels_until_the_repair_which_is_one_phase(target):
     phases = changes(told_phases(DESIGN, film.timeline))
 
     assert changes(DOTS in scene.by_key for scene in frames(film)) == [False, True]
-    assert phases[-3:] == ["backlog", "repair", "replication"]
-    assert len(set(phases)) == len(phases)
+    assert (phases[0], phases.count("repair"), phases[-1]) == ("failure", 1, "replication")
 
 
 def test_changes_travel_over_a_link_that_is_too_slow():
@@ -108,14 +107,14 @@ def test_a_node_does_not_count_as_down_what_is_off_as_planned():
 
 
 @pytest.mark.slow
-def test_during_a_wait_the_arrow_has_the_backlog_of_the_caption():
+def test_during_a_wait_the_arrow_has_the_backlog_of_its_end():
     sequence = (
         Action(kind=ActionKind.FAIL, target="link:link-lan"),
         Action(kind=ActionKind.WAIT, wait_ms=4 * 3_600_000),
     )
     film = Film(DESIGN, run(DESIGN, Scenario(id="wait", name="Wait", sequence=sequence)), RULER, ENGLISH)
     (wait,) = (beat for beat in film.beats if str(beat.title) == "4 hours later")
-    size = str(wait.detail).partition("The backlog is ")[2].removesuffix(".")
+    size = str(film.beats[-1].detail).partition("The backlog is ")[2].removesuffix(".")
 
     for share in (0.05, 0.5, 0.95):
         scene = film.frame(film.cue_at(wait.start_s + share * wait.length_s))

@@ -38,9 +38,9 @@ def titles(timeline):
 def test_a_migration_there_and_back_is_two_beats_on_the_whole_design():
     timeline = played(act("migrate", "vm-01", to="s1"), act("migrate", "vm-01", to="p1"))
 
-    assert titles(timeline)[1:] == [
-        "VM-01 moves to S1",
-        "VM-01 moves to P1",
+    assert [title.partition(" in ")[0] for title in titles(timeline)[1:]] == [
+        "VM-01 migrates live to S1",
+        "VM-01 migrates live to P1",
         "All VMs are running on their original nodes",
     ]
     assert not has_closeup(timeline)

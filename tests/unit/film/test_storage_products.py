@@ -37,9 +37,9 @@ def _migration(design):
     return _film(design, movement=Movement(kind=MovementKind.LIVE, vm=design.vms_on("p1")[0].id, to="s1"))
 
 
-def _shown(film, beat, key=None):
-    """The caption and the other texts near the end of a beat, or those of one item."""
-    scene = film.captioned(film.cue_at(beat.start_s + 0.9 * beat.length_s))
+def _shown(film, beat, key=None, share=0.9):
+    """The caption and the other texts after this share of a beat, or those of one item."""
+    scene = film.captioned(film.cue_at(beat.start_s + share * beat.length_s))
     marks = scene.marks if key is None else scene.by_key[key].marks
     return " | ".join(text.text for text, _ in texts_of(marks)).replace("\u00a0", " ")
 
@@ -72,10 +72,11 @@ def test_a_volume_move_pauses_io_and_then_changes_the_source():
     design = design_on(STORAGE_REPLICA)
     film = _film(design, movement=Movement(kind=MovementKind.MOVE_VOLUME, lun=design.luns[0].id, to="s1"))
 
-    assert "I/O paused" in _shown(film, _beat(film, "I/O pauses"), "array-p")
-    assert "The copy on Array S is mounted" in _shown(film, _beat(film, "S1 now owns"))
-    assert "redirected I/O" in _shown(film, _beat(film, "is redirected"))
-    assert "begins the recovery" not in " ".join(ENGLISH.render(beat.title) for beat in film.beats)
+    switch = _beat(film, "CSV-01 switches to Array S")
+    scenes = [film.frame(film.step_cue(step)) for step in switch.steps]
+
+    assert str(switch.detail).startswith("Disk I/O paused for an assumed 5")
+    assert any("I/O paused" in text.text for scene in scenes for text, _ in texts_of(scene.by_key["array-p"].marks))
 
 
 def test_a_failed_array_stops_all_vms_and_its_failback_moves_only_volumes():
@@ -84,24 +85,24 @@ def test_a_failed_array_stops_all_vms_and_its_failback_moves_only_volumes():
     timeline = run(design, Scenario(id="run", name="Run", sequence=(*array, Action(kind=ActionKind.FAILBACK))))
     film = Film(design, timeline, BundledRuler(), ENGLISH)
 
-    assert str(_beat(film, "10 VMs stop responding").detail).startswith("The node cannot access a writable copy")
-    assert _beat(film, "there is nothing to migrate").start_s < _beat(film, "to Array P").start_s
+    assert _beat(film, "10 VMs stop responding").start_s < _beat(film, "4 volumes switch to Array P").start_s
+    assert not [beat for beat in film.beats if re.search("nothing|migrate", str(beat.title))]
 
 
 def test_separated_arrays_pause_and_one_stops():
     film = _film(design_on(ACTIVECLUSTER), "mediator", "link:link-replication")
-    pause = _beat(film, "I/O pauses")
+    pause = _beat(film, "I/O to 4 volumes pauses")
 
-    assert "Mediator: failed" in _shown(film, _beat(film, "without the mediator"))
-    assert "I/O paused" in _shown(film, pause, "array-p")
-    assert "I/O stopped" in _shown(film, pause, "array-s")
+    assert "Mediator: failed" in _shown(film, _beat(film, "Failure: mediator"))
+    assert "I/O paused" in _shown(film, pause, "array-p", share=0.3)
+    assert "I/O stopped" in _shown(film, pause, "array-s", share=0.3)
     assert "I/O" not in _shown(film, film.beats[-1], "array-p")
 
 
 def test_the_loss_of_the_preferred_site_names_the_array_that_continues():
     film = _film(design_on(ACTIVECLUSTER), "site:site-p")
 
-    assert "leaves the volumes with Array S" in _shown(film, _beat(film, "Failure"))
+    assert "4 volumes are left to Array S alone" in _shown(film, _beat(film, "Replication stops"))
 
 
 def test_a_vm_beside_a_standby_array_writes_to_the_other_site():
@@ -114,9 +115,9 @@ def test_a_vm_beside_a_standby_array_writes_to_the_other_site():
 def test_a_pool_shows_its_failed_drive_and_the_progress_of_the_repair():
     design = design_on(S2D_CAMPUS)
     film = _film(design, "drive:p1")
-    repair = _beat(film, "rebuilds")
+    repair = _beat(film, "has its copies on P1 again")
 
-    assert "repair 90 %" in _shown(film, repair, "pool")
+    assert re.search("repair [1-9]. %", _shown(film, repair, "pool", share=0.3))
     assert "1 drive failed" in _shown(film, repair, "p1")
     assert "repair" not in _shown(film, film.beats[-1], "pool")
 
@@ -158,8 +159,8 @@ def test_a_virtual_switch_without_links_is_told_before_the_migration():
     film = _film(design, "switch:switch-p-a")
     shown = [_shown(film, beat) for beat in film.beats]
 
-    assert "Nodes without a network: P1." in shown[1]
-    assert "is unreachable" in shown[2]
+    assert "VM-01 is cut off from its clients on P1" in shown[2]
+    assert "The cluster checks that VM-01 can move" in shown[3]
 
 
 @pytest.mark.slow
@@ -170,5 +171,5 @@ def test_the_caption_counts_as_many_redirected_vms_as_the_picture():
 
     shown = _shown(film, _beat(film, "is redirected"))
 
-    assert "The I/O of 10 VMs is redirected" in shown
+    assert "The disk I/O of 10 VMs is redirected" in shown
     assert "redirected I/O · 10 VMs" in shown

@@ -24,14 +24,17 @@ def first_detail(design):
     return ENGLISH.render(beats_of(design, run(design, FAILURE))[1].detail)
 
 
-def test_the_caption_tells_who_depended_on_the_switch():
-    assert first_detail(DESIGN) == "Routes lost: LAN A. Traffic moves to Switch P-B and LAN B."
-    assert first_detail(on_one_switch(DESIGN, "p2")).startswith("Nodes without a network: P2. Routes lost: LAN A.")
+def test_the_captions_tell_the_detour_and_who_depended_on_the_switch():
+    design = on_one_switch(DESIGN, "p2")
+    titles = [str(beat.title) for beat in beats_of(design, run(design, FAILURE))]
+
+    assert first_detail(DESIGN) == "Traffic moves to Switch P-B and LAN B."
+    assert [title for title in titles if "miss the heartbeats of P2" in title]
 
 
 def test_the_closing_caption_still_tells_where_the_traffic_has_gone():
     detail = ending_of(DESIGN, run(DESIGN, FAILURE))[1]
-    assert ENGLISH.render(detail) == "Traffic moves to Switch P-B and LAN B. No VM was interrupted."
+    assert ENGLISH.render(detail) == "No VM was interrupted. Switch P-A is down. Traffic moves to Switch P-B and LAN B."
 
 
 def test_the_frame_marks_the_switch_and_cuts_only_its_route():

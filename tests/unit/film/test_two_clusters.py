@@ -20,24 +20,26 @@ def titles(design, *events):
 @pytest.mark.every_case
 @pytest.mark.parametrize("vms", [2, 60])
 def test_a_planned_failover_has_one_beat_for_each_stage(vms):
-    assert titles(replicated(vms=vms), PLANNED)[1:] == [
+    told = titles(replicated(vms=vms), PLANNED)[1:]
+
+    assert [re.split(" on | after ", title)[0] for title in told] == [
         f"A planned failover of {vms} VMs to the secondary site begins",
-        "Each VM shuts down in turn",
-        "Its last changes are sent",
-        "The direction of replication is reversed",
-        "The replicas boot at the secondary site",
-        "Clients find the new IP addresses",
-        f"{vms} VMs now run at the secondary site",
+        f"{vms} VMs shut down",
+        f"Replication is reversed for {vms} VMs",
+        f"{vms} VMs start from their replicas",
+        f"{vms} VMs have booted, and wait for their clients",
+        f"{vms} VMs run again",
+        "All VMs are running at the secondary site",
     ]
 
 
 @pytest.mark.every_case
-def test_the_loss_of_the_primary_is_told_in_four_phases_and_ends_with_the_data_lost():
+def test_the_loss_of_the_primary_is_told_in_phases_and_ends_with_the_data_lost():
     design = replicated(vms=60)
     timeline = run(design, script("site:site-p", "+failover@1800"))
     beats = beats_of(design, timeline)
 
-    assert len(beats) == 8
+    assert len(beats) == 10
     assert list(dict.fromkeys(told_phases(design, timeline))) == ["failure", "administrator", "start", "addresses"]
     assert "of changes are lost" in ENGLISH.render(beats[-1].detail)
 

@@ -37,11 +37,11 @@ def test_the_arrow_has_the_direction_and_the_state_of_replication(lines, is_reve
     assert shown.replica_back is None
 
 
-def test_the_captions_name_the_site_at_which_the_replicas_boot():
+def test_the_captions_name_the_nodes_on_which_the_replicas_boot():
     beats = beats_of(DESIGN, played(DESIGN, "planned-failover", "planned-failover"))
     titles = [ENGLISH.render(beat.title) for beat in beats]
 
-    assert [title for title in titles if "boot at" in title] == [
-        "The replicas boot at the secondary site",
-        "The replicas boot at the primary site",
+    assert [title for title in titles if "replicas on" in title] == [
+        "2 VMs start from their replicas on S1 and S2",
+        "2 VMs start from their replicas on P1 and P2",
     ]
