@@ -22,6 +22,7 @@ from designer.model.array import LunPair
 
 _JOINED_IF_ADJACENT = frozenset({Topic.SWITCHED_OFF, Topic.LATER})
 """A site goes off part by part, and timers divide a wait."""
+_WAITS = frozenset({Topic.IO_HELD, Topic.HEARTBEATS_MISSED, Topic.NODES_AWAITED})
 _Gathered = list[Remark]
 
 
@@ -55,12 +56,18 @@ def passages_of(
         last = lead[-1]
         is_later = last.topic is Topic.LATER
         time_us = episodes.next_us(last.step) if is_later else episodes.time_us(last.step)
-        passages.append(
-            Passage(range(start, last.step + 1), title, detail, last, time_us, is_later and lead[0].step < start)
-        )
+        is_pause = lead[0].step < start if is_later else _is_wait_under_way(episodes, last, start)
+        passages.append(Passage(range(start, last.step + 1), title, detail, last, time_us, is_pause))
         start = last.step + 1
     final = passages.pop()  # it takes the steps that are left
     return [*passages, replace(final, indices=range(final.indices.start, episodes.indices.stop))]
+
+
+def _is_wait_under_way(episodes: Episodes, remark: Remark, start: int) -> bool:
+    """Whether the remark tells of a wait that passes before the step ``start``, which begins its passage."""
+    if remark.topic not in _WAITS or remark.episode is None or start == episodes.indices.start:
+        return False
+    return remark.episode.first < start and episodes.time_us(start - 1) < episodes.time_us(start)
 
 
 def _gather(episodes: Episodes, remarks: Sequence[Remark]) -> list[_Gathered]:

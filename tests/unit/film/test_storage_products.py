@@ -94,8 +94,8 @@ def test_separated_arrays_pause_and_one_stops():
     pause = _beat(film, "I/O to 4 volumes pauses")
 
     assert "Mediator: failed" in _shown(film, _beat(film, "Failure: mediator"))
-    assert "I/O paused" in _shown(film, pause, "array-p", share=0.3)
-    assert "I/O stopped" in _shown(film, pause, "array-s", share=0.3)
+    assert "I/O paused" in _shown(film, pause, "array-p", share=0.6)
+    assert "I/O stopped" in _shown(film, pause, "array-s", share=0.6)
     assert "I/O" not in _shown(film, film.beats[-1], "array-p")
 
 

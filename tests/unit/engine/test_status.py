@@ -1,0 +1,133 @@
+"""How things stand in a state, what each of several overlapping actions has caused, and how a run ends."""
+
+import pytest
+
+from designer.engine.kernel.guest_status import GuestStatus
+from designer.engine.narration.results import result_text
+from designer.engine.status.ending import ending_of
+from designer.engine.status.run_status import status_of
+from designer.model.era import Era
+from designer.model.storage.catalogue import ACTIVECLUSTER, STORAGE_REPLICA
+from designer.model.switch import NetworkLayout
+from designer.planning.blueprint import Blueprint, WitnessPlace
+from designer.planning.storage_choice import StorageChoice
+from tests.support.blueprints import built
+from tests.support.operating import played
+from tests.support.product_designs import design_on
+from tests.support.unstretched import replicated, single_site
+
+MIRRORED = design_on(ACTIVECLUSTER)
+"""Six VMs on P1 and P2, on four volumes."""
+SPREAD = built(
+    Blueprint(2, 2, WitnessPlace.THIRD, vms=4, era=Era.W2025, storage=StorageChoice(STORAGE_REPLICA), spread=True)
+)
+TWO_CLUSTERS = replicated(2, 2, vms=4)
+
+
+def plain(text):
+    return str(text).replace("\u00a0", " ")
+
+
+def ending(design, *lines):
+    return plain(ending_of(design, played(design, *lines)).text)
+
+
+def status(design, *lines):
+    return status_of(design, played(design, *lines).end)
+
+
+def test_a_cluster_at_rest_is_as_designed():
+    rest = status(MIRRORED, "wait 60")
+
+    assert (rest.running_count, rest.has_quorum, rest.unprotected, rest.has_lost_data) == (6, True, (), False)
+    assert rest.not_as_designed == ()
+
+
+def test_the_status_names_all_that_is_not_as_designed():
+    now = status(MIRRORED, "drain p1", "fail array:array-s", "shutdown s2", "fail witness")
+
+    assert list(map(plain, now.not_as_designed)) == [
+        "Array S and the witness are down.",
+        "S2 is switched off.",
+        "P1 is paused.",
+        "4 volumes are unprotected.",
+        "3 VMs run on other nodes.",
+    ]
+
+
+def test_a_vm_that_its_clients_cannot_reach_does_not_run():
+    design = single_site(1, vms=6, witness=WitnessPlace.NONE, network=NetworkLayout.CONVERGED)
+    lines = ("fail switch:switch-p-a", "fail switch:switch-p-b", "wait 1200")
+
+    assert {state for _, state in status(design, *lines).not_running} == {GuestStatus.UNREACHABLE}
+    assert ending(design, *lines).startswith("All VMs are down.")
+
+
+def test_a_failover_from_old_replicas_has_lost_data_for_good():
+    lines = ("fail site:site-p", "failover", "repair site:site-p", "reverse", "planned-failover")
+
+    assert status(TWO_CLUSTERS, *lines).has_lost_data
+    assert "of changes are lost." in ending(TWO_CLUSTERS, *lines)
+
+
+def test_an_outage_is_blamed_on_its_cause_and_not_on_the_action_during_which_it_began():
+    timeline = played(SPREAD, "fail link:link-lan", "drain p2@5")
+    cut, drain = timeline.actions
+
+    assert "It began with “Failure: LAN link”." in plain(ending_of(SPREAD, timeline).text)
+    assert (len(cut.restarted), drain.restarted) == (2, ())
+    assert (cut.moved, len(drain.moved)) == ((), 1)
+
+
+def test_the_failure_of_an_empty_node_restarts_nothing_of_a_later_failure():
+    empty, full = played(MIRRORED, "fail node:s2", "fail node:p1@7").actions
+
+    assert (empty.restarted, empty.outage_us) == ((), 0)
+    assert full.restarted == tuple(vm.id for vm in MIRRORED.vms_on("p1"))
+
+
+def test_a_failover_reports_the_whole_outage_that_it_ends():
+    failure, failover = played(TWO_CLUSTERS, "fail site:site-p", "failover@1800").actions
+
+    assert failover.outage_us == failover.end_us - failure.start_us
+    assert len(failover.restarted) == 4
+
+
+def test_a_drain_that_cancels_a_migration_has_not_failed_itself():
+    told = ending(MIRRORED, "migrate vm-01 s1", "drain s1@1")
+
+    assert "Not completed: “Migrate VM-01 to S1”." in told
+    assert "Drain S1" not in told
+
+
+def test_a_drain_of_frozen_vms_does_not_say_that_there_was_nothing():
+    _, drain = played(MIRRORED, "fail array:array-p+array:array-s", "drain p1").actions
+
+    assert "nothing" not in plain(result_text(MIRRORED, drain))
+
+
+@pytest.mark.parametrize(
+    ("lines", "broken"),
+    [
+        (("fail witness",), "The witness is down."),
+        (("fail link:link-lan", "wait 3600"), "S1 and S2 are out of the cluster."),
+        (("shutdown s2",), "S2 is switched off."),
+        (("resume p1",), "“Resume P1” was refused"),
+    ],
+)
+def test_the_ending_names_what_is_still_wrong_although_all_vms_run(lines, broken):
+    told = ending(MIRRORED, *lines)
+
+    assert told.startswith("All VMs are running on their original nodes.")
+    assert broken in told
+
+
+def test_the_ending_forgets_what_was_made_good():
+    lines = ("drain p1", "fail node:p1", "resume p1", "repair node:p1", "resume p1")
+
+    assert played(MIRRORED, *lines).actions[2].refusal is not None
+    assert ending(MIRRORED, *lines) == "All VMs are running on their original nodes. The longest pause was 820 ms."
+
+
+def test_the_ending_says_that_replicas_need_an_administrator():
+    assert "Only an administrator can start the replicas." in ending(TWO_CLUSTERS, "fail site:site-p")

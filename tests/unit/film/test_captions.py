@@ -1,0 +1,147 @@
+"""Captions take their counts, names and times from episodes. ``test_true_statements.py`` checks them in any story."""
+
+import pytest
+
+from designer.engine.status.ending import ending_of
+from designer.film.next_action import next_action
+from designer.model.storage.catalogue import ACTIVECLUSTER, STORAGE_REPLICA
+from designer.model.switch import NetworkLayout
+from tests.support.film_beats import beats_of
+from tests.support.operating import played, sequence
+from tests.support.product_designs import design_on
+from tests.support.shipped import sample_project
+from tests.support.switched import switched
+from tests.support.unstretched import replicated
+
+MIRRORED = design_on(ACTIVECLUSTER)
+"""Six VMs on P1 and P2, on four volumes. A lost node is noticed after 20 s."""
+TWO_CLUSTERS = replicated(2, 2, vms=4)
+ARTICLE = sample_project("article")
+BOTH_SWITCHES = ("fail switch:switch-p-a", "fail switch:switch-p-b")
+
+
+def plain(text):
+    return str(text or "").replace("\u00a0", " ")
+
+
+def titles(design, *lines):
+    """Return the titles between the opening and the ending."""
+    return [plain(beat.title) for beat in beats_of(design, played(design, *lines))[1:-1]]
+
+
+def captions(design, *lines):
+    return " ".join(f"{plain(beat.title)}. {plain(beat.detail)}" for beat in beats_of(design, played(design, *lines)))
+
+
+def test_a_second_failure_is_found_by_the_same_regroup():
+    told = titles(MIRRORED, "fail node:s2", "fail node:p1@7")
+
+    assert "P2 and S1 miss the heartbeats of P1 and S2 for 13 s to 20 s" in told
+
+
+def test_a_lost_site_affects_all_its_volumes():
+    assert "Replication stops for 4 volumes" in titles(MIRRORED, "fail site:site-p")
+
+
+def test_parts_that_fail_together_share_a_caption():
+    assert titles(MIRRORED, "fail array:array-p+array:array-s")[0] == "Failure: Array P and Array S"
+
+
+def test_the_migrations_of_a_shutdown_are_told_before_the_node_is_off():
+    *_, moves, off = titles(MIRRORED, "shutdown p2", "start p2", "shutdown p1")
+
+    assert moves.startswith("6 VMs migrate live to P2 in ")
+    assert off == "P1 is switched off"
+
+
+def test_a_drain_that_a_failure_interrupts_times_each_move_as_a_whole():
+    """Three migrations of 30 s each follow one another, and the witness fails in the second."""
+    told = titles(MIRRORED, "drain p1", "fail witness@40")
+
+    assert told[1:4] == ["VM-01 migrates live to P2 in 30 s", "VM-03 is on the way to P2", "Failure: witness"]
+    assert told[-1] == "2 VMs migrate live to P2 in 1 min"
+
+
+def test_a_copy_that_has_nothing_to_send_gets_no_time():
+    assert "took" not in captions(MIRRORED, "fail array:array-s", "repair array:array-s@10")
+
+
+def test_a_downtime_counts_from_the_failure_even_if_a_repair_falls_into_it():
+    """20 s of detection, 2 s of regroup, 40 s of failovers, 1 min of boot and 5 min for DNS are 7 min."""
+    told = titles(TWO_CLUSTERS, "fail site:site-p", "failover", "repair site:site-p@60")
+
+    assert told[-1].startswith("4 VMs run again after ")
+    assert told[-1].endswith(" to 7 min")
+
+
+def test_a_node_that_was_dead_has_missed_no_heartbeats_and_runs_no_cluster():
+    told = captions(TWO_CLUSTERS, "fail site:site-p", "repair node:p1@15")
+
+    assert "The cluster stays stopped" in told
+    assert "heartbeats" not in told
+    assert "runs again" not in told
+
+
+def test_vms_that_are_cut_off_are_counted_and_never_called_running():
+    design = switched("storage-replica", NetworkLayout.SEPARATE_STORAGE)
+
+    assert f"{len(design.vms)} VMs are cut off from their clients on P1 and P2" in titles(design, *BOTH_SWITCHES)
+
+
+@pytest.mark.slow
+def test_switching_both_sites_off_takes_one_caption_for_all_vms():
+    told = titles(sample_project("active-active").design("two-plus-two"), "shutdown site-s", "shutdown site-p")
+
+    assert [title for title in told if "shut down" in title] == ["120 VMs shut down on P1 and P2"]
+    assert len(told) < 10
+
+
+def test_a_stopped_cluster_does_not_stop_again():
+    told = titles(ARTICLE.design("two-plus-two"), "fail link:link-lan", "fail node:s2")
+
+    assert sum(title.startswith("Quorum is lost") for title in told) == 1
+    assert told[-1] == "Failure: node S2"
+
+
+@pytest.mark.parametrize(
+    ("design", "lines"),
+    [
+        (design_on(STORAGE_REPLICA, nodes=1), ("fail node:s1", "drain p1")),
+        (ARTICLE.design("two-plus-one"), ("fail array:array-p", "failback")),
+    ],
+)
+def test_moves_that_do_not_happen_get_one_caption_and_none_that_promises_them(design, lines):
+    told = titles(design, *lines)
+
+    assert [title for title in told if "move" in title or "migrate" in title] == ["The moves of 6 VMs are cancelled"]
+
+
+def test_nodes_with_an_outdated_database_are_not_told_as_a_split():
+    lines = ("evacuate site-p", "shutdown site-p", "fail node:s1", "start site-p")
+
+    told = captions(sample_project("three-variants").design("two-plus-one"), *lines)
+
+    assert "Nodes that have missed changes of the cluster cannot use the witness." in told
+    assert "preferred site" not in told
+    assert "heartbeats" not in told
+
+
+def test_a_rule_is_said_once_in_a_film():
+    told = captions(MIRRORED, "drain p1", "resume p1", "drain p2")
+
+    assert told.count("A paused node keeps its vote") == 1
+    assert told.count("is paused.") >= 2
+
+
+def test_a_site_that_was_repaired_is_not_repaired_again_with_its_node():
+    lines = ("fail site:site-p", "repair site:site-p", "fail node:p1")
+
+    assert next_action(MIRRORED, sequence(*lines), played(MIRRORED, *lines)).actions[0].target == "node:p1"
+
+
+def test_a_failed_resource_is_named_and_its_repair_is_offered():
+    target = f"resource:{MIRRORED.groups[0].id}/configuration"
+    timeline = played(MIRRORED, f"fail {target}")
+
+    assert "Configuration of VM-01 is down." in plain(ending_of(MIRRORED, timeline).detail)
+    assert next_action(MIRRORED, sequence(f"fail {target}"), timeline).actions[0].target == target
