@@ -154,6 +154,7 @@ class ActionResult:
     and ``shut_down`` are those of them that an administrator has shut down.
     ``lost_us`` is the longest time of lost changes: 0 without a loss, and None if that has no bound.
     ``vm_pause_us`` is the longest outage of a VM that ran before the action and continued without a restart.
+    ``restart_outage_us`` is the longest of those that restarted, unless they were off as planned.
 
     ``planned_off`` are those of ``vms_down`` that stay off as their tier plans. ``back_from_planned_off`` did so
     before, and run again after at most ``planned_off_us``. ``protected_outage_us`` is ``outage_us`` without both.
@@ -180,6 +181,7 @@ class ActionResult:
     planned_off_us: int = 0
     protected_outage_us: int = 0
     busy_us: int = 0
+    restart_outage_us: int = 0
 
     @property
     def left_down(self) -> tuple[str, ...]:

@@ -66,7 +66,7 @@ def brief_text(design: Design, line: ScenarioLine) -> Message | None:
         return msg("Changes are lost") if fact is None else msg("{fact}; changes are lost", fact=fact)
     if fact is not None or result.action.kind is ActionKind.WAIT:
         return fact
-    if result.shut_down:
+    if result.action.target in result.shut_down:
         return msg("Off as planned: {what}", what=vms_text(design, result.shut_down))
     if had_nothing_to_move(result):
         return msg("Nothing to move")
@@ -112,7 +112,7 @@ def _interruption(design: Design, result: ActionResult) -> Message | None:
             return msg("Not moved: {what}", what=staying)
         return msg("Moved {moved}; {what} could not move", moved=_counted(design, result.moved), what=staying)
     if result.protected_restarts:
-        what, time = vms_text(design, result.protected_restarts), duration_text(result.protected_outage_us)
+        what, time = vms_text(design, result.protected_restarts), duration_text(result.restart_outage_us)
         if result.action.kind in RECOVERIES:  # the outage began earlier
             return msg("{what} back after an outage of up to {time}", what=what, time=time)
         outage = msg("Outage of {what}: up to {time}", what=what, time=time)
@@ -205,6 +205,7 @@ def _combined(results: Sequence[ActionResult]) -> ActionResult:
         restarted=_unique(key for result in results for key in result.restarted),
         outage_us=max(result.outage_us for result in results),
         io_pause_us=max(result.io_pause_us for result in results),
+        restart_outage_us=max(result.restart_outage_us for result in results),
         busy_us=max(result.busy_us for result in results),
         vm_pause_us=max(result.vm_pause_us for result in results),
         back_from_planned_off=_unique(key for result in results for key in result.back_from_planned_off),

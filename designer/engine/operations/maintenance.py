@@ -136,13 +136,15 @@ def _record_pause(context: EventContext, element_id: str, narration: Narration) 
 def departures(context: EventContext, node_ids: Collection[str], kind: ProcedureKind) -> list[QueuedMove]:
     """Return the moves of the VMs on nodes that no longer accept groups.
 
-    A VM that was on its way to one of these nodes, from another that is being emptied, needs a new target too.
+    A VM that was on its way to one of these nodes, from another that is being emptied, needs a new target too. Its
+    move stays with the action that began it.
     """
-    leaving = {vm.id: vm for vm in _clustered_on(context, node_ids)}
+    moves = {vm.id: _departure(context, vm, node_ids, kind) for vm in _clustered_on(context, node_ids)}
     for procedure in context.plan.procedures.of_kind(context.state, *MOVEMENTS):
         if procedure.target in node_ids and not context.state.node(procedure.source).accepts_groups:
-            leaving.setdefault(procedure.subject, context.vm(procedure.subject))
-    return [_departure(context, vm, node_ids, kind) for vm in leaving.values()]
+            diverted = _departure(context, context.vm(procedure.subject), node_ids, kind)
+            moves.setdefault(procedure.subject, replace(diverted, action=procedure.action))
+    return list(moves.values())
 
 
 def _departure(context: EventContext, vm: VmState, closed: Collection[str], kind: ProcedureKind) -> QueuedMove:

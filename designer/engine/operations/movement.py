@@ -106,7 +106,7 @@ def queued_move(
 def enqueue(context: EventContext, moves: Iterable[QueuedMove]) -> tuple[str, ...]:
     """Queue the moves by priority, in the place of their VMs' earlier ones. Return the VMs in that order."""
     plan = context.plan
-    requested = (replace(move, action=context.action) for move in moves)
+    requested = (replace(move, action=context.action) if move.action is None else move for move in moves)
     ordered = sorted(requested, key=lambda move: priority_rank(plan.design, plan.vms[move.vm]))
     vm_ids = tuple(move.vm for move in ordered)
     unqueue(context, vm_ids)

@@ -115,6 +115,7 @@ class _Tally:
             planned_off_us=planned_off_us,
             protected_outage_us=max(protected_us, default=0),
             busy_us=(self.last_step_us if self.overlapping else span.end_us) - span.start_us,
+            restart_outage_us=max((self.outages_us.get(vm_id, 0) for vm_id in self.booted), default=0),
         )
 
     def _vm_pause_us(self) -> int:

@@ -28,7 +28,8 @@ def guest_remarks(episodes: Episodes) -> Iterator[Remark]:
             episode.is_told = True
             yield Remark(topic, told_at, episode.subject, episode)
     for episode in episodes.all:
-        if episode.fact.kind is FactKind.OUTAGE and episode.end is not None and episode.end in episodes.indices:
+        has_run_before = episode.fact.kind is FactKind.OUTAGE and episode.first >= 0
+        if has_run_before and episode.end is not None and episode.end in episodes.indices:
             yield from _back_in_service(episodes, episode, episode.end)
 
 

@@ -7,6 +7,7 @@ its end. Whatever had a remark at its beginning has one at its end.
 from collections.abc import Iterator, Sequence
 
 from designer.base.units import US_PER_MIN, US_PER_MS
+from designer.engine.kernel.guest_status import GuestStatus
 from designer.engine.kernel.state import REPLICA, Phase, ProcedureKind
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
@@ -273,14 +274,14 @@ def _under_way(episodes: Episodes) -> Iterator[Remark]:
 
 
 def _on_gaps(episodes: Episodes, lines: Sequence[ScenarioLine]) -> Iterator[Remark]:
-    """Say that time passes: in a wait, and wherever nothing is under way for five minutes."""
+    """Say that time passes while nothing is under way: in a wait, or else for five minutes."""
     waits_us = [(line.result.action.wait_ms or 0) * US_PER_MS for line in lines if line.result.refusal is None]
     wait_us = max(waits_us, default=0)
     least_us = min(wait_us // 2 + 1, _LONG_GAP_US) if wait_us else _LONG_GAP_US
     work = [episode for episode in episodes.all if _is_work(episodes, episode)]
     for index in episodes.indices:
         is_long = episodes.next_us(index) - episodes.time_us(index) >= least_us
-        if is_long and (wait_us or not any(episode.holds_at(index) for episode in work)):
+        if is_long and not any(episode.holds_at(index) for episode in work):
             yield Remark(Topic.LATER, index, variant=index)
 
 
@@ -288,6 +289,8 @@ def _is_work(episodes: Episodes, episode: Episode) -> bool:
     """Whether the episode's own remark tells how long it took."""
     if episode.fact.kind is FactKind.OUTAGE:
         return episode.end is not None and episode.first in episodes.indices
+    if episode.fact.kind is FactKind.GUEST:
+        return episode.end is not None and episode.fact.detail in {GuestStatus.STARTING, GuestStatus.UNREACHABLE}
     is_backlog = episode.subject == REPLICA and episode.end is None
     return episode.fact.kind in {FactKind.MOVE, FactKind.COPY} and not is_backlog
 

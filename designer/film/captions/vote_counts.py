@@ -8,7 +8,6 @@ from designer.engine.kernel.state import CLUSTER, ClusterState, NodeCondition, Q
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
 from designer.engine.narration.names import Names, nodes_text
-from designer.engine.status.facts import FactKind
 from designer.film.captions.caption import Caption, range_text
 from designer.film.captions.episodes import Episode, Episodes
 from designer.film.captions.topics import Remark, Topic
@@ -35,9 +34,9 @@ def heartbeat_remark(episodes: Episodes, unheard: Episode, end: int) -> Topic | 
         listeners = _listeners(episodes, unheard, end)
         is_missed = node_id in _unheard_since_us(step) and node_id not in listeners
         return Topic.HEARTBEATS_MISSED if listeners and is_missed else None
-    is_member = step.state.node(node_id).condition is NodeCondition.UP
-    is_still_unheard = episodes.holding(FactKind.UNHEARD, node_id, end) is not None
-    return Topic.HEARTBEATS_BACK if is_member and not is_still_unheard and step.kind is StepKind.REPAIR else None
+    states = (episodes.state(unheard.first), step.state)
+    has_stayed = all(state.node(node_id).condition is NodeCondition.UP for state in states)
+    return Topic.HEARTBEATS_BACK if has_stayed and step.kind is StepKind.QUORUM_RETAINED else None
 
 
 def _unheard_since_us(regroup: Step) -> dict[str, int]:

@@ -8,7 +8,7 @@ from designer.base.texts import Message, msg, msg_n, without_full_stop
 from designer.base.units import KIB_PER_MIB, US_PER_H, US_PER_MIN, duration_text, memory_text
 from designer.engine.kernel.state import NodeCondition, PartHealth, Waiting
 from designer.engine.kernel.step_kind import StepKind
-from designer.engine.narration.lines import ScenarioLine
+from designer.engine.narration.lines import ScenarioLine, had_nothing_to_move
 from designer.engine.narration.names import (
     Names,
     at_sentence_start,
@@ -63,7 +63,9 @@ _OF_NODES = {
     Topic.NODE_RESUMED: msg_n("{nodes} is resumed", "{nodes} are resumed", 0),
     Topic.HEARTBEATS_BACK: msg_n("{nodes} is heard again in time", "{nodes} are heard again in time", 0),
     Topic.QUARANTINED: msg_n("{nodes} is quarantined", "{nodes} are quarantined", 0),
-    Topic.POOL_BEHIND: msg_n("The pool loses copies on {nodes}", "The pool loses copies on {nodes}", 0),
+    Topic.POOL_BEHIND: msg_n(
+        "Copies on {nodes} are missing from the pool", "Copies on {nodes} are missing from the pool", 0
+    ),
 }
 _OF_SUBJECTS = {
     Topic.POOL_OFFLINE: msg_n("{who} goes offline", "{who} go offline", 0),
@@ -369,7 +371,7 @@ def _replicas_current(episodes: Episodes, remarks: _Remarks) -> Caption:
 def _request(_episodes: Episodes, remarks: _Remarks) -> Caption:
     line = remarks[0].variant
     assert isinstance(line, ScenarioLine)
-    return Caption(line.title)
+    return Caption(line.title, msg("There was nothing to move.") if had_nothing_to_move(line.result) else None)
 
 
 def _later(episodes: Episodes, remarks: _Remarks) -> Caption:

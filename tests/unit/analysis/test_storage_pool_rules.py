@@ -76,5 +76,5 @@ def test_a_run_without_impact_has_its_caveat_too(tmp_path, capsys, event, words)
 
     assert main(["simulate", str(path), "--fail", event]) == 0
     told = " ".join(capsys.readouterr().out.split())
-    assert "no impact on any VM" in told
+    assert "No VM was interrupted." in told
     assert words in told

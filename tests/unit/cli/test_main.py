@@ -408,7 +408,7 @@ def test_without_json_the_same_facts_are_readable(ask: Ask, article: Path, comma
 def test_a_run_names_what_stands_still_as_people_do(ask: Ask, article: Path) -> None:
     _, out, _ = ask("simulate", article, "--design", "two-plus-one", "--fail", "site:site-p")
 
-    assert "6 VMs are not running at the end: sql-01, web-01, dc-01" in " ".join(out.split())
+    assert "The TCP sessions of 6 VMs are dropped: sql-01, web-01, dc-01" in " ".join(out.split())
 
 
 def test_the_answer_is_in_the_language_asked_for(ask: Ask, article: Path) -> None:

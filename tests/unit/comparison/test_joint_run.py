@@ -19,7 +19,7 @@ def test_the_loss_of_a_node_stops_1_plus_1_and_is_survived_by_2_plus_1():
 
     assert stopped.timeline.outcome is RunOutcome.STOPPED
     assert stopped.runs_again_us is None
-    assert "until manual intervention" in ENGLISH.render(stopped.ending)
+    assert ENGLISH.render(stopped.ending) == "All VMs are down. P1 is down. The cluster has no quorum."
     assert survived.timeline.outcome is RunOutcome.RECOVERED
 
 

@@ -9,6 +9,7 @@ from tests.support.scripts import fails, ran
 
 def test_a_vm_with_redirected_access_runs_and_is_marked():
     design = changed_all(build(Blueprint(2, 1, vms=1)), "luns", csv=True)
-    vm = ran(design, None, fails("link:san-p1")).end.vm("vm-01")
+    end = ran(design, None, fails("link:san-p1")).end
+    vm = end.vm("vm-01")
 
-    assert (str(vm_text(vm)), vm_role(vm)) == ("running with redirected access", Role.PENDING)
+    assert (str(vm_text(end, vm)), vm_role(end, vm)) == ("running with redirected access", Role.PENDING)

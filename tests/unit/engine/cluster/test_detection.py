@@ -71,11 +71,16 @@ def test_a_clean_shutdown_needs_no_detection_if_the_witness_fails_during_its_reg
     assert waits(timeline) == []
 
 
-@pytest.mark.parametrize("second", ["fail witness@15", "repair link:link-lan@15"])
-def test_the_captions_name_the_threshold_and_not_the_part_of_it_that_has_passed(second):
+@pytest.mark.parametrize(
+    ("second", "caption"),
+    [
+        ("fail witness@15", "miss the heartbeats of S1 and S2 for 20\u00a0s"),
+        ("repair link:link-lan@15", "S1 and S2 are heard again in time"),
+    ],
+)
+def test_the_captions_tell_the_whole_wait_and_not_the_part_of_it_before_the_next_action(second, caption):
     design = cluster()
-    beats = beats_of(design, played(design, "fail link:link-lan", second))
-    captions = " ".join(f"{beat.title} {beat.detail}" for beat in beats)
+    captions = " ".join(str(beat.title) for beat in beats_of(design, played(design, "fail link:link-lan", second)))
 
-    assert "the heartbeat threshold is 20.0\u00a0s" in captions
-    assert "waits 15" not in captions
+    assert caption in captions
+    assert "15" not in captions

@@ -44,7 +44,7 @@ def test_every_time_of_the_state_is_known_for_what_it_is():
     assert all(
         {field.name for field in dataclasses.fields(part)} >= names for part, names in REPORT_ONLY_FIELDS.items()
     )
-    assert {field.name for field in dataclasses.fields(states.Procedure)} >= NAMES_ONLY - {"next_serial"}
+    assert {field.name for part in parts for field in dataclasses.fields(part)} >= NAMES_ONLY
 
 
 def test_every_field_of_the_state_decides_or_is_named_as_one_that_does_not():
