@@ -44,7 +44,7 @@ def explain_stop(pair: str, lost: str, suspended: str) -> Narration:
     """Explain the failure of an active-active pair's preferred array without a mediator."""
     return Narration(
         msg(
-            "{pair}: {lost} has failed, and {suspended} suspends I/O because no mediator confirms the failure",
+            "{pair}: {lost} is down, and {suspended} suspends I/O because no mediator confirms that",
             pair=pair,
             lost=lost,
             suspended=suspended,

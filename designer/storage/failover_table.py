@@ -8,7 +8,7 @@ from enum import StrEnum
 from functools import cache
 
 from designer.base.record import record
-from designer.base.texts import Message, msg
+from designer.base.texts import Message, msg, sentences
 from designer.model.array import PairState
 from designer.model.policy import FailoverPolicy
 
@@ -248,7 +248,7 @@ def _by_policy(  # noqa: PLR0917 - one row of the table
     row: str, action: RoleAction, loss: DataLoss, why: Message, request: FailoverRequest, policy: FailoverPolicy
 ) -> RoleDecision:
     if request is FailoverRequest.UNPLANNED and policy is FailoverPolicy.RESTRICT:
-        return _manual(row, action, loss, why)
+        return _manual(row, action, loss, sentences(why, msg("The cluster leaves that to an administrator.")))
     return RoleDecision(row, action, loss, why)
 
 

@@ -43,6 +43,7 @@ from designer.engine.narration.quorum import (
     explain_forced_quorum_refusal,
     explain_manual_start,
     explain_missed_heartbeats,
+    explain_no_node,
     explain_prevent_quorum,
     explain_quorum_loss,
     explain_quorum_retained,
@@ -218,7 +219,7 @@ def start_to_join(context: EventContext, node_id: str) -> None:
 
 def detect(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     """Record the wait for the heartbeat threshold."""
-    narration = explain_missed_heartbeats(procedure.unheard[0].threshold_us)
+    narration = explain_missed_heartbeats(procedure.unheard[0].threshold_us, has_nodes=_has_running_node(context))
     context.record_stage(narration, stage, subject=CLUSTER, before=_membership_text(context))
 
 
@@ -257,7 +258,7 @@ def settle(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     waiting = _by_votes(context).living
     if count.living:
         narration = explain_quorum_retained(
-            context.plan.design, count, is_forced=context.state.quorum.forced_by is not None
+            context.plan.design, count, is_forced=context.state.quorum.forced_by is not None, was_lost=not held
         )
     elif waiting:
         narration = explain_wait_to_join(tuple(map(context.plan.name, waiting)))
@@ -289,13 +290,19 @@ def _backdate_outages(context: EventContext, regrouping: Procedure, members: tup
 
 
 def _explain_intervention(context: EventContext, count: Quorum) -> Narration:
+    if not _has_running_node(context):
+        return explain_no_node()
     design = context.plan.design
     survivors = [node_id for standing in count.standings for node_id in standing.nodes]
     if survivors and not nodes_near_data(design, survivors):
         return explain_survivors_without_data()
     if count.standings and not any(reach_in(design, context.down).worth_forcing.values()):
         return explain_wait_for_switch()
-    return narrator_for(design).lost_quorum(has_nodes=bool(count.standings))
+    return narrator_for(design).lost_quorum()
+
+
+def _has_running_node(context: EventContext) -> bool:
+    return any(node.condition is not NodeCondition.DOWN for node in context.state.nodes)
 
 
 def _keep_off(context: EventContext) -> None:

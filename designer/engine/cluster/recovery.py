@@ -436,8 +436,7 @@ def _explain_waiting(
         case Waiting.COPY:
             return explain_resync_wait(name, why, row)
         case Waiting.THRESHOLD:
-            group = context.require_group(vm.id)
-            return explain_failover_threshold(name, (retry_us(context.plan, group, ResourceKind.VM) or 0))
+            return explain_failover_threshold(name)
         case _:
             return STAYS_OFF[reason].naming(vm=name)
 

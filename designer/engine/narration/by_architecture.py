@@ -14,13 +14,12 @@ class ClusterNarrator:
     """Words the steps of a cluster at one site."""
 
     pool_source = "S101"
-    _without_period = msg("With a period of 0 the VMs would restart at once.")
-    _failback_reason = msg("Automatic failback is disabled, so an administrator starts it.")
+    _without_period = msg("With a period of 0 the cluster would not wait.")
 
     def unmonitored(self, node: str, time_us: int) -> Narration:
         time = seconds_text(time_us / US_PER_S, 0)
         return Narration(
-            msg("The cluster waits {time} for {node}; its VMs are Unmonitored", node=node, time=time),
+            msg("The cluster waits up to {time} for {node}; its VMs are Unmonitored", node=node, time=time),
             msg(
                 "From Windows Server 2016 on, the survivors wait for ResiliencyDefaultPeriod before they fail over: "
                 "they cannot tell a dead node from an isolated one."
@@ -30,18 +29,8 @@ class ClusterNarrator:
             StepKind.NODE_AWAITED,
         )
 
-    def manual_failback(self, vms: tuple[str, ...], *, skips_window: bool) -> Narration:
-        at_once = msg("The failback window applies only to automatic failback; a manual failback starts immediately.")
-        return Narration(
-            msg("Failback: {vms}", vms=vms),
-            at_once if skips_window else self._failback_reason,
-            msg("The VMs would stay on their current nodes; automatic failback would interrupt them a second time."),
-            "docs/model/failover.md, docs/model/storage.md; S6, S21",
-            StepKind.FAILBACK_REQUESTED,
-        )
-
-    def lost_quorum(self, *, has_nodes: bool) -> Narration:
-        return explain_intervention_on_site(has_nodes=has_nodes)
+    def lost_quorum(self) -> Narration:
+        return explain_intervention_on_site()
 
     def lost_array(self, vm: str) -> Narration | None:
         """Explain why the VM stays off; None leaves that to the storage failover's decision."""
@@ -51,14 +40,10 @@ class ClusterNarrator:
 class _Stretched(ClusterNarrator):
     pool_source = "S87, S101"
     _without_period = msg(
-        "With a period of 0 the VMs would restart at once. Microsoft suggests 10 s for stretched clusters."
-    )
-    _failback_reason = msg(
-        "Automatic failback is disabled, so an administrator starts it when replication has caught up."
+        "With a period of 0 the cluster would not wait. Microsoft suggests 10 s for stretched clusters."
     )
 
-    def lost_quorum(self, *, has_nodes: bool) -> Narration:
-        del has_nodes
+    def lost_quorum(self) -> Narration:
         return explain_manual_intervention()
 
     def lost_array(self, _vm: str) -> None:

@@ -20,6 +20,18 @@ def explain_automatic_failback(node: str, vm: str, *, is_live: bool = False) -> 
     )
 
 
+def explain_manual_failback(vms: tuple[str, ...], *, skips_window: bool) -> Narration:
+    return Narration(
+        msg("Failback: {vms}", vms=vms),
+        msg("The failback window applies only to automatic failback; a manual failback starts immediately.")
+        if skips_window
+        else msg("A manual failback returns the volumes, and then the running VMs, where that is possible."),
+        msg("The VMs would stay on their current nodes."),
+        "docs/model/failover.md, docs/model/storage.md; S6, S21",
+        StepKind.FAILBACK_REQUESTED,
+    )
+
+
 def explain_closed_window(vm: str, start_h: int, end_h: int) -> Narration:
     return Narration(
         msg("The group of {vm} waits for its failback window", vm=vm),

@@ -17,13 +17,11 @@ def explain_fault(what: Message) -> Narration:
     )
 
 
-def explain_node_crash(vm: str, node: str, *, is_vm: bool = True) -> Narration:
+def explain_node_crash(vm: str, node: str) -> Narration:
     return Narration(
         msg("{vm} goes down with {node}", vm=vm, node=node),
         msg("Its memory state is lost with the node; acknowledged writes are on its disk."),
-        msg("A timely live migration would have kept it running.")
-        if is_vm
-        else msg("A planned move in time would have shortened the downtime."),
+        msg("{vm} would keep its memory state.", vm=vm),
         "docs/model/migration.md, docs/model/failures.md",
         StepKind.VM_DOWN,
     )
@@ -42,8 +40,8 @@ def explain_repair(what: Message) -> Narration:
 def explain_guest_crash(vm: str, *, is_vm: bool = True) -> Narration:
     return Narration(
         msg("The guest OS of {vm} crashes", vm=vm) if is_vm else msg("The service of {vm} crashes", vm=vm),
-        msg("The cluster detects this from the resource's state and first restarts it on the same node."),
-        msg("{vm} would still be running.", vm=vm),
+        msg("By default, a cluster first tries to restart a crashed role on the same node."),
+        msg("{vm} would keep its memory state.", vm=vm),
         "docs/model/failover.md; S5, S8",
         StepKind.GUEST_CRASHED,
     )

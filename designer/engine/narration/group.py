@@ -183,10 +183,23 @@ def explain_left_failed(vm: str, kind: str, node: str) -> Narration:
 
 
 def explain_given_up(vm: str) -> Narration:
+    return _explain_last_attempt(msg("{vm}: restart attempts on this array are exhausted", vm=vm))
+
+
+def explain_restarts_over(vm: str, node: str) -> Narration:
+    return _explain_last_attempt(msg("{vm}: restart attempts on {node} are exhausted", vm=vm, node=node))
+
+
+def explain_no_service(vm: str, node: str) -> Narration:
+    text = msg("{vm}: the Cluster Enabler service has not recovered on {node}", vm=vm, node=node)
+    return _explain_last_attempt(text)
+
+
+def _explain_last_attempt(text: Message) -> Narration:
     return Narration(
-        msg("{vm}: restart attempts on this array are exhausted; the group must fail over", vm=vm),
-        msg("Neither the node nor another node on this array regained access to the disk."),
-        msg("The cluster would keep retrying with no chance of success."),
+        text,
+        msg("A group that has used up its restarts fails over, if another node can bring it online."),
+        msg("The cluster would keep retrying in the same place."),
         "docs/model/failover.md, docs/model/failures.md; S5, S6",
         StepKind.RESTARTS_EXHAUSTED,
     )
@@ -195,31 +208,11 @@ def explain_given_up(vm: str) -> Narration:
 def explain_disk_back(vm: str, node: str) -> Narration:
     """Explain that the storage came back during the restart attempts of a failed disk."""
     return Narration(
-        msg("{node} regains access to the disk of {vm}: its group comes online", node=node, vm=vm),
-        msg("The current restart attempt succeeds as soon as the disk responds."),
-        msg("The group would have failed over to another node."),
+        msg("{node} regains access to the disk of {vm}", node=node, vm=vm),
+        msg("The restart attempts end as soon as the disk responds."),
+        msg("The restart attempts would run out."),
         "docs/model/failover.md; S5",
         StepKind.DISK_RECOVERED,
-    )
-
-
-def explain_restarts_over(vm: str, node: str) -> Narration:
-    return Narration(
-        msg("{vm}: restart attempts on {node} are exhausted; its group fails over", vm=vm, node=node),
-        msg("Only this node has lost its storage paths; another node can still access the disk."),
-        msg("The cluster would keep retrying with no chance of success."),
-        "docs/model/failover.md; S5, S6",
-        StepKind.RESTARTS_EXHAUSTED,
-    )
-
-
-def explain_no_copy_reached(vm: str, node: str) -> Narration:
-    return Narration(
-        msg("{vm}: restart attempts on {node} are exhausted, and no other node can start it", vm=vm, node=node),
-        msg("No node of the cluster can access a copy of its disk."),
-        msg("Its group would fail over to a node that can access the disk."),
-        "docs/model/failover.md; S5, S6",
-        StepKind.RESTARTS_EXHAUSTED,
     )
 
 
@@ -253,20 +246,6 @@ def explain_service_restart(vm: str, node: str) -> Narration:
         msg("An agent crash would take down a group whose storage is healthy."),
         "docs/model/failures.md; S5",
         StepKind.ENABLER_RESTARTED,
-    )
-
-
-def explain_no_service(vm: str, node: str) -> Narration:
-    return Narration(
-        msg(
-            "{vm}: the Cluster Enabler service does not recover on {node}; the group must fail over",
-            vm=vm,
-            node=node,
-        ),
-        msg("The resource was restarted on the same node, and its service did not respond."),
-        msg("The cluster would keep retrying with no chance of success."),
-        "docs/model/failover.md, docs/model/storage.md; S5",
-        StepKind.RESTARTS_EXHAUSTED,
     )
 
 

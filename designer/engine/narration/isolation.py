@@ -10,12 +10,14 @@ _SOURCE = "docs/model/failover.md, docs/model/timings.md; S7"
 
 def explain_isolation(node: str, time_us: int) -> Narration:
     return Narration(
-        msg("{node} is isolated: it keeps its VMs for {time}", node=node, time=seconds_text(time_us / US_PER_S, 0)),
+        msg(
+            "{node} is isolated: it keeps its VMs for up to {time}", node=node, time=seconds_text(time_us / US_PER_S, 0)
+        ),
         msg(
             "From Windows Server 2016 on, the cluster waits for a node that may still be running, because most "
             "network outages are transient."
         ),
-        msg("The VMs would restart on other nodes immediately, although the node might rejoin moments later."),
+        msg("Its VMs would go down at once, although the node might rejoin moments later."),
         _SOURCE,
         StepKind.NODE_ISOLATED,
     )
@@ -36,7 +38,7 @@ def explain_resumption(vm: str, node: str, outage_us: int) -> Narration:
     return Narration(
         msg("{vm} continues on {node} after a pause of {time}", vm=vm, node=node, time=time),
         msg("Its node rejoined within the resiliency period; the guest has kept its memory."),
-        msg("The VM would have restarted on another node."),
+        msg("The VM would fail and would have to boot again."),
         _SOURCE,
         StepKind.VM_CONTINUED,
     )
@@ -47,15 +49,9 @@ def explain_node_given_up(node: str, vms: tuple[str, ...], *, lives: bool) -> Na
     why = msg("It did not rejoin within the resiliency period.")
     otherwise = msg("Its VMs would stay down until it rejoins.")
     if not vms:
-        text = msg("The cluster no longer waits for {node}", node=node)
+        text = msg("The resiliency period of {node} ends", node=node)
     elif lives:
-        text = msg_n(
-            "{node} releases {vms}; another node can start it now",
-            "{node} releases {vms}; other nodes can start them now",
-            len(vms),
-            node=node,
-            vms=vms,
-        )
+        text = msg("{node} releases {vms}", node=node, vms=vms)
     else:
         text = msg("{node} turns off {vms}", node=node, vms=vms)
     return Narration(text, why, otherwise, _SOURCE, StepKind.NODE_GIVEN_UP)
@@ -94,9 +90,9 @@ def explain_quarantine_end(node: str, *, by_hand: bool) -> Narration:
     if by_hand:
         why = msg("An administrator started it with the option that clears the quarantine.")
     return Narration(
-        msg("{node} can rejoin the cluster", node=node),
+        msg("The quarantine of {node} ends", node=node),
         why,
-        msg("It would stay out of the cluster although it is healthy."),
+        msg("It could not rejoin the cluster."),
         "docs/model/failover.md, docs/runbook.md; S7, S60",
         StepKind.QUARANTINE_ENDED,
     )

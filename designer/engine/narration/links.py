@@ -70,13 +70,13 @@ def explain_late_heartbeats(line: str, rtt: Message, *, delay: Message, is_late:
 def explain_heartbeats(link: NetworkLink, quality: Quality, *, delay_ms: int, threshold: int) -> Narration:
     if quality.loss_ppm:
         text = msg(
-            "Heartbeats over {line} get through: {threshold} consecutive losses are expected once in {time}",
+            "On {line}, {threshold} consecutive lost heartbeats are expected once in {time}",
             line=link.name,
             threshold=threshold,
             time=_long_duration_text(beats_until_silent(quality.loss_ppm, threshold) * delay_ms * US_PER_MS),
         )
     else:
-        text = msg("Heartbeats over {line} still arrive in time", line=link.name)
+        text = msg("{line} is still fast enough for heartbeats", line=link.name)
     return Narration(
         text,
         msg(
@@ -122,9 +122,9 @@ def explain_mirrors(
         text = msg("{link} meets the requirements of its mirrors again", link=link.name)
         why = msg("Latency and packet loss are within the product's limits.")
     elif not is_synchronous:
-        text = msg("Asynchronous replication over {link} continues", link=link.name)
-        why = msg("Writes are acknowledged locally, so they do not wait for the link.")
-    otherwise = msg("Writes would be acknowledged as fast as before, and the copies would stay in sync.")
+        text = msg("Host writes do not wait for {link}", link=link.name)
+        why = msg("Only synchronous replication delays a write until the other copy has it.")
+    otherwise = msg("The link would affect its mirrors as before.")
     return Narration(
         text, why, otherwise, "docs/model/links.md; S37, S57, S58; assumed", StepKind.REPLICATION_LINK_QUALITY
     )
@@ -138,7 +138,7 @@ def explain_witness_path(path: WitnessPath, quality: Quality, *, too_far: bool, 
             rtt=milliseconds_text(path.rtt_us + quality.latency_us),
         )
     elif quality == NO_DEGRADATION:
-        text = msg("The witness responds in time over {path} again", path=path.name)
+        text = msg("{path} is fast enough for the witness again", path=path.name)
     else:
         text = msg(
             "Arbitration over {path} would take {time}",
@@ -164,7 +164,7 @@ def explain_host_path(path: str, quality: Quality) -> Narration:
         )
     return Narration(
         text,
-        msg("Lost I/O is retried, and the disk still responds within its timeout."),
+        msg("Lost I/O is retried. The delay is assumed to stay within the disk timeout."),
         msg("The guests would be unaffected."),
         "docs/model/links.md; assumed",
         StepKind.HOST_PATH_QUALITY,

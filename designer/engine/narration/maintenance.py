@@ -25,7 +25,7 @@ def explain_refused_action(action: Message, reason: Message) -> Narration:
 def explain_wait(time_us: int) -> Narration:
     return Narration(
         msg("The administrator waits {time}", time=duration_text(time_us)),
-        msg("Timers run on, and the VMs go on writing."),
+        msg("Timers run on during a wait, and so does whatever is in progress."),
         msg("The next action would follow at once."),
         _MANUAL,
         StepKind.WAITING,
@@ -35,43 +35,38 @@ def explain_wait(time_us: int) -> Narration:
 def explain_evacuation(site: str, nodes: tuple[str, ...]) -> Narration:
     return Narration(
         msg_n(
-            "{site} is evacuated: {nodes} is paused",
-            "{site} is evacuated: {nodes} are paused",
+            "The evacuation of {site} begins: {nodes} is paused",
+            "The evacuation of {site} begins: {nodes} are paused",
             len(nodes),
             site=site,
             nodes=nodes,
         ),
-        msg("All its nodes are paused first. Then the volumes and the VMs move."),
+        msg("An evacuation pauses the nodes first, and then moves the volumes and VMs that can leave."),
         msg("A VM could move to another node of the same site."),
         f"{_MANUAL}; S60",
         StepKind.SITE_EVACUATED,
     )
 
 
-def explain_resume(nodes: tuple[str, ...], vm_count: int) -> Narration:
-    returning = msg_n("{n} VM that was drained returns.", "{n} VMs that were drained return.", vm_count)
+def explain_resume(nodes: tuple[str, ...]) -> Narration:
     return Narration(
         msg_n("{nodes} is resumed", "{nodes} are resumed", len(nodes), nodes=nodes),
-        sentences(msg("A resumed node accepts groups again."), returning if vm_count else None),
+        msg("A resumed node accepts groups again, and takes back the drained VMs that can move."),
         msg("A pause outlasts a restart, and no failover would use the node."),
         f"{_MANUAL}; S60, S151",
         StepKind.NODE_RESUMED,
     )
 
 
-def explain_shutdown_request(element: str, *, has_vms: bool, can_leave: bool, is_live: bool) -> Narration:
-    if not has_vms:
-        why = msg("No clustered VM runs there.")
-    elif not can_leave:
-        why = msg("No other node can take the VMs, so they shut down first.")
-    elif is_live:
+def explain_shutdown_request(element: str, *, is_live: bool) -> Narration:
+    if is_live:
         why = msg("From Windows Server 2012 R2 on, a node live-migrates its VMs before it shuts down.")
     else:
         why = msg("Before Windows Server 2012 R2, a node is assumed to save its VMs and move them.")
     return Narration(
         msg("The shutdown of {element} begins", element=element),
-        why,
-        msg("Cutting the power would crash the VMs."),
+        sentences(why, msg("A running VM that cannot leave is shut down.")),
+        msg("Cutting the power would crash any VM there."),
         f"{_MANUAL}; S590" if is_live else f"{_MANUAL}; assumed",
         StepKind.SHUTDOWN_REQUESTED,
     )
@@ -90,8 +85,8 @@ def explain_node_off(node: str) -> Narration:
 def explain_array_off(array: str) -> Narration:
     return Narration(
         msg("{array} is switched off", array=array),
-        msg("The site's nodes are off already. A VM elsewhere that still uses this array loses its disk."),
-        msg("Replication would go on."),
+        msg("An array goes after the nodes of its site. A VM that has no other copy to use loses its disk."),
+        msg("The array would stay on."),
         f"{_MANUAL}; assumed",
         StepKind.SWITCHED_OFF,
     )
@@ -120,8 +115,8 @@ def explain_site_on(site: str) -> Narration:
 def explain_array_on(array: str) -> Narration:
     return Narration(
         msg("{array} is switched on", array=array),
-        msg("Its copies lack the writes that were made meanwhile."),
-        msg("The volumes would stay without a second copy."),
+        msg("An array gets no writes while it is off."),
+        msg("Its copies would stay unavailable."),
         f"{_MANUAL}; assumed",
         StepKind.SWITCHED_ON,
     )
@@ -131,8 +126,8 @@ def explain_node_on(node: str, *, is_paused: bool) -> Narration:
     stays_paused = msg("It stays paused until it is resumed.") if is_paused else None
     return Narration(
         msg("{node} is switched on", node=node),
-        sentences(msg("Its Cluster service starts and tries to join."), stays_paused),
-        msg("The cluster would go on without it."),
+        sentences(msg("A cluster node tries to join when it starts."), stays_paused),
+        msg("The node would stay off."),
         _MANUAL,
         StepKind.SWITCHED_ON,
     )
@@ -225,7 +220,7 @@ def explain_paused_hosts(vm: str, nodes: tuple[str, ...]) -> Narration:
 
 def explain_host_off(vm: str, node: str) -> Narration:
     return Narration(
-        msg("{vm} stays off while {node} is shut down", vm=vm, node=node),
+        msg("{vm} stays off: {node} is shut down", vm=vm, node=node),
         msg("No other node can run it."),
         msg("It would start as soon as a node can take it."),
         _MANUAL,

@@ -12,6 +12,8 @@ from designer.model.policy import MigrationTransport
 from designer.model.workload import VirtualMachine
 from designer.resilience.network.migration_path import MigrationPath
 
+_DRAIN_RULE = msg("A paused node accepts no new groups. A drain moves only running VMs that another node can take.")
+
 
 def explain_state_check(vm: str, source: str, target: str) -> Narration:
     return Narration(
@@ -129,7 +131,7 @@ def explain_round(  # noqa: PLR0913 - the facts of one round
         )
     return Narration(
         msg("Round {n}: {volume} of dirty pages of {vm} are sent again", n=number, volume=volume, vm=vm),
-        msg("Each round is shorter than the previous one, until the remainder fits into a short blackout."),
+        msg("Rounds repeat until the remainder fits into a short blackout, stops shrinking, or a limit is reached."),
         msg("All of it would have to be sent during the blackout."),
         "docs/model/migration.md; S10",
         StepKind.LATER_ROUND,
@@ -170,7 +172,7 @@ def explain_pause(vm: str, target: str, volume_kib: int) -> Narration:
 def explain_save(vm: str, memory_mib: int) -> Narration:
     return Narration(
         msg("{vm} is stopped and its {memory} of memory are saved to its disk", vm=vm, memory=memory_text(memory_mib)),
-        msg("A quick migration saves the memory to the LUN that moves with the VM. The blackout begins here."),
+        msg("A quick migration passes the memory through the VM's disk. The blackout begins here."),
         msg("The guest would have to be shut down and booted."),
         "docs/model/migration.md; S11, S17",
         StepKind.VM_SAVED,
@@ -320,8 +322,8 @@ def explain_queued(vm: str, limit: int) -> Narration:
 
 def explain_nothing_to_drain(node: str) -> Narration:
     return Narration(
-        msg("{node} is paused; it runs no clustered VM, so there is nothing to drain", node=node),
-        msg("A paused node accepts no new groups."),
+        msg("{node} is paused, and no move is requested", node=node),
+        _DRAIN_RULE,
         msg("The next failover could place a VM on it."),
         "docs/model/migration.md; S11, S60",
         StepKind.NODE_DRAINED,
@@ -350,7 +352,7 @@ def explain_not_moved_along(vm: str, node: str) -> Narration:
 
 def explain_all_home() -> Narration:
     return Narration(
-        msg("Every running VM is on its home node, so there is nothing to migrate"),
+        msg("Failback: no running VM is away from its home node"),
         msg("A VM's home node is its first preferred owner, or the node it is placed on in the design."),
         msg("A VM running elsewhere would be moved to its home node."),
         "docs/model/failover.md; S6",
@@ -363,7 +365,7 @@ def explain_cancellation(vm: str, source: str, reason: Message, *, is_vm: bool =
         msg("The migration of {vm} is cancelled: {reason}", vm=vm, reason=reason)
         if is_vm
         else msg("The move of {vm} is cancelled: {reason}", vm=vm, reason=reason),
-        msg("{vm} keeps running on {source}; nothing has been handed over yet.", vm=vm, source=source),
+        msg("Nothing has been handed over, so {vm} stays on {source}.", vm=vm, source=source),
         msg("{vm} would be stopped needlessly.", vm=vm),
         "docs/model/migration.md; S21, S23",
         StepKind.MOVE_CANCELLED,
@@ -388,8 +390,8 @@ def explain_service_stopped(vm: str, source: str, reason: Message, *, is_vm: boo
     return replace(
         explain_cancellation(vm, source, reason, is_vm=is_vm),
         why=msg(
-            "{vm} keeps running on {source}. It goes down only if the service does not recover within the restart "
-            "attempts of its resource.",
+            "{vm} stays on {source}. Its Cluster Enabler resource fails unless the service recovers within its "
+            "restart attempts.",
             vm=vm,
             source=source,
         ),
@@ -423,7 +425,7 @@ def explain_failed_move(
         otherwise = msg("The VM would boot on the target.")
     else:
         why = msg("The memory state is lost at this point, so the guest must boot again.")
-        otherwise = msg("Before the memory handover, the VM would have kept running on the source.")
+        otherwise = msg("{vm} would keep its memory state.", vm=vm)
     return Narration(
         msg("The migration of {vm} has failed: {reason}", vm=vm, reason=reason)
         if is_vm
@@ -449,8 +451,8 @@ def explain_rollback_end(vm: str, node: str, *, is_vm: bool = True) -> Narration
 
 def explain_drain(node: str, vms: tuple[str, ...]) -> Narration:
     return Narration(
-        msg("{node} is paused and drained: {vms}", node=node, vms=vms),
-        msg("A paused node accepts no new groups while its own are moved off in turn."),
+        msg("{node} is paused, and a move is requested for {vms}", node=node, vms=vms),
+        _DRAIN_RULE,
         msg("A VM that has just been moved off could return at the next failover."),
         "docs/model/migration.md; S11, S60",
         StepKind.NODE_DRAINED,

@@ -4,6 +4,7 @@ from designer.base.texts import Message, msg
 from designer.base.units import KIB_PER_MIB, US_PER_S, memory_text, seconds_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.step_kind import StepKind
+from designer.engine.narration.transitions import STALE_COPY_RULE
 
 R1_R2_PROMOTION = msg(
     "This is a storage failover by hand. The R1/R2 roles are swapped only if the other array is reachable."
@@ -113,11 +114,7 @@ def explain_manual_suspend(pair: str, source: str, target: str) -> Narration:
             source=source,
             target=target,
         ),
-        msg(
-            "Hosts continue on {source}; this is recorded, so the copy on {target} is never treated as current.",
-            source=source,
-            target=target,
-        ),
+        STALE_COPY_RULE,
         msg("The pair would keep replicating."),
         "docs/model/storage.md#decision-table row D7; S30",
         StepKind.MANUAL_SUSPEND,
@@ -127,7 +124,7 @@ def explain_manual_suspend(pair: str, source: str, target: str) -> Narration:
 def explain_manual_resume(pair: str) -> Narration:
     return Narration(
         msg("An administrator resumes replication of {pair}", pair=pair),
-        msg("Resync does not start automatically when the link is restored."),
+        msg("Replication that does not resume automatically waits for an administrator."),
         msg("The pair state would not change, and the copy would be stale at the next failure."),
         "docs/model/storage.md#decision-table; S34",
         StepKind.MANUAL_RESUME,
@@ -136,7 +133,7 @@ def explain_manual_resume(pair: str) -> Narration:
 
 def explain_manual_promote(pair: str, array: str, why: Message = R1_R2_PROMOTION) -> Narration:
     return Narration(
-        msg("An administrator makes the copy of {pair} on {array} writable", pair=pair, array=array),
+        msg("An administrator begins to make the copy of {pair} on {array} writable", pair=pair, array=array),
         why,
         msg("That copy would stay inaccessible to hosts."),
         "docs/model/storage.md, docs/model/timings.md; S30",

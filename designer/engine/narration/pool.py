@@ -55,12 +55,22 @@ def explain_online(pool: str, source: str) -> Narration:
 def explain_repair_start(pool: StoragePool, node: str, *, of_drive: bool, volume_kib: int, time_us: int) -> Narration:
     size, time = memory_text(-(-volume_kib // KIB_PER_MIB)), duration_text(time_us)
     if of_drive:
-        text = msg("The pool rebuilds the failed drive of {node}: {size} in {time}", node=node, size=size, time=time)
+        text = msg(
+            "The pool rebuilds the failed drive of {node}: {size}, which takes {time} at the present rate",
+            node=node,
+            size=size,
+            time=time,
+        )
         why = msg("Its copies are written to free space in the same rack while the volumes stay online.")
         if pool.site:
             why = msg("Its copies are written to free space on other drives while the volumes stay online.")
     else:
-        text = msg("The pool repairs the copies on {node}: {size} in {time}", node=node, size=size, time=time)
+        text = msg(
+            "The pool repairs the copies on {node}: {size}, which takes {time} at the present rate",
+            node=node,
+            size=size,
+            time=time,
+        )
         why = msg("Only the writes that the node has missed are copied, while the volumes stay online.")
     return Narration(
         text,
@@ -106,7 +116,7 @@ def explain_no_room(pool: StoragePool, node: str) -> Narration:
 def explain_drain_refused(node: str, pool: str, health: str) -> Narration:
     return Narration(
         msg("{node} is not drained: the volumes of {pool} are {health}", node=node, pool=pool, health=health),
-        msg("The cluster pauses a node only while every volume of its pool is healthy. Wait for the repair to end."),
+        msg("The cluster pauses a node only while every volume of its pool is healthy."),
         msg("The node could take the only current copy of some data offline."),
         "docs/storage/s2d-campus.md; S151",
         StepKind.DRAIN_REFUSED,

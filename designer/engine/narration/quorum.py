@@ -22,9 +22,9 @@ def explain_forced_quorum_refusal(node: str, why: Message) -> Narration:
 
 def explain_forced_quorum(node: str) -> Narration:
     return Narration(
-        msg("An administrator forces quorum on {node}; the other nodes are started with prevent quorum", node=node),
-        msg("The administrator has verified that the other side is down, which the cluster cannot determine."),
-        msg("The VMs would stay off until a majority of votes is restored."),
+        msg("An administrator forces quorum on {node}", node=node),
+        msg("The administrator must make sure that no other nodes run the VMs, and start those with prevent quorum."),
+        msg("The cluster would not start without a majority of votes."),
         "docs/model/quorum.md; S42, S60",
         StepKind.QUORUM_FORCED,
     )
@@ -40,12 +40,10 @@ def explain_prevent_quorum(node: str) -> Narration:
     )
 
 
-def explain_missed_heartbeats(time_us: int) -> Narration:
+def explain_missed_heartbeats(time_us: int, *, has_nodes: bool) -> Narration:
+    text = msg("Heartbeats are missed; the heartbeat threshold is {time}", time=seconds_text(time_us / US_PER_S))
     return Narration(
-        msg(
-            "Heartbeats are missed; the heartbeat threshold is {time}",
-            time=seconds_text(time_us / US_PER_S),
-        ),
+        text if has_nodes else msg("The heartbeats of all nodes have stopped"),
         msg("The timeout is delay times threshold, so a single lost packet causes no failover."),
         msg("Every transient network error would cause a failover."),
         "docs/model/quorum.md; S47",
@@ -63,11 +61,13 @@ def explain_regroup(design: Design, count: Quorum) -> Narration:
             "Regroup: {n} partition, {groups}; {need} of {total} votes are needed",
             "Regroup: {n} partitions, {groups}; {need} of {total} votes are needed",
             len(groups),
-            groups=groups or ("–",),
+            groups=groups,
             need=count.need,
             total=count.total,
-        ),
-        msg("Only a strict majority of the configured votes keeps quorum, so two halves can never both continue."),
+        )
+        if groups
+        else msg("No node is left to regroup"),
+        msg("Only a strict majority of the votes keeps quorum, so two halves can never both continue."),
         msg("Both sides would run the same VMs on diverging copies."),
         "docs/model/quorum.md; S42, S43",
         StepKind.REGROUP,
@@ -93,8 +93,8 @@ def explain_quorum_loss(design: Design, count: Quorum) -> Narration:
         most=count.gathered,
     )
     return Narration(
-        msg("No partition has quorum: the Cluster service stops on every node (event 1177)"),
-        sentences(why, tie_break_text(design, count)),
+        msg("No partition has quorum"),
+        sentences(why, tie_break_text(design, count), msg("Losing quorum stops the Cluster service (event 1177).")),
         msg("Nodes that cannot communicate could each run the same VMs (split brain)."),
         "docs/model/quorum.md, docs/model/failures.md; S42",
         StepKind.QUORUM_LOST,
@@ -114,9 +114,9 @@ def explain_manual_start(vm: str) -> Narration:
 
 def explain_service_stop(vm: str, node: str) -> Narration:
     return Narration(
-        msg("{vm} goes down: {node} must stop its Cluster service", vm=vm, node=node),
+        msg("{vm} goes down: {node} has no quorum", vm=vm, node=node),
         msg("No role may run outside the partition with quorum, because another node may start it."),
-        msg("{vm} would run on both sides, on diverging copies (split brain).", vm=vm),
+        msg("{vm} could run on both sides, on diverging copies (split brain).", vm=vm),
         "docs/model/quorum.md, docs/model/failures.md",
         StepKind.VM_DOWN,
     )
@@ -135,35 +135,35 @@ def explain_manual_intervention() -> Narration:
     )
 
 
-def explain_intervention_on_site(*, has_nodes: bool) -> Narration:
+def explain_intervention_on_site() -> Narration:
     """Explain what a cluster at a single site needs after it has lost quorum."""
+    return _explain_halt(msg("Manual intervention required: repair the nodes, or force quorum on those that are left"))
+
+
+def explain_no_node() -> Narration:
+    return _explain_halt(msg("No node of the cluster is running"))
+
+
+def explain_wait_for_switch() -> Narration:
+    return _explain_halt(msg("No node has a network"), "docs/model/failures.md#switches-and-routes")
+
+
+def _explain_halt(text: Message, source: str = "docs/model/quorum.md, docs/model/failures.md; S42") -> Narration:
     return Narration(
-        msg("Manual intervention required: repair the nodes, or force quorum on those that are left")
-        if has_nodes
-        else msg("No node is left: the VMs stay down until a repair or a restore from backup"),
+        text,
         msg("Without quorum, the cluster starts nothing."),
         msg("Nodes that cannot communicate could each run the same VMs (split brain)."),
-        "docs/model/quorum.md, docs/model/failures.md; S42",
+        source,
         StepKind.ADMINISTRATOR_NEEDED,
     )
 
 
 def explain_survivors_without_data() -> Narration:
     return Narration(
-        msg("The surviving site has no copy: the VMs stay down until a repair or a restore from backup"),
+        msg("The surviving site has no copy of the VMs' disks"),
         NO_COPY,
         msg("With a copy there, an administrator could force quorum and start the VMs."),
         "docs/model/storage.md#no-copy",
-        StepKind.ADMINISTRATOR_NEEDED,
-    )
-
-
-def explain_wait_for_switch() -> Narration:
-    return Narration(
-        msg("No node has a network: the VMs stay down until a switch returns"),
-        msg("Without quorum, the cluster starts nothing."),
-        msg("Nodes that cannot communicate could each run the same VMs (split brain)."),
-        "docs/model/failures.md#switches-and-routes",
         StepKind.ADMINISTRATOR_NEEDED,
     )
 
@@ -215,7 +215,7 @@ def explain_arbitration(design: Design, count: Quorum, *, is_scripted: bool) -> 
     return Narration(text, why, otherwise, "docs/model/quorum.md; S10, S42", StepKind.WITNESS_LOCKED)
 
 
-def explain_quorum_retained(design: Design, count: Quorum, *, is_forced: bool) -> Narration:
+def explain_quorum_retained(design: Design, count: Quorum, *, is_forced: bool, was_lost: bool) -> Narration:
     own = sum(standing.own for standing in count.standings if standing.nodes == count.living)
     if is_forced:
         why = msg(
@@ -232,8 +232,9 @@ def explain_quorum_retained(design: Design, count: Quorum, *, is_forced: bool) -
         )
     else:
         why = msg("They have {own} of {total} votes; {need} are needed.", own=own, total=count.total, need=count.need)
+    nodes = _names(design, count.living)
     return Narration(
-        msg("Quorum retained by {nodes}", nodes=_names(design, count.living)),
+        msg("Quorum regained by {nodes}", nodes=nodes) if was_lost else msg("Quorum retained by {nodes}", nodes=nodes),
         why if is_forced else sentences(why, tie_break_text(design, count)),
         msg("Without a majority every node would stop, and an administrator would have to force quorum."),
         "docs/model/quorum.md; S42, S43",

@@ -154,11 +154,7 @@ def explain_replicas_age(count: int, product: Message | str) -> Narration:
 
 def explain_backlog(passed_us: int, gb: float) -> Narration:
     return Narration(
-        msg(
-            "The backlog passes {size} after {time}, and keeps growing",
-            time=duration_text(passed_us),
-            size=backlog_text(gb),
-        ),
+        msg("The backlog passes {size} after {time}", time=duration_text(passed_us), size=backlog_text(gb)),
         msg("If the site of these VMs were lost now, these changes would be lost too."),
         msg("The replicas would stay within one interval of the VMs."),
         f"{_OVERVIEW}; assumed",
@@ -181,7 +177,7 @@ def explain_log_limit(passed_us: int, gb: float, filling: Message | None) -> Nar
 def explain_catching_up(gb: float, time_us: int) -> Narration:
     return Narration(
         msg("The backlog of {size} is sent", size=backlog_text(gb)),
-        msg("This takes about {time}, while the VMs go on writing.", time=duration_text(time_us)),
+        msg("At the present rate, this takes about {time}.", time=duration_text(time_us)),
         msg("The replicas would stay behind."),
         f"{_OVERVIEW}; assumed",
         StepKind.REPLICA_CATCHING_UP,
@@ -229,7 +225,7 @@ def explain_backlog_stands(gb: float) -> Narration:
 def explain_reversed_already() -> Narration:
     return Narration(
         msg("Replication is reversed already"),
-        msg("A planned failover reverses replication itself, so nothing is left to do."),
+        msg("It is reversed only once: by a planned failover itself, or by hand after an unplanned one."),
         msg("The VM would run without a replica."),
         _FAILOVER,
         StepKind.REPLICA_REVERSE_REQUESTED,
@@ -255,7 +251,7 @@ def explain_initial_copy(count: int, gb: float, time_us: int) -> Narration:
             size=backlog_text(gb),
         ),
         msg(
-            "The whole disks are assumed to be sent. This takes at least {time}, while the VMs go on writing.",
+            "The whole disks are assumed to be sent. At the present rate, this takes at least {time}.",
             time=duration_text(time_us),
         ),
         msg("The VMs would stay unprotected."),
@@ -457,7 +453,7 @@ def explain_guest_shutdown(vm: str) -> Narration:
 def explain_last_changes(vm: str) -> Narration:
     return Narration(
         msg("The last changes of {vm} are sent", vm=vm),
-        msg("The replica then equals the VM, so no data is lost."),
+        msg("Once they have arrived, the replica equals the VM."),
         msg("Data would be lost."),
         f"{_FAILOVER}; assumed",
         StepKind.PENDING_WRITES_SENT,

@@ -17,11 +17,8 @@ def explain_resource_retry(resource: str, vm: str, node: str) -> Narration:
             vm=vm,
             node=node,
         ),
-        msg(
-            "The cluster restarts on the same node first, then on another node of the same array; it does not know "
-            "that the array is the cause."
-        ),
-        msg("A transient fault would cause a failover to the other site."),
+        msg("The cluster retries on the same node first, then on another node of the same array."),
+        msg("A transient fault would cause a failover."),
         "docs/model/failover.md, docs/model/failures.md; S5",
         StepKind.RESOURCE_RETRIED,
     )
@@ -76,6 +73,16 @@ def explain_group_failover(resource: str, vm: str, node: str, *, is_vm: bool = T
         msg("The resource would be restarted endlessly on a node that cannot bring it online."),
         _RULE,
         StepKind.RESTARTS_EXHAUSTED,
+    )
+
+
+def explain_aborted_restart(vm: str, node: str) -> Narration:
+    return Narration(
+        msg("The restart of {vm} on {node} is aborted", vm=vm, node=node),
+        msg("A restart needs a cluster member that accepts groups and can use a copy of the disks."),
+        msg("The group would wait for a node that cannot bring it online."),
+        "docs/model/failures.md",
+        StepKind.RESTART_ABORTED,
     )
 
 

@@ -85,7 +85,7 @@ class ArrayPairWording(VolumeWording):
         return Narration(
             msg("Check: the storage of {vm} can move to {target}", vm=vm, target=target),
             msg(
-                "Within a site the array does not change; between sites the pair must be Synchronized and the link up."
+                "Within a site the array does not change; between sites the link must be up and the other copy usable."
             ),
             msg("{vm} would be interrupted and the R1/R2 swap would fail, causing needless downtime.", vm=vm),
             "docs/model/migration.md, docs/model/storage.md#decision-table rows D1, D3; S21, S23",

@@ -8,35 +8,34 @@ from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.machines.volume import PairTrigger
 from designer.engine.kernel.step_kind import StepKind
 
+STALE_COPY_RULE = msg("Hosts use the copy that is writable. The other one is never treated as current until a resync.")
+
 TRANSITIONS = {
     PairTrigger.SEPARATE: Narration(
         msg("{pair}: {source} and {target} have lost connectivity"),
-        msg("Both arrays are up, but no replication path remains between them."),
+        msg("Replication needs both arrays, and a path between them."),
         msg("Writes would be acknowledged only once they are on both arrays."),
         "docs/model/storage.md; S26, S32",
         StepKind.REPLICATION_STOPPED,
     ),
     PairTrigger.SUSPEND: Narration(
-        msg("{pair}: the cluster continues writing to {source} only; the copy on {target} becomes stale"),
-        msg(
-            "The VM keeps running with unreplicated writes; this is recorded, so the stale copy is never treated "
-            "as current."
-        ),
-        msg("A later failure would bring the stale copy online and lose all writes from now on (rolling disaster)."),
+        msg("{pair}: replication is suspended; the copy on {target} counts as stale"),
+        STALE_COPY_RULE,
+        msg("A later failure could bring the stale copy online and lose all writes from now on (rolling disaster)."),
         "docs/model/storage.md#decision-table row D7, docs/model/failures.md",
         StepKind.WRITES_UNREPLICATED,
     ),
     PairTrigger.FAIL_OVER: Narration(
         msg("{pair}: {source} is write-disabled, {target} becomes writable"),
-        msg("No host is writing and the copies are in sync, so the writable side can change without data loss."),
+        msg("With both arrays connected, the writable side can change without data loss."),
         msg("The disk could not come online on the other side, where the copy is write-disabled."),
         "docs/model/storage.md#decision-table row D3; S30, S34",
         StepKind.STORAGE_FAILOVER,
     ),
     PairTrigger.SWAP: Narration(
         msg("{pair}: replication is reversed and runs from {target} to {source}"),
-        msg("The link and both arrays are up, so reverse replication protects the pair immediately."),
-        msg("The VM would run on an unprotected copy."),
+        msg("Reverse replication protects the pair again as soon as its copies are in sync."),
+        msg("The writable copy would stay unprotected."),
         "docs/model/storage.md#decision-table row D3; S31, S35",
         StepKind.REPLICATION_REVERSED,
     ),
@@ -49,10 +48,7 @@ TRANSITIONS = {
     ),
     PairTrigger.TAKE_OVER: Narration(
         msg("{pair}: {target} is made writable without {source}"),
-        msg(
-            "The other array is unreachable, and the pair was Synchronized until then: no acknowledged write is "
-            "missing."
-        ),
+        msg("Without the other side, a copy has only the writes that were replicated before the interruption."),
         msg("The VM would stay down until {source} is back."),
         "docs/model/storage.md#decision-table row D6; S34",
         StepKind.STORAGE_TAKEOVER,
@@ -60,8 +56,8 @@ TRANSITIONS = {
     PairTrigger.TAKE_OVER_BESIDE: Narration(
         msg("{pair}: {target} is made writable while hosts could still write to {source}"),
         msg(
-            "The nodes on the other side dropped out of the cluster but kept writing for seconds after the link "
-            "failed; those writes exist only there."
+            "Nodes that drop out of the cluster can write for seconds after the link fails; such writes exist "
+            "only there."
         ),
         msg(
             "The VM would stay down until the link is restored. The trade-off is a split pair: one side's writes "
@@ -72,7 +68,7 @@ TRANSITIONS = {
     ),
     PairTrigger.TAKE_BACK: Narration(
         msg("{pair}: {source} is made writable again without {target}"),
-        msg("{target} has failed before any host wrote to it: no data is missing."),
+        msg("{target} is unreachable, and no host had written to it yet."),
         msg("The VM would stay down until {target} is back."),
         "docs/model/migration.md, docs/model/storage.md#decision-table row D6; S34",
         StepKind.STORAGE_TAKEOVER,
@@ -100,18 +96,15 @@ TRANSITIONS = {
     ),
     PairTrigger.RETURN: Narration(
         msg("{pair}: {source} becomes the writable side again"),
-        msg("The group fails back to the side of {source}; the changes on {target} are copied."),
+        msg("A failback copies the changes on {target} to {source}, so that no write is lost."),
         msg("The group could not run on this side."),
         "docs/model/storage.md#decision-table row D10; S30, S34",
         StepKind.STORAGE_FAILBACK,
     ),
     PairTrigger.HALT: Narration(
         msg("{pair}: domino mode makes both sides not ready"),
-        msg(
-            "A write could not be mirrored. In domino mode neither side may continue alone, so the copies cannot "
-            "diverge."
-        ),
-        msg("The VM would keep running with unreplicated writes."),
+        msg("In domino mode neither side may continue alone, so the copies cannot diverge."),
+        msg("One side could accept writes that are not replicated."),
         "docs/model/storage.md, docs/model/links.md; S32, S35, S59",
         StepKind.DOMINO_HALT,
     ),
@@ -127,7 +120,7 @@ TRANSITIONS = {
     ),
     PairTrigger.SPLIT: Narration(
         msg("{pair}: an administrator splits the pair; {source} and {target} are both writable"),
-        msg("Each side now accepts its own writes, and the copies diverge."),
+        msg("Each side of a split pair accepts its own writes, so the copies can diverge."),
         msg("The pair would keep replicating."),
         "docs/model/storage.md#decision-table row D8; S30",
         StepKind.PAIR_SPLIT,
@@ -142,14 +135,14 @@ TRANSITIONS = {
     PairTrigger.PROMOTE_TARGET: Narration(
         msg("{pair}: an administrator promotes the copy on {target}"),
         msg("The administrator accepts the loss of data that exists only on {source}."),
-        msg("The group would stay down: no automatic choice between the copies is safe."),
+        msg("The cluster would not choose between the copies."),
         "docs/model/storage.md#decision-table rows D7, D8; S30, S33",
         StepKind.COPY_PROMOTED,
     ),
     PairTrigger.PROMOTE_SOURCE: Narration(
         msg("{pair}: an administrator promotes the copy on {source}"),
         msg("The administrator accepts the loss of data that exists only on {target}."),
-        msg("The group would stay down: no automatic choice between the copies is safe."),
+        msg("The cluster would not choose between the copies."),
         "docs/model/storage.md#decision-table rows D7, D8; S30, S33",
         StepKind.COPY_PROMOTED,
     ),
@@ -180,19 +173,15 @@ REPLICA_TRANSITIONS = TRANSITIONS | {
         "docs/model/storage.md#decision-table row D3, docs/model/links.md; S56",
         StepKind.STORAGE_FAILOVER,
     ),
-    PairTrigger.SWAP: Narration(
-        msg("{pair}: Storage Replica now replicates from {target} to {source}"),
-        msg("The sites are connected, so reverse replication protects the pair immediately."),
-        msg("The VM would run on an unprotected copy."),
-        "docs/model/links.md; S56",
-        StepKind.REPLICATION_REVERSED,
+    PairTrigger.SWAP: replace(
+        TRANSITIONS[PairTrigger.SWAP],
+        text=msg("{pair}: Storage Replica now replicates from {target} to {source}"),
+        source="docs/model/links.md; S56",
     ),
-    PairTrigger.TAKE_OVER: Narration(
-        msg("{pair}: the volume on {target} comes online without {source}"),
-        msg("The other side has failed and no acknowledged write is missing, so a stretched cluster fails over."),
-        msg("The VM would stay down until the source is back."),
-        "docs/model/storage.md#decision-table row D6, docs/model/links.md; S56",
-        StepKind.STORAGE_TAKEOVER,
+    PairTrigger.TAKE_OVER: replace(
+        TRANSITIONS[PairTrigger.TAKE_OVER],
+        text=msg("{pair}: the volume on {target} comes online without {source}"),
+        source="docs/model/storage.md#decision-table row D6, docs/model/links.md; S56",
     ),
 }
 

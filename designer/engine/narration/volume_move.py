@@ -28,7 +28,7 @@ def explain_io_pause(volumes: tuple[str, ...], pause_us: int) -> Narration:
             volumes=volumes,
             time=seconds_text(pause_us / US_PER_S, 1),
         ),
-        msg("Only one copy can be mounted at a time. The VMs keep their memory and wait for their disks."),
+        msg("Only one copy can be mounted at a time. A running VM keeps its memory and waits for its disk."),
         msg("Writes made during the change would reach only one copy."),
         "docs/storage/storage-replica.md; assumed",
         StepKind.VOLUME_PAUSED,
@@ -37,8 +37,8 @@ def explain_io_pause(volumes: tuple[str, ...], pause_us: int) -> Narration:
 
 def explain_io_resumption(volumes: tuple[str, ...]) -> Narration:
     return Narration(
-        msg("{volumes}: I/O continues", volumes=volumes),
-        msg("The volume is mounted, and the queued I/O is processed."),
+        msg("The I/O pause of {volumes} ends", volumes=volumes),
+        msg("I/O is held only until the move of a volume has ended."),
         msg("The VMs would wait until their I/O times out."),
         _SOURCE,
         StepKind.VOLUME_RESUMED,

@@ -1,7 +1,7 @@
 """Step explanations for groups that cannot be placed."""
 
 from designer.base.texts import Message, msg, sentences
-from designer.base.units import US_PER_S, memory_text, seconds_text
+from designer.base.units import memory_text
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.state import Waiting
 from designer.engine.kernel.step_kind import StepKind
@@ -38,8 +38,8 @@ def explain_storage_claim(vm: str, other: str, storage: str) -> Narration:
 def explain_unreachable_disk(vm: str) -> Narration:
     """Explain why a VM stays off in a cluster whose disks have no second copy."""
     return Narration(
-        msg("{vm} stays off: no running node can access its disk", vm=vm),
-        msg("The array or the paths to it have failed."),
+        msg("{vm} stays off: no available node can access its disk", vm=vm),
+        msg("A VM needs a running array, and a path to it from its node."),
         msg("It would restart on a node with access."),
         "docs/model/failures.md",
         StepKind.VM_STAYS_OFF,
@@ -137,14 +137,10 @@ def explain_resync_wait(vm: str, why: Message, source: str) -> Narration:
     )
 
 
-def explain_failover_threshold(vm: str, time_us: int) -> Narration:
+def explain_failover_threshold(vm: str) -> Narration:
     return Narration(
         msg("{vm} stays off: its group has reached its failover threshold", vm=vm),
-        msg(
-            "The threshold limits how often a group can fail over within its failover period; the cluster "
-            "retries every {time}.",
-            time=seconds_text(time_us / US_PER_S),
-        ),
+        msg("The threshold limits how often a group can fail over within its failover period."),
         msg("A group that fails on every node would fail over endlessly."),
         "docs/model/failover.md; S5, S6",
         StepKind.VM_STAYS_OFF,

@@ -96,7 +96,8 @@ def _end_deadlock(context: EventContext, pair_id: str) -> None:
         return
     context.count_writes(pair_id)
     context.put_pair(served_by(lun, pair, ruling.winner))
-    narration = explain_deadlock_end(lun.name, ruling_text(design, lun, pair.source, ruling))
+    why = ruling_text(design, lun, pair.source, ruling)
+    narration = explain_deadlock_end(lun.name, design.name_of(ruling.winner), why)
     context.record(narration, phase=Phase.ARBITRATE, subject=pair_id, before=pair.state.value)
 
 

@@ -158,7 +158,7 @@ def _record_crashed_vms(context: EventContext, vms: list[VmState]) -> None:
     """Record the VMs that went down with their node. ``vms`` are their states before the crash."""
     plan = context.plan
     for vm in context.with_same_cause(vms):
-        narration = explain_node_crash(plan.name(vm.id), plan.name(vm.node), is_vm=plan.is_vm(vm.id))
+        narration = explain_node_crash(plan.name(vm.id), plan.name(vm.node))
         context.record(narration, phase=Phase.DETECT, subject=vm.id, before=vm.condition.value, after="failed")
 
 

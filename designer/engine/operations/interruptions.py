@@ -40,8 +40,7 @@ from designer.engine.kernel.state import (
     ResourceStatus,
     VmCondition,
 )
-from designer.engine.kernel.step_kind import StepKind
-from designer.engine.narration.group import explain_stop
+from designer.engine.narration.restarts import explain_aborted_restart
 from designer.engine.narration.storage import wording_for_move
 from designer.model.array import PairState
 from designer.resilience.network.migration_path import path_over
@@ -129,15 +128,7 @@ def _abort_restart(context: EventContext, procedure: Procedure) -> None:
     context.drop(procedure)
     before = context.vm(vm_id).condition.value
     context.crash(vm_id)
-    node = context.plan.name(procedure.target)
-    narration = explain_stop(
-        context.plan.name(vm_id),
-        msg("The restart of {vm} on {node} is aborted", vm=context.plan.name(vm_id), node=node),
-        msg("The node or its path to a usable copy has failed.")
-        if context.state.node(procedure.target).accepts_groups
-        else msg("A paused node accepts no new groups."),
-        StepKind.RESTART_ABORTED,
-    )
+    narration = explain_aborted_restart(context.plan.name(vm_id), context.plan.name(procedure.target))
     context.record(
         narration, phase=Phase.RESTART, subject=vm_id, before=before, after=context.vm(vm_id).condition.value
     )

@@ -23,7 +23,7 @@ from designer.engine.kernel.state import (
     VmCondition,
     VmState,
 )
-from designer.engine.narration.by_architecture import narrator_for
+from designer.engine.narration.failback import explain_manual_failback
 from designer.engine.narration.maintenance import explain_evacuation, explain_resume
 from designer.engine.narration.movement import (
     explain_all_home,
@@ -210,7 +210,7 @@ def resume(context: EventContext, element_id: str) -> None:
             if is_away and _is_running_or_about_to(context, vm):
                 moves.append(queued_move(context, vm.id, (node.id,)))
     enqueue(context, moves)
-    narration = explain_resume(tuple(map(plan.name, node_ids)), len(moves))
+    narration = explain_resume(tuple(map(plan.name, node_ids)))
     context.record(narration, phase=Phase.PRE_CHECK, subject=element_id, before="paused", after="up")
     if element_id not in plan.nodes:
         fail_volumes_back(context, element_id)
@@ -245,7 +245,7 @@ def fail_all_back(context: EventContext) -> None:
     for procedure in waiting:
         context.drop(procedure)
     if away:
-        narration = narrator_for(plan.design).manual_failback(tuple(map(plan.name, away)), skips_window=bool(waiting))
+        narration = explain_manual_failback(tuple(map(plan.name, away)), skips_window=bool(waiting))
     else:
         narration = explain_all_home()
     context.record(narration, phase=Phase.PRE_CHECK, subject=CLUSTER, before="–")

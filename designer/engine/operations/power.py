@@ -107,10 +107,8 @@ def begin_shutdown(context: EventContext, element_id: str) -> None:
     members = tuple(node_id for node_id in node_ids if is_up(context.state, node_id))
     is_live = plan.era_facts.drains_on_shutdown
     moves = departures(context, members, ProcedureKind.LIVE if is_live else ProcedureKind.QUICK)
-    leaving = enqueue(context, [move for move in moves if any(is_open(context.state, node) for node in move.nodes)])
-    words = narration.explain_shutdown_request(
-        plan.name(element_id), has_vms=bool(moves), can_leave=bool(leaving), is_live=is_live
-    )
+    enqueue(context, [move for move in moves if any(is_open(context.state, node) for node in move.nodes)])
+    words = narration.explain_shutdown_request(plan.name(element_id), is_live=is_live)
     context.record(words, phase=Phase.PRE_CHECK, subject=element_id, before="up", after="stopping")
     turn_away_arrivals(context)
     move_volumes_away(context, members)
@@ -148,7 +146,7 @@ def _site_node_off(context: EventContext, node_id: str) -> None:
     words = narration.explain_node_off(plan.name(node_id))
     context.record(words, phase=Phase.OFFLINE, subject=node_id, before=node.condition.value, after=OFF)
     for vm in context.with_same_cause(lost):
-        words = explain_node_crash(plan.name(vm.id), plan.name(node_id), is_vm=plan.is_vm(vm.id))
+        words = explain_node_crash(plan.name(vm.id), plan.name(node_id))
         context.record(words, phase=Phase.DETECT, subject=vm.id, before=vm.condition.value, after="failed")
     if node.condition is NodeCondition.UP:
         leave(context)

@@ -23,13 +23,11 @@ from designer.engine.kernel.state import (
     Waiting,
 )
 from designer.engine.kernel.step_kind import StepKind
-from designer.engine.narration.active_active import explain_no_side_serves
 from designer.engine.narration.faults import explain_stall
 from designer.engine.narration.group import (
     explain_disk_back,
     explain_given_up,
     explain_left_failed,
-    explain_no_copy_reached,
     explain_no_service,
     explain_restarts_over,
     explain_service_restart,
@@ -39,7 +37,6 @@ from designer.engine.narration.group import (
 from designer.engine.narration.pausing import TIMED_OUT
 from designer.engine.narration.restarts import explain_resource_fault, explain_resource_retry
 from designer.model.workload import RestartAction
-from designer.storage.access import reachable_arrays
 
 
 def stall(context: EventContext, procedure: Procedure, stage: Stage) -> None:
@@ -187,27 +184,7 @@ def end_tries(context: EventContext, procedure: Procedure, stage: Stage) -> None
     )
     if kind is ResourceKind.ENABLER:
         narration = explain_no_service(name(vm_id), name(context.vm(vm_id).node))
-    elif _is_served_to_no_node(context, vm_id):
-        narration = explain_no_side_serves(name(vm_id), name(procedure.source))
-    elif only_here and _has_unreachable_disk(context, vm_id):
-        narration = explain_no_copy_reached(name(vm_id), name(procedure.source))
     context.record(narration, phase=stage.phase, subject=vm_id, before="failed")
-
-
-def _is_served_to_no_node(context: EventContext, vm_id: str) -> bool:
-    """Whether the VM has an active-active volume, and no member of the cluster can use its storage."""
-    plan, state = context.plan, context.state
-    if not any(lun.id in plan.vms[vm_id].luns for lun in plan.mediated):
-        return False
-    return not any(is_up(state, node_id) and has_storage(plan, state, vm_id, node_id) for node_id in plan.nodes)
-
-
-def _has_unreachable_disk(context: EventContext, vm_id: str) -> bool:
-    """Whether no running node reaches an array or pool that holds a copy of one of the VM's disks."""
-    plan, down = context.plan, context.down
-    running = (node for node in plan.design.nodes if is_up(context.state, node.id))
-    reached = {store for node in running for store in reachable_arrays(plan.design, down, node)}
-    return any(plan.luns[lun_id].arrays.isdisjoint(reached) for lun_id in plan.vms[vm_id].luns)
 
 
 def _is_left_failed(context: EventContext, vm_id: str, kind: ResourceKind) -> bool:
