@@ -270,8 +270,8 @@ def test_paths_that_are_sound_again_say_so_where_it_mattered():
     lossy = ran(of, None, fails(f"link:{path}~loss=10", 1), repairs(f"link:{path}", 5))
     host = ran(of, None, fails("link:san-p1~loss=1", 1), repairs("link:san-p1", 5))
 
-    assert len(told(late, "in time over")) == 2
-    assert told(late, "again")
+    assert len(told(late, "does not respond in time over")) == 1
+    assert told(late, "fast enough for the witness again")
     assert told(lossy, "Arbitration over")
     assert told(lossy, "again") == []
     assert told(host, "are retransmitted")

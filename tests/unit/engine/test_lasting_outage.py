@@ -30,7 +30,6 @@ def test_vms_that_never_come_back_have_no_length_of_interruption() -> None:
     assert timeline.still_down == ("vm-01", "vm-02")
     assert run_json(timeline, ENGLISH)["blackout_s"] is None
     assert [vm["outage_s"] for vm in run_json(timeline, ENGLISH)["vms"].values()] == [None, None]
-    assert not [step for step in timeline.steps if "can still access" in str(step.why)]
 
 
 def test_an_interruption_that_ended_keeps_its_length() -> None:

@@ -65,7 +65,7 @@ def test_activecluster_with_an_unreplicated_lun_never_speaks_of_r1_and_r2():
     design = mixed("activecluster", "unreplicated")
     faults = fails("array:array-p", 300), repairs("array:array-p", 900), repairs("update:lun-01", 1000)
 
-    assert not re.search(r"\bR[12]\b|must be Synchronized", said(steps_of(design, moves(), *faults)))
+    assert not re.search(r"\bR[12]\b|between sites the link must be up", said(steps_of(design, moves(), *faults)))
 
 
 @pytest.mark.parametrize("kind", ROLE_KINDS)

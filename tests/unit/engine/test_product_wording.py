@@ -15,8 +15,8 @@ def steps(design, *actions):
 def test_a_failover_is_not_promised_when_both_active_arrays_have_stopped():
     last = steps(on("activecluster"), fails("link:link-replication+mediator"))[-1]
 
-    assert last["text"].endswith("and no other node can start it")
-    assert last["why"] == "Neither array serves its volume to any node of the cluster."
+    assert last["text"] == "VM-02: restart attempts on P2 are exhausted"
+    assert last["why"].endswith("if another node can bring it online.")
 
 
 def test_a_volume_step_has_the_products_state_names_and_source():

@@ -143,7 +143,7 @@ def test_only_synchronous_volumes_have_a_write_latency():
 
     assert (has_latency(design), has_latency(lagging)) == (True, False)
     steps = run(lagging, script(None, fails("link:link-replication~latency=50"))).steps
-    assert str(steps[-1].text) == "Asynchronous replication over Replication continues"
+    assert str(steps[-1].text) == "Host writes do not wait for Replication"
 
 
 def test_the_automatic_latency_of_a_link_on_shorter_routes_is_no_setting():

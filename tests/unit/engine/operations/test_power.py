@@ -183,5 +183,5 @@ def test_vms_with_nowhere_to_go_shut_down_without_trying_and_name_their_node():
     timeline = played(cluster(), "shutdown site-s", "shutdown site-p")
 
     reasons = [str(step.text) for step in timeline.steps if step.kind is StepKind.VM_STAYS_OFF]
-    assert reasons == ["VM-01 stays off while P1 is shut down", "VM-02 stays off while P2 is shut down"]
+    assert reasons == ["VM-01 stays off: P1 is shut down", "VM-02 stays off: P2 is shut down"]
     assert timeline.actions[1].stayed == ()
