@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from designer.engine.kernel.guest_status import is_powered_on
 from designer.engine.kernel.state import NodeCondition, PartHealth, VmCondition
 from designer.engine.kernel.step_kind import StepKind
@@ -127,6 +129,7 @@ def test_a_failed_array_is_not_up():
     assert str(stop.why) == "Replication needs both arrays, and a path between them."
 
 
+@pytest.mark.slow
 def test_no_failover_is_promised_without_an_array():
     timeline = played(article(), "fail array:array-p+array:array-s")
 

@@ -137,7 +137,7 @@ def test_the_runbook_of_a_site_loss_is_told_in_one_beat_for_each_action() -> Non
     told = titles(film)
 
     assert [title for title in told if "administrator" in title] == [
-        "An administrator forces quorum on S1; the other nodes are started with prevent quorum",
+        "An administrator forces quorum on S1",
         "An administrator makes 6 volumes writable on CLARiiON S",
         "An administrator resumes replication for 6 volumes",
     ]
