@@ -74,7 +74,7 @@ def test_1_two_vms_cross_and_one_comes_back(play):
     assert nodes(run) == ["p1", "s2", *HOME[2:]]
     assert [run["pairs"][lun]["writable"] for lun in ("lun-01", "lun-02")] == ["array-p", "array-s"]
     assert run["outcome"] == "completed"
-    assert run["headline"].startswith("All VMs are running, 1 on another node. Longest pause: 8.8\u00a0s")
+    assert run["headline"].startswith("All VMs are running, 1 on another node. The longest pause was 8.8\u00a0s")
 
 
 def test_2_a_patched_node_stays_paused_until_it_is_resumed(play):
@@ -86,7 +86,7 @@ def test_2_a_patched_node_stays_paused_until_it_is_resumed(play):
     assert of_actions(run, "moved") == [ON_P1, [], [], [], ON_P1, ON_P2]
     assert of_actions(run, "outage_s") == [WITHIN_S, 0, 0, 0, WITHIN_S, WITHIN_S]
     assert (run["outcome"], set(nodes(run))) == ("completed", {"p1"})
-    assert run["headline"].endswith("P2 is still paused.")
+    assert run["headline"].endswith("P2 is paused.")
 
 
 def test_3_a_weekend_at_the_other_site_restarts_no_vm(play):
@@ -137,7 +137,7 @@ def test_7_a_drained_node_takes_no_vm_until_it_is_resumed(play):
     stopped = play("drain p1", "fail node:s1", design=design)
     assert stopped["outcome"] == "stopped"
     assert stopped["headline"].startswith(
-        "All VMs are down. The outage began during “Failure: node S1”. VM-01 stays off: P1 is paused."
+        "All VMs are down. The outage began with “Failure: node S1”. The nodes that could take over are paused"
     )
 
     # Both arrays are up, so the storage fails over in 10 s.
@@ -173,7 +173,7 @@ def test_10_one_vm_is_rebalanced_after_a_failover(play):
     assert of_actions(run, "outage_s") == [DETECTION_S + START_S + 2 * PER_FURTHER_VM_S, ACROSS_S]
     assert of_actions(run, "restarted") == [ON_P1, []]
     assert (run["outcome"], nodes(run)) == ("completed", ["p2", "p2", "s1", "p2", "p2", "p2"])
-    assert run["headline"].endswith("P1 is still down.")
+    assert run["headline"].endswith("P1 is down.")
 
 
 def test_11_a_copy_that_is_being_resynchronized_cannot_take_over(play):
@@ -184,7 +184,7 @@ def test_11_a_copy_that_is_being_resynchronized_cannot_take_over(play):
     assert of_actions(run, "vms_down")[:3] == [[], [], []]
     assert (run["actions"][-1]["refused"], run["actions"][-1]["vms_down"]) == (True, VMS)
     assert (run["outcome"], run["blackout_s"]) == ("stopped", None)
-    assert run["headline"].startswith("All VMs are down. The outage began during “Failure: Primary site”.")
+    assert run["headline"].startswith("All VMs are down. The outage began with “Failure: Primary site”.")
 
 
 def test_12_after_a_failback_the_other_site_can_be_lost(play):
@@ -194,7 +194,7 @@ def test_12_after_a_failback_the_other_site_can_be_lost(play):
     assert of_actions(run, "outage_s") == [site_loss_s, 0, 0, ACROSS_S, 0]
     assert of_actions(run, "lost_s") == [0] * 5
     assert (run["outcome"], nodes(run)) == ("completed", HOME)
-    assert run["headline"].endswith("S1 and S2 are still down. 6 volumes are unprotected.")
+    assert run["headline"].endswith("The secondary site is down. 6 volumes are unprotected.")
 
 
 def test_12_with_replicas_the_loss_of_the_standby_only_ends_the_protection(play):
@@ -202,4 +202,4 @@ def test_12_with_replicas_the_loss_of_the_standby_only_ends_the_protection(play)
 
     assert (run["actions"][-1]["outage_s"], run["actions"][-1]["lost_s"]) == (0, 0)
     assert (run["outcome"], nodes(run), run["replica"]["behind"]) == ("completed", HOME, VMS)
-    assert run["headline"].endswith("S1 and S2 are still down. 6 VMs have no current replica.")
+    assert run["headline"].endswith("The secondary site is down. 6 VMs have no current replica.")

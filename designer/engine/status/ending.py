@@ -18,9 +18,10 @@ from designer.engine.kernel.state import VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
+from designer.engine.narration.by_architecture import simulation_warnings
 from designer.engine.narration.lines import lines_of
 from designer.engine.narration.names import Names, nodes_text
-from designer.engine.narration.replica import lost_text, replica_warnings
+from designer.engine.narration.replica import lost_text
 from designer.engine.status.reasons import WHY_WAITING, detour_text
 from designer.engine.status.run_kind import is_single_failure, single_move_of_vm
 from designer.engine.status.run_status import RunStatus, status_of
@@ -58,7 +59,7 @@ def ending_of(design: Design, timeline: Timeline) -> Ending:
         *status.faults,
         detour_text(design, timeline.start, timeline.end),
         _race(design, timeline),
-        *replica_warnings(timeline.end.replica),
+        *simulation_warnings(timeline.end),
         *simplification_texts(design, timeline),
     )
     return Ending(_title(design, timeline, status), sentences(*details) if any(details) else None)

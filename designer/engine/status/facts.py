@@ -1,6 +1,6 @@
 """Turn a state into facts: everything that is not as at rest, and that a status or a caption may mention.
 
-A fact has a kind, a subject and sometimes a detail, such as ``Fact(GUEST, "vm-01", GuestStatus.PAUSED)``. A healthy
+A fact has a kind, a subject and sometimes a detail, such as ``(GUEST, "vm-01", GuestStatus.PAUSED)``. A healthy
 cluster has only the facts that say where its volumes are writable. States share their unchanged parts, so
 :meth:`FactReader.changes` reads only what a step has touched.
 """
@@ -50,7 +50,7 @@ class FactKind(Enum):
     VOTE = auto()  # a node; its NodeWeight, which is not that of the design
     TEMPORARY_WITNESS = auto()  # a site
     FORCED = auto()  # the node on which quorum was forced
-    NO_QUORUM = auto()  # a cluster
+    NO_QUORUM = auto()  # a cluster; whether the design has another one
     UNHEARD = auto()  # a node; since when its heartbeats are missed
     AWAITED = auto()  # a node that has left, and whose VMs do not fail over yet
     QUARANTINED = auto()  # a node
@@ -65,17 +65,17 @@ class FactKind(Enum):
     COPY = auto()  # a volume that resynchronizes, or a node whose drives are repaired; the procedure's serial number
     NO_REPLICA = auto()  # a VM of two clusters
     REPLICA_GAP = auto()  # the same; why, as a ReplicaGap
-    DATA_LOST = auto()  # a volume or a VM; a DataLoss
+    DATA_LOST = auto()  # a volume or a VM; a LostChanges
     GUEST = auto()  # a VM that does not run; its GuestStatus
     OUTAGE = auto()  # the same, whatever its status
     BLOCKED = auto()  # a VM that is down; what it waits for
     AWAY = auto()  # a VM on another node than in the design
     REDIRECTED = auto()  # a VM; the node that carries its disk I/O
-    MOVE = auto()  # a VM; its Move
+    MOVE = auto()  # a VM; its VmMove
     VOLUME_MOVE = auto()  # a volume; the procedure's serial number
 
 
-class Fact(NamedTuple):
+class StateFact(NamedTuple):
     kind: FactKind
     subject: str
     detail: Hashable = None
@@ -90,14 +90,14 @@ class ReplicaGap(Enum):
     BEHIND = auto()
 
 
-class DataLoss(NamedTuple):
+class LostChanges(NamedTuple):
     """The time of lost changes, or None if that has no bound. ``number`` tells a VM's failovers apart."""
 
     lost_us: int | None
     number: int = 0
 
 
-class Move(NamedTuple):
+class VmMove(NamedTuple):
     """A VM's migration or move. A rollback has its source as its target."""
 
     kind: ProcedureKind
@@ -125,7 +125,7 @@ class FactReader:
         self._replicated = {lun.id: lun for lun in replicated}
         self._with_one_source = {lun.id for lun in replicated if kind_of(design, lun).has_one_source}
 
-    def facts(self, state: ClusterState) -> list[Fact]:
+    def facts(self, state: ClusterState) -> list[StateFact]:
         """Return all facts of the state."""
         facts = list(self._of_equipment(state))
         for vm in state.vms:
@@ -140,7 +140,7 @@ class FactReader:
             facts += _of_procedure(procedure)
         return facts
 
-    def changes(self, before: ClusterState, after: ClusterState) -> tuple[list[Fact], list[Fact]]:
+    def changes(self, before: ClusterState, after: ClusterState) -> tuple[list[StateFact], list[StateFact]]:
         """Return the facts that end and those that begin between two states."""
         if before is after:
             return [], []
@@ -150,10 +150,10 @@ class FactReader:
         old_set, new_set = set(old), set(new)
         return [fact for fact in old if fact not in new_set], [fact for fact in new if fact not in old_set]
 
-    def _touched(self, before: ClusterState, after: ClusterState) -> tuple[list[Fact], list[Fact]]:
+    def _touched(self, before: ClusterState, after: ClusterState) -> tuple[list[StateFact], list[StateFact]]:
         """Return the facts before and after, of the parts that differ."""
-        old: list[Fact] = []
-        new: list[Fact] = []
+        old: list[StateFact] = []
+        new: list[StateFact] = []
         if _has_other_equipment(before, after):
             old += self._of_equipment(before)
             new += self._of_equipment(after)
@@ -177,21 +177,21 @@ class FactReader:
                 new += _of_procedure(procedure)
         return old, new
 
-    def _of_equipment(self, state: ClusterState) -> Iterator[Fact]:
+    def _of_equipment(self, state: ClusterState) -> Iterator[StateFact]:
         yield from self._of_parts(state)
         for node in state.nodes:
             yield from self._of_node(node)
         for cluster, quorum in zip((CLUSTER, STANDBY_CLUSTER), state.quorums, strict=False):
             # The quorum keeps dead nodes until the regroup.
             if all(state.node(node_id).condition is not NodeCondition.UP for node_id in quorum.living):
-                yield Fact(FactKind.NO_QUORUM, cluster)
+                yield StateFact(FactKind.NO_QUORUM, cluster, state.replica is not None)
             elif quorum.forced_by is not None:
-                yield Fact(FactKind.FORCED, quorum.forced_by)
-        yield from (Fact(FactKind.TEMPORARY_WITNESS, site_id) for site_id in state.temporary_share)
-        yield from (Fact(FactKind.POOL_OFFLINE, pool_id) for pool_id in state.pools_offline)
+                yield StateFact(FactKind.FORCED, quorum.forced_by)
+        yield from (StateFact(FactKind.TEMPORARY_WITNESS, site_id) for site_id in state.temporary_share)
+        yield from (StateFact(FactKind.POOL_OFFLINE, pool_id) for pool_id in state.pools_offline)
         yield from _of_replicas(state)
 
-    def _of_parts(self, state: ClusterState) -> Iterator[Fact]:
+    def _of_parts(self, state: ClusterState) -> Iterator[StateFact]:
         """Yield what is down, apart from the nodes."""
         for kind, parts in ((LossKind.SITE, state.sites), (LossKind.ARRAY, state.arrays), (LossKind.LINK, state.links)):
             for part in parts:
@@ -212,63 +212,73 @@ class FactReader:
         yield from (_down(Loss(LossKind.SWITCH, switch_id)) for switch_id in state.switches_down)
         yield from (_down(Loss(LossKind.SWAP, lun_id)) for lun_id in state.no_swap)
         for link in state.degraded:
-            yield Fact(
+            yield StateFact(
                 FactKind.DEGRADED, link.link, Loss(LossKind.LINK, link.link, Quality(link.loss_ppm, link.latency_us))
             )
 
-    def _of_node(self, node: NodeState) -> Iterator[Fact]:
+    def _of_node(self, node: NodeState) -> Iterator[StateFact]:
         if node.condition is NodeCondition.DOWN:
             yield _down(Loss(LossKind.NODE, node.id), is_switched_off=node.is_switched_off)
         elif node.condition is not NodeCondition.UP:
-            yield Fact(FactKind.OUT_OF_CLUSTER, node.id)
+            yield StateFact(FactKind.OUT_OF_CLUSTER, node.id)
         yield from (_down(Loss(LossKind.NIC, f"{node.id}/{network}")) for network in node.lost_nics)
         if node.lost_drive:
             yield _down(Loss(LossKind.DRIVE, node.id))
         if not node.enabler:
             yield _down(Loss(LossKind.ENABLER, node.id))
         if node.paused:
-            yield Fact(FactKind.NODE_PAUSED, node.id)
+            yield StateFact(FactKind.NODE_PAUSED, node.id)
         if node.weight not in {None, self._design.node(node.id).votes}:
-            yield Fact(FactKind.VOTE, node.id, node.weight)
+            yield StateFact(FactKind.VOTE, node.id, node.weight)
         if node.missed_us or node.unrebuilt:
-            yield Fact(FactKind.POOL_BEHIND, node.id)
+            yield StateFact(FactKind.POOL_BEHIND, node.id)
 
-    def _of_vm(self, state: ClusterState, vm: VmState) -> Iterator[Fact]:
+    def _of_vm(self, state: ClusterState, vm: VmState) -> Iterator[StateFact]:
         status = guest_status(state, vm)
         if status is not GuestStatus.RUNNING:
-            yield Fact(FactKind.GUEST, vm.id, status)
-            yield Fact(FactKind.OUTAGE, vm.id)
+            yield StateFact(FactKind.GUEST, vm.id, status)
+            yield StateFact(FactKind.OUTAGE, vm.id)
         if status is GuestStatus.DOWN and vm.waits_for not in {None, Waiting.HOST_OFF}:
-            yield Fact(FactKind.BLOCKED, vm.id, vm.waits_for)
+            yield StateFact(FactKind.BLOCKED, vm.id, vm.waits_for)
         if vm.node != self._design.vm(vm.id).node:
-            yield Fact(FactKind.AWAY, vm.id)
+            yield StateFact(FactKind.AWAY, vm.id)
         if vm.through and status not in {GuestStatus.DOWN, GuestStatus.SHUT_DOWN}:
-            yield Fact(FactKind.REDIRECTED, vm.id, vm.through)
+            yield StateFact(FactKind.REDIRECTED, vm.id, vm.through)
 
-    def _of_pair(self, state: ClusterState, pair: PairCondition) -> Iterator[Fact]:
+    def _of_pair(self, state: ClusterState, pair: PairCondition) -> Iterator[StateFact]:
         lun = self._replicated.get(pair.id)
         if lun is None:
             return
         if pair.state not in _IN_SYNC:
-            yield Fact(FactKind.UNPROTECTED, pair.id)
+            yield StateFact(FactKind.UNPROTECTED, pair.id)
         if pair.state is PairState.SPLIT:
-            yield Fact(FactKind.SPLIT, pair.id)
+            yield StateFact(FactKind.SPLIT, pair.id)
         if pair.preferred not in {"", lun.writable_array}:
-            yield Fact(FactKind.PREFERRED, pair.id, pair.preferred)
+            yield StateFact(FactKind.PREFERRED, pair.id, pair.preferred)
         if pair.id in state.io_pauses:
-            yield Fact(FactKind.IO_HELD, pair.id)
+            yield StateFact(FactKind.IO_HELD, pair.id)
         elif pair.id in self._with_one_source:
             if pair.writable is not None:
-                yield Fact(FactKind.WRITABLE, pair.id, pair.writable)
+                yield StateFact(FactKind.WRITABLE, pair.id, pair.writable)
         elif len(serving := pair.arrays_writable) == 1 and state.array(serving[0]).health is PartHealth.UP:
-            yield Fact(FactKind.SERVED_ALONE, pair.id, serving[0])
+            yield StateFact(FactKind.SERVED_ALONE, pair.id, serving[0])
 
 
-def _down(loss: Loss, *, is_switched_off: bool = False) -> Fact:
-    return Fact(FactKind.SWITCHED_OFF if is_switched_off else FactKind.FAILED, loss.id, loss)
+def _down(loss: Loss, *, is_switched_off: bool = False) -> StateFact:
+    return StateFact(FactKind.SWITCHED_OFF if is_switched_off else FactKind.FAILED, loss.id, loss)
 
 
-def _of_replicas(state: ClusterState) -> Iterator[Fact]:
+def replica_backlog_mb(state: ClusterState) -> float:
+    """Return the size of the changes that wait for the replicas. It grows at every step, so it is no fact."""
+    return state.replica.backlog_mb[1] if state.replica is not None and state.replica.behind else 0
+
+
+def is_failing_over(state: ClusterState, vm_id: str) -> bool:
+    """Whether the VM is on its way to the other cluster."""
+    return state.replica is not None and vm_id in state.replica.switching
+
+
+def _of_replicas(state: ClusterState) -> Iterator[StateFact]:
     if (replica := state.replica) is None:
         return
     gaps = dict.fromkeys(replica.behind, ReplicaGap.BEHIND)
@@ -276,18 +286,18 @@ def _of_replicas(state: ClusterState) -> Iterator[Fact]:
     gaps |= dict.fromkeys(replica.copying, ReplicaGap.COPYING)
     gaps |= dict.fromkeys(replica.unreversed, ReplicaGap.UNREVERSED)
     for vm_id, gap in gaps.items():
-        yield Fact(FactKind.NO_REPLICA, vm_id)
-        yield Fact(FactKind.REPLICA_GAP, vm_id, gap)
+        yield StateFact(FactKind.NO_REPLICA, vm_id)
+        yield StateFact(FactKind.REPLICA_GAP, vm_id, gap)
     for number, (vm_id, lost_us) in enumerate(replica.lost):
         if lost_us != 0:
-            yield Fact(FactKind.DATA_LOST, vm_id, DataLoss(lost_us, number))
+            yield StateFact(FactKind.DATA_LOST, vm_id, LostChanges(lost_us, number))
 
 
-def _of_writes(account: PairWrites) -> Iterable[Fact]:
-    return (Fact(FactKind.DATA_LOST, account.pair, DataLoss(account.lost_us)),) if account.lost_us else ()
+def _of_writes(account: PairWrites) -> Iterable[StateFact]:
+    return (StateFact(FactKind.DATA_LOST, account.pair, LostChanges(account.lost_us)),) if account.lost_us else ()
 
 
-def _of_group(group: GroupState) -> Iterable[Fact]:
+def _of_group(group: GroupState) -> Iterable[StateFact]:
     return map(_down, faulty_resources(group))
 
 
@@ -296,22 +306,24 @@ def faulty_resources(group: GroupState) -> list[Loss]:
     return [Loss(LossKind.RESOURCE, f"{group.id}/{_KEYWORDS.get(name, name)}") for name in group.faults]
 
 
-def _of_procedure(procedure: Procedure) -> Iterator[Fact]:
+def _of_procedure(procedure: Procedure) -> Iterator[StateFact]:
     kind, stage = procedure.kind, procedure.stage
     if kind in MOVEMENTS:
-        yield Fact(FactKind.MOVE, procedure.subject, Move(kind, procedure.source, procedure.target, procedure.serial))
+        yield StateFact(
+            FactKind.MOVE, procedure.subject, VmMove(kind, procedure.source, procedure.target, procedure.serial)
+        )
     elif kind is ProcedureKind.VOLUME:
-        yield Fact(FactKind.VOLUME_MOVE, procedure.moved_lun, procedure.serial)
+        yield StateFact(FactKind.VOLUME_MOVE, procedure.moved_lun, procedure.serial)
     elif kind is ProcedureKind.RESYNC:
-        yield Fact(FactKind.COPY, procedure.subject, procedure.serial)
+        yield StateFact(FactKind.COPY, procedure.subject, procedure.serial)
     elif kind is ProcedureKind.POOL_REPAIR:
-        yield Fact(FactKind.COPY, procedure.target, procedure.serial)
+        yield StateFact(FactKind.COPY, procedure.target, procedure.serial)
     elif kind is ProcedureKind.ISOLATION:
-        yield Fact(FactKind.AWAITED, procedure.subject)
+        yield StateFact(FactKind.AWAITED, procedure.subject)
     elif kind is ProcedureKind.QUARANTINE:
-        yield Fact(FactKind.QUARANTINED, procedure.subject)
+        yield StateFact(FactKind.QUARANTINED, procedure.subject)
     elif kind is ProcedureKind.MEMBERSHIP and (stage is None or stage.act is Act.DETECT):
-        yield from (Fact(FactKind.UNHEARD, unheard.node, unheard.since_us) for unheard in procedure.unheard)
+        yield from (StateFact(FactKind.UNHEARD, unheard.node, unheard.since_us) for unheard in procedure.unheard)
 
 
 def _has_other_equipment(before: ClusterState, after: ClusterState) -> bool:

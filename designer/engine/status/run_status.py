@@ -8,9 +8,10 @@ from designer.base.texts import Message, msg, msg_n
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.guest_status import GuestStatus
 from designer.engine.kernel.state import CLUSTER, STANDBY_CLUSTER, ClusterState, NodeCondition, PartHealth
+from designer.engine.narration.by_architecture import simulation_warnings
 from designer.engine.narration.names import at_sentence_start, nodes_text, outermost, parts_text, vms_text
-from designer.engine.narration.replica import backlog_text, lost_text, replica_warnings
-from designer.engine.status.facts import DataLoss, Fact, FactKind, FactReader, ReplicaGap
+from designer.engine.narration.replica import backlog_text, lost_text
+from designer.engine.status.facts import FactKind, FactReader, LostChanges, ReplicaGap, StateFact, replica_backlog_mb
 from designer.model.design import Design
 from designer.replica.clusters import each_cluster, is_single_host
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
@@ -19,6 +20,11 @@ from designer.resilience.evaluation.name_lists import named
 from designer.resilience.evaluation.vote_texts import LAST_NODE_NEEDS_WITNESS
 from designer.storage.access import is_witness_host_down
 from designer.storage.capacity.logs import log_volumes
+
+_NO_QUORUM_OF = {
+    CLUSTER: msg("The primary cluster has no quorum."),
+    STANDBY_CLUSTER: msg("The standby cluster has no quorum."),
+}
 
 
 @record
@@ -76,12 +82,12 @@ def replica_texts(design: Design, state: ClusterState) -> tuple[Message, ...]:
     """Say what the failovers between two clusters have lost, and which VMs have no current replica."""
     facts = _StateFacts(design, state)
     lost_us = longest_loss_us(facts.of(FactKind.DATA_LOST))
-    return *(() if lost_us == 0 else (lost_text(lost_us),)), *facts.replicas(), *replica_warnings(state.replica)
+    return *(() if lost_us == 0 else (lost_text(lost_us),)), *facts.replicas(), *simulation_warnings(state)
 
 
-def longest_loss_us(facts: list[Fact]) -> int | None:
+def longest_loss_us(facts: list[StateFact]) -> int | None:
     """Return the longest time of changes that these facts call lost; None if one has no bound."""
-    losses_us = [fact.detail.lost_us for fact in facts if isinstance(fact.detail, DataLoss)]
+    losses_us = [fact.detail.lost_us for fact in facts if isinstance(fact.detail, LostChanges)]
     return None if None in losses_us else max((lost_us or 0 for lost_us in losses_us), default=0)
 
 
@@ -108,7 +114,7 @@ class _StateFacts:
         self._design, self._state = design, state
         self._by_kind = group_by(FactReader(design).facts(state), lambda fact: fact.kind)
 
-    def of(self, kind: FactKind) -> list[Fact]:
+    def of(self, kind: FactKind) -> list[StateFact]:
         return list(self._by_kind.get(kind, ()))
 
     def subjects(self, kind: FactKind) -> list[str]:
@@ -155,7 +161,7 @@ class _StateFacts:
         return sorted(parts, key=lambda part: (part.kind is not LossKind.SITE, part.kind is not LossKind.NODE))
 
     def quorum(self) -> Iterator[Message]:
-        design, state, stopped = self._design, self._state, self.subjects(FactKind.NO_QUORUM)
+        design, state, stopped = self._design, self._state, {fact.subject: fact for fact in self.of(FactKind.NO_QUORUM)}
         outside = set(self.subjects(FactKind.OUT_OF_CLUSTER))
         for key, cluster, quorum in zip((CLUSTER, STANDBY_CLUSTER), each_cluster(design), state.quorums, strict=False):
             if key not in stopped:
@@ -163,7 +169,7 @@ class _StateFacts:
             running = outside.intersection(cluster.node_ids)
             outside -= running
             if running and not is_single_host(cluster):
-                yield _no_quorum_text(key, has_two_clusters=state.replica is not None)
+                yield _NO_QUORUM_OF[key] if stopped[key].detail else msg("The cluster has no quorum.")
             if last_voter(cluster, Votes(quorum.votes, quorum.witness_votes, quorum.members)) in running:
                 yield LAST_NODE_NEEDS_WITNESS
         if outside:
@@ -230,19 +236,10 @@ class _StateFacts:
             )
         if count := gaps.count(ReplicaGap.COPYING) + gaps.count(ReplicaGap.BEHIND):
             yield msg_n("{n} VM has no current replica.", "{n} VMs have no current replica.", count)
-        replica = self._state.replica
-        if replica is not None and replica.behind and (backlog_mb := replica.backlog_mb[1]):
+        if backlog_mb := replica_backlog_mb(self._state):
             yield msg("The backlog is {size}.", size=backlog_text(backlog_mb / 1000))
 
 
 def _grammatical_count(parts: list[Loss]) -> int:
     """Count the parts for a verb. "All host fabrics of a site" is a plural by itself."""
     return len(parts) + sum(part.kind is LossKind.FABRIC for part in parts)
-
-
-def _no_quorum_text(cluster: str, *, has_two_clusters: bool) -> Message:
-    if not has_two_clusters:
-        return msg("The cluster has no quorum.")
-    return (
-        msg("The primary cluster has no quorum.") if cluster == CLUSTER else msg("The standby cluster has no quorum.")
-    )

@@ -13,10 +13,10 @@ from designer.engine.kernel.queries import can_start_on, is_open
 from designer.engine.kernel.state import ClusterState, NodeCondition, ProcedureKind, VmCondition, VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
+from designer.engine.status.facts import FactKind, FactReader
 from designer.model.design import Design
 from designer.resilience.cluster.isolation import isolation_us
 from designer.resilience.evaluation.name_lists import named
-from designer.storage.lookup import kind_of
 from designer.storage.site_affinity import csv_sites
 
 
@@ -70,12 +70,8 @@ def _source_sites(design: Design, state: ClusterState) -> dict[str, str]:
     The state does not know the owner of an active-active CSV. That is taken from the design, until the volume is moved
     or its site has no node left for it.
     """
-    sites = {}
-    for pair in state.pairs:
-        lun = design.lun(pair.id)
-        if pair.id in csv_sites(design) and pair.writable and kind_of(design, lun).has_one_source:
-            sites[pair.id] = design.site_of(pair.writable)
-    return sites
+    writable = (fact for fact in FactReader(design).facts(state) if fact.kind is FactKind.WRITABLE)
+    return {fact.subject: design.site_of(str(fact.detail)) for fact in writable if fact.subject in csv_sites(design)}
 
 
 def _would_follow(plan: Plan, state: ClusterState, vm: VmState, owner_sites: dict[str, str]) -> bool:

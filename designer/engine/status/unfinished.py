@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from designer.engine.kernel.guest_status import GuestStatus, guest_status, is_running
 from designer.engine.kernel.state import ClusterState, NodeCondition
 from designer.engine.kernel.timeline import ActionResult, Timeline
+from designer.engine.status.facts import FactReader, ReplicaGap
 from designer.model.design import Design
 from designer.model.scenario import KINDS_WITH_DESTINATION, Action, ActionKind
 
@@ -46,7 +47,7 @@ def _is_aim_reached(design: Design, end: ClusterState, action: Action) -> bool:
         ActionKind.FAILBACK: all(vm.node == design.vm(vm.id).node for vm in end.vms),
         ActionKind.FAILOVER: all_run,
         ActionKind.REPAIR: all_run,
-        ActionKind.REVERSE: end.replica is None or not end.replica.unreversed,
+        ActionKind.REVERSE: all(fact.detail is not ReplicaGap.UNREVERSED for fact in FactReader(design).facts(end)),
         ActionKind.CANCEL: True,
     }
     if vms and action.kind in KINDS_WITH_DESTINATION:

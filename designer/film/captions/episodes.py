@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Step, Timeline
-from designer.engine.status.facts import Fact, FactKind, FactReader
+from designer.engine.status.facts import FactKind, FactReader, StateFact
 from designer.model.design import Design
 
 _LONG_LIVED = frozenset(
@@ -21,7 +21,7 @@ class Episode:
     It ``is_told`` once its beginning, or a part of it, has had a remark. Its end then needs one too.
     """
 
-    fact: Fact
+    fact: StateFact
     first: int
     end: int | None = None
     is_told: bool = False

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from designer.engine.kernel.guest_status import GuestStatus
 from designer.engine.kernel.state import ClusterState, NodeCondition, Phase, VmCondition, VmState
 from designer.engine.kernel.step_kind import StepKind
-from designer.engine.status.facts import FactKind, Move
+from designer.engine.status.facts import FactKind, VmMove, is_failing_over
 from designer.film.captions.episodes import Episode, Episodes
 from designer.film.captions.topics import Remark, Topic
 from designer.model.scenario import ActionKind
@@ -54,7 +54,9 @@ def _topic(episodes: Episodes, episode: Episode) -> Topic | None:
     if status is GuestStatus.PAUSED:
         return _why_paused(state, vm)
     if status is GuestStatus.UNREACHABLE:
-        return Topic.AWAITING_CLIENTS if was is GuestStatus.STARTING and _is_failing_over(state, vm) else Topic.CUT_OFF
+        return (
+            Topic.AWAITING_CLIENTS if was is GuestStatus.STARTING and is_failing_over(state, vm.id) else Topic.CUT_OFF
+        )
     return _why_starting(episodes, episode, vm)
 
 
@@ -67,16 +69,12 @@ def _is_part_of_move(episodes: Episodes, episode: Episode, vm: VmState) -> bool:
     return is_unharmed and not is_cut_off and episodes.holding(FactKind.MOVE, vm.id, episode.first) is not None
 
 
-def _is_failing_over(state: ClusterState, vm: VmState) -> bool:
-    return state.replica is not None and vm.id in state.replica.switching
-
-
 def _why_stopped(state: ClusterState, vm: VmState) -> Topic:
     host = state.node(vm.node).condition
     if host is NodeCondition.DOWN:
         return Topic.DOWN_WITH_NODE
     if vm.condition is VmCondition.STOPPING:
-        return Topic.SHUT_DOWN_FOR_FAILOVER if _is_failing_over(state, vm) else Topic.SHUT_DOWN
+        return Topic.SHUT_DOWN_FOR_FAILOVER if is_failing_over(state, vm.id) else Topic.SHUT_DOWN
     return Topic.DOWN if host is NodeCondition.UP else Topic.TURNED_OFF
 
 
@@ -90,7 +88,7 @@ def _why_starting(episodes: Episodes, episode: Episode, vm: VmState) -> Topic:
     step = episodes.step(episode.first)
     if step.kind is not StepKind.VM_BOOTING:
         return Topic.RESTORED
-    if _is_failing_over(step.state, vm) and step.phase is Phase.ONLINE:
+    if is_failing_over(step.state, vm.id) and step.phase is Phase.ONLINE:
         return Topic.REPLICAS_STARTED
     cause = None if vm.down_by is None else episodes.timeline.actions[vm.down_by].action.kind
     return Topic.RESTARTED if cause is ActionKind.FAIL else Topic.STARTED
@@ -102,7 +100,7 @@ def _back_in_service(episodes: Episodes, outage: Episode, end: int) -> Iterator[
     statuses = list(episodes.during(outage, FactKind.GUEST, vm_id))
     move = episodes.holding(FactKind.MOVE, vm_id, end)
     detail = None if move is None else move.fact.detail
-    is_rollback = isinstance(detail, Move) and detail.source == detail.target
+    is_rollback = isinstance(detail, VmMove) and detail.source == detail.target
     is_volume_resumed = episodes.step(end).kind is StepKind.VOLUME_RESUMED and any(
         episodes.ended_at(FactKind.WRITABLE, lun_id, episodes.time_us(end)) for lun_id in episodes.design.vm(vm_id).luns
     )

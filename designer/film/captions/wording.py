@@ -20,7 +20,7 @@ from designer.engine.narration.names import (
     volumes_text,
 )
 from designer.engine.narration.replica import lost_text
-from designer.engine.status.facts import DataLoss, FactKind, Move, ReplicaGap
+from designer.engine.status.facts import FactKind, LostChanges, ReplicaGap, VmMove
 from designer.engine.status.reasons import WHY_WAITING, detour_text
 from designer.engine.status.run_status import whole_sites_down
 from designer.film.captions.caption import Caption, range_text
@@ -29,6 +29,7 @@ from designer.film.captions.migration_stages import stage_caption
 from designer.film.captions.topics import RULES, RULES_FOR_VMS, Remark, Topic
 from designer.film.captions.vote_counts import heartbeats_missed, vote_count
 from designer.model.array import LunPair
+from designer.model.workload import VirtualMachine
 from designer.replica.clusters import clusters_of
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 from designer.resilience.evaluation.name_lists import abbreviated_list, named
@@ -139,11 +140,13 @@ def _episodes(remarks: _Remarks) -> list[Episode]:
 def _who(episodes: Episodes, remarks: _Remarks) -> Message | str | Names:
     """Name one VM or volume, and count several. Pools are always named."""
     design, subjects = episodes.design, _subjects(remarks)
-    if isinstance(design.find(subjects[0]), LunPair):
-        return volumes_text(design, subjects)
-    return (
-        named(design, subjects) if any(pool.id == subjects[0] for pool in design.pools) else vms_text(design, subjects)
-    )
+    match design.find(subjects[0]):
+        case LunPair():
+            return volumes_text(design, subjects)
+        case VirtualMachine():
+            return vms_text(design, subjects)
+        case _:
+            return named(design, subjects)
 
 
 def _of_vms(template: Message, episodes: Episodes, remarks: _Remarks) -> Caption:
@@ -211,7 +214,7 @@ def _span_us(episodes: Episodes, spans: Sequence[Episode]) -> int:
 
 def _targets(episodes: Episodes, moves: Sequence[Episode]) -> Names:
     details = (move.fact.detail for move in moves)
-    return nodes_text(episodes.design, {detail.target for detail in details if isinstance(detail, Move)})
+    return nodes_text(episodes.design, {detail.target for detail in details if isinstance(detail, VmMove)})
 
 
 def _moving(episodes: Episodes, remarks: _Remarks) -> Caption:
@@ -296,7 +299,7 @@ def _data_lost(episodes: Episodes, remarks: _Remarks) -> Caption:
     losses_us: list[int | None] = []
     for episode in _episodes(remarks):
         loss = episode.fact.detail
-        assert isinstance(loss, DataLoss)
+        assert isinstance(loss, LostChanges)
         accounts = episodes.state(episode.first - 1).writes
         earlier_us = sum(account.lost_us for account in accounts if account.pair == episode.subject)
         losses_us.append(None if loss.lost_us is None else loss.lost_us - earlier_us)

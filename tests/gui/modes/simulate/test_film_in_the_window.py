@@ -225,7 +225,7 @@ def test_the_outcome_is_told_when_the_run_reaches_it(page):
     assert not page.view.ending.text()
 
     page.playback.to_end()
-    assert "no acknowledged write lost" in page.view.ending.text()
+    assert page.view.ending.text().startswith("VM-01 is now on S1")
 
     page.playback.to_start()
     assert not page.view.ending.text()

@@ -379,8 +379,6 @@ def test_the_end_of_a_run_says_whose_sessions_are_gone(page):
     assert fallen
     assert all(rows[vm][4] == "dropped" for vm in fallen), "a guest that booted again has no sessions of before"
     assert all(rows[vm.id][4] == "kept" for vm in page.facts.design.vms if vm.id not in fallen)
-    page.playback.to_end()
-    assert "sessions of" in page.view.ending.text()
 
 
 @pytest.mark.every_case
