@@ -71,7 +71,7 @@ class FactKind(Enum):
     BLOCKED = auto()  # a VM that is down; what it waits for
     AWAY = auto()  # a VM on another node than in the design
     REDIRECTED = auto()  # a VM; the node that carries its disk I/O
-    MOVE = auto()  # a VM; its VmMove
+    MOVE = auto()  # a VM; its MoveInProgress
     VOLUME_MOVE = auto()  # a volume; the procedure's serial number
 
 
@@ -97,7 +97,7 @@ class LostChanges(NamedTuple):
     number: int = 0
 
 
-class VmMove(NamedTuple):
+class MoveInProgress(NamedTuple):
     """A VM's migration or move. A rollback has its source as its target."""
 
     kind: ProcedureKind
@@ -310,7 +310,7 @@ def _of_procedure(procedure: Procedure) -> Iterator[StateFact]:
     kind, stage = procedure.kind, procedure.stage
     if kind in MOVEMENTS:
         yield StateFact(
-            FactKind.MOVE, procedure.subject, VmMove(kind, procedure.source, procedure.target, procedure.serial)
+            FactKind.MOVE, procedure.subject, MoveInProgress(kind, procedure.source, procedure.target, procedure.serial)
         )
     elif kind is ProcedureKind.VOLUME:
         yield StateFact(FactKind.VOLUME_MOVE, procedure.moved_lun, procedure.serial)

@@ -169,7 +169,7 @@ class _StateFacts:
             running = outside.intersection(cluster.node_ids)
             outside -= running
             if running and not is_single_host(cluster):
-                yield _NO_QUORUM_OF[key] if stopped[key].detail else msg("The cluster has no quorum.")
+                yield _NO_QUORUM_OF[key] if stopped[key].detail is True else msg("The cluster has no quorum.")
             if last_voter(cluster, Votes(quorum.votes, quorum.witness_votes, quorum.members)) in running:
                 yield LAST_NODE_NEEDS_WITNESS
         if outside:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from designer.engine.kernel.guest_status import GuestStatus
 from designer.engine.kernel.state import ClusterState, NodeCondition, Phase, VmCondition, VmState
 from designer.engine.kernel.step_kind import StepKind
-from designer.engine.status.facts import FactKind, VmMove, is_failing_over
+from designer.engine.status.facts import FactKind, MoveInProgress, is_failing_over
 from designer.film.captions.episodes import Episode, Episodes
 from designer.film.captions.topics import Remark, Topic
 from designer.model.scenario import ActionKind
@@ -100,7 +100,7 @@ def _back_in_service(episodes: Episodes, outage: Episode, end: int) -> Iterator[
     statuses = list(episodes.during(outage, FactKind.GUEST, vm_id))
     move = episodes.holding(FactKind.MOVE, vm_id, end)
     detail = None if move is None else move.fact.detail
-    is_rollback = isinstance(detail, VmMove) and detail.source == detail.target
+    is_rollback = isinstance(detail, MoveInProgress) and detail.source == detail.target
     is_volume_resumed = episodes.step(end).kind is StepKind.VOLUME_RESUMED and any(
         episodes.ended_at(FactKind.WRITABLE, lun_id, episodes.time_us(end)) for lun_id in episodes.design.vm(vm_id).luns
     )

@@ -8,7 +8,7 @@ from designer.base.units import duration_text, memory_text
 from designer.engine.kernel.state import Phase, ResourceKind
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
-from designer.engine.status.facts import FactKind, VmMove
+from designer.engine.status.facts import FactKind, MoveInProgress
 from designer.film.captions.caption import Caption
 from designer.film.captions.episodes import Episode, Episodes
 from designer.film.captions.topics import Remark, Topic
@@ -60,7 +60,7 @@ def stage_remarks(episodes: Episodes) -> Iterator[Remark]:
     """Yield a remark at the last step of each stage of a move. A rollback is told as any other outage."""
     for move in episodes.all:
         detail = move.fact.detail
-        if not isinstance(detail, VmMove) or detail.source == detail.target:
+        if not isinstance(detail, MoveInProgress) or detail.source == detail.target:
             continue
         last_steps: dict[MigrationStage, int] = {}
         for index in episodes.indices:
@@ -101,7 +101,7 @@ def stage_caption(episodes: Episodes, remarks: Sequence[Remark]) -> Caption:
     design, step, move, stage = episodes.design, episodes.step(remark.step), remark.episode, remark.variant
     assert move is not None
     detail = move.fact.detail
-    assert isinstance(detail, VmMove)
+    assert isinstance(detail, MoveInProgress)
     assert isinstance(stage, MigrationStage)
     vm, source, target = map(design.name_of, (move.subject, detail.source, detail.target))
     group = step.state.group_of(move.subject)

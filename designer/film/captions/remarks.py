@@ -12,7 +12,7 @@ from designer.engine.kernel.state import REPLICA, Phase, ProcedureKind
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
 from designer.engine.narration.lines import ScenarioLine
-from designer.engine.status.facts import FactKind, VmMove
+from designer.engine.status.facts import FactKind, MoveInProgress
 from designer.film.captions.episodes import Episode, Episodes
 from designer.film.captions.guest_remarks import guest_remarks
 from designer.film.captions.topics import Remark, Topic
@@ -197,7 +197,7 @@ def _at_end(episodes: Episodes, episode: Episode, end: int) -> Iterator[Remark]:
     elif kind is FactKind.REDIRECTED and episode.is_told and _has_direct_access_again(episodes, episode, end):
         # The volume's switch, which is the cause, is told first.
         yield Remark(Topic.DIRECT, end + len(list(_rest_of_instant(episodes, end))) - 1, subject, episode)
-    elif isinstance(move := episode.fact.detail, VmMove) and move.source != move.target:
+    elif isinstance(move := episode.fact.detail, MoveInProgress) and move.source != move.target:
         yield from _on_arrival(episodes, episode, move, end)
     if topic is not None:
         yield Remark(topic, end, subject, episode)
@@ -223,7 +223,7 @@ def _has_direct_access_again(episodes: Episodes, episode: Episode, end: int) -> 
     )
 
 
-def _on_arrival(episodes: Episodes, episode: Episode, move: VmMove, end: int) -> Iterator[Remark]:
+def _on_arrival(episodes: Episodes, episode: Episode, move: MoveInProgress, end: int) -> Iterator[Remark]:
     """Yield the remark on a move that has completed. The moves of different actions are told apart."""
     step = episodes.step(end)
     if step.kind is StepKind.MOVE_COMPLETED and step.subject == episode.subject:
@@ -267,7 +267,7 @@ def _under_way(episodes: Episodes) -> Iterator[Remark]:
         if episode.end is not None or episode.first not in episodes.indices or not episodes.length_us(episode):
             continue
         move = episode.fact.detail
-        if isinstance(move, VmMove) and move.source != move.target:
+        if isinstance(move, MoveInProgress) and move.source != move.target:
             yield Remark(Topic.MOVING, last, episode.subject, episode)
         elif episode.fact.kind is FactKind.COPY and episode.subject != REPLICA:
             yield Remark(Topic.COPYING, last, episode.subject, episode)

@@ -20,7 +20,7 @@ from designer.engine.narration.names import (
     volumes_text,
 )
 from designer.engine.narration.replica import lost_text
-from designer.engine.status.facts import FactKind, LostChanges, ReplicaGap, VmMove
+from designer.engine.status.facts import FactKind, LostChanges, MoveInProgress, ReplicaGap
 from designer.engine.status.reasons import WHY_WAITING, detour_text
 from designer.engine.status.run_status import whole_sites_down
 from designer.film.captions.caption import Caption, range_text
@@ -214,7 +214,7 @@ def _span_us(episodes: Episodes, spans: Sequence[Episode]) -> int:
 
 def _targets(episodes: Episodes, moves: Sequence[Episode]) -> Names:
     details = (move.fact.detail for move in moves)
-    return nodes_text(episodes.design, {detail.target for detail in details if isinstance(detail, VmMove)})
+    return nodes_text(episodes.design, {detail.target for detail in details if isinstance(detail, MoveInProgress)})
 
 
 def _moving(episodes: Episodes, remarks: _Remarks) -> Caption:

@@ -16,7 +16,7 @@ def cost_chart(evidence: Evidence) -> tuple[Figure, ...]:
     """Return a bar for each variant, against the same variant as the tables; nothing if that has no cost."""
     reference = printed_reference(evidence)
     variants = [variant.assessment for variant in evidence.designs if can_be_ranked(variant.assessment)]
-    if reference is None or not reference.total.amount or not variants:
+    if not reference.total.amount or not variants:
         return ()
     caption = msg(
         "Where the money goes {period}, in per cent of the cost of {label}",
