@@ -220,7 +220,8 @@ def _harm(result: ActionResult, tcp_tolerance_us: int) -> Harm:
         return Harm.DOWN
     if result.refusal is not None or result.stayed:
         return Harm.UNFINISHED
-    if result.restarted or result.vms_down or max(result.outage_us, result.io_pause_us) > tcp_tolerance_us:
+    has_vms_off = any(vm_id not in result.shut_down or vm_id == result.action.target for vm_id in result.vms_down)
+    if result.restarted or has_vms_off or max(result.outage_us, result.io_pause_us) > tcp_tolerance_us:
         return Harm.INTERRUPTED
     return Harm.NONE
 
