@@ -1,0 +1,116 @@
+"""All that is said about a run is true: each result, caption and ending is held against a ledger of the raw states.
+
+``tests/support/ledger`` explains the checker. To play other seeds: ``python -m tests.support.ledger --seeds 1000 500``.
+"""
+
+import ast
+from pathlib import Path
+
+import pytest
+
+from designer.base.texts import msg
+from designer.engine.narration import results
+from tests.support import ledger
+from tests.support.ledger.checker import findings_in
+from tests.support.ledger.claims import CHECKS
+from tests.support.ledger.parts import PART_PHRASES
+from tests.support.ledger.phrases import is_read_as_argument
+from tests.support.ledger.planted_faults import PLANTED_FAULTS
+from tests.support.ledger.stories import seeded_story, written_story
+from tests.support.ledger.templates import templates_in
+
+CHECKED = {template for _, template in CHECKS}
+STATUS = ("engine/status", "engine/narration/results.py", "engine/narration/lines.py", "film/script.py")
+
+CHECKED_MODULES = (
+    "designer.engine.status",
+    "designer.engine.kernel.guest_status",
+    "designer.engine.kernel.outages",
+    "designer.engine.narration",
+    "designer.film",
+)
+CONCLUSIONS = {
+    *("down_by", "outage_us", "busy_us", "io_pause_us", "vm_pause_us", "protected_outage_us", "restart_outage_us"),
+    *("moved", "stayed", "restarted", "vms_down", "left_down", "still_down", "planned_off", "planned_outages"),
+    *("ended_outages", "blackout_us", "outcome", "refusal"),
+}
+"""What the engine has concluded, in a state, a result or a timeline."""
+NOT_JUDGING = {"passages.py", "planted_faults.py", "stories.py"}
+"""They collect what is said, spoil it, and choose the actions."""
+
+
+@pytest.mark.every_case
+@pytest.mark.sweep(every=7)
+@pytest.mark.parametrize("seed", range(200))
+def test_every_statement_about_a_story_is_true(seed):
+    story = seeded_story(seed)
+
+    assert [str(finding) for finding in findings_in(story)] == [], story.command
+
+
+@pytest.mark.parametrize("name", PLANTED_FAULTS)
+def test_a_planted_fault_is_caught(name, monkeypatch):
+    fault = PLANTED_FAULTS[name]
+    assert findings_in(fault.story) == []
+
+    monkeypatch.setattr(fault.owner, fault.name, fault.spoil(getattr(fault.owner, fault.name)))
+
+    kinds = [finding.kind for finding in findings_in(fault.story)]
+    assert any(fault.kind in kind for kind in kinds), kinds
+
+
+def test_an_unknown_template_names_itself(monkeypatch):
+    monkeypatch.setattr(results, "_time_taken", lambda _: msg("Lasted {count} ticks.", count=3))
+
+    (finding,) = findings_in(written_story("san", "wait 1"))
+
+    assert finding.kind == "no check knows the template “Lasted {count} ticks.” in a result"
+
+
+def is_known(template):
+    return template.text in CHECKED or template.text in PART_PHRASES or is_read_as_argument(template.text)
+
+
+def test_every_caption_with_arguments_has_a_check():
+    with_arguments = [template for template in templates_in("film/captions") if template.has_arguments]
+
+    assert len(with_arguments) > 50
+    assert [template.text for template in with_arguments if not is_known(template)] == []
+
+
+def test_every_sentence_of_a_status_or_a_result_has_a_check():
+    assert [template.text for template in templates_in(*STATUS) if not is_known(template)] == []
+
+
+@pytest.mark.slow
+def test_every_check_has_its_template_in_the_program():
+    """A sentence without arguments would otherwise lose its check when it is reworded."""
+    in_program = {template.text for template in templates_in("engine", "film", "resilience", "storage")}
+
+    assert sorted(CHECKED - in_program) == []
+
+
+def judging_code():
+    """Yield the file name and the node of all syntax in the modules that decide what is true."""
+    for path in Path(ledger.__file__).parent.rglob("*.py"):
+        if path.name not in NOT_JUDGING:
+            yield from ((path.name, node) for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))))
+
+
+def test_the_ledger_imports_nothing_that_it_checks():
+    imports = set()
+    for name, node in judging_code():
+        if isinstance(node, ast.Import | ast.ImportFrom):
+            package = f"{node.module}." if isinstance(node, ast.ImportFrom) else ""
+            imports.update((name, package + alias.name) for alias in node.names)
+
+    assert ("ledger.py", "designer.engine.kernel.timeline.Timeline") in imports
+    assert [(name, module) for name, module in imports if module.startswith(CHECKED_MODULES)] == []
+
+
+def test_the_ledger_reads_none_of_the_engines_conclusions():
+    attributes = [(name, node) for name, node in judging_code() if isinstance(node, ast.Attribute)]
+    of_steps = {node.attr for _, node in attributes if getattr(node.value, "id", "") == "step"}
+
+    assert [(name, node.attr) for name, node in attributes if node.attr in CONCLUSIONS] == []
+    assert of_steps == {"state", "time_us", "kind", "subject", "duration_us"}

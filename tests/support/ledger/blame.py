@@ -1,0 +1,95 @@
+"""Which action an outage, a move or a loss follows from. The story is replayed without its later actions to find out.
+
+If "fail the LAN" alone stops VM-03 at 24 s, then a drain that began at 5 s is not to blame for that.
+"""
+
+from collections.abc import Callable
+
+from designer.engine.run import run
+from designer.model.scenario import Action, ActionKind, Scenario
+from tests.support.ledger import readings
+from tests.support.ledger.ledger import Ledger, Span, Turn
+
+Listing = Callable[[Ledger], list[Span]]
+"""Takes the spans of one sort from a ledger, such as its outages."""
+
+
+class Blame:
+    def __init__(self, ledger: Ledger) -> None:
+        self._ledger = ledger
+        self._replays: dict[int, Ledger] = {}
+
+    def causes(self, span: Span, listing: Listing) -> set[int]:
+        """Return the number of the action that brings the span about.
+
+        There are several if a later action has only shifted what an earlier one would have brought about anyway.
+        """
+        turns = [turn for turn in self._ledger.turns if turn.first < span.first]
+        causes = set()
+        for turn in reversed(turns):
+            anyway = (other for other in listing(self._before(turn)) if other.first > turn.first)
+            starts_us = {
+                other.start_us for other in anyway if (other.subject, other.value) == (span.subject, span.value)
+            }
+            if span.start_us not in starts_us:
+                causes.add(turn.number)
+            if not starts_us:
+                break
+        return causes | self._shutdowns_at(span)
+
+    def _shutdowns_at(self, span: Span) -> set[int]:
+        """Return the shutdowns that stop the VM or switch a part off just then, whatever else has a part in it."""
+        ledger = self._ledger
+        off = (part for part in ledger.spans(readings.broken_parts) if part.value == "off")
+        is_part_off = any(part.first <= span.first and part.start_us == span.start_us for part in off)
+        is_stopped = span.value == "stopping" and any(node.is_stopping for node in ledger.states[span.first].nodes)
+        if not (is_part_off or is_stopped):
+            return set()
+        shutdowns = (turn for turn in ledger.turns if turn.action.kind == "shutdown")
+        return {turn.number for turn in shutdowns if turn.first < span.first <= turn.last}
+
+    def changes_end(self, turn: Turn, outage: Span) -> bool:
+        """Whether the outage would not have ended as it did without this action and the later ones."""
+        ends = {(other.subject, other.end_us) for other in self._before(turn).outages if other.is_over}
+        return (outage.subject, outage.end_us) not in ends
+
+    def settled_us(self, turn: Turn) -> int:
+        """Return when the cluster has settled after this action and those that overlap it, whatever a wait adds."""
+        actions = [
+            other.action for other in self._ledger.turns if other.number <= turn.number or other.first < turn.last
+        ]
+        for other in self._ledger.turns[: len(actions)]:
+            if other.action.wait_ms and other.last > turn.first and other != turn:
+                wait_ms = max(turn.start_us - other.start_us, 0) // 1000
+                actions[other.number] = other.action.evolve(wait_ms=wait_ms)
+        return self._played(actions).end_us
+
+    def undisturbed_end_us(self, turn: Turn) -> int | None:
+        """Return when the action's last step happens; None if another action has a part in its course."""
+        ledger = self._ledger
+        others = ledger.others_under_way(turn)
+        if not others:
+            return ledger.times_us[turn.last]
+        if others[0].number < turn.number:
+            return None
+        alone = self._before(ledger.turns[turn.number + 1])
+        last = alone.turns[turn.number].last
+        is_same_course = _steps(alone, turn.first, last) <= _steps(ledger, turn.first, turn.last)
+        return alone.times_us[last] if is_same_course else None
+
+    def _before(self, turn: Turn) -> Ledger:
+        """Return the ledger of the actions before this one. A wait follows them, in which their timers run out."""
+        if turn.number not in self._replays:
+            ledger = self._ledger
+            wait = Action(kind=ActionKind.WAIT, wait_ms=(ledger.end_us - turn.start_us) // 1000 + 1)
+            self._replays[turn.number] = self._played([*(other.action for other in ledger.turns[: turn.number]), wait])
+        return self._replays[turn.number]
+
+    def _played(self, actions: list[Action]) -> Ledger:
+        design, scenario = self._ledger.design, Scenario(id="replay", name="replay", sequence=tuple(actions))
+        return Ledger(design, run(design, scenario, checks_invariants=False))
+
+
+def _steps(ledger: Ledger, first: int, last: int) -> set[tuple[int, str, str]]:
+    indices = range(first + 1, last + 1)
+    return {(ledger.times_us[index], ledger.kinds[index], ledger.subjects[index]) for index in indices}

@@ -1,0 +1,1 @@
+"""A check for each template, by where it is said. Importing a module registers its checks."""

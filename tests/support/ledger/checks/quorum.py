@@ -1,0 +1,181 @@
+"""The captions on heartbeats, votes and membership. A count uses the votes of the state before it."""
+
+from typing import NamedTuple
+
+from designer.engine.kernel.state import QuorumState
+from tests.support.ledger import readings
+from tests.support.ledger.checks.status import is_witness_host_down
+from tests.support.ledger.claims import AT_THE_END, IN_CAPTIONS, Claim, checks
+from tests.support.ledger.events import beginnings, ends, lasting, tell
+from tests.support.ledger.ledger import Ledger
+from tests.support.ledger.phrases import expect, items_of, reads_as_range, seconds
+
+
+class Regroup(NamedTuple):
+    """A cluster's quorum before and after a count of its votes, which gives the state ``index``."""
+
+    old: QuorumState
+    new: QuorumState
+    index: int
+    has_witness: bool
+
+
+def _regroup(claim: Claim) -> Regroup:
+    """Return the caption's latest count that changes the members or the votes, or else its latest."""
+    counts = claim.steps("quorum-retained", "quorum-lost")
+    expect(counts, "no votes are counted")
+    ledger = claim.ledger
+    changing = [index for index in counts if _outcomes(ledger, index - 1) != _outcomes(ledger, index)]
+    index = (changing or counts)[-1]
+    is_standby = ledger.subjects[index] != "cluster"
+    broken = readings.broken_parts(ledger.states[index])
+    is_down = "witness:standby" in broken if is_standby else "witness" in broken or is_witness_host_down(ledger, index)
+    has_witness = not is_down or bool(ledger.states[index].temporary_share)
+    old, new = (ledger.states[place].quorums[is_standby] for place in (index - 1, index))
+    return Regroup(old, new, index, has_witness)
+
+
+def _outcomes(ledger: Ledger, index: int) -> list[object]:
+    return [(quorum.living, quorum.votes, quorum.witness_votes) for quorum in ledger.states[index].quorums]
+
+
+def _voters(quorum: QuorumState, node_ids: tuple[str, ...]) -> set[str]:
+    return {node_id for node_id, vote in quorum.votes if vote and node_id in node_ids}
+
+
+def _names_witness(claim: Claim) -> bool:
+    return any(str(item) == "the witness" for item in items_of(claim["voters"]))
+
+
+@checks(IN_CAPTIONS, "{nodes} misses the heartbeats of {lost} for {time}")
+def heartbeats_missed(claim: Claim) -> None:
+    ledger, now_us = claim.ledger, claim.passage.time_us
+    listening, lost = claim.listed("nodes", "nodes").named, claim.listed("lost", "nodes").named
+    regroups = [index for index in claim.steps("regroup") if ledger.times_us[index] == now_us]
+    expect(regroups, "no threshold is reached then")
+    unheard_us = readings.unheard_nodes(ledger.states[regroups[-1]])
+    missed = {node_id for node_id, since_us in unheard_us.items() if since_us < now_us}
+    expect(lost and lost <= missed - listening, f"{sorted(missed)} are unheard")
+    deaths = [span for span in ledger.spans(readings.broken_parts) if span.subject.startswith("node:")]
+    dead = {span.subject[5:] for span in deaths if span.holds_in(regroups[-1])}
+    expect(missed & dead <= lost, f"{sorted(missed)} are unheard")
+    expect(listening and listening.isdisjoint(dead), f"{sorted(dead)} are down")
+
+    # Silence begins with a fault, or when a degraded link gives out.
+    cuts_us = {ledger.times_us[index] for index in ledger.steps_of_kind("fault", "heartbeats-lost", "switched-off")}
+    expect({unheard_us[node_id] for node_id in lost} <= cuts_us, "nothing has failed at that time")
+    silences_us = [now_us - unheard_us[node_id] for node_id in lost]
+    expect(reads_as_range(claim["time"], silences_us), f"it is {seconds(*silences_us)}")
+
+
+@checks(IN_CAPTIONS, "{nodes} is heard again in time")
+def heard_again(claim: Claim) -> None:
+    events = ends("heard", claim.ledger.spans(readings.unheard_nodes))
+    members = readings.members(claim.state)
+    tell(claim, claim.listed("nodes", "nodes"), [event for event in events if event.subject in members])
+
+
+@checks(IN_CAPTIONS, "Votes are counted: {voters} has {held} of {total}")
+def votes_are_counted(claim: Claim) -> None:
+    old, new, _, has_witness = _regroup(claim)
+    voters, with_witness = _voters(old, new.living), _names_witness(claim)
+    expect(claim.listed("voters", "nodes").is_exactly(voters), f"the voters are {sorted(voters)}")
+    expect(not with_witness or (has_witness and old.witness_votes), "the witness has no vote to give")
+    held = len(voters) + with_witness
+    expect((claim["held"], claim["total"]) == (held, old.total), f"they have {held} of {old.total}")
+    expect(2 * held > old.total, "that is no majority, but the cluster goes on")
+
+
+@checks(
+    IN_CAPTIONS,
+    "Quorum is lost: no group of nodes has more than {held} of {total} votes",
+    "The cluster stays stopped: no group of nodes has more than {held} of {total} votes",
+)
+def no_majority(claim: Claim) -> None:
+    old, new, index, has_witness = _regroup(claim)
+    expect(not new.living, f"the cluster runs on {new.living}")
+    had_run = not readings.members(claim.ledger.states[index - 1]).keys().isdisjoint(old.living)
+    expect(had_run == ("is lost" in claim.message.text), "it ran until then" if had_run else "it was stopped before")
+    most = max(len(_voters(old, nodes)) for nodes in new.partitions)
+    possible = {most, most + (old.witness_votes if has_witness else 0)}
+    expect(claim["held"] in possible and claim["total"] == old.total, f"it is {possible} of {old.total}")
+    expect(2 * claim["held"] <= claim["total"], "that is a majority")
+
+
+@checks(IN_CAPTIONS, "The cluster stops: no node is left")
+def no_node_is_left(claim: Claim) -> None:
+    old, _, _, _ = _regroup(claim)
+    running = {node_id for node_id, _ in old.votes} - readings.nodes_that_are("down", claim.state)
+    running -= readings.quarantined_nodes(claim.state).keys()
+    expect(not running, f"{sorted(running)} run")
+
+
+@checks(IN_CAPTIONS, "This concerns the standby cluster.")
+def is_about_standby(claim: Claim) -> None:
+    expect(claim.ledger.subjects[_regroup(claim).index] == "standby-cluster", "it concerns the primary cluster")
+
+
+@checks(IN_CAPTIONS, "The cluster runs again, on {nodes}")
+def runs_again(claim: Claim) -> None:
+    old, new, index, _ = _regroup(claim)
+    expect(readings.members(claim.ledger.states[index - 1]).keys().isdisjoint(old.living), "it ran before")
+    claim.expect_names("nodes", "nodes", readings.members(claim.state).keys() & new.living)
+
+
+@checks(IN_CAPTIONS, "{nodes} joins the cluster")
+def joins(claim: Claim) -> None:
+    index, states = _regroup(claim).index, claim.ledger.states
+    claim.expect_names("nodes", "nodes", readings.members(states[index]).keys() - readings.members(states[index - 1]))
+
+
+@checks(IN_CAPTIONS, "The cluster now counts the votes of {voters}")
+def votes_are_adjusted(claim: Claim) -> None:
+    _, new, _, _ = _regroup(claim)
+    voters = {node_id for node_id, vote in new.votes if vote}
+    expect(claim.listed("voters", "nodes").is_exactly(voters), f"it counts those of {sorted(voters)}")
+    expect(_names_witness(claim) == bool(new.witness_votes), f"the witness has {new.witness_votes} votes")
+
+
+@checks(IN_CAPTIONS, "The other side could have won the witness too.")
+def is_race(claim: Claim) -> None:
+    old, new, _, has_witness = _regroup(claim)
+    others = [nodes for nodes in new.partitions if nodes != new.living]
+    could_win = any(2 * (len(_voters(old, nodes)) + old.witness_votes) > old.total for nodes in others)
+    expect(has_witness and could_win, "it would have had no majority")
+
+
+@checks(IN_CAPTIONS, "Nodes that have missed changes of the cluster cannot use the witness.")
+def are_outdated(claim: Claim) -> None:
+    old, new, _, _ = _regroup(claim)
+    expect(any(set(nodes).isdisjoint(old.members) for nodes in new.partitions), "each group has a former member")
+
+
+@checks(
+    IN_CAPTIONS,
+    "This is not certain: the cluster picks the node that loses its vote in a tie-break, and {node} is assumed.",
+)
+def tie_break(claim: Claim) -> None:
+    node_id = claim.id_of("node", "nodes")
+    expect(not dict(_regroup(claim).old.votes)[node_id], "it had a vote")
+
+
+@checks(
+    (*IN_CAPTIONS, *AT_THE_END),
+    "The last voting node needs the witness, because dynamic quorum keeps three votes. Microsoft describes this for "
+    "Windows Server 2012 R2; later versions are assumed to do the same.",
+)
+def last_node_needs_witness(claim: Claim) -> None:
+    stopped = [quorum for quorum in claim.state.quorums if not quorum.living]
+    expect(any(quorum.total == 3 and quorum.witness_votes for quorum in stopped), "no stopped cluster has such votes")
+
+
+@checks(IN_CAPTIONS, "The cluster waits {time} for {nodes}")
+def waits_for_nodes(claim: Claim) -> None:
+    events = ends("awaited", claim.ledger.spans(readings.awaited_nodes))
+    tell(claim, claim.listed("nodes", "nodes"), events, lasting(claim))
+
+
+@checks(IN_CAPTIONS, "{nodes} is quarantined")
+def is_quarantined(claim: Claim) -> None:
+    events = beginnings("quarantined", claim.ledger.spans(readings.quarantined_nodes))
+    tell(claim, claim.listed("nodes", "nodes"), events)

@@ -1,0 +1,344 @@
+"""The result of an action, and its brief line. Both tell what that action did, and how things stand at its end.
+
+Where actions overlap, something can follow from two of them. A result then *must* tell what is surely its own, and
+*may* tell what it has a part in.
+"""
+
+from collections.abc import Callable, Iterable
+from dataclasses import replace
+from operator import attrgetter
+from typing import NamedTuple
+
+from tests.support.ledger import aims
+from tests.support.ledger.blame import Listing
+from tests.support.ledger.claims import IN_CAPTIONS, IN_RESULTS, Claim, checks
+from tests.support.ledger.ledger import Span
+from tests.support.ledger.phrases import amount_of, expect, reads_as
+
+_OUTAGES, _MOVES = attrgetter("outages"), attrgetter("moves")
+
+
+class Share(NamedTuple):
+    must: list[Span]
+    may: list[Span]
+
+    def where(self, test: Callable[[Span], object]) -> "Share":
+        return Share([span for span in self.must if test(span)], [span for span in self.may if test(span)])
+
+    def __str__(self) -> str:
+        must, may = sorted(_subjects(self.must)), sorted(_subjects(self.may))
+        return f"its own are {must}" if must == may else f"its own are {must}, or at most {may}"
+
+
+def _subjects(spans: Iterable[Span]) -> set[str]:
+    return {span.subject for span in spans}
+
+
+def _company(claim: Claim) -> set[int]:
+    """Return the other actions that are under way meanwhile."""
+    others = {other.number for turn in claim.turns for other in claim.ledger.others_under_way(turn)}
+    return others.difference(claim.passage.numbers)
+
+
+def _share(claim: Claim, listing: Listing) -> Share:
+    """Return the action's share of the spans that end while it is under way."""
+    spans = [span for span in listing(claim.ledger) if claim.passage.first < span.end <= claim.last]
+    company, own = _company(claim), set(claim.passage.numbers)
+    if not company:
+        return Share(spans, spans)
+    share = Share([], [])
+    for span in spans:
+        causes = claim.blame.causes(span, listing)
+        if causes <= own:
+            share.must.append(span)
+        if causes & own or not causes & company or (listing is _OUTAGES and _has_part_in(claim, span)):
+            share.may.append(span)
+    return share
+
+
+def _has_part_in(claim: Claim, outage: Span) -> bool:
+    """Whether the action crashes the VM during an outage of another cause, or is a recovery that helps to end it."""
+    crashes = _share(claim, attrgetter("crashes")).must
+    if any(crash.subject == outage.subject and outage.holds_in(crash.first) for crash in crashes):
+        return True
+    recoveries = (turn for turn in claim.turns if turn.action.kind in {"repair", "start", "failover", "resume"})
+    return any(claim.blame.changes_end(turn, outage) for turn in recoveries)
+
+
+def _outages(claim: Claim) -> Share:
+    """Return the action's outages. Those of backup tiers need not count where they are told apart."""
+    share = _share(claim, _OUTAGES)
+    if not claim.passage.says("off as planned"):
+        return share
+    return Share([span for span in share.must if span.subject not in claim.ledger.backup_vms], share.may)
+
+
+def _restarts(claim: Claim) -> Share:
+    """Return the outages in which a VM boots during the action, even if it does not come to serve."""
+    ledger, share = claim.ledger, _share(claim, _OUTAGES)
+    boots = [boot for boot in ledger.boots if claim.passage.first < boot.first <= claim.last]
+    lasting = [outage for outage in ledger.outages if outage.holds_in(claim.last)]
+    return Share(share.must, share.may + lasting).where(lambda outage: any(map(outage.overlaps, boots)))
+
+
+def _expect_vms(claim: Claim, key: str, share: Share) -> None:
+    vms = claim.listed(key, "vms")
+    expect(vms.count and vms.is_between(_subjects(share.must), _subjects(share.may)), str(share))
+
+
+def _expect_longest(claim: Claim, share: Share) -> None:
+    least_us = max((span.length_us for span in share.must), default=0)
+    claim.expect_time(*(span.length_us for span in share.may if span.length_us >= least_us))
+
+
+def _down(claim: Claim) -> set[str]:
+    ledger = claim.ledger
+    return (
+        ledger.homes.keys() - ledger.serving(claim.last) - ledger.shut_down(claim.last) - ledger.never_ran(claim.last)
+    )
+
+
+@checks(IN_RESULTS, "Refused: {reason}.", "Refused: {reason}")
+def refused(claim: Claim) -> None:
+    for turn in claim.turns:
+        expect(claim.ledger.is_refused(turn), "the action was accepted")
+        expect(claim.ledger.is_unchanged_by(turn.first + 1), "the refusal has changed something")
+    turn = claim.turns[0]
+    claim.check_reason(claim["reason"], turn.action.target, turn.first + 1)
+
+
+@checks(IN_RESULTS, "Settled after {time}.")
+def settled_after(claim: Claim) -> None:
+    _expect_end(claim, {claim.ledger.times_us[claim.last]})
+
+
+def _expect_end(claim: Claim, ends_us: set[int]) -> None:
+    """Expect the time until one of these ends. If its last step is one, a timeout may still run out without a step."""
+    start_us = claim.turns[0].start_us
+    if any(reads_as(claim["time"], end_us - start_us) for end_us in ends_us):
+        return
+    if claim.ledger.times_us[claim.last] in ends_us:
+        ends_us = {*ends_us, claim.blame.settled_us(claim.turns[-1])}
+    claim.expect_time(*(end_us - start_us for end_us in ends_us))
+
+
+@checks(IN_RESULTS, "Took {time}.")
+def took(claim: Claim) -> None:
+    ledger, start_us = claim.ledger, claim.turns[0].start_us
+    if len(claim.turns) == 1 and (end_us := claim.blame.undisturbed_end_us(claim.turns[0])) is not None:
+        _expect_end(claim, {end_us})
+        return
+    # Another action has a part in its course. It lasts at least until its own moves have ended.
+    moves = _share(claim, _MOVES)
+    least_us = max((move.end_us for move in moves.must if ledger.has_arrived(move)), default=start_us)
+    most_us = ledger.times_us[claim.last]
+    if moves.may and all(map(ledger.has_arrived, moves.may)) and _only_moves_vms(claim):
+        most_us = max(move.end_us for move in moves.may)
+    times_us = ledger.times_us[claim.passage.first + 1 : claim.last + 1]
+    _expect_end(claim, {time_us for time_us in times_us if least_us <= time_us <= most_us})
+
+
+def _only_moves_vms(claim: Claim) -> bool:
+    """Whether the action is over with its last move, because it has nothing else to do or to give up."""
+    is_move = all(turn.action.kind in {*aims.MOVES_OF_ONE_VM, "drain"} for turn in claim.turns)
+    return is_move and not any(aims.has_left_something(claim.ledger, turn) for turn in claim.turns)
+
+
+def _expect_moved(claim: Claim, key: str, *, tells_all: bool) -> None:
+    """A brief line may leave the volumes out beside VMs."""
+    share = _share(claim, _MOVES).where(claim.ledger.has_arrived)
+    for collection in ("vms", "luns"):
+        own = share.where(lambda move, of_vms=collection == "vms": (move.subject in claim.ledger.homes) == of_vms)
+        said = claim.listed(key, collection)
+        if said.count or tells_all or collection == "vms":
+            expect(said.is_between(_subjects(own.must), _subjects(own.may)), str(own))
+
+
+@checks(IN_RESULTS, "Moved: {what}.")
+def moved(claim: Claim) -> None:
+    _expect_moved(claim, "what", tells_all=True)
+
+
+@checks(IN_RESULTS, "Moved {what} in {time}")
+def moved_in(claim: Claim) -> None:
+    _expect_moved(claim, "what", tells_all=False)
+    took(claim)
+
+
+@checks(IN_RESULTS, "Moved {moved}; {what} could not move")
+def partly_moved(claim: Claim) -> None:
+    _expect_moved(claim, "moved", tells_all=False)
+    not_moved(claim)
+
+
+def _stayed(claim: Claim) -> tuple[set[str], set[str]]:
+    """Return the VMs that surely have stayed behind, and the VMs and volumes that may have."""
+    ledger = claim.ledger
+    wanted = {vm_id for turn in claim.turns for vm_id in aims.to_move(ledger, turn.action, turn.first)}
+    surely = (wanted & ledger.serving(claim.passage.first)) - aims.arrived(ledger, claim.passage.first, claim.last)
+    everything = {*ledger.homes, *(lun.id for lun in ledger.design.luns)}
+    possibly = everything - _subjects(_share(claim, _MOVES).where(ledger.has_arrived).must)
+    return set() if _company(claim) else surely, possibly
+
+
+@checks(IN_RESULTS, "Not moved: {what}")
+def not_moved(claim: Claim) -> None:
+    surely, possibly = _stayed(claim)
+    vms, volumes = claim.listed("what", "vms"), claim.listed("what", "luns")
+    expect(any(aims.has_left_something(claim.ledger, turn) for turn in claim.turns), "nothing stayed behind")
+    expect(vms.is_between(surely, possibly & claim.ledger.homes.keys()), f"{sorted(surely)} stayed")
+    expect(volumes.is_between((), possibly - claim.ledger.homes.keys()), "the volumes have moved")
+
+
+@checks(IN_RESULTS, "Not moved either: {names}.")
+def not_moved_either(claim: Claim) -> None:
+    surely, possibly = _stayed(claim)
+    vms, volumes = claim.listed("names", "vms"), claim.listed("names", "luns")
+    expect(vms.named | volumes.named <= possibly, f"only {sorted(possibly)} have not moved")
+    expect(vms.count + volumes.count + 1 >= len(surely), f"{sorted(surely)} stayed")
+
+
+@checks(IN_RESULTS, "There was nothing to move.", "Nothing to move")
+def nothing_to_move(claim: Claim) -> None:
+    ledger, (turn,) = claim.ledger, claim.turns
+    expect(not _share(claim, _MOVES).must, "it has moved something")
+    left = aims.to_move(ledger, turn.action, turn.first) & aims.to_move(ledger, turn.action, turn.last)
+    if turn.action.kind == "failback":
+        left |= aims.switched_volumes(ledger, turn.first).keys() & aims.switched_volumes(ledger, turn.last).keys()
+    expect(not left, f"{sorted(left)} were to move")
+
+
+@checks(IN_CAPTIONS, "There was nothing to move.")
+def caption_has_nothing_to_move(claim: Claim) -> None:
+    begun = (turn for turn in claim.ledger.turns if claim.passage.first <= turn.first < claim.last)
+    turn = next((turn for turn in begun if turn.action.kind in {"drain", "evacuate", "failback"}), None)
+    expect(turn, "no such action begins")
+    result = replace(claim.passage, first=turn.first, last=turn.last, numbers=(turn.number,))
+    nothing_to_move(replace(claim, passage=result))
+
+
+@checks(IN_RESULTS, "Restarted: {what}.")
+def restarted(claim: Claim) -> None:
+    _expect_vms(claim, "what", _restarts(claim))
+
+
+@checks(IN_RESULTS, "Started: {what}.")
+def started(claim: Claim) -> None:
+    ledger, restarts = claim.ledger, _restarts(claim)
+    boots = (boot for boot in ledger.boots if claim.passage.first < boot.first <= claim.last)
+    first_boots = [boot for boot in boots if boot.subject in ledger.never_ran(boot.first)]
+    _expect_vms(claim, "what", Share(restarts.must, restarts.may + first_boots))
+
+
+@checks(IN_RESULTS, "Outage of {what}: up to {time}", "{what} back after an outage of up to {time}")
+def outage_of(claim: Claim) -> None:
+    outages = _outages(claim)
+    # VMs that did not restart can be left to "other VMs pause".
+    share = Share(outages.where(claim.ledger.has_boot).must, outages.may)
+    _expect_vms(claim, "what", share)
+    if claim.listed("what", "vms").count < len(_subjects(outages.may)):
+        share = share.where(claim.ledger.has_boot)
+    _expect_longest(claim, share)
+
+
+@checks(IN_RESULTS, "Longest outage: {time}.", "outage of {time}")
+def longest_outage(claim: Claim) -> None:
+    _expect_longest(claim, _outages(claim))
+
+
+@checks(IN_RESULTS, "Longest pause: {time}.", "pause of {time}")
+def longest_pause(claim: Claim) -> None:
+    outages = _outages(claim)
+    expect(not outages.where(claim.ledger.has_boot).must, "a VM has restarted")
+    _expect_longest(claim, outages.where(lambda outage: not claim.ledger.has_boot(outage)))
+
+
+@checks(IN_RESULTS, "other VMs pause for up to {time}")
+def others_pause(claim: Claim) -> None:
+    outages = _outages(claim)
+    restarted_vms = _subjects(outages.where(claim.ledger.has_boot).may)
+    pauses = outages.where(lambda outage: not claim.ledger.has_boot(outage))
+    must = [pause for pause in pauses.must if pause.subject not in restarted_vms and pause.first > claim.passage.first]
+    _expect_longest(claim, Share(must, pauses.may))
+
+
+def _io_pauses(claim: Claim) -> Share:
+    return _share(claim, attrgetter("io_pauses"))
+
+
+@checks(IN_RESULTS, "Longest I/O pause: {time}.", "I/O pauses for {time}")
+def longest_io_pause(claim: Claim) -> None:
+    _expect_longest(claim, _io_pauses(claim))
+
+
+@checks(IN_RESULTS, "No outage.", "No interruption")
+def no_outage(claim: Claim) -> None:
+    outages = _share(claim, _OUTAGES).where(lambda outage: outage.length_us)
+    expect(not outages.must, f"VMs were interrupted: {outages}")
+    crashes = _share(claim, attrgetter("crashes"))
+    expect(not crashes.must, f"VMs have crashed: {crashes}")
+    expect(not _io_pauses(claim).must, "I/O has paused")
+    expect(not _down(claim), f"{sorted(_down(claim))} are down")
+
+
+@checks(IN_RESULTS, "No interruption; takes {time}")
+def no_interruption_in(claim: Claim) -> None:
+    no_outage(claim)
+    took(claim)
+
+
+@checks(IN_RESULTS, "Down: {names}.", "Down: {what}")
+def down(claim: Claim) -> None:
+    all_down = _down(claim)
+    unplanned = all_down - claim.ledger.backup_vms if claim.passage.says("off as planned") else all_down
+    said = claim.listed("names" if claim.has("names") else "what", "vms")
+    expect(said.count and said.is_between(unplanned, all_down), f"{sorted(all_down)} are down")
+
+
+@checks(IN_RESULTS, "Shut down as planned: {names}.", "Off as planned: {what}")
+def shut_down(claim: Claim) -> None:
+    claim.expect_names("names" if claim.has("names") else "what", "vms", claim.ledger.shut_down(claim.last))
+
+
+@checks(IN_RESULTS, "{vms} off as planned")
+def off_as_planned(claim: Claim) -> None:
+    off = _down(claim) & claim.ledger.backup_vms
+    least = () if claim.passage.says("Down: ") else off
+    expect(claim.listed("vms", "vms").is_between(least, off), f"of the backup tiers, {sorted(off)} are off")
+
+
+@checks(IN_RESULTS, "{vms} back after {time} off as planned")
+def back_from_planned_off(claim: Claim) -> None:
+    outages = _share(claim, _OUTAGES).where(lambda outage: outage.subject in claim.ledger.backup_vms)
+    _expect_vms(claim, "vms", Share([], outages.may))
+    _expect_longest(claim, Share([], outages.may))
+
+
+def _losses(claim: Claim) -> Share:
+    """A failure or a promotion has a part in a loss even if it takes a later action to bring that about."""
+    share = _share(claim, attrgetter("losses"))
+    action = claim.turns[0].action
+    if action.kind != "fail" and "promote:" not in action.target:
+        return share
+    return Share(share.must, [loss for loss in claim.ledger.losses if claim.passage.first < loss.first <= claim.last])
+
+
+@checks(IN_RESULTS, "Changes are lost", "{fact}; changes are lost")
+def changes_are_lost(claim: Claim) -> None:
+    expect(_losses(claim).may, "it has lost no changes")
+    if claim.has("fact"):
+        claim.check_part("fact")
+
+
+@checks(IN_RESULTS, "Up to {time} of changes are lost.")
+def lost_up_to(claim: Claim) -> None:
+    losses = _losses(claim)
+    expect(all(loss.value is not None for loss in losses.must), "the loss has no bound")
+    least_us = max((loss.value for loss in losses.must), default=0)
+    claim.expect_time(*(loss.value for loss in losses.may if (loss.value or 0) >= least_us))
+    expect(amount_of(claim["time"]), "nothing is lost")
+
+
+@checks(IN_RESULTS, "The link never kept up, so the data loss has no bound.")
+def unbounded_loss(claim: Claim) -> None:
+    expect(any(loss.value is None for loss in _losses(claim).may), "the loss has a bound")

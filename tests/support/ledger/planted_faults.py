@@ -1,0 +1,149 @@
+"""Faults to plant in the wording and the episodes, each with a story that reaches it.
+
+A fault is a wrong copy of one function: it calls the real one, and spoils the arguments or the result.
+"""
+
+from collections.abc import Callable
+from dataclasses import replace
+from typing import NamedTuple
+
+from designer.base.texts import Message
+from designer.engine.narration import lines, results
+from designer.engine.status import ending, facts, run_status
+from designer.film import stretches
+from designer.film.captions import episodes, migration_stages, passages, vote_counts, wording
+from tests.support.ledger.stories import Story, written_story
+
+_SITE_LOSS = written_story("storage-replica", "fail site:site-p")
+_NODE_LOSS = written_story("active-active", "fail node:p1")
+_DRAIN = written_story("active-active", "drain p1")
+_OVERLAP = written_story("storage-replica", "fail link:link-lan; drain p2@5")
+_REPAIR = written_story("active-active", "fail array:array-s; wait 1200; repair array:array-s")
+_FAILOVER = written_story("hyper-v-replica", "fail site:site-p; failover")
+_REFUSAL = written_story("active-active", "drain p1; migrate vm-01 p1")
+_CLOSEUP = written_story("article", "migrate vm-01 s1")
+
+
+class PlantedFault(NamedTuple):
+    """``spoil`` takes the real attribute ``name`` of the ``owner``. A finding's kind must then contain ``kind``."""
+
+    story: Story
+    owner: object
+    name: str
+    spoil: Callable[[Callable], Callable]
+    kind: str
+
+
+def _with_result(change: Callable) -> Callable[[Callable], Callable]:
+    return lambda real: lambda *args, **options: change(real(*args, **options))
+
+
+def _with_last_argument(change: Callable) -> Callable[[Callable], Callable]:
+    return lambda real: lambda *args, **options: real(*args[:-1], change(args[-1]), **options)
+
+
+def _one_fewer(ids):
+    return list(ids)[1:] or ids
+
+
+def _on_other_array(real: Callable) -> Callable:
+    def filled(template: Message, remarks, **values) -> Message:
+        return real(template, remarks, **(values | {"array": "Array P"} if "array" in values else values))
+
+    return filled
+
+
+def _ending_late(real: Callable) -> Callable:
+    """Let each episode last until the next instant."""
+
+    def end_us(self: episodes.Episodes, episode: episodes.Episode) -> int:
+        later_us = (self.time_us(index) for index in self.indices if self.time_us(index) > real(self, episode))
+        return next(later_us, self.until_us)
+
+    return end_us
+
+
+def _without_facts(kind: facts.FactKind) -> Callable[[Callable], Callable]:
+    return _with_result(lambda found: (fact for fact in found if fact.kind is not kind))
+
+
+def _four_times(told: list[passages.Passage]) -> list[passages.Passage]:
+    first, *others = told
+    echo = replace(first, indices=range(first.indices.stop, first.indices.stop))
+    return [first, echo, echo, echo, *others]
+
+
+PLANTED_FAULTS = {
+    "a caption counts a VM too few": PlantedFault(
+        _SITE_LOSS, wording, "vms_text", _with_last_argument(_one_fewer), "goes down with"
+    ),
+    "a caption counts a volume too few": PlantedFault(
+        _SITE_LOSS, wording, "volumes_text", _with_last_argument(_one_fewer), "counts too few: Replication stops"
+    ),
+    "a caption names a wrong node": PlantedFault(
+        _NODE_LOSS, wording, "nodes_text", _with_last_argument(lambda _: {"s2"}), "starts on"
+    ),
+    "a caption swaps the arrays": PlantedFault(_SITE_LOSS, wording, "_filled", _on_other_array, "becomes writable"),
+    "a drain is timed by its last move": PlantedFault(
+        _DRAIN, wording, "_span_us", _with_last_argument(lambda spans: spans[-1:]), "migrates live"
+    ),
+    "an outage is timed by its boot": PlantedFault(
+        _NODE_LOSS, episodes.Episodes, "outage_us", _with_result(lambda _: 60_000_000), "runs again after"
+    ),
+    "an episode ends late": PlantedFault(_NODE_LOSS, episodes.Episodes, "end_us", _ending_late, "The cluster waits"),
+    "a copy is timed wrongly": PlantedFault(
+        _REPAIR, wording, "_span_us", _with_result(lambda time_us: time_us + 20_000_000), "Copying {size} took"
+    ),
+    "the witness is left out of the votes": PlantedFault(
+        _SITE_LOSS, vote_counts, "_voters", _with_result(lambda names: names[:-1]), "Votes are counted"
+    ),
+    "a dead node misses heartbeats": PlantedFault(
+        _SITE_LOSS, vote_counts, "_listeners", _with_result(lambda nodes: [*nodes, "p2"]), "misses the heartbeats"
+    ),
+    "a close-up swaps source and target": PlantedFault(
+        _CLOSEUP,
+        migration_stages,
+        "_of_vm",
+        lambda real: lambda vm, source, target, memory: real(vm, target, source, memory),
+        "cleans up",
+    ),
+    "a caption comes many times over": PlantedFault(
+        _NODE_LOSS, stretches, "passages_of", _with_result(_four_times), "many times over"
+    ),
+    "a result has another action's restarts": PlantedFault(
+        _OVERLAP,
+        results,
+        "_restarts",
+        _with_last_argument(lambda result: replace(result, restarted=("vm-02", "vm-04"))),
+        "Restarted",
+    ),
+    "a drain takes as long as the failure that it overlaps": PlantedFault(
+        _OVERLAP,
+        results,
+        "_time_taken",
+        _with_last_argument(lambda result: replace(result, busy_us=result.end_us - result.start_us)),
+        "Took",
+    ),
+    "a brief line hides an outage": PlantedFault(
+        _NODE_LOSS,
+        lines,
+        "_combined",
+        _with_result(lambda result: replace(result, restarted=(), protected_outage_us=0)),
+        "No interruption",
+    ),
+    "the ending blames the latest action": PlantedFault(
+        _OVERLAP, ending, "_cause_title", _with_last_argument(lambda _: 1), "It began with"
+    ),
+    "the ending omits a failed part": PlantedFault(
+        _OVERLAP, run_status, "outermost", _with_result(lambda parts: parts[1:]), "omits a broken part"
+    ),
+    "the ending omits a paused node": PlantedFault(
+        _DRAIN, facts.FactReader, "_of_node", _without_facts(facts.FactKind.NODE_PAUSED), "omits a paused node"
+    ),
+    "the ending omits a refusal": PlantedFault(
+        _REFUSAL, ending, "unfinished_actions", _with_result(lambda _: ()), "omits an action"
+    ),
+    "the status halves the lost time": PlantedFault(
+        _FAILOVER, run_status, "longest_loss_us", _with_result(lambda lost_us: lost_us // 2), "changes are lost"
+    ),
+}
