@@ -79,13 +79,18 @@ def react(plan: Plan, state: ClusterState, entry: QueuedEvent, next_n: int) -> E
         case EndIoPause(luns, time_us):
             end_io_pause(context, luns, time_us)
         case EvaluateGroups():
-            recover_groups(context)
-            watch_resources(context)
-            evaluate_failback(context)
-            protect_networks(context)
-            if any(move.awaits for move in context.state.queued_moves):
-                context.call(MoveNext())
+            _evaluate_groups(context, entry.returned_by)
     follow_witness_host(context, state)
     begin_io_pauses(context, state)
     share_bandwidth(context, state)
     return EventResult(context.state, tuple(context.steps), tuple(context.calls))
+
+
+def _evaluate_groups(context: EventContext, returned_by: int | None) -> None:
+    recover_groups(context)
+    watch_resources(context)
+    with context.acting_for(returned_by):
+        evaluate_failback(context)
+    protect_networks(context)
+    if any(move.awaits for move in context.state.queued_moves):
+        context.call(MoveNext())

@@ -235,7 +235,7 @@ class EventContext:
             changed = evolve(changed, down_since_us=self.now_us, down_by=self.action)
         if runs and not ran and vm.down_since_us is not None:
             changed = evolve(changed, down_since_us=None, outage_us=max(vm.outage_us, self.now_us - vm.down_since_us))
-        self.put_vm(changed)
+        self.put_vm(evolve(changed, waits_for=None) if runs and vm.waits_for is not None else changed)
         if runs:
             for pair_id in self.plan.vms[vm_id].luns:
                 self._mark_diverged(pair_id)

@@ -182,6 +182,8 @@ class ActionResult:
     protected_outage_us: int = 0
     busy_us: int = 0
     restart_outage_us: int = 0
+    is_anything_away: bool = False
+    """Whether a failback ends with a VM or a volume elsewhere than at the start of the run."""
 
     @property
     def left_down(self) -> tuple[str, ...]:

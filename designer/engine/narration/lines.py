@@ -77,7 +77,8 @@ def brief_text(design: Design, line: ScenarioLine) -> Message | None:
 
 def had_nothing_to_move(result: ActionResult) -> bool:
     """Whether a request to move everything found nothing. A VM that is down may well have been there."""
-    return result.action.kind in _MOVING_ALL and not (result.moved or result.stayed or result.vms_down)
+    is_idle = not (result.moved or result.stayed or result.vms_down or result.is_anything_away)
+    return result.action.kind in _MOVING_ALL and is_idle
 
 
 def is_only_pause(design: Design, result: ActionResult) -> bool:
@@ -111,7 +112,7 @@ def _interruption(design: Design, result: ActionResult) -> Message | None:
         if not result.moved:
             return msg("Not moved: {what}", what=staying)
         return msg("Moved {moved}; {what} could not move", moved=_counted(design, result.moved), what=staying)
-    if result.protected_restarts:
+    if result.protected_restarts and result.restart_outage_us:
         what, time = vms_text(design, result.protected_restarts), duration_text(result.restart_outage_us)
         if result.action.kind in RECOVERIES:  # the outage began earlier
             return msg("{what} back after an outage of up to {time}", what=what, time=time)
@@ -183,14 +184,14 @@ def _title(design: Design, actions: Sequence[Action]) -> Message:
 
 
 def _combined(results: Sequence[ActionResult]) -> ActionResult:
-    """The line is refused only if all its actions are. Otherwise the target of a refused one has stayed."""
+    """The line is refused only if all its actions are. Otherwise the target of a refused move has stayed."""
     accepted = [result for result in results if result.refusal is None]
     if len(results) == 1 or not accepted:
         return replace(results[0], steps=range(results[0].steps.start, results[-1].steps.stop))
     reasons: dict[str, Message] = {}
     for result in results:
         reasons.update(zip(result.stayed, result.why_stayed, strict=True))
-        if result.refusal is not None:
+        if result.refusal is not None and result.action.kind not in _POWER:
             reasons[result.action.target] = msg("Refused: {reason}", reason=result.refusal)
     losses_us = [result.lost_us for result in results]
     last = max(accepted, key=lambda result: result.steps.stop)

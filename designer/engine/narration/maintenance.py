@@ -170,7 +170,7 @@ def explain_start_request(vm: str, node: str) -> Narration:
 def explain_vote(node: str, weight: int, quorum: QuorumState) -> Narration:
     return Narration(
         msg("{node} gets a vote", node=node) if weight else msg("The vote of {node} is removed", node=node),
-        msg("Current votes: {total}, of which {need} are needed.", total=quorum.total, need=quorum.need),
+        msg("Current votes: {total}. Needed: {need}.", total=quorum.total, need=quorum.need),
         msg("Dynamic quorum never gives a removed vote back."),
         "docs/model/quorum.md; S42",
         StepKind.VOTE_CHANGED,

@@ -77,10 +77,10 @@ def _interruptions(design: Design, result: ActionResult) -> Iterator[Message]:
     if result.left_down:
         # The time is left out: an outage that goes on is only as long as the action happens to be.
         yield msg("Down: {names}.", names=first_names(design, result.left_down))
-    elif not is_only_pause(design, result):
-        yield msg("Longest outage: {time}.", time=time)
-    elif result.protected_outage_us:
+    elif result.protected_outage_us and is_only_pause(design, result):
         yield msg("Longest pause: {time}.", time=time)
+    elif result.protected_outage_us:
+        yield msg("Longest outage: {time}.", time=time)
     if pause := other_vms_pause(result):
         yield sentence_of(pause)
     if result.io_pause_us > result.protected_outage_us:

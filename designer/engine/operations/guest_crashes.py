@@ -43,8 +43,8 @@ def crash_guests(context: EventContext, vm_ids: tuple[str, ...]) -> None:
         context.record(narration, phase=Phase.DETECT, subject=vm_id, before=before.condition.value, after="failed")
         if group is None:
             continue
-        if _end_preemption(context, vm_id) or context.state.node(before.node).condition is NodeCondition.ISOLATED:
-            context.crash(vm_id)  # no restart here: its memory is promised to another VM, or it is unmonitored
+        if _end_stop(context, vm_id) or context.state.node(before.node).condition is NodeCondition.ISOLATED:
+            context.crash(vm_id)  # no restart here: it was to stop anyway, or it is unmonitored
             continue
         busy = context.procedure_of(vm_id)
         if busy is not None and busy.kind in MOVEMENTS:
@@ -61,10 +61,10 @@ def crash_guests(context: EventContext, vm_ids: tuple[str, ...]) -> None:
             apply_restart_policy(context, vm_id, ResourceKind.VM)
 
 
-def _end_preemption(context: EventContext, vm_id: str) -> bool:
-    """Stop saving a displaced VM; return whether it was being saved."""
-    busy = context.procedure_of(vm_id)
-    if busy is None or not busy.is_preemption or context.vm(vm_id).node != busy.source:
+def _end_stop(context: EventContext, vm_id: str) -> bool:
+    """End the saving of a displaced VM, or a shutdown on request; return whether there was one."""
+    busy, vm = context.procedure_of(vm_id), context.vm(vm_id)
+    if busy is None or not (vm.is_shut_down or (busy.is_preemption and vm.node == busy.source)):
         return False
     context.drop(busy)
     return True

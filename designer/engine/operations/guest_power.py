@@ -129,9 +129,7 @@ def _host_for(context: EventContext, vm_id: str) -> str | None:
 def start_vm(context: EventContext, vm_id: str) -> None:
     """Start a VM by hand. A group moves offline first, so that this counts as no failover."""
     plan, vm, group = context.plan, context.vm(vm_id), context.group(vm_id)
-    since_us = context.now_us if vm.down_since_us is None else vm.down_since_us
-    down_by = context.action if vm.down_since_us is None else vm.down_by
-    context.put_vm(replace(vm, is_shut_down=False, waits_for=None, down_since_us=since_us, down_by=down_by))
+    context.put_vm(replace(vm, is_shut_down=False, waits_for=None))
     if group is None:
         boot_vm(context, vm_id)
         return

@@ -106,12 +106,20 @@ def queued_move(
 def enqueue(context: EventContext, moves: Iterable[QueuedMove]) -> tuple[str, ...]:
     """Queue the moves by priority, in the place of their VMs' earlier ones. Return the VMs in that order."""
     plan = context.plan
-    requested = (replace(move, action=context.action) if move.action is None else move for move in moves)
+    waiting = {move.vm: move for move in context.state.queued_moves}
+    requested = (replace(move, action=_requester(context, move, waiting.get(move.vm))) for move in moves)
     ordered = sorted(requested, key=lambda move: priority_rank(plan.design, plan.vms[move.vm]))
     vm_ids = tuple(move.vm for move in ordered)
     unqueue(context, vm_ids)
     context.put_queue((*context.state.queued_moves, *ordered))
     return vm_ids
+
+
+def _requester(context: EventContext, move: QueuedMove, earlier: QueuedMove | None) -> int | None:
+    """Return the action that a move belongs to. A departure that was requested already stays with that request."""
+    if earlier is not None and move.leaves and (earlier.leaves or set(earlier.nodes) <= set(move.nodes)):
+        return earlier.action
+    return context.action if move.action is None else move.action
 
 
 def unqueue(context: EventContext, vm_ids: Iterable[str]) -> None:

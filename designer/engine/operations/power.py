@@ -92,7 +92,10 @@ def why_not_started(plan: Plan, state: ClusterState, element_id: str) -> Message
         return None if site.id == element_id else msg("its site is switched off")
     if any(node.is_switched_off for node in nodes):
         return None
-    return has_failed if any(node.condition is NodeCondition.DOWN for node in nodes) else msg("it is running already")
+    failed = next((node.id for node in nodes if node.condition is NodeCondition.DOWN), None)
+    if failed is None:
+        return msg("it is running already")
+    return has_failed if failed == element_id else msg("{node} has failed, and needs a repair", node=plan.name(failed))
 
 
 def _site(state: ClusterState, site_id: str) -> PartState:

@@ -289,6 +289,9 @@ def _give_up(
     context: EventContext, lun_id: str, luns: tuple[str, ...], reason: Message, *, outcome: RunOutcome
 ) -> None:
     staying = _users(context.plan, luns)
+    dropped = [move for move in context.state.queued_moves if move.vm in staying]
     context.put_queue(move for move in context.state.queued_moves if move.vm not in staying)
     context.conclude(lun_id, outcome)
+    for move in dropped:
+        context.conclude(move.vm, RunOutcome.CANCELLED, move.action)
     context.record(explain_not_moved((context.plan.name(lun_id),), reason), phase=Phase.PRE_CHECK, subject=lun_id)

@@ -220,8 +220,9 @@ class TwoClusters:
             is_off = vm.condition is VmCondition.OFF and vm.down_since_us is not None
             runs = vm.condition is VmCondition.RUNNING
         if is_off and not self._is_lent_witness_off:
-            self._is_lent_witness_off = True
+            self._is_lent_witness_off = run.hides_faults = True
             self._react(run.primary, entry, Fail((Loss(LossKind.WITNESS),)))
+            run.hides_faults = False
         elif runs and self._is_lent_witness_off:
             self._is_lent_witness_off = False
             if down_of(run.primary.state).witness:
@@ -267,12 +268,15 @@ class TwoClusters:
                 self._failovers.power_on(side, side.plan.vms)
 
     def _concerning(self, side: Side, losses: Instant) -> Instant:
-        """The failure of a VM, or of one of its resources, concerns the cluster that runs it."""
+        """The failure of a VM or its resource concerns the cluster that runs it, and that of a path its own site."""
         vms = {group.id: group.vm for group in self._run.design.groups} | {vm_id: vm_id for vm_id in side.plan.vms}
+        owners = vms | {loss.element: loss.element for loss in losses if loss.kind in {LossKind.PATH, LossKind.FABRIC}}
         return tuple(
             loss
             for loss in in_cluster(side.plan.design, losses)
-            if loss.element not in vms or self._run.side_of(vms[loss.element]) is side
+            if loss.element not in owners
+            or loss.kind is LossKind.SITE
+            or self._run.side_of(owners[loss.element]) is side
         )
 
     def _request(self, entry: QueuedEvent, movement: Movement) -> None:

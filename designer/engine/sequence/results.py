@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 
 from designer.base.texts import Message
 from designer.engine.kernel.outages import OutageStart, outages_ending
-from designer.engine.kernel.state import ClusterState, Moved
+from designer.engine.kernel.state import ClusterState, Moved, VmCondition, VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step
 from designer.engine.kernel.tracking.differences import changed_places
@@ -17,6 +17,7 @@ from designer.engine.sequence.schedule import ActionSpan
 from designer.model.scenario import MOVEMENT_KINDS, RECOVERIES, ActionKind
 
 _SINGLE_MOVES = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE})
+_CRASHES = frozenset({StepKind.VM_DOWN, StepKind.GUEST_CRASHED})
 _MOVING = frozenset({*MOVEMENT_KINDS, ActionKind.EVACUATE, ActionKind.RESUME})
 
 
@@ -50,12 +51,14 @@ class _Tally:
         self.moves: dict[str, RunOutcome] = {}
         self.reasons: dict[str, Message] = {}
         self.booted: dict[str, None] = {}
+        self.booting: set[str] = set()
         self.io_pause_us = 0
         self.losses_us: Counter[str] = Counter()
         self.has_unbounded_loss = False
         self.last_step_us = span.start_us
 
     def note_outage(self, vm_id: str, start_us: int, end_us: int) -> None:
+        self.booting.discard(vm_id)
         is_planned = (vm_id, start_us) in self._planned.starts
         outages_us = self.planned_outages_us if is_planned else self.outages_us
         outages_us[vm_id] = max(end_us - start_us, outages_us.get(vm_id, 0))
@@ -81,7 +84,8 @@ class _Tally:
             self.has_unbounded_loss |= lost_us is None
             self.losses_us[subject] += lost_us or 0
 
-    def result(self, end: ClusterState) -> ActionResult:
+    def result(self, start: ClusterState, end: ClusterState) -> ActionResult:
+        """Return the result in the state at its ``end``. ``start`` is the state at the start of the run."""
         span = self.span
         down = {vm.id: vm for vm in end.vms if vm.down_since_us is not None}
         planned_off = self._planned.note(end)
@@ -116,6 +120,7 @@ class _Tally:
             protected_outage_us=max(protected_us, default=0),
             busy_us=(self.last_step_us if self.overlapping else span.end_us) - span.start_us,
             restart_outage_us=max((self.outages_us.get(vm_id, 0) for vm_id in self.booted), default=0),
+            is_anything_away=span.action.kind is ActionKind.FAILBACK and _places(end) != _places(start),
         )
 
     def _vm_pause_us(self) -> int:
@@ -138,6 +143,8 @@ class _OpenActions:
 
     def __init__(self) -> None:
         self.tallies: dict[int, _Tally] = {}
+        self._crashes: dict[str, Step] = {}
+        """The last crash of each VM that has not run since."""
 
     def begin(self, tally: _Tally) -> None:
         for other in self.tallies.values():
@@ -149,29 +156,44 @@ class _OpenActions:
         if not self.tallies:
             return
         self._tally_of(step.action).note_step(before, step)
+        if step.kind in _CRASHES:
+            self._crashes[step.subject] = step
         for vm_id, start_us, cause in outages_ending(before.vms, step.state.vms, step.time_us, step.action):
-            for tally in self._reporting(cause, step.action):
+            booting = (tally for tally in self.tallies.values() if vm_id in tally.booting)
+            for tally in (*self._reporting(vm_id, cause, step.action), *booting):
                 tally.note_outage(vm_id, start_us, step.time_us)
+            self._crashes.pop(vm_id, None)
         if step.kind is StepKind.VM_BOOTING:
-            for tally in self._reporting(step.state.vm(step.subject).down_by, step.action):
-                tally.booted[step.subject] = None
+            self._note_boot(step.state.vm(step.subject), step.action)
         for moved in _new_moves(before.moved, step.state.moved):
-            self._tally_of(moved.action).note_move(moved, step)
+            # A planned failover is given up only when another failover takes its crashed VM over.
+            reason = self._crashes.get(moved.vm, step) if step.kind is StepKind.FAILOVER_STARTED else step
+            self._tally_of(moved.action).note_move(moved, reason)
         if step.kind in {StepKind.ROLLBACK_STARTED, StepKind.VM_LEFT_BEHIND}:
             for tally in self.tallies.values():
                 tally.reasons[step.subject] = step.text
+
+    def _note_boot(self, vm: VmState, action: int | None) -> None:
+        """The first boot of a VM that was off from the start is no restart."""
+        if vm.down_since_us is None and self._tally_of(action).span.action.target != vm.id:
+            return
+        for tally in self._reporting(vm.id, vm.down_by, action):
+            tally.booted[vm.id] = None
+            tally.booting.add(vm.id)
 
     def _tally_of(self, action: int | None) -> _Tally:
         """Return the action's tally. What the timer of an earlier action does belongs to the latest one."""
         return self.tallies[action if action in self.tallies and action is not None else max(self.tallies)]
 
-    def _reporting(self, cause: int | None, ender: int | None) -> list[_Tally]:
-        """Return who reports an outage: the action that caused it, and a recovery that ends it."""
-        ending = self._tally_of(ender)
-        if cause is None or cause not in self.tallies:
-            return [ending]
-        is_recovery = ending.index != cause and ending.span.action.kind in RECOVERIES
-        return [self.tallies[cause], ending] if is_recovery else [self.tallies[cause]]
+    def _reporting(self, vm_id: str, cause: int | None, ender: int | None) -> list[_Tally]:
+        """Return who reports an outage: its cause, a failure that crashes the VM in it, and a recovery that ends it."""
+        ending, crash = self._tally_of(ender), self._crashes.get(vm_id)
+        is_harmful = crash is not None and crash.before != VmCondition.STOPPING  # a guest that stops loses nothing
+        causes = {cause, crash.action if crash is not None and is_harmful else None}
+        reporting = [tally for index, tally in self.tallies.items() if index in causes]
+        if cause not in self.tallies or ending.span.action.kind in RECOVERIES:
+            reporting.append(ending)
+        return reporting
 
 
 def results_of(
@@ -189,7 +211,7 @@ def results_of(
         # An action that ends here does not overlap one that begins here, which may end here too.
         while True:
             for tally in [tally for tally in under_way.tallies.values() if tally.span.end_step == index]:
-                results[tally.index] = under_way.tallies.pop(tally.index).result(state)
+                results[tally.index] = under_way.tallies.pop(tally.index).result(start, state)
             if begun == len(spans) or spans[begun].first_step != index:
                 break
             under_way.begin(_Tally(begun, spans[begun], state, planned))
@@ -198,6 +220,10 @@ def results_of(
             under_way.note(state, steps[index])
             state = steps[index].state
     return [results[number] for number in range(done, len(spans))]
+
+
+def _places(state: ClusterState) -> list[str | None]:
+    return [*(vm.node for vm in state.vms), *(pair.writable for pair in state.pairs)]
 
 
 def _new_moves(before: tuple[Moved, ...], after: tuple[Moved, ...]) -> Sequence[Moved]:

@@ -17,6 +17,7 @@ At the same instant, faults and repairs come first, then the cluster's reactions
 each action injected during playback. An injected action changes nothing that comes before it.
 """
 
+import re
 from collections import deque
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -26,11 +27,16 @@ from itertools import count
 from designer.base.texts import Message
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.event_queue import Priority, QueuedEvent
-from designer.engine.kernel.events import Event, Refuse, WaitEnds
+from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage, Event, Refuse, WaitEnds
 from designer.engine.sequence.clusters import RunningClusters
 from designer.engine.sequence.entries import Entry, Rank
 from designer.engine.sequence.older_form import is_ready_for
-from designer.model.scenario import Action
+from designer.model.scenario import Action, ActionKind
+from designer.resilience.cluster.fault_syntax import LossKind
+
+_RETURNS = frozenset({ActionKind.REPAIR, ActionKind.START})
+_BESIDE_STORAGE = frozenset({LossKind.WITNESS, LossKind.VM, LossKind.RESOURCE, LossKind.ENABLER, LossKind.RACE})
+_NODES = frozenset({LossKind.NODE, LossKind.NODES, LossKind.NIC})
 
 
 @dataclass
@@ -145,7 +151,7 @@ class Schedule:
         queued = self._agenda.take()
         begins_action = queued.sequence in self._entered
         if not begins_action:
-            return queued
+            return self._with_later_cause(queued)
 
         self._last_begun, entry = self._entered.pop(queued.sequence)
         index = len(self.spans)
@@ -158,6 +164,23 @@ class Schedule:
             self._agenda.enter(span.end_us, Priority.WORKLOAD, WaitEnds(), action=index)
         self._following += ((event, index) for event in entry.following)
         return queued
+
+    def _with_later_cause(self, queued: QueuedEvent) -> QueuedEvent:
+        """Give an evaluation to the later action whose effects it will find, although an earlier one has asked for it.
+
+        A migration that ends after an array has failed finds its VM without a disk, which is the failure's doing.
+        """
+        if queued.action is None or not isinstance(queued.event, EvaluateStorage | EvaluateGroups):
+            return queued
+        later = range(len(self.spans) - 1, queued.action, -1)
+        under_way = [index for index in later if any(span is self.spans[index] for span in self._open)]
+        actions = {index: self.spans[index].action for index in under_way if self.spans[index].refusal is None}
+        if isinstance(queued.event, EvaluateGroups):
+            returns = (index for index, action in actions.items() if action.kind in _RETURNS)
+            return queued._replace(returned_by=next(returns, None))
+        own = self.spans[queued.action].action
+        failures = (index for index, action in actions.items() if _may_stop_storage(action, after=own))
+        return queued._replace(action=next(failures, queued.action))
 
     def _open_span(self, action: Action, start_us: int, first_step: int) -> ActionSpan:
         refusal = self._admit(action)
@@ -207,3 +230,11 @@ class TimedSchedule(Schedule):
     def is_over(self) -> bool:
         """Whether every timer has run out."""
         return not self._agenda and self._clusters.next_story_us is None
+
+
+def _may_stop_storage(action: Action, *, after: Action) -> bool:
+    """Whether the action is a failure that can take disks away. Of two failures, that of a node is the lesser one."""
+    if action.kind is not ActionKind.FAIL:
+        return False
+    kinds = {word.partition(":")[0] for word in re.split(r"\+| then ", action.target)}
+    return not kinds <= (_BESIDE_STORAGE | _NODES if after.kind is ActionKind.FAIL else _BESIDE_STORAGE)

@@ -22,6 +22,7 @@ from designer.engine.narration.by_architecture import simulation_warnings
 from designer.engine.narration.lines import lines_of
 from designer.engine.narration.names import Names, nodes_text
 from designer.engine.narration.replica import lost_text
+from designer.engine.status.facts import FactKind, FactReader, ReplicaGap, StateFact
 from designer.engine.status.reasons import WHY_WAITING, detour_text
 from designer.engine.status.run_kind import is_single_failure, single_move_of_vm
 from designer.engine.status.run_status import RunStatus, status_of
@@ -110,7 +111,8 @@ def _move_title(design: Design, timeline: Timeline, move: ActionResult) -> Messa
         return None
     name, node = design.name_of(vm.id), design.name_of(vm.node)
     if vm.node == timeline.start.vm(vm.id).node:
-        return msg("{vm} stays on {node}", vm=name, node=node)
+        has_left = any(step.kind is StepKind.OWNER_CHANGED and step.subject == vm.id for step in timeline.steps)
+        return None if has_left else msg("{vm} stays on {node}", vm=name, node=node)
     return msg("{vm} is now on {node}", vm=name, node=node)
 
 
@@ -151,8 +153,13 @@ def _lasting_outage(design: Design, timeline: Timeline) -> Iterator[Message]:
         yield msg("The outage began with “{action}”.", action=cause)
     reasons = dict.fromkeys(vm.waits_for for vm in vms)
     yield from (WHY_WAITING[reason] for reason in reasons if reason in WHY_WAITING)
-    if vms and _awaits_failover(timeline):
+    if _awaits_failover(timeline) and any(_has_replica(design, timeline, vm.id) for vm in vms):
         yield msg("Only an administrator can start the replicas.")
+
+
+def _has_replica(design: Design, timeline: Timeline, vm_id: str) -> bool:
+    unreversed = StateFact(FactKind.REPLICA_GAP, vm_id, ReplicaGap.UNREVERSED)
+    return design.vm(vm_id).replicated and unreversed not in FactReader(design).facts(timeline.end)
 
 
 def _awaits_failover(timeline: Timeline) -> bool:
@@ -193,6 +200,7 @@ def _longest_interruption(design: Design, timeline: Timeline) -> Message | None:
         return msg("An earlier outage lasted {time}.", time=duration_text(outage.length_us))
     if outage is None:
         return _longest_pause(design, timeline)
+    outage = max((outage, *timeline.ended(OutageKind.PAUSE)), key=lambda outage: outage.length_us)
     time = duration_text(outage.length_us)
     longest = msg("The longest downtime was {time}.", time=time)
     if timeline.planned_outages:

@@ -8,9 +8,8 @@ from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.status.facts import FactKind, FactReader, StateFact
 from designer.model.design import Design
 
-_LONG_LIVED = frozenset(
-    {FactKind.OUTAGE, FactKind.MOVE, FactKind.UNPROTECTED, FactKind.POOL_BEHIND, FactKind.NO_REPLICA}
-)
+_MISSING_COPIES = frozenset({FactKind.UNPROTECTED, FactKind.POOL_BEHIND, FactKind.NO_REPLICA})
+_LONG_LIVED = _MISSING_COPIES | {FactKind.OUTAGE, FactKind.MOVE}
 """The end of such an episode is told with what else has happened to its subject meanwhile."""
 
 
@@ -57,15 +56,21 @@ class Episodes:
         self.design, self.timeline, self.indices, self.until_us = design, timeline, indices, until_us
         found = [replace(episode) for episode in carried]
         lasting = {episode.fact: episode for episode in found if episode.end is None}
+        over: dict[StateFact, Episode] = {}
         before = self.state(indices.start - 1)
         for index in indices:
             after = timeline.steps[index].state
             ended, begun = reader.changes(before, after)
             for fact in ended:
-                lasting.pop(fact).end = index
+                over[fact] = lasting.pop(fact)
+                over[fact].end = index
             for fact in begun:
-                lasting[fact] = Episode(fact, index)
-                found.append(lasting[fact])
+                if fact in over and self._is_resumed(over[fact], index):
+                    lasting[fact] = over.pop(fact)
+                    lasting[fact].end = None
+                else:
+                    lasting[fact] = Episode(fact, index)
+                    found.append(lasting[fact])
             before = after
 
         # The states within one instant are half updated, so a fact that does not outlive its instant says nothing.
@@ -73,6 +78,10 @@ class Episodes:
         self._by_subject: dict[tuple[FactKind, str], list[Episode]] = {}
         for episode in self.all:
             self._by_subject.setdefault((episode.fact.kind, episode.subject), []).append(episode)
+
+    def _is_resumed(self, episode: Episode, index: int) -> bool:
+        """Whether a copy is missing again at the very instant at which it has caught up."""
+        return episode.fact.kind in _MISSING_COPIES and self.end_us(episode) == self.time_us(index)
 
     def _is_momentary(self, episode: Episode) -> bool:
         is_inside = episode.first in self.indices and episode.end is not None

@@ -69,12 +69,14 @@ def _is_part_of_move(episodes: Episodes, episode: Episode, vm: VmState) -> bool:
     return is_unharmed and not is_cut_off and episodes.holding(FactKind.MOVE, vm.id, episode.first) is not None
 
 
-def _why_stopped(state: ClusterState, vm: VmState) -> Topic:
+def _why_stopped(state: ClusterState, vm: VmState) -> Topic | None:
     host = state.node(vm.node).condition
     if host is NodeCondition.DOWN:
         return Topic.DOWN_WITH_NODE
     if vm.condition is VmCondition.STOPPING:
         return Topic.SHUT_DOWN_FOR_FAILOVER if is_failing_over(state, vm.id) else Topic.SHUT_DOWN
+    if vm.is_held_off:
+        return None  # a failover replaces it with its replica
     return Topic.DOWN if host is NodeCondition.UP else Topic.TURNED_OFF
 
 

@@ -79,8 +79,9 @@ def _gather(episodes: Episodes, remarks: Sequence[Remark]) -> list[_Gathered]:
     latest: dict[object, tuple[_Gathered, set[str]]] = {}
     for remark in sorted(remarks, key=lambda remark: remark.step):
         period = episodes.time_us(remark.step) if remark.topic in AT_ONCE else bisect_right(turns, remark.step)
+        failures = bisect_right(harmful_steps, remark.step) if remark.topic is Topic.REPAIRED else 0
         is_volume = isinstance(episodes.design.find(remark.subject), LunPair)
-        key = remark.topic, period, remark.variant, is_volume
+        key = remark.topic, period, failures, remark.variant, is_volume
         if key not in latest or (remark.subject in latest[key][1] and remark.topic not in AT_ONCE):
             latest[key] = [], set()
             gathered.append(latest[key][0])

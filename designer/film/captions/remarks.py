@@ -12,7 +12,7 @@ from designer.engine.kernel.state import REPLICA, Phase, ProcedureKind
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step
 from designer.engine.narration.lines import ScenarioLine
-from designer.engine.status.facts import FactKind, MoveInProgress
+from designer.engine.status.facts import FactKind, LostChanges, MoveInProgress
 from designer.film.captions.episodes import Episode, Episodes
 from designer.film.captions.guest_remarks import guest_remarks
 from designer.film.captions.topics import Remark, Topic
@@ -128,7 +128,18 @@ def _topic_at_beginning(episodes: Episodes, episode: Episode) -> Topic | None:
         return None
     if kind is FactKind.REDIRECTED and _is_ended_by_move(episodes, episode):
         return None
+    if kind is FactKind.DATA_LOST and (added_loss_us(episodes, episode) or 1) < 0:
+        return None  # the copy with some of the changes has returned
     return _AT_BEGINNING.get(kind)
+
+
+def added_loss_us(episodes: Episodes, episode: Episode) -> int | None:
+    """Return the time of the changes that are lost just now. A volume's fact has all that it has lost so far."""
+    loss = episode.fact.detail
+    assert isinstance(loss, LostChanges)
+    accounts = episodes.state(episode.first - 1).writes
+    earlier_us = sum(account.lost_us for account in accounts if account.pair == episode.subject)
+    return None if loss.lost_us is None else loss.lost_us - earlier_us
 
 
 def _topic_of_new_side(episodes: Episodes, episode: Episode) -> Topic | None:

@@ -108,7 +108,7 @@ def _caption(episodes: Episodes, index: int) -> Caption | None:
             )
         )
     if not lost and (old.votes, old.witness_votes) != (new.votes, new.witness_votes):
-        voters = _voters(design, dict(new.votes), new.living, has_witness=new.witness_holder is not None)
+        voters = _voters(design, dict(new.votes), cluster.node_ids, has_witness=bool(new.witness_votes))
         return Caption(msg("The cluster now counts the votes of {voters}", voters=voters), rule=_RECOUNT)
     return None
 

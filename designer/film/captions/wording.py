@@ -20,12 +20,13 @@ from designer.engine.narration.names import (
     volumes_text,
 )
 from designer.engine.narration.replica import lost_text
-from designer.engine.status.facts import FactKind, LostChanges, MoveInProgress, ReplicaGap
+from designer.engine.status.facts import FactKind, MoveInProgress, ReplicaGap
 from designer.engine.status.reasons import WHY_WAITING, detour_text
 from designer.engine.status.run_status import whole_sites_down
 from designer.film.captions.caption import Caption, range_text
 from designer.film.captions.episodes import Episode, Episodes
 from designer.film.captions.migration_stages import stage_caption
+from designer.film.captions.remarks import added_loss_us
 from designer.film.captions.topics import RULES, RULES_FOR_VMS, Remark, Topic
 from designer.film.captions.vote_counts import heartbeats_missed, vote_count
 from designer.model.array import LunPair
@@ -295,14 +296,7 @@ def _path_failover(episodes: Episodes, remarks: _Remarks) -> Caption:
 
 
 def _data_lost(episodes: Episodes, remarks: _Remarks) -> Caption:
-    """A volume's fact has all that it has lost so far, so its earlier loss is taken off."""
-    losses_us: list[int | None] = []
-    for episode in _episodes(remarks):
-        loss = episode.fact.detail
-        assert isinstance(loss, LostChanges)
-        accounts = episodes.state(episode.first - 1).writes
-        earlier_us = sum(account.lost_us for account in accounts if account.pair == episode.subject)
-        losses_us.append(None if loss.lost_us is None else loss.lost_us - earlier_us)
+    losses_us = [added_loss_us(episodes, episode) for episode in _episodes(remarks)]
     longest_us = None if None in losses_us else max(lost_us or 0 for lost_us in losses_us)
     return Caption(without_full_stop(lost_text(longest_us)))
 

@@ -138,7 +138,7 @@ def vote_is_changed(claim: Claim) -> None:
     expect(claim.steps("vote-changed") and weight == ("gets" in claim.message.text), f"its weight is {weight}")
 
 
-@checks(IN_CAPTIONS, "Current votes: {total}, of which {need} are needed.")
+@checks(IN_CAPTIONS, "Current votes: {total}. Needed: {need}.")
 def current_votes(claim: Claim) -> None:
     node_id = claim.ledger.subjects[_step(claim, "vote-changed")]
     total = next(quorum.total for quorum in claim.state.quorums if node_id in dict(quorum.votes))

@@ -184,6 +184,9 @@ def _is_pool_unhealthy(_claim: Claim, state: ClusterState) -> object:
 _OF_NODES: dict[str, _Holds] = {
     "{node} is paused": lambda claim, state: _node(claim, state).paused,
     "{node} is switched off": lambda claim, state: _node(claim, state).is_switched_off,
+    "{node} has failed, and needs a repair": lambda claim, state: (
+        readings.broken_parts(state).get(f"node:{_node(claim, state).id}") == "failed"
+    ),
     "{node} is shutting down": lambda claim, state: _node(claim, state).is_stopping,
     "{node} is not running.": lambda claim, state: _node(claim, state).condition == "down",
     "{node} is unavailable": lambda claim, state: _node(claim, state).id not in readings.members(state),

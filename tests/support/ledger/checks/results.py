@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from tests.support.ledger import aims
 from tests.support.ledger.blame import Listing
-from tests.support.ledger.claims import IN_CAPTIONS, IN_RESULTS, Claim, checks
+from tests.support.ledger.claims import IN_CAPTIONS, IN_RESULTS, Claim, Place, checks
 from tests.support.ledger.ledger import Span
 from tests.support.ledger.phrases import amount_of, expect, reads_as
 
@@ -196,6 +196,14 @@ def not_moved_either(claim: Claim) -> None:
     vms, volumes = claim.listed("names", "vms"), claim.listed("names", "luns")
     expect(vms.named | volumes.named <= possibly, f"only {sorted(possibly)} have not moved")
     expect(vms.count + volumes.count + 1 >= len(surely), f"{sorted(surely)} stayed")
+
+
+@checks((*IN_RESULTS, Place.ENDING), "{vm} goes down with {node}")
+def crashed_on_its_way(claim: Claim) -> None:
+    ledger, vm_id, node_id = claim.ledger, claim.id_of("vm", "vms"), claim.id_of("node", "nodes")
+    states = ledger.states[: claim.last + 1]
+    on_node = (state for state in states if state.vm(vm_id).node == node_id)
+    expect(any(state.node(node_id).condition == "down" for state in on_node), "it was not there when that failed")
 
 
 @checks(IN_RESULTS, "There was nothing to move.", "Nothing to move")
