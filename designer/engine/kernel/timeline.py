@@ -182,8 +182,8 @@ class ActionResult:
     protected_outage_us: int = 0
     busy_us: int = 0
     restart_outage_us: int = 0
-    is_anything_away: bool = False
-    """Whether a failback ends with a VM or a volume elsewhere than at the start of the run."""
+    is_anything_left: bool = False
+    """Whether a drain ends with a VM on a paused node, or a failback with a VM or a volume elsewhere."""
 
     @property
     def left_down(self) -> tuple[str, ...]:

@@ -77,7 +77,7 @@ def brief_text(design: Design, line: ScenarioLine) -> Message | None:
 
 def had_nothing_to_move(result: ActionResult) -> bool:
     """Whether a request to move everything found nothing. A VM that is down may well have been there."""
-    is_idle = not (result.moved or result.stayed or result.vms_down or result.is_anything_away)
+    is_idle = not (result.moved or result.stayed or result.vms_down or result.is_anything_left)
     return result.action.kind in _MOVING_ALL and is_idle
 
 
@@ -188,10 +188,11 @@ def _combined(results: Sequence[ActionResult]) -> ActionResult:
     accepted = [result for result in results if result.refusal is None]
     if len(results) == 1 or not accepted:
         return replace(results[0], steps=range(results[0].steps.start, results[-1].steps.stop))
+    moved = _unique(key for result in results for key in result.moved)
     reasons: dict[str, Message] = {}
     for result in results:
         reasons.update(zip(result.stayed, result.why_stayed, strict=True))
-        if result.refusal is not None and result.action.kind not in _POWER:
+        if result.refusal is not None and result.action.kind not in _POWER and result.action.target not in moved:
             reasons[result.action.target] = msg("Refused: {reason}", reason=result.refusal)
     losses_us = [result.lost_us for result in results]
     last = max(accepted, key=lambda result: result.steps.stop)
@@ -200,7 +201,7 @@ def _combined(results: Sequence[ActionResult]) -> ActionResult:
         action=results[0].action,
         start_us=results[0].start_us,
         steps=range(results[0].steps.start, last.steps.stop),
-        moved=_unique(key for result in results for key in result.moved),
+        moved=moved,
         stayed=tuple(reasons),
         why_stayed=tuple(reasons.values()),
         restarted=_unique(key for result in results for key in result.restarted),

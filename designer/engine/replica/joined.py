@@ -43,6 +43,7 @@ from designer.engine.kernel.tracking.rope import spliced
 from designer.engine.narration.replica import TO_PRIMARY, TO_STANDBY, Direction
 from designer.model.design import Design
 from designer.replica.clusters import Clusters, clusters_of, is_single_host
+from designer.resilience.cluster.fault_syntax import LossKind
 from designer.resilience.network.link_quality import NO_DEGRADATION, Quality
 
 Story = Iterator[int]
@@ -173,8 +174,8 @@ class JoinedRun:
         """A heap by time and order. Each story keeps the action that began it."""
         self.action: int | None = None
         """The index of the action from which the present event or story follows."""
-        self.hides_faults = False
-        """Whether a part goes down only with another one, so that its step would name a failure of the scenario."""
+        self.is_witness_following = False
+        """Whether the witness goes down only with its host, so that no step may call it a failure of the scenario."""
         self._timers: set[Story] = set()
         self.now_us = 0
         self.steps: list[Step] = []
@@ -298,8 +299,10 @@ class JoinedRun:
 
     def _is_left_out(self, side: Side, step: Step) -> bool:
         """Whether the step is about a copy that is off, about votes that nobody counts, or has been told already."""
+        if step.kind is StepKind.FAULT and step.subject == LossKind.WITNESS and self.is_witness_following:
+            return True
         if step.kind in _OF_THE_SCENARIO:
-            return self.hides_faults or (side is self.standby and self._has_told(step.kind, step.subject))
+            return side is self.standby and self._has_told(step.kind, step.subject)
         if step.kind in {StepKind.WAITING, StepKind.ACTION_REFUSED}:
             return False
         if any(site.id == step.subject for site in self.sites):  # a cluster also follows the site of its witness

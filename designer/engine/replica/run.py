@@ -220,9 +220,9 @@ class TwoClusters:
             is_off = vm.condition is VmCondition.OFF and vm.down_since_us is not None
             runs = vm.condition is VmCondition.RUNNING
         if is_off and not self._is_lent_witness_off:
-            self._is_lent_witness_off = run.hides_faults = True
+            self._is_lent_witness_off = run.is_witness_following = True
             self._react(run.primary, entry, Fail((Loss(LossKind.WITNESS),)))
-            run.hides_faults = False
+            run.is_witness_following = False
         elif runs and self._is_lent_witness_off:
             self._is_lent_witness_off = False
             if down_of(run.primary.state).witness:
@@ -251,7 +251,9 @@ class TwoClusters:
             changed_parts(run.links, parts.links, trigger),
         )
         own = {side: self._concerning(side, losses) for side in run.sides}
-        own[run.primary] += lent_witness_loss(run.clusters, losses)
+        lent = lent_witness_loss(run.clusters, losses)
+        own[run.primary] += lent
+        run.is_witness_following = bool(lent)
         for loss in losses:
             if fails and loss.quality is not None:
                 run.qualities[loss.id] = run.qualities.get(loss.id, NO_DEGRADATION).degraded(loss.quality)
@@ -266,6 +268,7 @@ class TwoClusters:
                 self._react(side, entry, Fail(its) if fails else Repair(its))
             if its and not fails and is_single_host(side.plan.design) and side.running_nodes:
                 self._failovers.power_on(side, side.plan.vms)
+        run.is_witness_following = False
 
     def _concerning(self, side: Side, losses: Instant) -> Instant:
         """The failure of a VM or its resource concerns the cluster that runs it, and that of a path its own site."""

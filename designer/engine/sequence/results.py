@@ -120,7 +120,7 @@ class _Tally:
             protected_outage_us=max(protected_us, default=0),
             busy_us=(self.last_step_us if self.overlapping else span.end_us) - span.start_us,
             restart_outage_us=max((self.outages_us.get(vm_id, 0) for vm_id in self.booted), default=0),
-            is_anything_away=span.action.kind is ActionKind.FAILBACK and _places(end) != _places(start),
+            is_anything_left=_is_anything_left(span.action.kind, start, end),
         )
 
     def _vm_pause_us(self) -> int:
@@ -220,6 +220,13 @@ def results_of(
             under_way.note(state, steps[index])
             state = steps[index].state
     return [results[number] for number in range(done, len(spans))]
+
+
+def _is_anything_left(kind: ActionKind, start: ClusterState, end: ClusterState) -> bool:
+    if kind is ActionKind.FAILBACK:
+        return _places(end) != _places(start)
+    is_drain = kind in {ActionKind.DRAIN, ActionKind.EVACUATE}
+    return is_drain and any(end.node(vm.node).paused and not vm.is_shut_down for vm in end.vms)
 
 
 def _places(state: ClusterState) -> list[str | None]:

@@ -30,6 +30,7 @@ from designer.engine.status.simplifications import simplification_texts
 from designer.engine.status.unfinished import unfinished_actions
 from designer.help.role_texts import has_only_vms
 from designer.model.design import Design
+from designer.model.scenario import ActionKind
 from designer.model.services import services_of
 from designer.resilience.evaluation.name_lists import abbreviated_list, named
 from designer.resilience.failover.planned_off import planned_off_text
@@ -170,9 +171,17 @@ def _awaits_failover(timeline: Timeline) -> bool:
 
 
 def _cause_title(design: Design, timeline: Timeline, action: int | None) -> Message | None:
-    """Name the line with this action; None if the run has no other line that could be blamed."""
+    """Name the line with this action; None if no other line could be blamed, or if one has failed along with it."""
     lines = lines_of(design, timeline)
-    if len(lines) == 1 or is_single_failure(timeline):
+    if action is None or len(lines) == 1 or is_single_failure(timeline):
+        return None
+    blamed = timeline.actions[action]
+    together = [
+        other
+        for other in timeline.actions
+        if other.steps.start < blamed.steps.stop and blamed.steps.start < other.steps.stop
+    ]
+    if sum(other.action.kind is ActionKind.FAIL and other.start_us == blamed.start_us for other in together) > 1:
         return None
     return next((line.title for line in lines if action in line.places), None)
 

@@ -27,7 +27,10 @@ class Blame:
         turns = [turn for turn in self._ledger.turns if turn.first < span.first]
         causes = set()
         for turn in reversed(turns):
-            anyway = (other for other in listing(self._before(turn)) if other.first > turn.first)
+            # A move that this action interrupts is tried again for the earlier one.
+            is_move = span in self._ledger.moves
+            spans = listing(self._before(turn))
+            anyway = (other for other in spans if (other.end if is_move else other.first) > turn.first)
             starts_us = {
                 other.start_us for other in anyway if (other.subject, other.value) == (span.subject, span.value)
             }
@@ -41,7 +44,8 @@ class Blame:
         """Return the shutdowns that stop the VM or switch a part off just then, whatever else has a part in it."""
         ledger = self._ledger
         off = (part for part in ledger.spans(readings.broken_parts) if part.value == "off")
-        is_part_off = any(part.first <= span.first and part.start_us == span.start_us for part in off)
+        delays_us = {0, ledger.design.cluster.timings.regroup_ms * 1000}  # quorum is lost only after the regroup
+        is_part_off = any(part.first <= span.first and span.start_us - part.start_us in delays_us for part in off)
         is_stopped = span.value == "stopping" and any(node.is_stopping for node in ledger.states[span.first].nodes)
         if not (is_part_off or is_stopped):
             return set()
