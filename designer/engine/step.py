@@ -50,7 +50,7 @@ class EventResult:
 def react(plan: Plan, state: ClusterState, entry: QueuedEvent, next_n: int) -> EventResult:  # noqa: C901, PLR0912 - one case per event
     """Apply one event to a state; steps are numbered from ``next_n``."""
     context = EventContext(plan, state, now_us=entry.time_us, next_n=next_n, cause=entry.cause)
-    context.action = entry.action
+    context.action, context.later_action = entry.action, entry.later_action
     match entry.event:
         case Fail(losses):
             fail(context, losses)
@@ -79,17 +79,17 @@ def react(plan: Plan, state: ClusterState, entry: QueuedEvent, next_n: int) -> E
         case EndIoPause(luns, time_us):
             end_io_pause(context, luns, time_us)
         case EvaluateGroups():
-            _evaluate_groups(context, entry.returned_by)
+            _evaluate_groups(context)
     follow_witness_host(context, state)
     begin_io_pauses(context, state)
     share_bandwidth(context, state)
     return EventResult(context.state, tuple(context.steps), tuple(context.calls))
 
 
-def _evaluate_groups(context: EventContext, returned_by: int | None) -> None:
+def _evaluate_groups(context: EventContext) -> None:
     recover_groups(context)
     watch_resources(context)
-    with context.acting_for(returned_by):
+    with context.acting_for(context.later_action):
         evaluate_failback(context)
     protect_networks(context)
     if any(move.awaits for move in context.state.queued_moves):

@@ -362,11 +362,11 @@ def _apply(context: EventContext, count: Quorum, cut_off_by: Mapping[str, int | 
     ]
     stopped = []
     for vm_id in outside:
-        with context.acting_for(cut_off_by.get(context.vm(vm_id).node)):
+        with context.acting_for(cut_off_by.get(context.vm(vm_id).node, context.later_action)):
             if not keep_on_isolated_node(context, vm_id):
                 stopped.append(vm_id)
     for vm_id in stopped:
-        with context.acting_for(cut_off_by.get(context.vm(vm_id).node)):
+        with context.acting_for(cut_off_by.get(context.vm(vm_id).node, context.later_action)):
             context.crash(vm_id)
     return tuple(stopped)
 

@@ -108,10 +108,11 @@ class EventContext:
     """The context in which one event is handled. Mutable; the states that it produces are immutable.
 
     ``action`` is the index of the scenario's action from which the event follows. The steps, events, procedures, moves
-    and outages that begin here inherit it.
+    and outages that begin here inherit it. ``later_action`` is that of the ``QueuedEvent``.
     """
 
     action: int | None = None
+    later_action: int | None = None
 
     def __init__(self, plan: Plan, state: ClusterState, *, now_us: int, next_n: int, cause: int | None) -> None:
         self.plan = plan

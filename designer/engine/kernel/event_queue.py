@@ -23,7 +23,8 @@ class QueuedEvent(NamedTuple):
     """A queued event. Entries sort by their fields; the first three are always unique together.
 
     ``cause`` is the number of the step that scheduled the event, and ``action`` the index of the scenario's action
-    from which it follows. ``returned_by`` is a later action that has brought a part back, and so causes any failback.
+    from which it follows. ``later_action`` has changed what the event will find: for an evaluation of the groups, it
+    has brought a part back, and otherwise it is a failure at this very instant.
     """
 
     time_us: int
@@ -32,7 +33,7 @@ class QueuedEvent(NamedTuple):
     event: Event
     cause: int | None = None
     action: int | None = None
-    returned_by: int | None = None
+    later_action: int | None = None
 
 
 class EventQueue:

@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 
 from designer.base.texts import Message
 from designer.engine.kernel.outages import OutageStart, outages_ending
-from designer.engine.kernel.state import ClusterState, Moved, VmCondition, VmState
+from designer.engine.kernel.state import ON_A_NODE, ClusterState, Moved, VmCondition, VmState
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import ActionResult, RunOutcome, Step
 from designer.engine.kernel.tracking.differences import changed_places
@@ -17,7 +17,6 @@ from designer.engine.sequence.schedule import ActionSpan
 from designer.model.scenario import MOVEMENT_KINDS, RECOVERIES, ActionKind
 
 _SINGLE_MOVES = frozenset({ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE})
-_CRASHES = frozenset({StepKind.VM_DOWN, StepKind.GUEST_CRASHED})
 _MOVING = frozenset({*MOVEMENT_KINDS, ActionKind.EVACUATE, ActionKind.RESUME})
 
 
@@ -52,14 +51,16 @@ class _Tally:
         self.reasons: dict[str, Message] = {}
         self.booted: dict[str, None] = {}
         self.booting: set[str] = set()
-        self.io_pause_us = 0
+        self.restart_outage_us = self.io_pause_us = 0
         self.losses_us: Counter[str] = Counter()
         self.has_unbounded_loss = False
         self.last_step_us = span.start_us
 
     def note_outage(self, vm_id: str, start_us: int, end_us: int) -> None:
-        self.booting.discard(vm_id)
         is_planned = (vm_id, start_us) in self._planned.starts
+        if vm_id in self.booting and not is_planned:
+            self.restart_outage_us = max(self.restart_outage_us, end_us - start_us)
+        self.booting.discard(vm_id)
         outages_us = self.planned_outages_us if is_planned else self.outages_us
         outages_us[vm_id] = max(end_us - start_us, outages_us.get(vm_id, 0))
 
@@ -106,7 +107,7 @@ class _Tally:
             outcome=self._outcome(down) if span.action.kind in _MOVING else None,
             moved=tuple(key for key, outcome in moves.items() if outcome is RunOutcome.COMPLETED),
             stayed=stayed,
-            restarted=tuple(self.booted),
+            restarted=tuple(vm_id for vm_id in self.booted if vm_id not in down or vm_id not in self.booting),
             outage_us=max((planned_off_us, *protected_us, *lasting_us.values())),
             io_pause_us=self.io_pause_us,
             vms_down=tuple(down),
@@ -119,7 +120,7 @@ class _Tally:
             planned_off_us=planned_off_us,
             protected_outage_us=max(protected_us, default=0),
             busy_us=(self.last_step_us if self.overlapping else span.end_us) - span.start_us,
-            restart_outage_us=max((self.outages_us.get(vm_id, 0) for vm_id in self.booted), default=0),
+            restart_outage_us=self.restart_outage_us,
             is_anything_left=_is_anything_left(span.action.kind, start, end),
         )
 
@@ -144,7 +145,9 @@ class _OpenActions:
     def __init__(self) -> None:
         self.tallies: dict[int, _Tally] = {}
         self._crashes: dict[str, Step] = {}
-        """The last crash of each VM that has not run since."""
+        """The last crash of each VM."""
+        self._crashed_by: dict[str, int | None] = {}
+        """The action that has crashed a VM in the middle of its present outage."""
 
     def begin(self, tally: _Tally) -> None:
         for other in self.tallies.values():
@@ -156,13 +159,12 @@ class _OpenActions:
         if not self.tallies:
             return
         self._tally_of(step.action).note_step(before, step)
-        if step.kind in _CRASHES:
-            self._crashes[step.subject] = step
+        self._note_crashes(before, step)
         for vm_id, start_us, cause in outages_ending(before.vms, step.state.vms, step.time_us, step.action):
             booting = (tally for tally in self.tallies.values() if vm_id in tally.booting)
             for tally in (*self._reporting(vm_id, cause, step.action), *booting):
                 tally.note_outage(vm_id, start_us, step.time_us)
-            self._crashes.pop(vm_id, None)
+            self._crashed_by.pop(vm_id, None)
         if step.kind is StepKind.VM_BOOTING:
             self._note_boot(step.state.vm(step.subject), step.action)
         for moved in _new_moves(before.moved, step.state.moved):
@@ -172,6 +174,15 @@ class _OpenActions:
         if step.kind in {StepKind.ROLLBACK_STARTED, StepKind.VM_LEFT_BEHIND}:
             for tally in self.tallies.values():
                 tally.reasons[step.subject] = step.text
+
+    def _note_crashes(self, before: ClusterState, step: Step) -> None:
+        for place in changed_places(before.vms, step.state.vms):
+            old, new = before.vms[place], step.state.vms[place]
+            has_memory = old.condition in ON_A_NODE and old.condition is not VmCondition.STOPPING
+            if new.condition is VmCondition.FAILED and has_memory and old.down_since_us is not None:
+                self._crashed_by[new.id] = step.action
+        if step.kind in {StepKind.VM_DOWN, StepKind.GUEST_CRASHED}:
+            self._crashes[step.subject] = step
 
     def _note_boot(self, vm: VmState, action: int | None) -> None:
         """The first boot of a VM that was off from the start is no restart."""
@@ -187,9 +198,7 @@ class _OpenActions:
 
     def _reporting(self, vm_id: str, cause: int | None, ender: int | None) -> list[_Tally]:
         """Return who reports an outage: its cause, a failure that crashes the VM in it, and a recovery that ends it."""
-        ending, crash = self._tally_of(ender), self._crashes.get(vm_id)
-        is_harmful = crash is not None and crash.before != VmCondition.STOPPING  # a guest that stops loses nothing
-        causes = {cause, crash.action if crash is not None and is_harmful else None}
+        ending, causes = self._tally_of(ender), {cause, self._crashed_by.get(vm_id)}
         reporting = [tally for index, tally in self.tallies.items() if index in causes]
         if cause not in self.tallies or ending.span.action.kind in RECOVERIES:
             reporting.append(ending)

@@ -166,18 +166,21 @@ class Schedule:
         return queued
 
     def _with_later_cause(self, queued: QueuedEvent) -> QueuedEvent:
-        """Give an evaluation to the later action whose effects it will find, although an earlier one has asked for it.
+        """Give an event to the later action whose effects it will find, although an earlier one has asked for it.
 
         A migration that ends after an array has failed finds its VM without a disk, which is the failure's doing.
         """
-        if queued.action is None or not isinstance(queued.event, EvaluateStorage | EvaluateGroups):
+        if queued.action is None or queued.action == len(self.spans) - 1:
             return queued
         later = range(len(self.spans) - 1, queued.action, -1)
         under_way = [index for index in later if any(span is self.spans[index] for span in self._open)]
         actions = {index: self.spans[index].action for index in under_way if self.spans[index].refusal is None}
         if isinstance(queued.event, EvaluateGroups):
             returns = (index for index, action in actions.items() if action.kind in _RETURNS)
-            return queued._replace(returned_by=next(returns, None))
+            return queued._replace(later_action=next(returns, None))
+        if not isinstance(queued.event, EvaluateStorage):
+            just_now = (index for index in actions if self.spans[index].start_us == queued.time_us)
+            return queued._replace(later_action=next((i for i in just_now if actions[i].kind is ActionKind.FAIL), None))
         own = self.spans[queued.action].action
         failures = (index for index, action in actions.items() if _may_stop_storage(action, after=own))
         return queued._replace(action=next(failures, queued.action))

@@ -6,8 +6,9 @@ that boot one after another are one passage. Passages that end with the same ste
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 from itertools import groupby
+from math import inf
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
@@ -47,7 +48,7 @@ def passages_of(
 ) -> list[Passage]:
     """Return passages that cover the steps. ``said`` has the rules that the film has given, and gets the new ones."""
     stages = list(stage_remarks(episodes)) if is_closeup else []
-    gathered = _in_order(_gather(episodes, remarks_on(episodes, lines, stages)))
+    gathered = _in_order(_gather(episodes, lines, remarks_on(episodes, lines, stages)))
     passages: list[Passage] = []
     start = episodes.indices.start
     for _, sharing in groupby(gathered, key=lambda remarks: (remarks[-1].step, remarks[0].topic is Topic.LATER)):
@@ -70,25 +71,47 @@ def _is_wait_under_way(episodes: Episodes, remark: Remark, start: int) -> bool:
     return remark.episode.first < start and episodes.time_us(start - 1) < episodes.time_us(start)
 
 
-def _gather(episodes: Episodes, remarks: Sequence[Remark]) -> list[_Gathered]:
-    """Gather like remarks until a part goes down. A subject that does the same again begins a new passage."""
+@dataclass
+class _Gathering:
+    """Like remarks. They hold together only before the step ``until``, from which one of them is no longer true."""
+
+    remarks: _Gathered = field(default_factory=list)
+    subjects: set[str] = field(default_factory=set)
+    until: float = inf
+
+    def takes(self, remark: Remark) -> bool:
+        """A subject that does the same again begins a new passage."""
+        return remark.topic in AT_ONCE or (remark.subject not in self.subjects and remark.step < self.until)
+
+
+def _gather(episodes: Episodes, lines: Sequence[ScenarioLine], remarks: Sequence[Remark]) -> list[_Gathered]:
+    """Gather like remarks until the actions begin, or a part goes down."""
     harms = (episode for episode in episodes.all if episode.fact.kind in {FactKind.FAILED, FactKind.SWITCHED_OFF})
     harmful_steps = sorted({harm.first for harm in harms})
     turns = [next(steps) for _, steps in groupby(harmful_steps, key=episodes.time_us)]
+    turns = sorted((*turns, *(line.result.steps.start for line in lines[:1])))
     gathered: list[_Gathered] = []
-    latest: dict[object, tuple[_Gathered, set[str]]] = {}
+    latest: dict[object, _Gathering] = {}
     for remark in sorted(remarks, key=lambda remark: remark.step):
         period = episodes.time_us(remark.step) if remark.topic in AT_ONCE else bisect_right(turns, remark.step)
         failures = bisect_right(harmful_steps, remark.step) if remark.topic is Topic.REPAIRED else 0
         is_volume = isinstance(episodes.design.find(remark.subject), LunPair)
-        key = remark.topic, period, failures, remark.variant, is_volume
-        if key not in latest or (remark.subject in latest[key][1] and remark.topic not in AT_ONCE):
-            latest[key] = [], set()
-            gathered.append(latest[key][0])
-        own, subjects = latest[key]
-        own.append(remark)
-        subjects.add(remark.subject)
+        alone = remark.subject if remark.topic is Topic.MIGRATION_STAGE else None
+        key = remark.topic, period, failures, alone, remark.variant, is_volume
+        if key not in latest or not latest[key].takes(remark):
+            latest[key] = _Gathering()
+            gathered.append(latest[key].remarks)
+        gathering = latest[key]
+        gathering.remarks.append(remark)
+        gathering.subjects.add(remark.subject)
+        gathering.until = min(gathering.until, _outdated_from(episodes, remark))
     return gathered
+
+
+def _outdated_from(episodes: Episodes, remark: Remark) -> float:
+    """Return the step at which a copy that has caught up falls behind again."""
+    gaps = episodes.of(FactKind.UNPROTECTED, remark.subject) if remark.topic is Topic.COPIES_CURRENT else ()
+    return min((gap.first for gap in gaps if gap.first > remark.step), default=inf)
 
 
 def _in_order(gathered: list[_Gathered]) -> Iterator[_Gathered]:

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from designer.engine.run import run
 from designer.model.scenario import Action, ActionKind, Scenario
 from tests.support.ledger import readings
+from tests.support.ledger.aims import MOVES_OF_ONE_VM, to_move
 from tests.support.ledger.ledger import Ledger, Span, Turn
 
 Listing = Callable[[Ledger], list[Span]]
@@ -38,7 +39,13 @@ class Blame:
                 causes.add(turn.number)
             if not starts_us:
                 break
-        return causes | self._shutdowns_at(span)
+        return causes | self._shutdowns_at(span) | self._requests_for(span)
+
+    def _requests_for(self, span: Span) -> set[int]:
+        """Return the requests to move this very VM. One that takes the place of a drain's has a part in the move."""
+        requests = (turn for turn in self._ledger.turns if turn.action.kind in MOVES_OF_ONE_VM)
+        own = (turn for turn in requests if turn.action.target == span.subject)
+        return {turn.number for turn in own if turn.first < span.first <= turn.last}
 
     def _shutdowns_at(self, span: Span) -> set[int]:
         """Return the shutdowns that stop the VM or switch a part off just then, whatever else has a part in it."""
@@ -74,7 +81,9 @@ class Blame:
         others = ledger.others_under_way(turn)
         if not others:
             return ledger.times_us[turn.last]
-        if others[0].number < turn.number:
+        own_vms = to_move(ledger, turn.action, turn.first)
+        is_overruled = any(other.action.kind in MOVES_OF_ONE_VM and other.action.target in own_vms for other in others)
+        if others[0].number < turn.number or is_overruled:
             return None
         alone = self._before(ledger.turns[turn.number + 1])
         last = alone.turns[turn.number].last

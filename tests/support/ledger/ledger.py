@@ -163,7 +163,8 @@ class Ledger:
         """Each instant at which a VM loses its memory unasked, also one that was paused or starting."""
         lost = (span for span in self.spans(readings.conditions) if span.first and span.value in {"lost", "failed"})
         hit = (span for span in lost if self.condition(span.subject, span.first - 1) in readings.POWERED - {"stopping"})
-        return [replace(span, end=span.first, end_us=span.start_us) for span in hit]
+        unasked = (span for span in hit if not self.states[span.first].vm(span.subject).is_shut_down)
+        return [replace(span, end=span.first, end_us=span.start_us) for span in unasked]
 
     def has_boot(self, outage: Span) -> bool:
         return any(outage.overlaps(boot) for boot in self.boots)
@@ -224,6 +225,8 @@ class Ledger:
 
     def is_unchanged_by(self, index: int) -> bool:
         """Whether a step leaves the VMs, the equipment and the volumes as they were."""
+        if self.kinds[index - 1] == "fault" and self.times_us[index - 1] == self.times_us[index]:
+            return True  # its state is the first to show what that fault has done
         seen = (
             readings.conditions,
             readings.migrations,

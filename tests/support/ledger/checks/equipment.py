@@ -36,6 +36,8 @@ def fails(claim: Claim) -> None:
     ]
     broken = {part for state in instant for part in (*readings.broken_parts(state), *readings.degraded_links(state))}
     broken |= {part.replace("fabric:", "path:") for part in broken}  # a second lost path takes the fabric down
+    if "witness:standby" in broken and ledger.states[0].witness is None:
+        broken.add("witness")  # the design's only one
     for part in _parts(claim, "what"):
         expect(part in asked, f"what fails is {sorted(asked)}")
         expect(part.startswith(_EVENTS) or _pieces(claim.ledger.design, part) <= broken, f"{part} works")

@@ -26,7 +26,7 @@ def _regroup(claim: Claim) -> Regroup:
     expect(counts, "no votes are counted")
     ledger = claim.ledger
     changing = [index for index in counts if _outcomes(ledger, index - 1) != _outcomes(ledger, index)]
-    index = (changing or counts)[-1]
+    index = claim.last if ledger.kinds[claim.last] == "quorum-lost" else (changing or counts)[-1]
     is_standby = ledger.subjects[index] != "cluster"
     broken = readings.broken_parts(ledger.states[index])
     is_down = "witness:standby" in broken if is_standby else "witness" in broken or is_witness_host_down(ledger, index)

@@ -181,6 +181,12 @@ def _is_pool_unhealthy(_claim: Claim, state: ClusterState) -> object:
     return are_nodes_missing or has_drives_out or state.pools_offline or readings.nodes_without_pool_copies(state)
 
 
+def _has_no_open_owner(claim: Claim, state: ClusterState) -> bool:
+    design = claim.ledger.design
+    owners = map(state.node, design.group_of(claim.subject).possible_owners or design.node_ids)
+    return all(node.paused or node.is_stopping or node.id == state.vm(claim.subject).node for node in owners)
+
+
 _OF_NODES: dict[str, _Holds] = {
     "{node} is paused": lambda claim, state: _node(claim, state).paused,
     "{node} is switched off": lambda claim, state: _node(claim, state).is_switched_off,
@@ -198,6 +204,7 @@ _OF_NODES: dict[str, _Holds] = {
         len(claim.ledger.nodes_of(_site_of(claim, _node(claim, state).id))) == 1
     ),
     "{node} belongs to the other cluster; only a planned failover moves VMs between the sites": _is_at_other_site,
+    "it has no other possible owner to go to": _has_no_open_owner,
     "it is not paused": lambda claim, state: not state.node(claim.subject).paused,
     "none of its nodes is paused": lambda claim, state: not any(node.paused for node in _own_nodes(claim, state)),
     "none of its nodes is a cluster member": lambda claim, state: claim.ledger.nodes_of(claim.subject).isdisjoint(

@@ -58,7 +58,7 @@ def _share(claim: Claim, listing: Listing) -> Share:
 
 def _has_part_in(claim: Claim, outage: Span) -> bool:
     """Whether the action crashes the VM during an outage of another cause, or is a recovery that helps to end it."""
-    crashes = _share(claim, attrgetter("crashes")).must
+    crashes = _share(claim, attrgetter("crashes")).may
     if any(crash.subject == outage.subject and outage.holds_in(crash.first) for crash in crashes):
         return True
     recoveries = (turn for turn in claim.turns if turn.action.kind in {"repair", "start", "failover", "resume"})
