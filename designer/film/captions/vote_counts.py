@@ -1,6 +1,6 @@
 """The captions on missed heartbeats and on the count of the votes. They use the count that the engine has recorded."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from designer.base.texts import Message, msg, msg_n, sentences
@@ -156,7 +156,7 @@ def _outdated_text(cluster: Design, count: Quorum) -> Message | None:
     return msg("Nodes that have missed changes of the cluster cannot use the witness.")
 
 
-def _voters(design: Design, votes: dict[str, int], node_ids: Sequence[str], *, has_witness: bool) -> Names:
+def _voters(design: Design, votes: dict[str, int], node_ids: Iterable[str], *, has_witness: bool) -> Names:
     """Name those of the nodes that have a vote, and the witness."""
     voting = [node_id for node_id in node_ids if votes.get(node_id)]
     witness: tuple[Message, ...] = (msg("the witness"),) if has_witness else ()
