@@ -252,7 +252,10 @@ def settle(context: EventContext, procedure: Procedure, stage: Stage) -> None:
     waited = paused(context.state)
     before = _membership_text(context)
     held = context.state.quorum.living
-    stopped = _apply(context, count, {unheard.node: unheard.action for unheard in procedure.unheard})
+    cut_off_by = {unheard.node: unheard.action for unheard in procedure.unheard}
+    if context.later_action is not None and not cut_off_by.keys().isdisjoint(count.living):
+        context.action = context.later_action  # that failure has turned the race for the witness
+    stopped = _apply(context, count, cut_off_by)
     _backdate_outages(context, procedure, held)
     after = _membership_text(context)
     waiting = _by_votes(context).living
@@ -362,11 +365,11 @@ def _apply(context: EventContext, count: Quorum, cut_off_by: Mapping[str, int | 
     ]
     stopped = []
     for vm_id in outside:
-        with context.acting_for(cut_off_by.get(context.vm(vm_id).node, context.later_action)):
+        with context.acting_for(cut_off_by.get(context.vm(vm_id).node)):
             if not keep_on_isolated_node(context, vm_id):
                 stopped.append(vm_id)
     for vm_id in stopped:
-        with context.acting_for(cut_off_by.get(context.vm(vm_id).node, context.later_action)):
+        with context.acting_for(cut_off_by.get(context.vm(vm_id).node)):
             context.crash(vm_id)
     return tuple(stopped)
 

@@ -24,7 +24,7 @@ class QueuedEvent(NamedTuple):
 
     ``cause`` is the number of the step that scheduled the event, and ``action`` the index of the scenario's action
     from which it follows. ``later_action`` has changed what the event will find: for an evaluation of the groups, it
-    has brought a part back, and otherwise it is a failure at this very instant.
+    has brought a part back, and otherwise it is a failure.
     """
 
     time_us: int

@@ -17,7 +17,6 @@ At the same instant, faults and repairs come first, then the cluster's reactions
 each action injected during playback. An injected action changes nothing that comes before it.
 """
 
-import re
 from collections import deque
 from collections.abc import Iterable
 from dataclasses import dataclass
@@ -27,16 +26,12 @@ from itertools import count
 from designer.base.texts import Message
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.event_queue import Priority, QueuedEvent
-from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage, Event, Refuse, WaitEnds
+from designer.engine.kernel.events import Event, Refuse, WaitEnds
+from designer.engine.sequence.causes import OverlappingCauses
 from designer.engine.sequence.clusters import RunningClusters
 from designer.engine.sequence.entries import Entry, Rank
 from designer.engine.sequence.older_form import is_ready_for
-from designer.model.scenario import Action, ActionKind
-from designer.resilience.cluster.fault_syntax import LossKind
-
-_RETURNS = frozenset({ActionKind.REPAIR, ActionKind.START})
-_BESIDE_STORAGE = frozenset({LossKind.WITNESS, LossKind.VM, LossKind.RESOURCE, LossKind.ENABLER, LossKind.RACE})
-_NODES = frozenset({LossKind.NODE, LossKind.NODES, LossKind.NIC})
+from designer.model.scenario import Action
 
 
 @dataclass
@@ -49,6 +44,7 @@ class ActionSpan:
     refusal: Message | None
     end_us: int
     end_step: int = 0
+    index: int = 0
 
 
 class Schedule:
@@ -56,6 +52,7 @@ class Schedule:
 
     def __init__(self, clusters: RunningClusters) -> None:
         self._clusters, self._agenda = clusters, clusters.agenda
+        self._causes = OverlappingCauses()
         self.spans: list[ActionSpan] = []
         self._open: list[ActionSpan] = []
         self._unarmed: deque[tuple[int, Entry]] = deque()
@@ -151,7 +148,7 @@ class Schedule:
         queued = self._agenda.take()
         begins_action = queued.sequence in self._entered
         if not begins_action:
-            return self._with_later_cause(queued)
+            return self._attributed(queued)
 
         self._last_begun, entry = self._entered.pop(queued.sequence)
         index = len(self.spans)
@@ -163,32 +160,19 @@ class Schedule:
         if entry.action.wait_ms:
             self._agenda.enter(span.end_us, Priority.WORKLOAD, WaitEnds(), action=index)
         self._following += ((event, index) for event in entry.following)
-        return queued
+        return self._attributed(queued)
 
-    def _with_later_cause(self, queued: QueuedEvent) -> QueuedEvent:
-        """Give an event to the later action whose effects it will find, although an earlier one has asked for it.
-
-        A migration that ends after an array has failed finds its VM without a disk, which is the failure's doing.
-        """
-        if queued.action is None or queued.action == len(self.spans) - 1:
+    def _attributed(self, queued: QueuedEvent) -> QueuedEvent:
+        if len(self._open) < 2:
+            self._causes.reset()
             return queued
-        later = range(len(self.spans) - 1, queued.action, -1)
-        under_way = [index for index in later if any(span is self.spans[index] for span in self._open)]
-        actions = {index: self.spans[index].action for index in under_way if self.spans[index].refusal is None}
-        if isinstance(queued.event, EvaluateGroups):
-            returns = (index for index, action in actions.items() if action.kind in _RETURNS)
-            return queued._replace(later_action=next(returns, None))
-        if not isinstance(queued.event, EvaluateStorage):
-            just_now = (index for index in actions if self.spans[index].start_us == queued.time_us)
-            return queued._replace(later_action=next((i for i in just_now if actions[i].kind is ActionKind.FAIL), None))
-        own = self.spans[queued.action].action
-        failures = (index for index, action in actions.items() if _may_stop_storage(action, after=own))
-        return queued._replace(action=next(failures, queued.action))
+        under_way = {span.index: span.action.kind for span in self._open if span.refusal is None}
+        return self._causes.attributed(queued, self._clusters.state, under_way)
 
     def _open_span(self, action: Action, start_us: int, first_step: int) -> ActionSpan:
         refusal = self._admit(action)
         earliest_end_us = start_us + (action.wait_ms or 0) * US_PER_MS
-        span = ActionSpan(action, start_us, first_step, refusal, earliest_end_us)
+        span = ActionSpan(action, start_us, first_step, refusal, earliest_end_us, index=len(self.spans))
         self.spans.append(span)
         self._open.append(span)
         return span
@@ -233,11 +217,3 @@ class TimedSchedule(Schedule):
     def is_over(self) -> bool:
         """Whether every timer has run out."""
         return not self._agenda and self._clusters.next_story_us is None
-
-
-def _may_stop_storage(action: Action, *, after: Action) -> bool:
-    """Whether the action is a failure that can take disks away. Of two failures, that of a node is the lesser one."""
-    if action.kind is not ActionKind.FAIL:
-        return False
-    kinds = {word.partition(":")[0] for word in re.split(r"\+| then ", action.target)}
-    return not kinds <= (_BESIDE_STORAGE | _NODES if after.kind is ActionKind.FAIL else _BESIDE_STORAGE)

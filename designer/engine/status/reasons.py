@@ -29,7 +29,8 @@ def detour_text(design: Design, before: ClusterState, after: ClusterState) -> Me
     old, new = down_of(before), down_of(after)
     teams = ([port.switch for port in node.team] for node in design.nodes if node.id not in new.nodes)
     hit = [team for team in teams if not (new.switches - old.switches).isdisjoint(team)]
-    switches = [switch for team in hit for switch in team if switch is not None and switch not in new.switches]
+    up = {switch.id for switch in design.switches if switch.id not in new.switches and switch.site not in new.sites}
+    switches = [switch for team in hit for switch in team if switch is not None and switch in up]
     working = [link for link in design.network_links if links_in(design, new).ip_link_works(link)]
     lost = [link for link in design.network_links if links_in(design, old).ip_link_works(link) and link not in working]
     lost_ends = [{link.a, link.b} for link in lost]

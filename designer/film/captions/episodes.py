@@ -8,8 +8,9 @@ from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.status.facts import FactKind, FactReader, StateFact
 from designer.model.design import Design
 
-_MISSING_COPIES = frozenset({FactKind.UNPROTECTED, FactKind.POOL_BEHIND, FactKind.NO_REPLICA})
-_LONG_LIVED = _MISSING_COPIES | {FactKind.OUTAGE, FactKind.MOVE}
+_LONG_LIVED = frozenset(
+    {FactKind.OUTAGE, FactKind.MOVE, FactKind.UNPROTECTED, FactKind.POOL_BEHIND, FactKind.NO_REPLICA}
+)
 """The end of such an episode is told with what else has happened to its subject meanwhile."""
 
 
@@ -56,21 +57,15 @@ class Episodes:
         self.design, self.timeline, self.indices, self.until_us = design, timeline, indices, until_us
         found = [replace(episode) for episode in carried]
         lasting = {episode.fact: episode for episode in found if episode.end is None}
-        over: dict[StateFact, Episode] = {}
         before = self.state(indices.start - 1)
         for index in indices:
             after = timeline.steps[index].state
             ended, begun = reader.changes(before, after)
             for fact in ended:
-                over[fact] = lasting.pop(fact)
-                over[fact].end = index
+                lasting.pop(fact).end = index
             for fact in begun:
-                if fact in over and self._is_resumed(over[fact], index):
-                    lasting[fact] = over.pop(fact)
-                    lasting[fact].end = None
-                else:
-                    lasting[fact] = Episode(fact, index)
-                    found.append(lasting[fact])
+                lasting[fact] = Episode(fact, index)
+                found.append(lasting[fact])
             before = after
 
         # The states within one instant are half updated, so a fact that does not outlive its instant says nothing.
@@ -78,10 +73,6 @@ class Episodes:
         self._by_subject: dict[tuple[FactKind, str], list[Episode]] = {}
         for episode in self.all:
             self._by_subject.setdefault((episode.fact.kind, episode.subject), []).append(episode)
-
-    def _is_resumed(self, episode: Episode, index: int) -> bool:
-        """Whether a copy is missing again at the very instant at which it has caught up."""
-        return episode.fact.kind in _MISSING_COPIES and self.end_us(episode) == self.time_us(index)
 
     def _is_momentary(self, episode: Episode) -> bool:
         is_inside = episode.first in self.indices and episode.end is not None
@@ -129,6 +120,11 @@ class Episodes:
     def holding(self, kind: FactKind, subject: str, index: int) -> Episode | None:
         """Return the subject's episode of this kind that holds after the step."""
         return next((episode for episode in self.of(kind, subject) if episode.holds_at(index)), None)
+
+    def is_resumed_at_once(self, episode: Episode) -> bool:
+        """Whether the fact holds again at the very instant at which it has ended."""
+        others = (other for other in self.of(episode.fact.kind, episode.subject) if other.first > episode.first)
+        return any(self.time_us(other.first) == self.end_us(episode) for other in others)
 
     def during(self, outer: Episode, kind: FactKind, subject: str) -> Iterator[Episode]:
         """Yield the subject's episodes of this kind that share some time with the ``outer`` one."""

@@ -194,7 +194,7 @@ def _is_ended_by_move(episodes: Episodes, episode: Episode) -> bool:
 
 def _at_end(episodes: Episodes, episode: Episode, end: int) -> Iterator[Remark]:
     kind, subject, step = episode.fact.kind, episode.subject, episodes.step(end)
-    topic = _AT_END_IF_TOLD.get(kind) if episode.is_told else None
+    topic = _AT_END_IF_TOLD.get(kind) if episode.is_told and not episodes.is_resumed_at_once(episode) else None
     if kind in _BACK_IN_SERVICE and not _is_down_otherwise(episodes, episode, end):
         topic = _BACK_IN_SERVICE[kind]
     elif kind is FactKind.IO_HELD:

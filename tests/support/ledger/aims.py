@@ -48,7 +48,11 @@ def has_left_something(ledger: Ledger, turn: Turn) -> bool:
         return turn.action.target in mishaps or ledger.is_refused(turn)
     if turn.action.kind == "drain":
         states = range(turn.first, turn.last + 1)
-        return any(mishaps & to_move(ledger, turn.action, index) for index in states)
+        return any(
+            ledger.host(vm_id, index) == turn.action.target
+            for vm_id in mishaps & ledger.homes.keys()
+            for index in states
+        )
     return bool(mishaps)
 
 

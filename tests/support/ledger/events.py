@@ -39,9 +39,13 @@ def beginnings(sort: str, spans: Iterable[Span]) -> list[Event]:
 
 
 def ends(sort: str, spans: Iterable[Span]) -> list[Event]:
-    return [
-        Event(sort, span.subject, span.end, span.value, span, _is_momentary(span)) for span in spans if span.is_over
-    ]
+    """Return the end of each span. It is minor if the span has no length, or if the same holds again at once."""
+    spans, events = list(spans), []
+    for span in (span for span in spans if span.is_over):
+        later = (other for other in spans if other.subject == span.subject and other.first > span.first)
+        is_resumed = any((other.value, other.start_us) == (span.value, span.end_us) for other in later)
+        events.append(Event(sort, span.subject, span.end, span.value, span, _is_momentary(span) or is_resumed))
+    return events
 
 
 def _is_momentary(span: Span) -> bool:

@@ -164,7 +164,11 @@ class Ledger:
         lost = (span for span in self.spans(readings.conditions) if span.first and span.value in {"lost", "failed"})
         hit = (span for span in lost if self.condition(span.subject, span.first - 1) in readings.POWERED - {"stopping"})
         unasked = (span for span in hit if not self.states[span.first].vm(span.subject).is_shut_down)
-        return [replace(span, end=span.first, end_us=span.start_us) for span in unasked]
+        return [
+            replace(span, end=span.first, end_us=span.start_us)
+            for span in unasked
+            if span.subject not in self.never_ran(span.first)
+        ]
 
     def has_boot(self, outage: Span) -> bool:
         return any(outage.overlaps(boot) for boot in self.boots)

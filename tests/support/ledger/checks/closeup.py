@@ -125,7 +125,9 @@ def was_unavailable(claim: Claim) -> None:
 )
 def storage_changes_sides(claim: Claim) -> None:
     ledger, move = claim.ledger, _move(claim)
-    pairs = [(ledger.states[0].pair(key), claim.state.pair(key)) for key in ledger.design.vm(move.vm).luns]
+    begun = (span.first for span in ledger.spans(readings.migrations) if span.subject == move.vm)
+    before = ledger.states[max((first for first in begun if first <= claim.last), default=0)]
+    pairs = [(before.pair(key), claim.state.pair(key)) for key in ledger.design.vm(move.vm).luns]
     changed = [(old, new) for old, new in pairs if new.writable not in {None, old.writable}]
     expect(changed, "no volume of the VM has changed sides")
     if claim.has("array"):

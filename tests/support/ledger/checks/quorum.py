@@ -58,6 +58,8 @@ def heartbeats_missed(claim: Claim) -> None:
     expect(lost and lost <= missed - listening, f"{sorted(missed)} are unheard")
     deaths = [span for span in ledger.spans(readings.broken_parts) if span.subject.startswith("node:")]
     dead = {span.subject[5:] for span in deaths if span.holds_in(regroups[-1])}
+    if ledger.design.replica is not None:  # each cluster hears only its own nodes
+        missed &= {node_id for own in listening for node_id in ledger.nodes_of(ledger.design.node(own).site)}
     expect(missed & dead <= lost, f"{sorted(missed)} are unheard")
     expect(listening and listening.isdisjoint(dead), f"{sorted(dead)} are down")
 

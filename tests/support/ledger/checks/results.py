@@ -146,7 +146,12 @@ def _only_moves_vms(claim: Claim) -> bool:
 
 def _expect_moved(claim: Claim, key: str, *, tells_all: bool) -> None:
     """A brief line may leave the volumes out beside VMs."""
-    share = _share(claim, _MOVES).where(claim.ledger.has_arrived)
+    ledger, share = claim.ledger, _share(claim, _MOVES).where(claim.ledger.has_arrived)
+    # A VM that was handed to the other cluster has moved, even if a failure then keeps its clients from reaching it.
+    lasting = (move for move in ledger.moves if move.holds_in(claim.last) and move.first > claim.passage.first)
+    share.may.extend(
+        move for move in lasting if ledger.host(move.subject, claim.last) != ledger.host(move.subject, move.first - 1)
+    )
     for collection in ("vms", "luns"):
         own = share.where(lambda move, of_vms=collection == "vms": (move.subject in claim.ledger.homes) == of_vms)
         said = claim.listed(key, collection)
