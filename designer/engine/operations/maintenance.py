@@ -137,13 +137,16 @@ def departures(context: EventContext, node_ids: Collection[str], kind: Procedure
     """Return the moves of the VMs on nodes that no longer accept groups.
 
     A VM that was on its way to one of these nodes, from another that is being emptied, needs a new target too. Its
-    move stays with the action that began it.
+    move stays with the action that began it, unless it becomes another kind of move.
     """
     moves = {vm.id: _departure(context, vm, node_ids, kind) for vm in _clustered_on(context, node_ids)}
     for procedure in context.plan.procedures.of_kind(context.state, *MOVEMENTS):
         if procedure.target in node_ids and not context.state.node(procedure.source).accepts_groups:
             diverted = _departure(context, context.vm(procedure.subject), node_ids, kind)
-            moves.setdefault(procedure.subject, replace(diverted, action=procedure.action))
+            moves.setdefault(
+                procedure.subject,
+                replace(diverted, action=procedure.action) if diverted.kind is procedure.kind else diverted,
+            )
     return list(moves.values())
 
 

@@ -117,9 +117,9 @@ def enqueue(context: EventContext, moves: Iterable[QueuedMove]) -> tuple[str, ..
 
 def _requester(context: EventContext, move: QueuedMove, earlier: QueuedMove | None) -> int | None:
     """Return the action that a move belongs to. One that was requested already stays with that request."""
-    if earlier is not None:
+    if earlier is not None and earlier.kind is move.kind:
         is_same_departure = move.leaves and (earlier.leaves or set(earlier.nodes) <= set(move.nodes))
-        if is_same_departure or (not earlier.leaves and (earlier.nodes, earlier.kind) == (move.nodes, move.kind)):
+        if is_same_departure or (not earlier.leaves and earlier.nodes == move.nodes):
             return earlier.action
     return context.action if move.action is None else move.action
 

@@ -13,30 +13,42 @@ from designer.engine.kernel.state import ClusterState, NodeCondition
 from designer.model.scenario import ActionKind
 
 _RETURNS = frozenset({ActionKind.REPAIR, ActionKind.START})
-_storage_parts = attrgetter("arrays", "links", "fabrics", "sites", "switches_down", "mediator_down", "pairs")
+_stores = attrgetter("arrays", "fabrics", "pairs")
+_connections = attrgetter("links", "sites", "switches_down", "mediator_down")
 
 
 class OverlappingCauses:
-    """Sees each event before it is handled, for as long as several actions are under way."""
+    """Sees the first event of each action before it is handled, and every event while several are under way."""
 
     def __init__(self) -> None:
-        self._storage: object = None
+        self._storage: tuple[object, ...] = ()
+        self._weight = 0
+        """The weight of the greatest change since the last evaluation."""
         self._last_action: int | None = None
         self._changed_storage: int | None = None
 
     def reset(self) -> None:
         """Forget what was seen, because only one action is under way."""
-        self._storage = self._changed_storage = None
+        self._storage, self._weight, self._changed_storage = (), 0, None
 
     def attributed(self, queued: QueuedEvent, state: ClusterState, under_way: Mapping[int, ActionKind]) -> QueuedEvent:
         """Return the event with its true action. ``under_way`` has the kinds of the accepted actions, by index."""
-        storage = _storage_parts(state), [node.condition is NodeCondition.DOWN for node in state.nodes]
-        if self._storage is not None and storage != self._storage:
-            self._changed_storage = self._last_action
-        if isinstance(queued.event, EvaluateStorage) and self._changed_storage in under_way:
-            queued = queued._replace(action=self._changed_storage)
-        self._storage, self._last_action = storage, queued.action
+        self._note_change(state)
+        if isinstance(queued.event, EvaluateStorage):
+            self._weight = 0
+            if self._changed_storage in under_way:
+                queued = queued._replace(action=self._changed_storage)
+        self._last_action = queued.action
 
         kinds = _RETURNS if isinstance(queued.event, EvaluateGroups) else {ActionKind.FAIL}
         later = (index for index, kind in under_way.items() if kind in kinds and index > (queued.action or 0))
         return queued._replace(later_action=max(later, default=None))
+
+    def _note_change(self, state: ClusterState) -> None:
+        """Of two changes before one evaluation, that of a store counts before a node's, and that before a link's."""
+        storage = _connections(state), [node.condition is NodeCondition.DOWN for node in state.nodes], _stores(state)
+        parts = enumerate(zip(self._storage, storage, strict=False), start=1)
+        weight = max((weight for weight, (old, new) in parts if old != new), default=0)
+        if weight > self._weight:
+            self._weight, self._changed_storage = weight, self._last_action
+        self._storage = storage

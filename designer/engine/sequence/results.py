@@ -61,7 +61,8 @@ class _Tally:
         if vm_id in self.booting and not is_planned:
             self.restart_outage_us = max(self.restart_outage_us, end_us - start_us)
         self.booting.discard(vm_id)
-        self.last_step_us = max(self.last_step_us, end_us)
+        if self.span.action.kind is ActionKind.PLANNED_FAILOVER:  # it lasts until clients reach its VMs
+            self.last_step_us = max(self.last_step_us, end_us)
         outages_us = self.planned_outages_us if is_planned else self.outages_us
         outages_us[vm_id] = max(end_us - start_us, outages_us.get(vm_id, 0))
 

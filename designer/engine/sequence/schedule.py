@@ -147,6 +147,9 @@ class Schedule:
         """Remove the next event from the queue. If an action begins with it, that may be refused instead."""
         queued = self._agenda.take()
         begins_action = queued.sequence in self._entered
+        if not begins_action and len(self._open) < 2:
+            self._causes.reset()
+            return queued
         if not begins_action:
             return self._attributed(queued)
 
@@ -163,9 +166,6 @@ class Schedule:
         return self._attributed(queued)
 
     def _attributed(self, queued: QueuedEvent) -> QueuedEvent:
-        if len(self._open) < 2:
-            self._causes.reset()
-            return queued
         under_way = {span.index: span.action.kind for span in self._open if span.refusal is None}
         return self._causes.attributed(queued, self._clusters.state, under_way)
 

@@ -167,7 +167,9 @@ def arrives(claim: Claim) -> None:
 def longest_in_moves(claim: Claim) -> None:
     moves = [event.span for event in claim.memory.topic]
     outages = [outage for outage in claim.ledger.outages if any(map(outage.overlaps, moves))]
-    outages = [outage for outage in outages if outage.end_us > min(move.start_us for move in moves)]
+    outages = [outage for outage in outages if outage.value != "held"]  # the arrays' pause has its own caption
+    start_us, end_us = min(move.start_us for move in moves), max(move.end_us for move in moves)
+    outages = [outage for outage in outages if outage.end_us > start_us and outage.start_us < end_us]
     expect(outages and all(outage.end <= claim.last for outage in outages), "no outage of these moves has ended")
     expect("pause" not in claim.message.text or not any(map(claim.ledger.has_boot, outages)), "a VM has restarted")
     claim.expect_time(max(outage.length_us for outage in outages))

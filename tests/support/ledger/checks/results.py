@@ -57,7 +57,10 @@ def _share(claim: Claim, listing: Listing) -> Share:
 
 
 def _has_part_in(claim: Claim, outage: Span) -> bool:
-    """Whether the action crashes the VM during an outage of another cause, or is a recovery that helps to end it."""
+    """Whether the action crashes or moves the VM in another's outage, or is a recovery that helps to end it."""
+    is_aimed_at = any(turn.action.target == f"vm:{outage.subject}" for turn in claim.turns)
+    if is_aimed_at or any(map(outage.overlaps, _share(claim, _MOVES).may)):
+        return True
     crashes = _share(claim, attrgetter("crashes")).may
     if any(crash.subject == outage.subject and outage.holds_in(crash.first) for crash in crashes):
         return True
