@@ -183,7 +183,7 @@ class ActionResult:
     busy_us: int = 0
     restart_outage_us: int = 0
     is_anything_left: bool = False
-    """Whether a drain ends with a VM on a paused node, or a failback with a VM or a volume elsewhere."""
+    """Whether a drain finds or leaves a VM on a paused node, or a failback leaves a VM or a volume elsewhere."""
 
     @property
     def left_down(self) -> tuple[str, ...]:

@@ -70,7 +70,7 @@ def brief_text(design: Design, line: ScenarioLine) -> Message | None:
         return msg("Off as planned: {what}", what=vms_text(design, result.shut_down))
     if had_nothing_to_move(result):
         return msg("Nothing to move")
-    if result.busy_us >= US_PER_MIN:
+    if result.busy_us >= US_PER_MIN and result.action.kind is not ActionKind.FAIL:
         return msg("No interruption; takes {time}", time=duration_text(result.busy_us))
     return msg("No interruption")
 

@@ -36,7 +36,7 @@ def result_text(design: Design, result: ActionResult) -> Message:
 def _time_taken(result: ActionResult) -> Message | None:
     if result.action.kind is ActionKind.FAIL and result.end_us > result.start_us:
         return msg("Settled after {time}.", time=duration_text(result.end_us - result.start_us))
-    is_unfinished = result.action.kind is ActionKind.FAILOVER and bool(result.left_down)
+    is_unfinished = result.action.kind in {ActionKind.FAILOVER, ActionKind.PLANNED_FAILOVER} and bool(result.left_down)
     if result.action.kind is ActionKind.WAIT or is_unfinished or not result.busy_us:
         return None
     return msg("Took {time}.", time=duration_text(result.busy_us))

@@ -23,8 +23,9 @@ class OverlappingCauses:
     def __init__(self) -> None:
         self._storage: tuple[object, ...] = ()
         self._weight = 0
-        """The weight of the greatest change since the last evaluation."""
+        """The weight of the greatest change of this instant that no evaluation has seen."""
         self._last_action: int | None = None
+        self._last_us = 0
         self._changed_storage: int | None = None
 
     def reset(self) -> None:
@@ -33,22 +34,26 @@ class OverlappingCauses:
 
     def attributed(self, queued: QueuedEvent, state: ClusterState, under_way: Mapping[int, ActionKind]) -> QueuedEvent:
         """Return the event with its true action. ``under_way`` has the kinds of the accepted actions, by index."""
-        self._note_change(state)
+        self._note_change(state, is_failure=under_way.get(self._last_action or 0) is ActionKind.FAIL)
         if isinstance(queued.event, EvaluateStorage):
             self._weight = 0
             if self._changed_storage in under_way:
                 queued = queued._replace(action=self._changed_storage)
-        self._last_action = queued.action
+        if queued.time_us > self._last_us:
+            self._weight = 0
+        self._last_action, self._last_us = queued.action, queued.time_us
 
         kinds = _RETURNS if isinstance(queued.event, EvaluateGroups) else {ActionKind.FAIL}
         later = (index for index, kind in under_way.items() if kind in kinds and index > (queued.action or 0))
         return queued._replace(later_action=max(later, default=None))
 
-    def _note_change(self, state: ClusterState) -> None:
-        """Of two changes before one evaluation, that of a store counts before a node's, and that before a link's."""
+    def _note_change(self, state: ClusterState, *, is_failure: bool) -> None:
+        """Of the changes before one evaluation a failure counts first, and then a store before a node and a link."""
         storage = _connections(state), [node.condition is NodeCondition.DOWN for node in state.nodes], _stores(state)
         parts = enumerate(zip(self._storage, storage, strict=False), start=1)
         weight = max((weight for weight, (old, new) in parts if old != new), default=0)
+        if weight and is_failure:
+            weight += len(storage)
         if weight > self._weight:
             self._weight, self._changed_storage = weight, self._last_action
         self._storage = storage

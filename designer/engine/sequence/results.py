@@ -123,7 +123,7 @@ class _Tally:
             protected_outage_us=max(protected_us, default=0),
             busy_us=(self.last_step_us if self.overlapping else span.end_us) - span.start_us,
             restart_outage_us=self.restart_outage_us,
-            is_anything_left=_is_anything_left(span.action.kind, start, end),
+            is_anything_left=_is_anything_left(span.action.kind, start, self.before, end),
         )
 
     def _vm_pause_us(self) -> int:
@@ -233,11 +233,12 @@ def results_of(
     return [results[number] for number in range(done, len(spans))]
 
 
-def _is_anything_left(kind: ActionKind, start: ClusterState, end: ClusterState) -> bool:
+def _is_anything_left(kind: ActionKind, start: ClusterState, before: ClusterState, end: ClusterState) -> bool:
     if kind is ActionKind.FAILBACK:
         return _places(end) != _places(start)
     is_drain = kind in {ActionKind.DRAIN, ActionKind.EVACUATE}
-    return is_drain and any(end.node(vm.node).paused and not vm.is_shut_down for vm in end.vms)
+    on_paused_nodes = (vm for state in (before, end) for vm in state.vms if state.node(vm.node).paused)
+    return is_drain and not all(vm.is_shut_down for vm in on_paused_nodes)
 
 
 def _places(state: ClusterState) -> list[str | None]:

@@ -22,7 +22,7 @@ def guest_remarks(episodes: Episodes) -> Iterator[Remark]:
             continue
         # A step that changes many VMs at once is followed by one for each of them.
         told_at = max(episode.first, last_step_of.get((episode.subject, episodes.time_us(episode.first)), 0))
-        if episode.fact.kind is FactKind.BLOCKED:
+        if episode.fact.kind is FactKind.BLOCKED and episode.holds_at(told_at):
             yield _blocked(episodes, episode, told_at)
         elif episode.fact.kind is FactKind.GUEST and (topic := _topic(episodes, episode)) is not None:
             episode.is_told = True

@@ -19,7 +19,9 @@ def to_move(ledger: Ledger, action: Action, index: int) -> set[str]:
         drained = {vm_id for node_id in nodes for vm_id in state.node(node_id).drained}
         return {vm_id for vm_id in on & drained if ledger.host(vm_id, index) not in nodes}
     if action.kind == "failback":
-        return {vm_id for vm_id in on if ledger.host(vm_id, index) != ledger.homes[vm_id]}
+        preferred = {group.vm: group.preferred_owners[0] for group in ledger.design.groups if group.preferred_owners}
+        homes = ledger.homes | preferred
+        return {vm_id for vm_id in on if ledger.host(vm_id, index) != homes[vm_id]}
     return set()
 
 

@@ -51,13 +51,17 @@ class Blame:
         """Return the shutdowns that stop the VM or switch a part off just then, whatever else has a part in it."""
         ledger = self._ledger
         off = (part for part in ledger.spans(readings.broken_parts) if part.value == "off")
-        delays_us = {0, ledger.design.cluster.timings.regroup_ms * 1000}  # quorum is lost only after the regroup
-        is_part_off = any(part.first <= span.first and span.start_us - part.start_us in delays_us for part in off)
+        is_part_off = any(part.first <= span.first and span.start_us in self._effects_us(part) for part in off)
         is_stopped = span.value == "stopping" and any(node.is_stopping for node in ledger.states[span.first].nodes)
         if not (is_part_off or is_stopped):
             return set()
         shutdowns = (turn for turn in ledger.turns if turn.action.kind == "shutdown")
         return {turn.number for turn in shutdowns if turn.first < span.first <= turn.last}
+
+    def _effects_us(self, switched_off: Span) -> set[int]:
+        """Return when a part that is switched off can stop VMs: at once, or at the count of the votes that follows."""
+        counts = self._ledger.steps_of_kind("quorum-lost", "quorum-retained", after=switched_off.first)
+        return {switched_off.start_us, *(self._ledger.times_us[index] for index in counts[:1])}
 
     def changes_end(self, turn: Turn, outage: Span) -> bool:
         """Whether the outage would not have ended as it did without this action and the later ones."""

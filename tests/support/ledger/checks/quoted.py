@@ -226,7 +226,10 @@ def planned_failover_begins(claim: Claim) -> None:
     "{n} VM stays at the standby site: {reason}",
 )
 def stay_at_their_site(claim: Claim) -> None:
-    ledger, index = claim.ledger, _step(claim, "move-cancelled")
+    ledger = claim.ledger
+    of_replicas = [index for index in _steps_up_to(claim, "move-cancelled") if ledger.subjects[index] == "replica"]
+    expect(of_replicas, "no VM is taken out of a planned failover")
+    index = of_replicas[0]
     staying = ledger.states[index - 1].replica.awaiting_turn
     at_standby = set(staying) & set(ledger.states[index].replica.at_standby)
     expect(0 < claim["n"] <= len(staying), f"{sorted(staying)} were waiting")

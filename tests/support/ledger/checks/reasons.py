@@ -48,6 +48,12 @@ QUOTED = {
         "{product} needs its mediator for that",
         "none of its volumes has a preferred side",
     ),
+    "They repeat a setting of the design, which no run changes.": (
+        "the other site has no copy of {lun}, because the design has no path for replication",
+        "the Cluster Enabler is not installed on {node}, so nothing there can reverse replication",
+        "its disk does not depend on the Cluster Enabler resource and would come online before its copy is writable",
+        "it has no cluster group",
+    ),
 }
 """The reasons of which only the names are checked, by why that is so."""
 
@@ -205,6 +211,9 @@ _OF_NODES: dict[str, _Holds] = {
     ),
     "{node} belongs to the other cluster; only a planned failover moves VMs between the sites": _is_at_other_site,
     "it has no other possible owner to go to": _has_no_open_owner,
+    "{node} is not among its possible owners": lambda claim, state: (
+        _node(claim, state).id not in claim.ledger.design.group_of(claim.subject).possible_owners
+    ),
     "it is not paused": lambda claim, state: not state.node(claim.subject).paused,
     "none of its nodes is paused": lambda claim, state: not any(node.paused for node in _own_nodes(claim, state)),
     "none of its nodes is a cluster member": lambda claim, state: claim.ledger.nodes_of(claim.subject).isdisjoint(
