@@ -21,7 +21,7 @@ from designer.model.project import Project
 from designer.model.project_data.part_kinds import MIRRORING
 from designer.planning.blueprint import Blueprint
 from tests.support.blueprints import built
-from tests.support.open_questions import stated_price, variant_on
+from tests.support.open_questions import stated_price, supported, variant_on
 from tests.support.product_designs import offered_designs
 from tests.support.shipped import sample_project
 
@@ -201,7 +201,7 @@ def quoted_rivals():
 
 @cache
 def assessed(product):
-    variant = Assessment(variant_on(product, vms=100))
+    variant = Assessment(supported(variant_on(product, vms=100)))
     _ = standing(variant), exact_figures(variant)
     return variant
 
@@ -210,7 +210,7 @@ def assessed(product):
 @given(st.sampled_from(["storage-replica", "activecluster"]), st.sampled_from(["EUR", "CZK"]), st.data())
 def test_the_printed_price_changes_the_winner_and_the_next_round_one_does_not(on_arrays, currency, data):
     products = "s2d-stretch", on_arrays
-    designs = [variant_on(product, vms=100) for product in products]
+    designs = [supported(variant_on(product, vms=100)) for product in products]
     drives = EditedRate(rate=Rate.DRIVE_TIB, amount=data.draw(st.integers(1000, 2500)))
     prices = PriceList(currency=currency, years=data.draw(st.integers(1, 8)), rates=(drives,))
     pricing = Pricing(designs[0], prices)
@@ -219,7 +219,7 @@ def test_the_printed_price_changes_the_winner_and_the_next_round_one_does_not(on
             purchase = pricing.cost_of(part).cell(PriceColumn.ONCE)
             prices = prices.with_price(part.kind, Price(once=level * purchase))
     first, rival = ranked(
-        [assessed(product).carried_over(variant_on(product, vms=100), prices) for product in products]
+        [assessed(product).carried_over(design, prices) for product, design in zip(products, designs, strict=True)]
     )
     question = storage_question((first, rival))
     assume(question is not None)

@@ -114,3 +114,29 @@ def test_the_ledger_reads_none_of_the_engines_conclusions():
 
     assert [(name, node.attr) for name, node in attributes if node.attr in CONCLUSIONS] == []
     assert of_steps == {"state", "time_us", "kind", "subject", "duration_us"}
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize(
+    ("design", "actions"),
+    [
+        ("srdf", "quick vm-01 p2; fail node:p1@28.1"),
+        ("active-active", "repair pair:lun-01; fail array:array-s@0"),
+        ("active-active", "fail array:array-s; fail link:link-lan@0"),
+        ("storage-replica", "drain s2; fail array:array-s@4.457"),
+        ("storage-replica", "fail pair:lun-02; evacuate site-s"),
+        ("s2d-stretch", "drain p1; shutdown p1@3.25"),
+        ("shaky", "fail link:link-lan; fail link:path-p@24"),
+        ("disk-witness", "repair promote:lun-01/array-s; fail vm:vm-03@10"),
+        ("srdf-async", "shutdown vm-03; fail vm:vm-03@3"),
+        ("iscsi", "fail array:array-p; failback"),
+        ("crowded", "drain p1"),
+        ("hyper-v-replica", "planned-failover; fail site:site-s; repair site:site-s; failover@11"),
+        ("two-clusters:493", "fail node:p1; repair node:p1@25"),
+        ("two-clusters:790", "fail path:site-s"),
+        ("two-clusters:2638", "shutdown s1"),
+        ("two-clusters:50290", "fail site:site-p; fail nodes:site-s"),
+    ],
+)
+def test_rare_coincidences_are_told_truly(design, actions):
+    assert [str(finding) for finding in findings_in(written_story(design, actions))] == []

@@ -46,6 +46,8 @@ from designer.resilience.failover.planned_off import off_as_planned
 from designer.resilience.failover.replica_failover import in_cluster, lent_witness_loss
 from designer.resilience.network.link_quality import NO_DEGRADATION
 
+_OF_A_SITES_HOSTS = frozenset({LossKind.PATH, LossKind.FABRIC, LossKind.NODES})
+
 
 class TwoClusters:
     """One run of a design with two clusters. Each cluster's invariants are checked on its own state."""
@@ -271,9 +273,9 @@ class TwoClusters:
         run.is_witness_following = False
 
     def _concerning(self, side: Side, losses: Instant) -> Instant:
-        """The failure of a VM or its resource concerns the cluster that runs it, and that of a path its own site."""
+        """The failure of a VM or its resource concerns the cluster that runs it, and that of hosts their own site."""
         vms = {group.id: group.vm for group in self._run.design.groups} | {vm_id: vm_id for vm_id in side.plan.vms}
-        owners = vms | {loss.element: loss.element for loss in losses if loss.kind in {LossKind.PATH, LossKind.FABRIC}}
+        owners = vms | {loss.element: loss.element for loss in losses if loss.kind in _OF_A_SITES_HOSTS}
         return tuple(
             loss
             for loss in in_cluster(side.plan.design, losses)

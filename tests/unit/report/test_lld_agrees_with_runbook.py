@@ -39,8 +39,9 @@ def one_site():
 @pytest.mark.every_case
 def test_the_capacity_targets_name_their_failure(stretched, one_site):
     averaged = "averaged over the nodes that are left after the loss of"
+    worst = "The worst for memory is the loss of P1, and for CPU that of the primary site."
 
-    assert f"{averaged} the primary site." in said(requirements_table(stretched).note)
+    assert worst in said(requirements_table(stretched).note)
     assert f"{averaged} P1." in said(requirements_table(one_site).note)
 
 

@@ -168,6 +168,7 @@ def longest_in_moves(claim: Claim) -> None:
     moves = [event.span for event in claim.memory.topic]
     outages = [outage for outage in claim.ledger.outages if any(map(outage.overlaps, moves))]
     outages = [outage for outage in outages if outage.value != "held"]  # the arrays' pause has its own caption
+    expect(moves, "the sentence before names no moves")
     start_us, end_us = min(move.start_us for move in moves), max(move.end_us for move in moves)
     outages = [outage for outage in outages if outage.end_us > start_us and outage.start_us < end_us]
     expect(outages and all(outage.end <= claim.last for outage in outages), "no outage of these moves has ended")

@@ -227,7 +227,9 @@ def planned_failover_begins(claim: Claim) -> None:
 )
 def stay_at_their_site(claim: Claim) -> None:
     ledger = claim.ledger
-    of_replicas = [index for index in _steps_up_to(claim, "move-cancelled") if ledger.subjects[index] == "hyper-v-replica"]
+    of_replicas = [
+        index for index in _steps_up_to(claim, "move-cancelled") if ledger.subjects[index] == "hyper-v-replica"
+    ]
     expect(of_replicas, "no VM is taken out of a planned failover")
     index = of_replicas[0]
     staying = ledger.states[index - 1].replica.awaiting_turn
