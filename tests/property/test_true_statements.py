@@ -136,6 +136,16 @@ def test_the_ledger_reads_none_of_the_engines_conclusions():
         ("two-clusters:790", "fail path:site-s"),
         ("two-clusters:2638", "shutdown s1"),
         ("two-clusters:50290", "fail site:site-p; fail nodes:site-s"),
+        ("slow-arbitration", "fail link:link-replication; repair link:link-replication; shutdown site-p"),
+        ("article", "fail pair:lun-02; fail array:array-p@0"),
+        ("small-survivor", "fail node:p2; evacuate site-p; repair node:p2@53.592"),
+        ("operated:60122", "shutdown site-p; repair quorum:s1; fail link:path-s@2"),
+        ("small-backup-tier", "fail nodes:site-p; repair node:p2@22; repair array:array-p@12"),
+        ("role", "fail node:s1; evacuate site-p; fail array:array-p@108.429"),
+        ("storage-replica-async", "migrate vm-04 p1; failback; failback@0"),
+        ("operated:40453", "evacuate site-p; fail array:array-p; shutdown s1"),
+        ("s2d-stretch", "repair promote:lun-01/pool-s; fail node:p2@0"),
+        ("service", "drain p1; fail site:site-s; resume p1; fail node:p1@0"),
     ],
 )
 def test_rare_coincidences_are_told_truly(design, actions):

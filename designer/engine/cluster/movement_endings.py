@@ -74,5 +74,6 @@ def roll_back_or_fail(context: EventContext, procedure: Procedure, reason: Messa
     if has_storage(context.plan, context.state, procedure.subject, procedure.source):
         start_roll_back(context, procedure, reason)
         return
-    context.crash(procedure.subject)
-    fail_movement(context, procedure, reason)
+    with context.acting_for(context.later_action):  # a later failure has taken the storage away
+        context.crash(procedure.subject)
+        fail_movement(context, procedure, reason)

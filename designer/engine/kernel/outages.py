@@ -38,7 +38,7 @@ class EndedOutage:
 
 
 def outages_ending(
-    before: Sequence[VmState], after: Sequence[VmState], time_us: int, action: int | None
+    before: Sequence[VmState], after: Sequence[VmState], action: int | None
 ) -> Iterator[tuple[str, int, int | None]]:
     """Yield the VM, the start and the causing action of each outage that ends between two states.
 
@@ -48,5 +48,5 @@ def outages_ending(
         old, new = before[place], after[place]
         if old.down_since_us is not None and new.down_since_us is None:
             yield new.id, old.down_since_us, old.down_by
-        elif new.outage_us > old.outage_us:
-            yield new.id, time_us - new.outage_us, action
+        elif new.held_us is not None and new.held_us != old.held_us:
+            yield new.id, new.held_us[0], action

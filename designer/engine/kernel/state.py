@@ -370,6 +370,8 @@ class VmState:
     is_held_off: bool = silent(False)
     is_shut_down: bool = silent(False)
     down_by: int | None = action_field()
+    held_us: tuple[int, int] | None = field(default=None, compare=False, repr=False)
+    """When the latest I/O pause that outlasted its disk timeout began and ended. It only reports."""
 
 
 @record

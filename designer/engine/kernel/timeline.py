@@ -183,7 +183,7 @@ class ActionResult:
     busy_us: int = 0
     restart_outage_us: int = 0
     is_anything_left: bool = False
-    """Whether a drain finds or leaves a VM on a paused node, or a failback leaves a VM or a volume elsewhere."""
+    """Whether a drain finds or leaves a VM on a paused node, or a failback a VM or a volume elsewhere."""
 
     @property
     def left_down(self) -> tuple[str, ...]:
@@ -265,7 +265,7 @@ class Timeline:
         for step in self.steps:
             if step.kind is StepKind.VM_BOOTING:
                 booted.add(step.subject)
-            for vm_id, start_us, action in outages_ending(before.vms, step.state.vms, step.time_us, step.action):
+            for vm_id, start_us, action in outages_ending(before.vms, step.state.vms, step.action):
                 if (vm_id, start_us) in self.planned_outages:
                     kind = OutageKind.PLANNED_OFF
                 elif vm_id in booted or step.time_us - start_us > self.tcp_tolerance_us:

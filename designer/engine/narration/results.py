@@ -60,7 +60,8 @@ def _stays(design: Design, result: ActionResult) -> Iterator[Message]:
     """Give the reason of the first that stayed, which names it. The others usually share that reason."""
     if result.why_stayed:
         yield msg("{title}.", title=result.why_stayed[0])
-    if len(result.stayed) > 1:
+    # A shutdown does not try to move a VM that fits nowhere, so its list would be incomplete.
+    if len(result.stayed) > 1 and result.action.kind is not ActionKind.SHUTDOWN:
         yield msg("Not moved either: {names}.", names=first_names(design, result.stayed[1:]))
 
 

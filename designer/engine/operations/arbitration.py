@@ -69,7 +69,8 @@ def end_io_pause(context: EventContext, lun_ids: tuple[str, ...], time_us: int) 
     running = (vm for vm in map(context.vm, users) if vm.condition is VmCondition.RUNNING)
     waited = [vm for vm in running if not _has_restarted_since(context, vm.id, context.now_us - time_us)]
     for vm in waited:
-        context.put_vm(replace(vm, outage_us=max(vm.outage_us, time_us)))
+        held_us = context.now_us - time_us, context.now_us
+        context.put_vm(replace(vm, outage_us=max(vm.outage_us, time_us), held_us=held_us))
     narration = explain_arbitration_pause_end(tuple(map(plan.name, lun_ids)), is_long=is_long)
     context.record(narration, phase=Phase.ARBITRATE, subject=lun_ids[0])
     failed = tuple(vm.id for vm in waited if not outlasts(plan.design, plan.vms[vm.id], time_us))

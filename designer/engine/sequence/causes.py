@@ -7,13 +7,13 @@ for it: a migration that ends after an array has failed finds its VM without a d
 from collections.abc import Mapping
 from operator import attrgetter
 
-from designer.engine.kernel.event_queue import QueuedEvent
+from designer.engine.kernel.event_queue import Priority, QueuedEvent
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage
 from designer.engine.kernel.state import ClusterState, NodeCondition
 from designer.model.scenario import ActionKind
 
 _RETURNS = frozenset({ActionKind.REPAIR, ActionKind.START})
-_stores = attrgetter("arrays", "fabrics", "pairs")
+_stores = attrgetter("arrays", "fabrics")
 _connections = attrgetter("links", "sites", "switches_down", "mediator_down")
 
 
@@ -27,19 +27,24 @@ class OverlappingCauses:
         self._last_action: int | None = None
         self._last_us = 0
         self._changed_storage: int | None = None
+        self._changed_members: int | None = None
+        """The action whose regroup, or wait for a node, has gone on at this instant."""
 
     def reset(self) -> None:
         """Forget what was seen, because only one action is under way."""
-        self._storage, self._weight, self._changed_storage = (), 0, None
+        self._storage, self._weight = (), 0
+        self._changed_storage = self._changed_members = None
 
     def attributed(self, queued: QueuedEvent, state: ClusterState, under_way: Mapping[int, ActionKind]) -> QueuedEvent:
         """Return the event with its true action. ``under_way`` has the kinds of the accepted actions, by index."""
         self._note_change(state, is_failure=under_way.get(self._last_action or 0) is ActionKind.FAIL)
-        if isinstance(queued.event, EvaluateStorage):
-            self._weight = 0
-            if self._changed_storage in under_way:
-                queued = queued._replace(action=self._changed_storage)
         if queued.time_us > self._last_us:
+            self._weight, self._changed_members = 0, None
+        if queued.priority is Priority.QUORUM:
+            self._changed_members = queued.action
+        if (cause := self._cause_of_evaluation(queued, under_way)) in under_way:
+            queued = queued._replace(action=cause)
+        if isinstance(queued.event, EvaluateStorage):
             self._weight = 0
         self._last_action, self._last_us = queued.action, queued.time_us
 
@@ -47,9 +52,18 @@ class OverlappingCauses:
         later = (index for index, kind in under_way.items() if kind in kinds and index > (queued.action or 0))
         return queued._replace(later_action=max(later, default=None))
 
+    def _cause_of_evaluation(self, queued: QueuedEvent, under_way: Mapping[int, ActionKind]) -> int | None:
+        """Return the action whose change the event evaluates; None if it is no evaluation."""
+        members = self._changed_members
+        if isinstance(queued.event, EvaluateStorage):
+            has_lost_members = members is not None and under_way.get(members) is ActionKind.FAIL
+            return members if has_lost_members and not self._weight else self._changed_storage
+        return members if isinstance(queued.event, EvaluateGroups) else None
+
     def _note_change(self, state: ClusterState, *, is_failure: bool) -> None:
-        """Of the changes before one evaluation a failure counts first, and then a store before a node and a link."""
-        storage = _connections(state), [node.condition is NodeCondition.DOWN for node in state.nodes], _stores(state)
+        """Of the changes before one evaluation a failure counts first, and then a store, a pair, a node, a link."""
+        dead_nodes = [node.condition is NodeCondition.DOWN for node in state.nodes]
+        storage = _connections(state), dead_nodes, state.pairs, _stores(state)
         parts = enumerate(zip(self._storage, storage, strict=False), start=1)
         weight = max((weight for weight, (old, new) in parts if old != new), default=0)
         if weight and is_failure:

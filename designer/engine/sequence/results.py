@@ -162,7 +162,7 @@ class _OpenActions:
             return
         self._tally_of(step.action).note_step(before, step)
         self._note_crashes(before, step)
-        for vm_id, start_us, cause in outages_ending(before.vms, step.state.vms, step.time_us, step.action):
+        for vm_id, start_us, cause in outages_ending(before.vms, step.state.vms, step.action):
             booting = (tally for tally in self.tallies.values() if vm_id in tally.booting)
             for tally in (*self._reporting(vm_id, cause, step.action), *booting):
                 tally.note_outage(vm_id, start_us, step.time_us)
@@ -235,7 +235,7 @@ def results_of(
 
 def _is_anything_left(kind: ActionKind, start: ClusterState, before: ClusterState, end: ClusterState) -> bool:
     if kind is ActionKind.FAILBACK:
-        return _places(end) != _places(start)
+        return not _places(before) == _places(end) == _places(start)
     is_drain = kind in {ActionKind.DRAIN, ActionKind.EVACUATE}
     on_paused_nodes = (vm for state in (before, end) for vm in state.vms if state.node(vm.node).paused)
     return is_drain and not all(vm.is_shut_down for vm in on_paused_nodes)

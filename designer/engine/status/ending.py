@@ -152,7 +152,9 @@ def _lasting_outage(design: Design, timeline: Timeline) -> Iterator[Message]:
     vms = _left_down(timeline)
     if vms and (cause := _cause_title(design, timeline, vms[0].down_by)):
         yield msg("The outage began with “{action}”.", action=cause)
-    reasons = dict.fromkeys(vm.waits_for for vm in vms)
+    # Only a running cluster keeps its reasons up to date.
+    has_cluster = any(quorum.living for quorum in timeline.end.quorums)
+    reasons = dict.fromkeys(vm.waits_for for vm in vms if has_cluster)
     yield from (WHY_WAITING[reason] for reason in reasons if reason in WHY_WAITING)
     if _awaits_failover(timeline) and any(_has_replica(design, timeline, vm.id) for vm in vms):
         yield msg("Only an administrator can start the replicas.")

@@ -22,7 +22,7 @@ def guest_remarks(episodes: Episodes) -> Iterator[Remark]:
             continue
         # A step that changes many VMs at once is followed by one for each of them.
         told_at = max(episode.first, last_step_of.get((episode.subject, episodes.time_us(episode.first)), 0))
-        if episode.fact.kind is FactKind.BLOCKED and episode.holds_at(told_at):
+        if episode.fact.kind is FactKind.BLOCKED and episode.holds_at(told_at) and not _is_stale(episodes, episode):
             yield _blocked(episodes, episode, told_at)
         elif episode.fact.kind is FactKind.GUEST and (topic := _topic(episodes, episode)) is not None:
             episode.is_told = True
@@ -31,6 +31,13 @@ def guest_remarks(episodes: Episodes) -> Iterator[Remark]:
         has_run_before = episode.fact.kind is FactKind.OUTAGE and episode.first >= 0
         if has_run_before and episode.end is not None and episode.end in episodes.indices:
             yield from _back_in_service(episodes, episode, episode.end)
+
+
+def _is_stale(episodes: Episodes, blocked: Episode) -> bool:
+    """Whether a VM only brings along the reason for which it waited while it was paused, and that is soon replaced."""
+    earlier = episodes.state(blocked.first - 1).vm(blocked.subject)
+    host = episodes.state(blocked.first).node(earlier.node)
+    return earlier.waits_for is not None and host.condition is NodeCondition.DOWN and blocked.end is not None
 
 
 def _blocked(episodes: Episodes, episode: Episode, told_at: int) -> Remark:

@@ -27,8 +27,7 @@ def to_move(ledger: Ledger, action: Action, index: int) -> set[str]:
 
 def switched_volumes(ledger: Ledger, index: int) -> dict[str, str]:
     """Return the volumes that only one side can ever write to, and that are not at their side of the design."""
-    with_one_side = {pair.id for pair in ledger.states[0].pairs if len(pair.arrays_writable) < 2}
-    designed = {lun.id: lun.writable_array for lun in ledger.design.luns if lun.id in with_one_side}
+    designed = {lun.id: lun.writable_array for lun in ledger.design.luns if lun.id not in ledger.active_active}
     now = readings.writable_sides(ledger.states[index])
     return {lun_id: store for lun_id, store in now.items() if designed.get(lun_id, store) != store}
 

@@ -19,6 +19,7 @@ class Blame:
     def __init__(self, ledger: Ledger) -> None:
         self._ledger = ledger
         self._replays: dict[int, Ledger] = {}
+        self._replays_without: dict[int, Ledger] = {}
 
     def causes(self, span: Span, listing: Listing) -> set[int]:
         """Return the number of the action that brings the span about.
@@ -39,7 +40,21 @@ class Blame:
                 causes.add(turn.number)
             if not starts_us:
                 break
-        return causes | self._shutdowns_at(span) | self._requests_for(span)
+        return causes | self._shutdowns_at(span) | self._requests_for(span) | self._joint_causes(span, listing, causes)
+
+    def _joint_causes(self, span: Span, listing: Listing, causes: set[int]) -> set[int]:
+        """Return the requests under way without which there would be no such span either.
+
+        An evacuation that finds room only on a node that is repaired meanwhile still owns the pauses of its moves.
+        """
+        under_way = (turn for turn in self._ledger.turns if turn.first < span.first <= turn.last)
+        requests = (turn for turn in under_way if turn.action.kind != "fail" and turn.number not in causes)
+        joint = set()
+        for turn in requests:
+            anyway = (other for other in listing(self._without(turn)) if other.end_us > turn.start_us)
+            if all(other.subject != span.subject for other in anyway):
+                joint.add(turn.number)
+        return joint
 
     def _requests_for(self, span: Span) -> set[int]:
         """Return the requests to move this very VM. One that takes the place of a drain's has a part in the move."""
@@ -101,6 +116,14 @@ class Blame:
             wait = Action(kind=ActionKind.WAIT, wait_ms=(ledger.end_us - turn.start_us) // 1000 + 1)
             self._replays[turn.number] = self._played([*(other.action for other in ledger.turns[: turn.number]), wait])
         return self._replays[turn.number]
+
+    def _without(self, turn: Turn) -> Ledger:
+        """Return the ledger in which an empty wait replaces this action, up to the last action that overlaps it."""
+        if turn.number not in self._replays_without:
+            actions = [other.action for other in self._ledger.turns if other.first < turn.last]
+            actions[turn.number] = Action(kind=ActionKind.WAIT, wait_ms=1, after_ms=turn.action.after_ms)
+            self._replays_without[turn.number] = self._played(actions)
+        return self._replays_without[turn.number]
 
     def _played(self, actions: list[Action]) -> Ledger:
         design, scenario = self._ledger.design, Scenario(id="replay", name="replay", sequence=tuple(actions))

@@ -12,6 +12,7 @@ from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Timeline
 from designer.model.design import Design
 from designer.model.scenario import Action
+from designer.storage.lookup import kind_of
 from tests.support.ledger import readings
 
 Reading = Callable[[ClusterState], Mapping[str, Hashable]]
@@ -172,6 +173,11 @@ class Ledger:
 
     def has_boot(self, outage: Span) -> bool:
         return any(outage.overlaps(boot) for boot in self.boots)
+
+    @cached_property
+    def active_active(self) -> set[str]:
+        """The volumes that both arrays serve while they are in sync, whatever their state at the start."""
+        return {lun.id for lun in self.design.luns if lun.r2 and not kind_of(self.design, lun).has_one_source}
 
     @cached_property
     def moves(self) -> list[Span]:

@@ -225,6 +225,8 @@ def would_follow_csv(claim: Claim) -> None:
         expect(any(design.lun(lun_id).csv for lun_id in design.vm(vm_id).luns), f"{vm_id} has no CSV")
         sites = {design.node(state.vm(vm_id).node).site for state in ledger.states}
         sites.update(design.site_of(design.lun(lun_id).r1.array) for lun_id in design.vm(vm_id).luns)
+        at_start = readings.writable_sides(ledger.states[0])
+        sites.update(design.site_of(at_start[lun_id]) for lun_id in design.vm(vm_id).luns if lun_id in at_start)
         expect(has_volume_moved or len(sites) > 1, f"{vm_id} never left the site of its CSV")
 
 

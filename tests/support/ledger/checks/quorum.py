@@ -1,5 +1,6 @@
 """The captions on heartbeats, votes and membership. A count uses the votes of the state before it."""
 
+from dataclasses import replace
 from typing import NamedTuple
 
 from designer.engine.kernel.state import QuorumState
@@ -132,7 +133,7 @@ def joins(claim: Claim) -> None:
 
 @checks(IN_CAPTIONS, "The cluster now counts the votes of {voters}")
 def votes_are_adjusted(claim: Claim) -> None:
-    _, new, _, _ = _regroup(claim)
+    _, new, _, _ = _regroup(replace(claim, passage=replace(claim.passage, last=claim.steps("quorum-retained")[-1])))
     voters = {node_id for node_id, vote in new.votes if vote}
     expect(claim.listed("voters", "nodes").is_exactly(voters), f"it counts those of {sorted(voters)}")
     expect(_names_witness(claim) == bool(new.witness_votes), f"the witness has {new.witness_votes} votes")

@@ -103,8 +103,9 @@ def becomes_writable(claim: Claim) -> None:
 def _is_told_otherwise(ledger: Ledger, event: Event) -> bool:
     """Whether the volume moves with its VM, or is an active-active one, which is "left to" an array."""
     users = {vm.id for vm in ledger.design.vms if event.subject in vm.luns}
-    is_active_active = len(ledger.states[0].pair(event.subject).arrays_writable) == 2
-    return is_active_active or not users.isdisjoint(readings.migrations(ledger.states[event.index]))
+    return event.subject in ledger.active_active or not users.isdisjoint(
+        readings.migrations(ledger.states[event.index])
+    )
 
 
 @checks(IN_CAPTIONS, "Disk I/O paused for an assumed {time}.")
@@ -123,6 +124,7 @@ def paused_for_switch(claim: Claim) -> None:
 @checks(IN_CAPTIONS, "{who} is left to {array} alone")
 def served_alone(claim: Claim) -> None:
     events = beginnings("alone", claim.ledger.spans(readings.only_sides))
+    events = [event for event in events if event.subject in claim.ledger.active_active]
     split = readings.split_volumes(claim.state)
     events = [replace(event, is_minor=True) if event.subject in split else event for event in events]
     tell(claim, claim.listed("who", "luns"), events, at_places(claim.listed("array", "stores")))
