@@ -124,7 +124,7 @@ class SingleEffects:
 @memoize_across_names
 def single_evaluations(design: Design) -> tuple[tuple[FailureKind, Evaluation], ...]:
     verdict_of = verdicts_of(design)
-    losses = _single_losses(design)
+    losses = single_losses(design)
     # The window checks the rules at the same time, and they ask for these verdicts from the first to the last.
     # From opposite ends the two share the work; in the same order both would evaluate each failure.
     verdicts = {loss: verdict_of((loss,)) for loss in reversed(list(losses))}
@@ -134,7 +134,7 @@ def single_evaluations(design: Design) -> tuple[tuple[FailureKind, Evaluation], 
 def site_evaluations(design: Design) -> list[Evaluation]:
     """Evaluate the loss of each of the two sites, without the work of all other single failures."""
     verdict_of = verdicts_of(design)
-    losses = [loss for loss, kind in _single_losses(design).items() if kind is FailureKind.SITE]
+    losses = [loss for loss, kind in single_losses(design).items() if kind is FailureKind.SITE]
     return [evaluation_of(design, ((loss,),), verdict_of((loss,))) for loss in losses]
 
 
@@ -308,7 +308,7 @@ def single_kind(design: Design, effect: Effect) -> FailureKind | None:
     if effect.case is None:
         return None
     ((loss,),) = parse_target(effect.event, design)
-    return _single_losses(design).get(loss)
+    return single_losses(design).get(loss)
 
 
 def recovery_point_s(design: Design, verdict: Verdict) -> float:
@@ -317,8 +317,8 @@ def recovery_point_s(design: Design, verdict: Verdict) -> float:
 
 
 @memoize(same=is_same_to_rules)
-def _single_losses(design: Design) -> Mapping[Loss, FailureKind]:
-    """List each element, then the parts that are no elements: a cable route, a site's host path and a drive."""
+def single_losses(design: Design) -> Mapping[Loss, FailureKind]:
+    """List the single failures: each element, then the parts that are none, such as a cable route or a drive."""
     return {
         **{loss: _kind(element) for element in failing_elements(design) for loss in failing((element,))},
         **dict.fromkeys(route_losses(design), FailureKind.LINK),
@@ -328,7 +328,7 @@ def _single_losses(design: Design) -> Mapping[Loss, FailureKind]:
 
 
 def _case(design: Design, instants: tuple[Instant, ...]) -> FailureCase | None:
-    kind = _single_losses(design).get(instants[0][0]) if sum(map(len, instants)) == 1 else None
+    kind = single_losses(design).get(instants[0][0]) if sum(map(len, instants)) == 1 else None
     if kind is None:
         return None
     is_site = kind is FailureKind.SITE or instants[0][0].kind is LossKind.ARRAY

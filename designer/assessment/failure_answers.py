@@ -7,7 +7,14 @@ from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_rating import FailureRating, rate_worst
-from designer.assessment.outcome_words import ASSUMED_LOSS, Judgement, joined, left_out_note, lost_data_note
+from designer.assessment.outcome_words import (
+    ASSUMED_LOSS,
+    Judgement,
+    joined,
+    left_out_note,
+    lost_data_note,
+    on_site_label,
+)
 from designer.assessment.ransomware import Attack
 from designer.assessment.recovery import Certainty, Means
 from designer.assessment.recovery_texts import loss_note, outage_cell, outage_clause
@@ -17,10 +24,9 @@ from designer.base.record import evolve, record
 from designer.base.texts import Message, msg, msg_in, msg_n, with_commas
 from designer.model.design import Design
 from designer.storage.failover_table import DataLoss
-from designer.storage.racks import SiteText, worded_for
 
 DOES_NOT_APPLY = msg("This event does not apply to the design.")
-_RESTORE = msg_in("outcome", "Restore from backup")
+RESTORE = msg_in("outcome", "Restore from backup")
 
 
 @record
@@ -87,7 +93,7 @@ def attack_answer(attack: Attack | None) -> OverviewAnswer:
         loss = msg("all data can be lost")
         return OverviewAnswer(msg("No backup is safe"), attack.explanation, loss, Judgement.BAD, loss=loss)
     note = joined(outage_cell(attack.recovery), attack.reach)
-    return OverviewAnswer(_RESTORE, attack.explanation, note, Judgement.DOUBTFUL)
+    return OverviewAnswer(RESTORE, attack.explanation, note, Judgement.DOUBTFUL)
 
 
 def site_then_node_answer(design: Design, effect: Effect | None) -> OverviewAnswer:
@@ -128,7 +134,7 @@ def _restore_answer(design: Design, worst: WorstCase) -> OverviewAnswer:
         return OverviewAnswer(effect.impact.label, effect.explanation, note, rating.tone, effect.event, loss=loss)
     time = outage_cell(recovery)
     note = joined(count, time, loss, rating.remark)
-    return OverviewAnswer(_RESTORE, effect.explanation, note, rating.tone, effect.event, loss=loss, restore=time)
+    return OverviewAnswer(RESTORE, effect.explanation, note, rating.tone, effect.event, loss=loss, restore=time)
 
 
 def _recovery_answer(design: Design, kind: FailureKind, worst: WorstCase, *, with_time: bool) -> OverviewAnswer:
@@ -163,9 +169,7 @@ def _counting_label(design: Design, kind: FailureKind, worst: WorstCase) -> Mess
         return _off_text(worst.off_count) if effect.response < Means.MANUAL else None
     if kind is FailureKind.SITE or effect.response is not Means.ON_SITE or not effect.on_site_count:
         return None
-    on_site = msg_n("{n} VM restarts on site", "{n} VMs restart on site", effect.on_site_count)
-    in_rack = msg_n("{n} VM restarts in its rack", "{n} VMs restart in their rack", effect.on_site_count)
-    return worded_for(SiteText(on_site, in_rack), design)
+    return on_site_label(design, effect.on_site_count)
 
 
 def _count_note(design: Design, worst: WorstCase) -> Message | None:

@@ -79,7 +79,7 @@ OUTCOME_WORDS: Mapping[Outcome, OutcomeWords] = {
     ),
 }
 _RESTARTS_ON_SITE = SiteText(msg_in("outcome", "Restarts on site"), msg_in("outcome", "Restarts in the rack"))
-_RESTARTS_ELSEWHERE = SiteText(
+RESTARTS_ELSEWHERE = SiteText(
     msg_in("outcome", "Restarts at the other site"), msg_in("outcome", "Restarts in the other rack")
 )
 ASSUMED_LOSS = msg("data loss assumed")
@@ -141,7 +141,7 @@ def impact_of(design: Design, verdict: Verdict) -> Impact:
     ):
         label = _MANUAL_FAILOVER
     if label is _AUTOMATIC_FAILOVER and _is_one_node(verdict.after.down) and changes_site(design, verdict):
-        label = worded_for(_RESTARTS_ELSEWHERE, design)
+        label = worded_for(RESTARTS_ELSEWHERE, design)
     notes = (
         _only_local(design, verdict)
         if verdict.outcome is Outcome.O and label is words.label
@@ -219,6 +219,12 @@ def left_out_note(count: int, planned: int = 0) -> Message:
         return bare
     as_planned = msg_n("{n} VM stays off as planned", "{n} VMs stay off as planned", planned)
     return as_planned if planned == count else with_semicolons(bare, as_planned)
+
+
+def on_site_label(design: Design, count: int) -> Message:
+    on_site = msg_n("{n} VM restarts on site", "{n} VMs restart on site", count)
+    in_rack = msg_n("{n} VM restarts in its rack", "{n} VMs restart in their rack", count)
+    return worded_for(SiteText(on_site, in_rack), design)
 
 
 def stay_off_note(design: Design, count: int) -> Message:

@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from designer.base.record import evolve
 from designer.engine.cluster.recovery import beyond_recovery
 from designer.engine.kernel.compile import compile_design
+from designer.engine.kernel.copying import with_own_collections
 from designer.engine.kernel.event_queue import EventQueue, Priority, QueuedEvent
 from designer.engine.kernel.events import EvaluateGroups, EvaluateStorage, Event
 from designer.engine.kernel.safety import Violation, violations
@@ -41,6 +42,11 @@ class OneCluster:
 
     def has_settled(self) -> bool:
         return has_settled(self.agenda, self.now_us, self.state)
+
+    def branch(self) -> "OneCluster":
+        twin = with_own_collections(self)
+        twin.start, twin.agenda = self.state, with_own_collections(self.agenda)
+        return twin
 
     def look_around(self) -> Iterable[Step]:
         return ()

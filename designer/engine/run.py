@@ -8,17 +8,35 @@ from designer.base.texts import Message, msg
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.simulation import Simulation, TimedSimulation
 from designer.model.design import Design
-from designer.model.scenario import Scenario
+from designer.model.scenario import Action, Addition, Scenario
+
+
+@record
+class Origin:
+    """Where an action of a generated scenario stands: it is, or follows, this ``repeat`` of the runbook's ``step``.
+
+    ``wait_start_us`` is set within the wait of that step. An action that the runbook lacks has its ``addition``.
+    """
+
+    step: Action | None
+    repeat: int = 0
+    wait_start_us: int | None = None
+    addition: Addition | None = None
 
 
 @record
 class PlayedScenario:
-    """A scenario with its run. The ``notes`` of a generated one say why an outage remains, or why it turned back."""
+    """A scenario with its run. The ``notes`` of a generated one say why an outage remains, or why it turned back.
+
+    That also has the ``origins`` of its actions, and the ``unplayed`` additions, whose step it does not have.
+    """
 
     title: Message | str
     scenario: Scenario
     timeline: Timeline
     notes: tuple[Message, ...] = ()
+    origins: tuple[Origin, ...] = ()
+    unplayed: tuple[Addition, ...] = ()
 
 
 def run(design: Design, scenario: Scenario, *, checks_invariants: bool = True) -> Timeline:

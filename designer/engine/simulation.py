@@ -13,6 +13,7 @@ simulation start again.
 """
 
 from collections.abc import Iterable, Iterator
+from copy import copy
 from dataclasses import replace
 from functools import partial
 
@@ -99,6 +100,20 @@ class Simulation:
             self._begin()
         self._record(self.steps_of(entries))
         return self.results[played:]
+
+    def branch(self) -> "Simulation":
+        """Return a copy that goes on by itself, to try what would happen next. Both must stay in one thread.
+
+        The copy keeps the results so far, but its timeline starts now, and it checks no invariants.
+        """
+        twin: Simulation = copy(self)
+        twin._clusters = clusters = self._clusters.branch()
+        twin._schedule = self._schedule.branch(clusters)
+        twin._step_count, twin._steps, twin._violations, twin._checks_invariants = 0, [], [], False
+        twin._planned = PlannedOutages(partial(_planned_off, clusters))
+        twin._planned.starts.update(self._planned.starts)
+        twin.results = list(self.results)
+        return twin
 
     def _has_passed(self, entry: Entry) -> bool:
         if entry.after_us is None or not self.results:

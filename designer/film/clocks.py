@@ -1,4 +1,4 @@
-"""The named clocks of a run: the elapsed time and, in a live migration, the blackout."""
+"""The named clocks of a run: the elapsed time, and the longest blackout or downtime so far."""
 
 from designer.base.record import record
 from designer.base.texts import Message, msg, msg_in
@@ -26,8 +26,6 @@ class ClockReading:
 def clock_readings(timeline: Timeline, step: int, time_us: int) -> tuple[ClockReading, ...]:
     """Return the clocks above or below a film of the whole design; the step -1 stands for the opening."""
     elapsed = ClockReading(ELAPSED, time_us)
-    if not timeline.rounds:
-        return (elapsed,)
     state = timeline.state_after(step)
     if len(timeline.actions) > 1 and (since_us := _lasting_since_us(timeline, state)) is not None:
         return elapsed, ClockReading(_DOWNTIME, max(time_us - since_us, 0))
@@ -44,7 +42,8 @@ def _lasting_since_us(timeline: Timeline, state: ClusterState) -> int | None:
 
 def outage_name(timeline: Timeline) -> Message:
     """A blackout is the pause of a migrating VM. If a VM has to boot, or stays off, the time is downtime."""
-    return _DOWNTIME if timeline.is_lasting or any(vm.restarted for vm in timeline.end.vms) else BLACKOUT
+    has_only_pauses = not timeline.is_lasting and not any(vm.restarted for vm in timeline.end.vms)
+    return BLACKOUT if timeline.rounds and has_only_pauses else _DOWNTIME
 
 
 def blackout_so_far_us(state: ClusterState, time_us: int) -> int:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
-from functools import lru_cache
+from functools import lru_cache, partial
 
 from designer.base.texts import Translator, msg
 from designer.drawing.diagram.compose import DEFAULT_OPTIONS, PictureOptions
@@ -17,6 +17,7 @@ from designer.film.beat import Cue
 from designer.film.closeup_gauges import activity_items, clock_items, legend_item, network_items
 from designer.film.closeup_layout import item, lay_out, single_migration
 from designer.film.closeup_memory import map_items, memory_maps, round_volumes
+from designer.film.closeup_pings import ping_item, pings_of
 from designer.film.closeup_pool import PoolStorage
 from designer.film.closeup_stack import Stack, online_directions, resources_of
 from designer.film.closeup_storage import StoragePainter, rows_for_replication
@@ -73,10 +74,12 @@ class CloseUp:
         self._storage = (PoolStorage if pooled else StoragePainter)(design, migration, layout, lettering)
         self._volumes = round_volumes(timeline, migration)
         self._legend = legend_item(migration, layout, lettering, has_luns=bool(self._storage.luns) and not pooled)
+        self._pings = pings_of(timeline, migration.vm)
         self._previous: dict[str, SceneItem] = {}
         self.bounds: Rect = layout.bounds
         # A step lasts many frames, in which these do not change.
         self._surroundings = lru_cache(maxsize=1)(self._compose_surroundings)
+        self._ping_row = lru_cache(maxsize=1)(partial(ping_item, self._pings, layout.pings, lettering))
         self._resources = lru_cache(maxsize=1)(self._compose_resources)
 
     def frame(self, cue: Cue, *, reduced_motion: bool = False) -> Scene:
@@ -107,9 +110,8 @@ class CloseUp:
                 design, migration, layout, state, lettering=lettering, flow=None if reduced_motion else progress
             )
         yield from activity_items(migration, layout, state, self._volumes, lettering=lettering)
-        # The clocks fade while the stack passes over them.
-        opacity = 1.0 if group.owner == came_from else round(max(abs(progress - 0.5) * 8 - 3, 0.0), 2)
-        yield from clock_items(migration, layout, state, cue.time_us, lettering=lettering, opacity=opacity)
+        yield from clock_items(migration, layout, state, cue.time_us, lettering=lettering)
+        yield self._ping_row(sum(ping.time_us <= cue.time_us for ping in self._pings) if cue.step >= 0 else 0)
         yield self._legend
 
     def _compose_surroundings(self, step: int) -> tuple[SceneItem, ...]:

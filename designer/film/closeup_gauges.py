@@ -7,7 +7,7 @@ from designer.base.units import rate_text
 from designer.drawing.graphics.geometry import Point, Rect, joined, polyline, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Group, Mark, Path
+from designer.drawing.graphics.marks import Mark, Path
 from designer.drawing.graphics.ruler import elided
 from designer.drawing.graphics.scene import FLOW_Z, LABEL_Z, LINE_Z, SceneItem
 from designer.drawing.symbols.display_state import Health
@@ -159,7 +159,6 @@ def clock_items(
     time_us: int,
     *,
     lettering: Lettering,
-    opacity: float,
 ) -> Iterator[SceneItem]:
     """Draw two named clocks: the time since the start, and the part of it for which the VM has not been running."""
     vm = state.vm(migration.vm)
@@ -182,7 +181,7 @@ def clock_items(
         ),
     }
     for key, marks in parts.items():
-        yield item(key, migration.vm, marks if opacity == 1 else (Group(marks, opacity=opacity),), LABEL_Z)
+        yield item(key, migration.vm, marks, LABEL_Z)
 
 
 def _guest_look(state: ClusterState, vm: VmState, *, is_role: bool) -> tuple[Role, Message]:

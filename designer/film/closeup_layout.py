@@ -29,7 +29,7 @@ _COLUMN_WIDTH, _WIDEST_COLUMN, _NAME_MARGINS = 62.0, 112.0, 8.0
 _GAP = 200.0
 _REMOTE_WIDTH = 184.0
 _SAN_LENGTH = 32.0
-_LEGEND_HEIGHT = 28.0
+_PINGS_HEIGHT, _LEGEND_HEIGHT = 36.0, 24.0
 
 
 @record
@@ -96,6 +96,7 @@ class CloseupLayout:
     gap: Rect
     row_pitch: float
     witness: Rect
+    pings: Rect
     legend: Rect
     bounds: Rect
 
@@ -164,7 +165,7 @@ def lay_out(design: Design, migration: Migration, resources: int, name_width: fl
     width = sites[-1].frame.right
     inset = 4.0 if is_local else PADDING + 4
     witness = Rect((first.right + second.x) / 2 - 62, -44 if is_local else 4, 124, 36)
-    bounds = Rect(0, 0, width, height + _LEGEND_HEIGHT)
+    bounds = Rect(0, 0, width, height + _PINGS_HEIGHT + _LEGEND_HEIGHT)
     if design.witness is not None and all(site.id != witness_site_id for site in sites):
         bounds = bounds.united(witness)
     return CloseupLayout(
@@ -173,7 +174,8 @@ def lay_out(design: Design, migration: Migration, resources: int, name_width: fl
         gap=Rect(first.right + inset, first.y, second.x - first.right - 2 * inset, node_height),
         row_pitch=pitch,
         witness=witness,
-        legend=Rect(0, height, width, _LEGEND_HEIGHT),
+        pings=Rect(0, height, width, _PINGS_HEIGHT),
+        legend=Rect(0, height + _PINGS_HEIGHT, width, _LEGEND_HEIGHT),
         bounds=bounds.grown(2),
     )
 

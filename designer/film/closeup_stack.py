@@ -11,7 +11,7 @@ from designer.drawing.graphics.marks import Group, Mark, Path, area, card
 from designer.drawing.graphics.scene import BADGE_Z, SceneItem
 from designer.engine.kernel.state import MOVEMENTS, GroupState, Phase, ProcedureKind, ResourceKind, ResourceStatus
 from designer.engine.kernel.timeline import Timeline
-from designer.film.closeup_layout import CloseupLayout, Migration, eased, item
+from designer.film.closeup_layout import PADDING, CloseupLayout, Migration, eased, item
 from designer.model.design import Design
 from designer.model.workload import ResourceGroup
 from designer.resilience.failover.dependencies import VM, group_chain
@@ -73,18 +73,21 @@ class Stack:
 
         The VM's resource stays online for the cluster while the guest ``is_paused``; its row then says so.
         """
-        shift = (self.layout.card(came_from).x - self.layout.card(group.owner).x) * (1 - eased(progress))
-        for node_id, _ in self.layout.nodes:
-            if shift or node_id != group.owner:
-                yield _slots(self, node_id)
+        # It fades out on one node and in on the other, because a flight between them would cover the clocks.
+        is_leaving = came_from != group.owner and progress < 0.5
+        host = came_from if is_leaving else group.owner
+        faded = 0.0 if came_from == group.owner else eased(1 - abs(2 * progress - 1))
+        towards_gap = 1 if host == self.layout.nodes[0][0] else -1
+        shift = translation(round(towards_gap * PADDING * faded, 1), 0)
+        yield from (_slots(self, node_id) for node_id, _ in self.layout.nodes if node_id != host)
         statuses = {resource.kind: resource.status for resource in group.resources}
         for index, resource in enumerate(self.resources):
             status = statuses[resource.key]
             look = _STATES.get(status, (status.label, Role.PENDING))
             if is_paused and resource.key == VM and status is ResourceStatus.ONLINE:
                 look = _PAUSED
-            marks = _row(self, group.owner, index, look, upwards=upwards)
-            moved = (Group(marks, translation(round(shift, 1), 0)),) if shift else marks
+            marks = _row(self, host, index, look, upwards=upwards)
+            moved = (Group(marks, shift, opacity=round(1 - faded, 2)),) if faded else marks
             yield item(f"resource:{resource.key}", group.vm, moved, BADGE_Z)
 
 

@@ -48,6 +48,14 @@ class FailedParts:
         parts = self._parts_of(loss)
         return bool(parts) and parts <= self._failed
 
+    def can_fail(self, loss: Loss) -> bool:
+        """Whether the fault would take down anything that works."""
+        if loss.kind is LossKind.SITE:
+            return ("sites", loss.id) not in self._failed | self._switched_off
+        if loss.kind is LossKind.DRIVE and not self.can_fail(Loss(LossKind.NODE, loss.id)):
+            return False
+        return not self._parts_of(loss) <= self._failed | self._switched_off
+
     def needs_repair(self, loss: Loss) -> bool:
         """Whether a repair would restore anything. A degraded link needs one too."""
         if loss.kind is LossKind.LINK and loss.id in self._degraded:

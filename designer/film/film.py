@@ -73,7 +73,7 @@ class Film:
         self.is_closeup = self.script.is_closeup
         self._diagram = NetworkFrames if is_about_network(design, timeline) else FilmOverview
         self._options = options
-        self._has_counters = True
+        self._has_status = True
         self._bars: dict[int, SceneItem] = {}
 
     def __getstate__(self) -> dict[str, object]:
@@ -85,11 +85,9 @@ class Film:
         shown = self.design, self.timeline, self.ruler, self.translator
         if self.is_closeup:
             return CloseUp(*shown, options=self._options)
-        return self._diagram(*shown, options=self._options, has_counters=self._has_counters, script=self.script)
+        return self._diagram(*shown, options=self._options, has_status=self._has_status, script=self.script)
 
-    def fitted(
-        self, width: float, height: float, readable: float = SCREEN_TEXT, *, has_counters: bool = True
-    ) -> "Film":
+    def fitted(self, width: float, height: float, readable: float = SCREEN_TEXT, *, has_status: bool = True) -> "Film":
         """Return the film with its diagram composed to be readable in this room; a close-up stays as it is."""
         if self.is_closeup:
             return self
@@ -98,7 +96,7 @@ class Film:
         def with_text(least: float) -> Film:
             film = copy(self)  # without the frames
             film._options = replace(self._options, least_text=least)  # noqa: SLF001 - a copy of itself
-            film._has_counters, film._bars = has_counters, {}  # noqa: SLF001 - as above
+            film._has_status, film._bars = has_status, {}  # noqa: SLF001 - as above
             return film
 
         return with_text(least_text_in(lambda least: with_text(least).bounds, width, height, readable))

@@ -15,9 +15,9 @@ from designer.drawing.views.view import cluster_scene
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Timeline
 from designer.film.beat import Cue
-from designer.film.overview_counts import CountStrip
 from designer.film.overview_glides import Glides
 from designer.film.script import Script, script_of
+from designer.film.status_strip import StatusStrip
 from designer.film.traffic import POSITIONS, traffic_items
 from designer.model.design import Design
 from designer.model.view import View
@@ -37,7 +37,7 @@ class NetworkFrames:
         translator: Translator,
         *,
         options: PictureOptions,
-        has_counters: bool = True,
+        has_status: bool = True,
         script: Script | None = None,
     ) -> None:
         self._design, self._timeline, self._options = design, timeline, replace(options, is_on_screen=True)
@@ -46,7 +46,7 @@ class NetworkFrames:
         self._still, self._flowing = lru_cache(_CACHED)(self._compose), lru_cache(_CACHED)(self._with_traffic)
         faults = (at for at, step in enumerate(timeline.steps) if step.kind is StepKind.FAULT)
         whole = around(item.bounds for at in (-1, *faults) for item in self._still(self._failed(at)))
-        self._strip = CountStrip(whole, self._lettering, timeline) if has_counters else None
+        self._strip = StatusStrip(design, whole, self._lettering, timeline) if has_status else None
         self.bounds: Rect = whole.united(self._strip.bounds if self._strip else whole).grown(_MARGIN)
 
     def frame(self, cue: Cue, *, reduced_motion: bool = False) -> Scene:
@@ -55,7 +55,7 @@ class NetworkFrames:
         items = self._flowing(self._failed(cue.step), position)
         if self._strip is not None:
             items += (
-                *self._strip.counts(self._timeline.state_after(cue.step)),
+                *self._strip.status(self._timeline.state_after(cue.step)),
                 self._strip.clocks(cue.step, cue.time_us),
             )
         return ordered(items)

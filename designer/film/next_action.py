@@ -17,8 +17,10 @@ from designer.engine.kernel.guest_status import is_powered_on
 from designer.engine.kernel.state import NodeCondition, QuorumState, Waiting
 from designer.engine.kernel.timeline import ActionResult, Timeline
 from designer.engine.narration.actions import action_title
+from designer.engine.narration.lines import line_title
 from designer.engine.operations.volume_move import can_change_sides
 from designer.engine.sequence.older_form import as_sequence
+from designer.engine.sequence.rules import ActionRules
 from designer.engine.simulation import rules_for
 from designer.film.failed_parts import FailedParts
 from designer.model.array import PairState
@@ -34,6 +36,7 @@ from designer.storage.pair import handled_together
 
 _RESUMABLE = frozenset({PairState.PARTITIONED, PairState.SUSPENDED, PairState.FAILED_OVER, PairState.R1_UPDATED})
 _DISRUPTIONS = frozenset({ActionKind.FAIL, ActionKind.SHUTDOWN})
+_DRAINS = frozenset({ActionKind.DRAIN, ActionKind.EVACUATE})
 _DECISIONS = frozenset({LossKind.QUORUM, LossKind.PROMOTE, LossKind.FAILOVER})
 _RECOVERIES = _DECISIONS | {LossKind.VM}
 _LONGEST_TARGET = 400
@@ -73,12 +76,28 @@ def next_action(design: Design, scenario: Scenario, timeline: Timeline) -> NextA
     proposal = _first_allowed(design, timeline)
     if proposal is None:
         return None
-    delay_ms = delay_after_run_ms(timeline, 0 if _ends_with_wait(timeline) else proposal.earliest_ms)
+    actions = _timed(timeline, proposal)
+    delay_ms = actions[0].after_ms
     at_us = timeline.total_us if delay_ms is None else timeline.actions[-1].start_us + delay_ms * US_PER_MS
-    first, *others = proposal.actions
-    actions = (first.evolve(after_ms=delay_ms), *(action.evolve(after_ms=0) for action in others))
     played = as_sequence(scenario, timeline.actions)
     return NextAction(proposal.label, actions, at_us, played.evolve(sequence=(*played.sequence, *actions)))
+
+
+def next_recovery(design: Design, timeline: Timeline, rules: ActionRules | None = None) -> tuple[Action, ...]:
+    """Return the next actions that bring VMs back without a repair, timed as by :func:`next_action`; none at the end.
+
+    Pass the run's ``rules`` to save the time for new ones.
+    """
+    if not timeline.actions or len(timeline.still_down) == len(timeline.shut_down):
+        return ()
+    proposal = _first_of(_Administrator(design, timeline).recoveries(), timeline, rules or rules_for(design))
+    return () if proposal is None else _timed(timeline, proposal)
+
+
+def _timed(timeline: Timeline, proposal: _Proposal) -> tuple[Action, ...]:
+    delay_ms = delay_after_run_ms(timeline, 0 if _ends_with_wait(timeline) else proposal.earliest_ms)
+    first, *others = proposal.actions
+    return first.evolve(after_ms=delay_ms), *(action.evolve(after_ms=0) for action in others)
 
 
 def due_ms(design: Design, timeline: Timeline, action: Action) -> int:
@@ -105,11 +124,14 @@ def run_up_to(timeline: Timeline, count: int) -> Timeline:
 
 
 def _first_allowed(design: Design, timeline: Timeline) -> _Proposal | None:
-    """Return the first proposal of which the rules allow anything, with only what they allow."""
     if not timeline.actions:
         return None
-    rules = rules_for(design)
-    for proposal in _Administrator(design, timeline).proposals():
+    return _first_of(_Administrator(design, timeline).proposals(), timeline, rules_for(design))
+
+
+def _first_of(proposals: Iterable[_Proposal], timeline: Timeline, rules: ActionRules) -> _Proposal | None:
+    """Return the first proposal of which the rules allow anything, with only what they allow."""
+    for proposal in proposals:
         allowed = tuple(action for action in proposal.actions if rules.refusal(timeline.end, action) is None)
         if allowed and len(timeline.actions) + len(allowed) <= MOST_ACTIONS:
             return replace(proposal, actions=allowed)
@@ -172,16 +194,31 @@ class _Administrator:
         yield from self._start_waiting_vms()
 
     def proposals(self) -> Iterator[_Proposal]:
+        if self._is_current_copy_intact():  # its return loses nothing, unlike the promotion of an outdated one
+            yield from self._switch_on()
+            yield from self._repair()
         yield from self.recoveries()
         # Restore the equipment and the second copy.
         yield from self._switch_on()
         yield from self._repair()
         yield self._resynchronize()
         # Return to the design.
-        yield from self._move_volumes_left_behind()
         yield from self._resume()
+        yield self._move_volumes_left_behind()
         yield from self._fail_back()
         yield from self._return_to_primary()
+
+    def _is_current_copy_intact(self) -> bool:
+        """Whether VMs wait for a volume whose other copy is outdated, while its own array has not failed."""
+        state = self._state
+        waiting = (self._design.vm(vm.id) for vm in state.vms if vm.down_since_us is not None and not vm.is_shut_down)
+        pairs = (state.pair(lun_id) for vm in waiting for lun_id in vm.luns)
+        stores = {pair.writable for pair in pairs if pair.copy is CopyAge.OLD and pair.writable is not None}
+        if not stores or stores <= self._arrays_of(state.quorum.living):
+            return False
+        sites = (Loss(LossKind.SITE, self._design.site_of(store)) for store in stores)
+        arrays = (Loss(LossKind.ARRAY, array.id) for array in self._design.arrays if array.id in stores)
+        return not any(map(self._failed.has_failed, (*sites, *arrays)))
 
     def restored_ms(self, action: Action) -> int:
         """Return when equipment is back that this action starts or repairs; 0 for any other action."""
@@ -303,27 +340,33 @@ class _Administrator:
         pairs = self._untried(Loss(LossKind.PAIR, lun_id) for lun_id in self._one_per_consistency_group(stopped))
         return _Proposal(msg("Resynchronize the replicas"), _repairs(pairs) if self._disruptions else ())
 
-    def _move_volumes_left_behind(self) -> Iterator[_Proposal]:
-        """Bring a volume to a VM that was moved, and now has redirected access to it."""
-        moved = {vm_id for result in self._results for vm_id in result.moved}
+    def _move_volumes_left_behind(self) -> _Proposal:
+        """Bring their volumes to the VMs that an administrator has put elsewhere, where access is redirected."""
         latest = takewhile(lambda result: result.action.kind is ActionKind.MOVE_VOLUME, reversed(self._results))
         tried = {result.action.target for result in latest}
+        targets: dict[str, str] = {}
         for vm in self._state.vms:
-            if not vm.through or vm.id not in moved:
-                continue
-            for lun_id in self._design.vm(vm.id).luns:
-                if lun_id not in tried and can_change_sides(self._plan, self._state, lun_id, vm.node):
-                    yield self._plain(Action(kind=ActionKind.MOVE_VOLUME, target=lun_id, to=vm.node))
+            if vm.through and (vm.id, vm.node) in self._placed:
+                movable = (lun_id for lun_id in self._design.vm(vm.id).luns if lun_id not in tried)
+                targets |= {key: vm.node for key in movable if can_change_sides(self._plan, self._state, key, vm.node)}
+        lun_ids = self._one_per_consistency_group(targets)
+        moves = tuple(Action(kind=ActionKind.MOVE_VOLUME, target=lun_id, to=targets[lun_id]) for lun_id in lun_ids)
+        return _Proposal(line_title(self._design, moves) if moves else msg("Move a volume"), moves)
+
+    @cached_property
+    def _placed(self) -> set[tuple[str, str | None]]:
+        """Each VM that was moved by itself, with the node to which it went."""
+        requests = (result for result in self._results if result.action.kind in KINDS_WITH_DESTINATION)
+        return {(vm_id, result.action.to) for result in requests for vm_id in result.moved}
 
     def _fail_back(self) -> Iterator[_Proposal]:
         """Return the VMs and their volumes, unless the VMs are where the administrator has put them."""
-        if not self._disruptions or self._results[-1].action.kind is ActionKind.FAILBACK:
+        has_drained = any(result.action.kind in _DRAINS for result in self._results)
+        if not (self._disruptions or has_drained) or self._results[-1].action.kind is ActionKind.FAILBACK:
             return
-        requests = (result for result in self._results if result.action.kind in KINDS_WITH_DESTINATION)
-        placed = {(vm_id, result.action.to) for result in requests for vm_id in result.moved}
         for group in self._design.groups:
             vm, home = self._state.vm(group.vm), (*group.preferred_owners, self._design.vm(group.vm).node)[0]
-            is_away = is_powered_on(self._state, vm) and vm.node != home and (vm.id, vm.node) not in placed
+            is_away = is_powered_on(self._state, vm) and vm.node != home and (vm.id, vm.node) not in self._placed
             is_volume_away = vm.node == home and bool(vm.through) and self._can_return_volume(vm.id, home)
             if (is_away or is_volume_away) and any(
                 {vm.node, home} <= set(quorum.living) for quorum in self._state.quorums

@@ -1,7 +1,7 @@
 """Frames of the whole design, for failures and for runs that move several VMs."""
 
 from dataclasses import replace
-from functools import lru_cache
+from functools import cache, lru_cache, partial
 
 from designer.base.texts import Translator
 from designer.drawing.diagram.cluster_frames import is_cluster_outline
@@ -18,11 +18,12 @@ from designer.engine.kernel.state import MOVEMENTS, ProcedureKind
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Interval, Timeline
 from designer.film.beat import Cue
-from designer.film.overview_counts import CountStrip
 from designer.film.overview_glides import Glides
 from designer.film.overview_partitions import partition_items
 from designer.film.overview_vms import VmLayer, visitors_of
+from designer.film.overview_votes import counting_steps, vote_items
 from designer.film.script import Script, script_of
+from designer.film.status_strip import StatusStrip
 from designer.film.traffic import POSITIONS, change_items
 from designer.model.design import Design
 
@@ -45,7 +46,7 @@ class FilmOverview:
         translator: Translator,
         *,
         options: PictureOptions,
-        has_counters: bool = True,
+        has_status: bool = True,
         script: Script | None = None,
     ) -> None:
         self._design, self._timeline, self._lettering = (
@@ -66,8 +67,9 @@ class FilmOverview:
             compose(design, ruler, translator, options=self._options, condition=condition).bounds
             for condition in conditions
         )
-        self._strip = CountStrip(whole, self._lettering, timeline) if has_counters else None
+        self._strip = StatusStrip(design, whole, self._lettering, timeline) if has_status else None
         self.bounds: Rect = whole.united(self._strip.bounds if self._strip else whole).grown(_MARGIN)
+        self._counts = cache(partial(counting_steps, timeline, script))
         self._still = lru_cache(maxsize=_CACHED_STILLS)(self._compose)
 
     def frame(self, cue: Cue, *, reduced_motion: bool = False) -> Scene:
@@ -98,7 +100,10 @@ class FilmOverview:
         diagram = compose(
             self._design, lettering.ruler, lettering.translator, options=self._options, condition=condition
         )
-        partitions = tuple(partition_items(self._design, state, self._cards, lettering))
+        counts = self._counts(self._script.beat_of(step)) if step >= 0 else ()
+        draw_count = partial(vote_items, self._design, cards=self._cards, diagram=diagram, lettering=lettering)
+        votes = tuple(item for count in counts for item in draw_count(count))
+        partitions = votes or tuple(partition_items(self._design, state, self._cards, lettering))
         # The regions of a cluster's partitions take the place of its outline.
         parted = {node_id for item in partitions for node_id in item.ends}
         kept = (item for item in diagram.items if not is_cluster_outline(item) or parted.isdisjoint(item.ends))
@@ -106,6 +111,6 @@ class FilmOverview:
             *kept,
             *self._vms.items(condition),
             *partitions,
-            *(self._strip.counts(state) if self._strip else ()),
+            *(self._strip.status(state) if self._strip else ()),
         )
         return items, sending_arrows(self._design, condition, diagram.items)

@@ -21,6 +21,15 @@ _LABEL_GAP = 1.0
 
 
 @record
+class Side:
+    """The running nodes of one partition, with the words for its votes."""
+
+    node_ids: frozenset[str]
+    has_quorum: bool
+    text: Message
+
+
+@record
 class _Region:
     """The nodes of one partition at one site."""
 
@@ -44,9 +53,23 @@ def _partition_items(
 ) -> Iterator[SceneItem]:
     if not quorum.settled or (running <= set(quorum.living) and quorum.forced_by is None):
         return
+    sides = []
+    for partition in quorum.partitions:
+        has_quorum = not set(partition).isdisjoint(quorum.living)
+        own = sum(votes for node_id, votes in quorum.votes if node_id in partition)
+        held = quorum.votes_held if has_quorum else own
+        text = votes_text(held, quorum.total, has_quorum=has_quorum, is_forced=quorum.forced_by is not None)
+        sides.append(Side(frozenset(running.intersection(partition)), has_quorum, text))
+    yield from side_items(design, sides, cards, lettering)
+
+
+def side_items(
+    design: Design, sides: Sequence[Side], cards: Mapping[str, Rect], lettering: Lettering
+) -> Iterator[SceneItem]:
+    """Yield a region for each side's nodes at each site, and their labels."""
     taken = list(cards.values())
     for site in design.sites:
-        regions = list(_regions(quorum, [node.id for node in design.nodes_in(site.id)], running, cards))
+        regions = list(_regions(sides, [node.id for node in design.nodes_in(site.id)], cards))
         yield from map(_region_item, regions)
         # The partitions without quorum share a label, since the rows of nodes have no room for one each.
         for has_quorum in (True, False):
@@ -56,16 +79,11 @@ def _partition_items(
                 yield shown
 
 
-def _regions(
-    quorum: QuorumState, at_site: Sequence[str], running: set[str], cards: Mapping[str, Rect]
-) -> Iterator[_Region]:
-    for partition in quorum.partitions:
-        members = [node_id for node_id in at_site if node_id in partition and node_id in running]
-        if members:
-            has_quorum = not set(partition).isdisjoint(quorum.living)
+def _regions(sides: Sequence[Side], at_site: Sequence[str], cards: Mapping[str, Rect]) -> Iterator[_Region]:
+    for side in sides:
+        if members := [node_id for node_id in at_site if node_id in side.node_ids]:
             boxes = _boxes(cards, members, [node_id for node_id in at_site if node_id not in members])
-            text = _votes_text(quorum, partition, has_quorum=has_quorum)
-            yield _Region(tuple(members), tuple(boxes), has_quorum, text)
+            yield _Region(tuple(members), tuple(boxes), side.has_quorum, side.text)
 
 
 def _region_item(region: _Region) -> SceneItem:
@@ -106,12 +124,9 @@ def _boxes(cards: Mapping[str, Rect], members: list[str], others: list[str]) -> 
     return [whole.grown(_MARGIN)]
 
 
-def _votes_text(quorum: QuorumState, partition: tuple[str, ...], *, has_quorum: bool) -> Message:
-    total = quorum.total
+def votes_text(held: int, total: int, *, has_quorum: bool, is_forced: bool = False) -> Message:
     if not has_quorum:
-        own = sum(votes for node_id, votes in quorum.votes if node_id in partition)
-        return msg_n("{held} of {n} vote · no quorum", "{held} of {n} votes · no quorum", total, held=own)
-    held = quorum.votes_held
-    if quorum.forced_by is not None:
+        return msg_n("{held} of {n} vote · no quorum", "{held} of {n} votes · no quorum", total, held=held)
+    if is_forced:
         return msg_n("{held} of {n} vote · forced quorum", "{held} of {n} votes · forced quorum", total, held=held)
     return msg_n("{held} of {n} vote · quorum", "{held} of {n} votes · quorum", total, held=held)

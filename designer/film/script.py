@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import chain
 
+from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg, sentences
 from designer.drawing.overlays.replica_state import with_backlog_of
 from designer.engine.kernel.guest_status import is_running
@@ -39,7 +40,7 @@ class Script:
     stretches: tuple[Stretch, ...]
     is_closeup: bool
 
-    @property
+    @cached_property
     def phases(self) -> tuple[FilmPhase | Phase, ...]:
         """The phase of each step on the timeline."""
         return tuple(chain.from_iterable(stretch.phases for stretch in self.stretches))

@@ -185,6 +185,19 @@ _TITLES = {
 }
 
 
+class Addition(Frozen):
+    """An ``action`` that the architect has added to a scenario from the runbook.
+
+    It follows the runbook's ``step``, once that has already been played ``repeat`` times; without a step, it follows
+    the last one. With ``in_wait_ms``, it comes so long after the start of the wait that belongs to that step.
+    """
+
+    action: Action
+    step: Action | None = None
+    repeat: int = Field(default=0, ge=0, le=MOST_ACTIONS)
+    in_wait_ms: int | None = Field(default=None, ge=0, le=LONGEST_MS)
+
+
 class Scenario(Frozen):
     """A ``sequence`` of actions in order, for one design or (None) for any.
 
@@ -192,8 +205,8 @@ class Scenario(Frozen):
     ``actions``. Only :mod:`designer.engine.sequence.older_form` interprets it.
 
     One that is ``from_runbook`` has no actions of its own: they are generated, so it follows every edit. ``site``
-    is the site that it empties or loses, by default the primary. One that ``is_in_document`` is told in the high-level
-    design and on a slide.
+    is the site that it empties or loses, by default the primary, and ``additions`` are played among its steps. One that
+    ``is_in_document`` is told in the high-level design and on a slide.
 
     ``begins_at_min`` is the start time in minutes after midnight, which matters for failback windows.
     Without ``is_listed``, the window does not show it: the samples keep such scenarios for scripts that name them.
@@ -211,6 +224,7 @@ class Scenario(Frozen):
     from_runbook: ScenarioName | None = None
     site: IdText | None = None
     is_in_document: bool = False
+    additions: tuple[Addition, ...] = Field(default=(), max_length=MOST_ACTIONS, fail_fast=True)
 
     @model_validator(mode="after")
     def _check_form(self) -> Self:
@@ -224,6 +238,9 @@ class Scenario(Frozen):
             raise IntegrityBroken("scenario-two-forms", text)
         if self.from_runbook is not None and (self.sequence or self.movement or self.actions):
             text = msg("The scenario {name} is generated, so it cannot list actions of its own.", name=self.name)
+            raise IntegrityBroken("scenario-two-forms", text)
+        if self.additions and self.from_runbook is None:
+            text = msg("The scenario {name} is not generated, so it cannot have additions.", name=self.name)
             raise IntegrityBroken("scenario-two-forms", text)
         return self
 

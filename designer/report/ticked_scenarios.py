@@ -14,6 +14,7 @@ from designer.editing.support.stale_scenarios import why_not_playable
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.lines import ScenarioLine, lines_of
 from designer.film.joint.courses import JointCourses
+from designer.film.joint.protection import for_export
 from designer.film.joint.scenario_course import scenario_course
 from designer.model.design import Design
 from designer.model.project import Project
@@ -75,7 +76,7 @@ class TickedScenarios:
         if not lines:
             return _left_out(scenario, msg("It has no actions."))
         is_other_variant = design.id != self.documented_id
-        courses = JointCourses(msg("“{name}”", name=scenario.name), (scenario_course(design, played),))
+        courses = for_export(JointCourses(msg("“{name}”", name=scenario.name), (scenario_course(design, played),)))
         return ToldScenario(scenario, design, is_other_variant, played.timeline, lines, played.notes, courses)
 
 

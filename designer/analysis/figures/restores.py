@@ -4,13 +4,13 @@ Each surviving backup is tried with each surviving site, and the fastest of thos
 Tiers take the site's free memory and disk space in their order, and those that find none wait for replacement hardware.
 """
 
-from collections.abc import Container
+from collections.abc import Container, Iterable
 from math import inf
 
 from designer.analysis.figures.free_space import free_space_gib
 from designer.analysis.lookups import cluster_sites, ids
 from designer.analysis.recovery_point import has_lost_disks
-from designer.backup.plan import BackupPlan, backup_plan
+from designer.backup.plan import BackupPlan, Repository, backup_plan
 from designer.backup.restore import Restore, RestorePath, TierRestore, estimate_text, restore_of, restore_order
 from designer.base.texts import Message, msg, msg_n
 from designer.model.design import Design
@@ -23,6 +23,7 @@ from designer.resilience.cluster.condition import Condition
 from designer.resilience.cluster.outcome import Outcome
 from designer.resilience.evaluation.single_failures import left_down
 from designer.resilience.evaluation.verdict import Verdict
+from designer.topology.down import Down
 
 
 def restore_after(design: Design, ending: Verdict) -> Restore | None:
@@ -32,15 +33,11 @@ def restore_after(design: Design, ending: Verdict) -> Restore | None:
     if plan is None:
         return None
     stranded = [vm.vm for vm in left_down(ending) if vm.outcome is Outcome.O]
-    off = design.vms_by_id((*stranded, *ending.left_out))
-    lost = {vm.id for vm in off if has_lost_disks(design, vm, ending.after)}
-    lost -= _with_intact_replica(design, ending.after)
+    lost = vms_without_copy(design, (*stranded, *ending.left_out), ending.after)
     if not lost:
         return None
 
-    sources = [repository for repository in plan.repositories if repository.site not in down.sites]
-    if plan.offline_media:
-        sources.append(plan.offline_media)
+    sources = surviving_backups(design, down)
     if not sources:
         return Restore(None, tuple(TierRestore(group.name, ids(group.vms)) for group in restore_order(design, lost)))
     site_ids = [site.id for site in cluster_sites(design) if site.id not in down.sites]
@@ -54,6 +51,21 @@ def restore_after(design: Design, ending: Verdict) -> Restore | None:
             path = RestorePath(source, over_link=lost if is_at_other_site else ())
             restores.append(restore_of(design, plan, path, lost, without_room=without_room))
     return min(restores, key=lambda restore: (_missed_target_count(design, restore), restore.gravity))
+
+
+def vms_without_copy(design: Design, vm_ids: Iterable[str], after: Condition) -> set[str]:
+    """Return those of the VMs that have neither their disks nor a replica left."""
+    lost = {vm.id for vm in design.vms_by_id(vm_ids) if has_lost_disks(design, vm, after)}
+    return lost - _with_intact_replica(design, after)
+
+
+def surviving_backups(design: Design, down: Down) -> list[Repository]:
+    """Return the repositories and the offline media that outlast these failures; none without a backup policy."""
+    plan = backup_plan(design)
+    if plan is None:
+        return []
+    sources = [repository for repository in plan.repositories if repository.site not in down.sites]
+    return [*sources, plan.offline_media] if plan.offline_media else sources
 
 
 def restore_figures(restore: Restore) -> Message:

@@ -42,7 +42,7 @@ class RunHandlers(QObject):
         actions.bind("simulate.step", lambda: self._playback().step_forward())
         actions.bind("simulate.back", lambda: self._playback().step_back())
         actions.bind("simulate.fork", lambda: self._simulate().ask_next_action())
-        for name in ("states", "ending", "branches"):
+        for name in ("states", "ending"):
             actions.bind(f"simulate.{name}", partial(self._show_tab, name))
 
     def _show_tab(self, name: str) -> None:

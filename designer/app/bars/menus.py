@@ -50,7 +50,7 @@ _SUBMENUS: dict[str, tuple[Message, _Groups]] = {
         ),
     ),
     "seldom": (msg_in("palette", "More"), ("variant.era variant.reliability document.registers",)),
-    "details": (msg_in("run", "Details"), ("simulate.states simulate.ending simulate.branches",)),
+    "details": (msg_in("run", "Details"), ("simulate.states simulate.ending",)),
     "more": (
         msg_in("palette", "More"),
         (

@@ -437,7 +437,6 @@ _TABLE: tuple[ActionSpec, ...] = (
     ActionSpec("simulate.back", msg("Step back"), ("Shift+F8",), "chevron-left", needs_run),
     ActionSpec("simulate.states", msg("State table"), (), "table", needs_single_run),
     ActionSpec("simulate.ending", msg("Final state"), (), "table", needs_single_run),
-    ActionSpec("simulate.branches", msg("Branches"), (), "git-fork", needs_single_run),
     ActionSpec("document.registers", msg("Requirements and risks…"), (), "checklist", needs_project),
     ActionSpec("tools.palette", msg("Search or run…"), ("Ctrl+K", "Ctrl+Shift+P"), "search"),
     ActionSpec("tools.next_problem", msg("Next problem"), ("F7",), "alert-triangle", needs_problems),

@@ -4,10 +4,11 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from designer.app.modes.document.document_job import DocumentOrder
+from designer.app.modes.simulate.presented_run import PresentedRun
 from designer.app.runtime.worker import report_progress
 from designer.assets.translations import translator
 from designer.base.errors import ReportFailed
-from designer.base.record import record
+from designer.base.record import evolve, record
 from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.project import Project
@@ -18,17 +19,22 @@ from designer.report.images import Bitmap
 if TYPE_CHECKING:
     from designer.assessment.assess import Assessment
     from designer.report.slides.deck import Deck
+    from designer.report.ticked_scenarios import ToldScenario
 
 _SHARE_OF_SUBJECT = 0.6
 
 
 @record
 class Presentation:
-    """A deck with its template's logo, which has been checked. The ``warnings`` name the overfull slides."""
+    """A deck with its template's logo, which has been checked. The ``warnings`` name the overfull slides.
+
+    ``films`` gives the index of the slide that plays each ticked scenario, by the scenario's id.
+    """
 
     deck: "Deck"
     logo: Bitmap | None
     warnings: tuple[Message, ...] = ()
+    films: tuple[tuple[str, int], ...] = ()
 
 
 def prepare_presentation(project: Project, order: DocumentOrder, known: Sequence["Assessment"] = ()) -> Presentation:
@@ -47,7 +53,33 @@ def prepare_presentation(project: Project, order: DocumentOrder, known: Sequence
         raise nothing_to_present()
     writer = DocumentWriter(subject, translator(order.language), reproducible=bool(project.document.date))
     deck = writer.deck(scaled_progress(report_progress, _SHARE_OF_SUBJECT, 1.0))
-    return Presentation(deck, logo_of(deck.template), tuple(overfull_warnings(deck)))
+    presentation = Presentation(deck, logo_of(deck.template), tuple(overfull_warnings(deck)))
+    return _with_ticked_films(presentation, subject.scenarios.told)
+
+
+def _with_ticked_films(presentation: Presentation, ticked: Sequence["ToldScenario"]) -> Presentation:
+    """Put each ticked scenario's film before the slide with its results."""
+    from designer.report.slides.deck import SlideTopic  # noqa: PLC0415 - only the worker needs it
+
+    places = (place for place, slide in enumerate(presentation.deck.slides) if slide.topic is SlideTopic.SCENARIO)
+    films: list[tuple[str, int]] = []
+    for told, place in zip(ticked, list(places), strict=True):
+        films.append((told.scenario.id, place + len(films)))
+        run = PresentedRun(told.design, told.timeline, told.title, told.notes)
+        presentation = with_film(presentation, run, films[-1][1])
+    return evolve(presentation, films=tuple(films))
+
+
+def with_film(presentation: Presentation, run: PresentedRun, place: int) -> Presentation:
+    """Return the presentation with the run's film as the slide at this index."""
+    from designer.report.fonts.ruler import FallbackRuler  # noqa: PLC0415 - only a film needs it
+    from designer.report.slides.films import run_slide  # noqa: PLC0415 - only a film needs it
+    from designer.report.slides.typesetter import SlideTypesetter  # noqa: PLC0415 - only a film needs it
+
+    deck = presentation.deck
+    typesetter = SlideTypesetter(translator(deck.language), FallbackRuler())
+    slide = run_slide(run.design, run.timeline, run.title, typesetter, notes=run.notes)
+    return evolve(presentation, deck=evolve(deck, slides=(*deck.slides[:place], slide, *deck.slides[place:])))
 
 
 def has_cluster(design: Design) -> bool:

@@ -10,13 +10,21 @@ from PySide6.QtWidgets import QWidget
 from designer.app.document.document_controller import DocumentController
 from designer.app.document.window_part import WindowPart
 from designer.app.modes.document.document_job import DocumentOrder
-from designer.app.present.deck_job import Presentation, has_cluster, nothing_to_present, prepare_presentation
+from designer.app.modes.simulate.presented_run import PresentedRun
+from designer.app.present.deck_job import (
+    Presentation,
+    has_cluster,
+    nothing_to_present,
+    prepare_presentation,
+    with_film,
+)
 from designer.app.present.slide_window import PREPARING, SlideWindow
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
 from designer.app.services.notices import Notice, NoticeSeverity, notice_of
 from designer.base.texts import sentences
 from designer.model.project import Project
+from designer.report.slides.deck import SlideTopic
 
 if TYPE_CHECKING:
     from designer.assessment.assess import Assessment
@@ -33,12 +41,16 @@ class Presenter(WindowPart):
         self._source: tuple[Project, DocumentOrder] | None = None
         """What ``_presentation`` is built from."""
         self._presentation: Presentation | None = None
+        self._run: PresentedRun | None = None
         self.slides: SlideWindow | None = None
         self._progress_timer = QTimer(self, interval=_POLL_MS)
         self._progress_timer.timeout.connect(self._show_progress)
 
-    def begin(self, order: DocumentOrder, known: Sequence["Assessment"] = ()) -> None:
-        """``order`` holds the settings of Document mode, and ``known`` what Compare has assessed."""
+    def begin(self, order: DocumentOrder, known: Sequence["Assessment"] = (), run: PresentedRun | None = None) -> None:
+        """``order`` holds the settings of Document mode, and ``known`` what Compare has assessed.
+
+        With a ``run``, the presentation opens on its film.
+        """
         if self.slides is not None:
             return
         self._controller.open_field.take()
@@ -49,15 +61,26 @@ class Presenter(WindowPart):
             return
         if (project, order) != self._source:
             self._source, self._presentation = (project, order), None
+        self._run = run
         self.slides = SlideWindow(self._context, self._window)
         self.slides.closed.connect(self._end)
         self.slides.open_full_screen()
         if self._presentation is not None:
-            self.slides.present(self._presentation)
+            self.slides.present(*self._opening(self._presentation))
         else:
             self._progress_timer.start()
             job = partial(prepare_presentation, project, order, known)
             self._context.tasks.submit(CHANNEL, job, self._on_prepared, name=PREPARING, heavy=True)
+
+    def _opening(self, presentation: Presentation) -> tuple[Presentation, int]:
+        """Return the slides with the index of the first to show. A run that is not ticked gets a slide for now."""
+        if self._run is None:
+            return presentation, 0
+        if (place := dict(presentation.films).get(self._run.scenario_id or "")) is not None:
+            return presentation, place
+        topics = list(SlideTopic)
+        place = sum(topics.index(slide.topic) < topics.index(SlideTopic.SCENARIO) for slide in presentation.deck.slides)
+        return with_film(presentation, self._run, place), place
 
     def _show_progress(self) -> None:
         share = self._context.tasks.job_progress(CHANNEL)
@@ -69,7 +92,7 @@ class Presenter(WindowPart):
         self._progress_timer.stop()
         self._presentation = outcome.value
         if outcome.value is not None:
-            self.slides.present(outcome.value)
+            self.slides.present(*self._opening(outcome.value))
             return
         self.slides.close()
         if outcome.refusal is not None and not outcome.is_cancelled:
@@ -78,7 +101,7 @@ class Presenter(WindowPart):
     def _end(self) -> None:
         self._progress_timer.stop()
         self._context.tasks.forget(CHANNEL)
-        self.slides = None
+        self.slides = self._run = None
         self._window.activateWindow()
         # Only now, because the slides cover the window, and the client may be watching.
         if self._presentation is not None and self._presentation.warnings:

@@ -69,10 +69,11 @@ class SlideWindow(QWidget):
         self.progress.setRange(0, 100)
         self.progress.setValue(round(100 * share))
 
-    def present(self, presentation: Presentation) -> None:
+    def present(self, presentation: Presentation, first: int = 0) -> None:
         self._presentation = presentation
         self._pages.setCurrentWidget(self.view)
-        self._show_slide(0)
+        self._show_slide(first)
+        self._fill_controls(_KEYS_HINT)
         self._reveal_controls()
 
     # Slides

@@ -35,7 +35,7 @@ from designer.app.canvas.placer import all_placeables
 from designer.app.cluster_setup.platform_button import PlatformButton
 from designer.app.commands.actions import ActionSet
 from designer.app.commands.removal_keys import RemovalGuard
-from designer.app.document.document_controller import DocumentController
+from designer.app.document.document_controller import DocumentController, Mode
 from designer.app.files.document_files import DocumentFiles
 from designer.app.layouts import column, container, grows
 from designer.app.panels.side_panels import SidePanels
@@ -194,7 +194,8 @@ class MainWindow(QMainWindow):
         return Presenter(self._controller, self._context, self)
 
     def _present(self) -> None:
-        self.presenter.begin(self.pages.document_order(), self.pages.compared_assessments())
+        run = self.pages.simulate.presented_run() if self._controller.mode is Mode.SIMULATE else None
+        self.presenter.begin(self.pages.document_order(), self.pages.compared_assessments(), run)
 
     def ask_tour(self) -> None:
         if self.has_host:

@@ -16,6 +16,7 @@ from designer.film.film import Film
 from designer.film.joint.courses import joint_courses
 from designer.film.joint.events import JointEvent, joint_events, joint_generated, joint_saved, joint_scenario
 from designer.film.joint.film import JointFilm
+from designer.film.joint.protection import for_export
 from designer.film.playable import Playable
 from designer.model.project import Project
 from designer.model.scenario import USUAL_START_MIN, ScenarioName
@@ -78,6 +79,8 @@ def _film_of_all(arguments: Namespace, console: Console, ruler: FallbackRuler) -
     working = msg("Simulating")
     event = _event(arguments, project)
     courses = joint_courses(project.designs, event, lambda share: console.progress(working, share), play_scenario)
+    if courses.is_scenario:
+        courses = for_export(courses)
     if not courses.is_playable:
         message = msg("No variant can play this scenario. {reason}", reason=courses.courses[0].ending)
         raise UsageError("scenario-no-design", message)

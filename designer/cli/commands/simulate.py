@@ -9,6 +9,7 @@ from designer.analysis.rules.products import figures_note
 from designer.base.texts import Decimal, Message, msg, msg_n, sentences
 from designer.base.units import US_PER_S, duration_text, seconds_text
 from designer.cli.console import Console
+from designer.cli.if_fails import outlook_json, outlooks_by_line, print_outlooks
 from designer.cli.playing import play
 from designer.cli.projects import PreparedOutput, add_project_options, open_design, refuse_onto_input
 from designer.cli.scenario import add_scenario_options
@@ -36,6 +37,7 @@ def add_options(options: Options) -> None:
     add_scenario_options(options)
     options.option("--trace", metavar="OUT.jsonl", about=msg("write every step and its state hash as JSON Lines"))
     options.flag("--captions", about=msg("also give the captions of the run's film"))
+    options.flag("--if-fails", about=msg("also say after each action what one more failure would do"))
     options.json_flag()
 
 
@@ -49,10 +51,14 @@ def run(arguments: Namespace, console: Console) -> int:
         lines = [json.dumps(line, ensure_ascii=False) for line in trace_lines(timeline, console.translator)]
         console.put_after_answer(PreparedOutput("".join(f"{line}\n" for line in lines).encode(), arguments.trace))
     captions = script_of(design, timeline, notes=played.notes).beats if arguments.captions else ()
+    outlooks = outlooks_by_line(design, scenario, timeline) if arguments.if_fails else []
     if arguments.json:
         document = run_json(timeline, console.translator, design)
         document["warnings"] += map(console.text, played.notes)
         document |= actions_json(design, scenario, timeline, console.translator)
+        for line, outlook in outlooks:
+            for place in line.places:
+                document["actions"][place] |= outlook_json(outlook)
         if arguments.captions:
             document["captions"] = [_caption_json(caption, console) for caption in captions]
         console.json(document)
@@ -62,6 +68,8 @@ def run(arguments: Namespace, console: Console) -> int:
             _print_captions(captions, console)
         if scenario.sequence or len(timeline.actions) > 1:
             _print_actions(design, timeline, console)
+        if outlooks:
+            print_outlooks(design, outlooks, console)
         ending = _ending(design, timeline, played.notes)
         for text in (*ending, *_final_notes(design, timeline), *_move_hints(design, scenario)):
             console.say(text)

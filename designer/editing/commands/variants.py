@@ -18,7 +18,7 @@ from designer.model.project import Project
 from designer.model.project_data.priorities import Weight
 from designer.model.project_data.register import Option, RegisterEntry, RegisterKind, Translation
 from designer.model.requirements import USUAL_GROWTH_PERCENT, USUAL_VCPUS_PER_CORE, VENDOR_SUPPORT, Requirements
-from designer.model.scenario import USUAL_START_MIN, Action, Movement, Scenario, ScenarioName
+from designer.model.scenario import USUAL_START_MIN, Action, Addition, Movement, Scenario, ScenarioName
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.labels import label_beside
 
@@ -212,6 +212,7 @@ class AddScenario(BaseCommand):
     from_runbook: ScenarioName | None = None
     site: str | None = None
     is_in_document: bool = False
+    additions: tuple[Addition, ...] = ()
 
     def label(self, project: Project) -> Message:  # noqa: ARG002 - Command interface
         return msg("Add scenario {name}", name=shortened(self.name))
@@ -230,6 +231,7 @@ class AddScenario(BaseCommand):
             from_runbook=self.from_runbook,
             site=self.site,
             is_in_document=self.is_in_document,
+            additions=self.additions,
         )
         return project.evolve(scenarios=(*project.scenarios, scenario))
 

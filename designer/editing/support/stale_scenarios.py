@@ -23,10 +23,11 @@ _MISSING_BY_ERROR = {
 
 def why_not_playable(scenario: Scenario, design: Design) -> Message | None:
     """Return a sentence that says what the scenario needs and the design lacks, or None if it lacks nothing."""
-    if scenario.from_runbook is not None:
-        return _needs_text(scenario, design, _missing_for_generated(scenario, design))
+    if scenario.from_runbook is not None and (lacking := _missing_for_generated(scenario, design)):
+        return _needs_text(scenario, design, lacking)
+    added = (action for addition in scenario.additions for action in (addition.action, addition.step) if action)
     try:
-        actions = dict.fromkeys(scenario.every_action())
+        actions = dict.fromkeys((*scenario.every_action(), *added))
     except UnknownElement as error:
         return error.message
     missing: dict[Message, None] = {}

@@ -107,7 +107,10 @@ def beyond_recovery(plan: Plan, state: ClusterState) -> Iterator[str]:
     has_storage = not design.arrays or any(array.id not in down.arrays for array in design.arrays)
     is_lost = design.node_ids <= down.nodes or not has_storage
     for vm in state.vms:
-        if vm.down_since_us is not None and (is_lost or vm.waits_for in _WITHOUT_NODE or vm.id not in plan.group_index):
+        if vm.down_since_us is None:
+            continue
+        has_lost_volume = any(plan.luns[lun_id].arrays <= down.arrays for lun_id in plan.vms[vm.id].luns)
+        if is_lost or has_lost_volume or vm.waits_for in _WITHOUT_NODE or vm.id not in plan.group_index:
             yield vm.id
 
 

@@ -49,7 +49,7 @@ def lines_of(design: Design, timeline: Timeline) -> tuple[ScenarioLine, ...]:
     for places in _places_by_line(design, [result.action for result in timeline.actions]):
         results = timeline.actions[places.start : places.stop]
         result = _combined(results)
-        title = _title(design, [each.action for each in results])
+        title = line_title(design, [each.action for each in results])
         lines.append(ScenarioLine(places, title, result, _harm(result, timeline.tcp_tolerance_us)))
     return tuple(lines)
 
@@ -169,7 +169,8 @@ def _shares_line(design: Design, earlier: Action, later: Action) -> bool:
     return later.kind in {*_MOVES_OF_VMS, ActionKind.MOVE_VOLUME}
 
 
-def _title(design: Design, actions: Sequence[Action]) -> Message:
+def line_title(design: Design, actions: Sequence[Action]) -> Message:
+    """Name actions of one kind that start together."""
     kind, count = actions[0].kind, len(actions)
     if count == 1:
         return action_title(design, actions[0])

@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterable
 from designer.base.grouping import group_by
 from designer.base.record import evolve
 from designer.base.texts import Message, msg_n
+from designer.engine.kernel.copying import with_own_collections
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.machines.resource import ResourceTrigger
 from designer.engine.kernel.machines.vm import VmTrigger
@@ -52,6 +53,15 @@ class ReplicaFailovers:
         self._old_copies: dict[str, Side] = {}
         self._told_of_need: set[Side] = set()
         self._told_of_return: set[Side] = set()
+
+    def branch(self, run: JoinedRun, protection: Protection) -> "ReplicaFailovers":
+        """Return a copy for a branch of the run, in which no failover is under way."""
+        twin: ReplicaFailovers = with_own_collections(self)
+        twin._run, twin._protection, twin._leaving = run, protection, run.same_side(self._leaving)
+        twin._old_copies = {vm_id: run.same_side(side) for vm_id, side in self._old_copies.items()}
+        twin._told_of_need = set(map(run.same_side, self._told_of_need))
+        twin._told_of_return = set(map(run.same_side, self._told_of_return))
+        return twin
 
     def follow(self) -> None:
         """Say once that a failover is needed. That includes a VM that crashed while it shut down for a planned one."""

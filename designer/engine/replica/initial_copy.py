@@ -7,6 +7,7 @@ from collections.abc import Callable, Collection
 
 from designer.base.record import evolve
 from designer.base.units import microseconds
+from designer.engine.kernel.copying import with_own_collections
 from designer.engine.kernel.state import REPLICA, Act, Phase, Procedure, ProcedureKind, Stage, VmCondition
 from designer.engine.narration import replica as narration
 from designer.engine.replica.joined import JoinedRun, Story
@@ -25,6 +26,12 @@ class InitialCopy:
         self._sending: list[str] = []
         self._link_mbit = 0.0
         self._stories: list[Story] = []
+
+    def branch(self, run: JoinedRun, on_end: Callable[[Collection[str]], None]) -> "InitialCopy":
+        """Return a copy for a branch of the run, in which nothing is being sent."""
+        twin: InitialCopy = with_own_collections(self)
+        twin._run, twin._on_end = run, on_end
+        return twin
 
     def add(self, vm_ids: Collection[str]) -> None:
         run, sizes_gib = self._run, disks_gib(self._run.design)

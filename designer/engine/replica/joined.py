@@ -3,7 +3,7 @@
 from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from heapq import heapify, heappop, heappush
 from itertools import chain, count
 from operator import attrgetter
@@ -13,6 +13,7 @@ from designer.base.errors import SimulationRefused
 from designer.base.record import evolve
 from designer.base.texts import msg
 from designer.engine.kernel.compile import Plan, compile_design
+from designer.engine.kernel.copying import with_own_collections
 from designer.engine.kernel.event_context import EventContext, Narration, ScheduledEvent
 from designer.engine.kernel.event_queue import EventQueue
 from designer.engine.kernel.safety import Violation, violations
@@ -133,6 +134,11 @@ class _Collection:
         self._ranks: list[int] = []
         self._joined: Sequence[object] = ()
 
+    def branch(self, run: "JoinedRun") -> "_Collection":
+        twin: _Collection = with_own_collections(self)
+        twin._run, twin._seen = run, dict(zip(run.sides, self._seen.values(), strict=True))
+        return twin
+
     def joined(self) -> Sequence[Any]:
         for side, seen in self._seen.items():
             if (parts := self._read(side.state)) is not seen:
@@ -198,6 +204,25 @@ class JoinedRun:
             )
         }
 
+    def branch(self) -> "JoinedRun":
+        """Return a copy of a settled run. The owners of its timers must then replace them with their own."""
+        assert not self.has_story_at_work
+        twin: JoinedRun = with_own_collections(self)
+        twin.primary, twin.standby = twin.sides = replace(self.primary), replace(self.standby)
+        twin.agenda = with_own_collections(self.agenda)
+        twin.side_of_entry = {sequence: twin.same_side(side) for sequence, side in self.side_of_entry.items()}
+        twin._collections = {name: parts.branch(twin) for name, parts in self._collections.items()}
+        return twin
+
+    def same_side(self, side: Side) -> Side:
+        """Return this run's cluster for one of the run that it has branched from."""
+        return self.primary if side.subject == self.primary.subject else self.standby
+
+    def replace_timers(self, replacement: Callable[[Story], Story]) -> None:
+        own = {timer: replacement(timer) for timer in self._timers}
+        self._stories = [(time_us, order, own[timer], action) for time_us, order, timer, action in self._stories]
+        self._timers = set(own.values())
+
     def side_of(self, element_id: str) -> Side:
         """Return the cluster that has an element, or that runs a VM."""
         return self.standby if element_id in self._at_standby or element_id in self.failed_over else self.primary
@@ -219,10 +244,10 @@ class JoinedRun:
         if is_timer:
             self._timers.add(story)
 
-    def start(self, story: Story, *, is_timer: bool = False) -> None:
+    def start(self, story: Story) -> None:
         """Play the first part of a story at once."""
         if (delay_us := next(story, None)) is not None:
-            self.begin(story, delay_us, is_timer=is_timer)
+            self.begin(story, delay_us)
 
     def cancel(self, stories: Collection[Story]) -> None:
         self._stories = [entry for entry in self._stories if entry[2] not in stories]
@@ -231,9 +256,8 @@ class JoinedRun:
 
     def continue_story(self) -> None:
         self.now_us, _, story, self.action = heappop(self._stories)
-        is_timer = story in self._timers
         self._timers.discard(story)
-        self.start(story, is_timer=is_timer)
+        self.start(story)
 
     @property
     def next_story_us(self) -> int | None:

@@ -7,13 +7,16 @@ when the off-peak window opens. A scenario in the older form has no waits. So it
 action or for the usual time of an outage, and its crashed VMs stay unprotected.
 """
 
-from collections.abc import Collection
+from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import dataclass
+from functools import partial
 from math import inf, isfinite
 
 from designer.base.record import evolve, record
 from designer.base.texts import Message
 from designer.base.units import US_PER_DAY, US_PER_H, US_PER_MS, US_PER_S, microseconds, seconds
 from designer.engine.kernel.compile import down_of
+from designer.engine.kernel.copying import with_own_collections
 from designer.engine.kernel.event_context import Narration
 from designer.engine.kernel.state import (
     REPLICA,
@@ -49,13 +52,18 @@ _WINDOW_LASTS_US = 23 * US_PER_H // 2
 
 @record
 class _Growth:
-    """A backlog of ``backlog_s`` at ``at_us``. It grows by ``rate`` seconds a second, on a link of ``link_mbit``."""
+    """A backlog of ``backlog_s`` at ``at_us``. It grows by ``rate`` seconds a second, on a link of ``link_mbit``.
+
+    The first VM fell behind at ``since_us``. ``filling`` tells of a volume that the logs will fill.
+    """
 
     load: ReplicaLoad
     link_mbit: float
     at_us: int
     backlog_s: float
     rate: float
+    since_us: int
+    filling: Message | None
 
     @property
     def full_at_us(self) -> float:
@@ -65,6 +73,18 @@ class _Growth:
     def gb_at(self, time_us: int) -> float:
         backlog_s = min(self.backlog_s + self.rate * seconds(time_us - self.at_us), self.load.log_limit_s)
         return min(self.load.backlog_gb(backlog_s), self.load.data_gb)
+
+
+@dataclass(eq=False)
+class _Timer(Iterator[int]):
+    """A story that only calls a method of its ``owner``. Unlike a generator, it can be given to a branch of the run."""
+
+    owner: "Protection"
+    act: Callable[["Protection"], None]
+
+    def __next__(self) -> int:
+        self.act(self.owner)
+        raise StopIteration
 
 
 class Protection:
@@ -92,6 +112,22 @@ class Protection:
         self._initial_copy = InitialCopy(run, self._protect)
         self.reachable = frozenset(vm.id for vm in run.clusters.copied)
         """The VMs that reached their replica at the last change."""
+
+    def branch(self, run: JoinedRun) -> "Protection":
+        """Return a copy for a branch of the run, and give it that run's timers."""
+        twin: Protection = with_own_collections(self)
+        twin._run, twin._stories = run, []
+        twin._initial_copy = self._initial_copy.branch(run, twin._protect)
+
+        def own_timer(timer: Story) -> Story:
+            assert isinstance(timer, _Timer)
+            own = _Timer(twin, timer.act)
+            if timer in self._stories:
+                twin._stories.append(own)
+            return own
+
+        run.replace_timers(own_timer)
+        return twin
 
     def is_current(self, vm_id: str) -> bool:
         return vm_id not in self._logging and vm_id not in self._broken
@@ -228,7 +264,9 @@ class Protection:
         are_vms_told = all(vm_id in self._logging for vm_id in lagging)
         if not (is_rate_told and are_vms_told):
             self._logging = dict.fromkeys(lagging, self._run.now_us) | self._logging
-            self._begin(ReplicaStatus.BEHIND, self._fall_behind(link_mbit))
+            self._end_story()
+            self._status = ReplicaStatus.BEHIND
+            self._fall_behind(link_mbit)
 
     def _tell_resync_due(self) -> None:
         """Tell it once for all the VMs of a crash, when the last has booted."""
@@ -254,11 +292,10 @@ class Protection:
             self._logging = dict.fromkeys(run.in_order(vm_ids), run.now_us) | self._logging
             self._begin(ReplicaStatus.RESYNCHRONIZING, self._catch_up())
         elif not self._awaits_window:
-            run.start(self._await_window(US_PER_DAY - open_for_us), is_timer=True)
+            self._awaits_window = True
+            run.begin(_Timer(self, Protection._open_window), US_PER_DAY - open_for_us, is_timer=True)
 
-    def _await_window(self, delay_us: int) -> Story:
-        self._awaits_window = True
-        yield delay_us
+    def _open_window(self) -> None:
         self._awaits_window = False
         self.follow()
 
@@ -296,37 +333,46 @@ class Protection:
     def _begin(self, status: ReplicaStatus, story: Story) -> None:
         self._end_story()
         self._status, self._stories = status, [story]
-        self._run.start(story, is_timer=status is ReplicaStatus.BEHIND)
+        self._run.start(story)
 
     def _end_story(self) -> None:
         if self._stories:
             self._run.cancel(self._stories)
         self._stories, self._growth = [], None
 
-    def _fall_behind(self, link_mbit: float) -> Story:
-        """Tell the growing backlog. Times count from when the first VM fell behind."""
+    def _fall_behind(self, link_mbit: float) -> None:
+        """Begin to tell the growing backlog. Times count from when the first VM fell behind."""
         run, load, since_us = self._run, self._logged_load(), min(self._logging.values())
         vms, rate = run.design.vms_by_id(self._logging), backlog_growth(evolve(self._load, link_mbit=link_mbit))
         backlog_s = min(seconds(self._backlog_us()), load.log_limit_s)
-        self._growth = growth = _Growth(load, link_mbit, run.now_us, backlog_s, rate)
         words, filling = self._start_backlog(vms)
         if link_mbit:
             words, filling = narration.explain_slow_link(len(vms), link_mbit), None
-        gb = growth.gb_at(run.now_us)
-        for mark_us in self._marks_us(since_us, growth):
-            before_gb, gb = gb, growth.gb_at(mark_us)
-            run.replication = evolve(run.replication, is_outrun=link_mbit > 0 and run.now_us < growth.full_at_us)
-            if self._is_sequence:
-                self._tell(words, 0, before_gb, before_gb)
-            else:
-                self._tell(words, mark_us - run.now_us, before_gb, gb)
-            yield mark_us - run.now_us
-            self._advance()
-            words = narration.explain_backlog(mark_us - since_us, gb)
-            if mark_us + 1 > growth.full_at_us:
-                words = narration.explain_log_limit(mark_us - since_us, gb, filling)
-        run.replication = evolve(run.replication, is_outrun=link_mbit > 0 and run.now_us + 1 <= growth.full_at_us)
-        self._tell(words, 0, gb, gb)
+        self._growth = growth = _Growth(load, link_mbit, run.now_us, backlog_s, rate, since_us, filling)
+        self._tell_growth(words, growth, self._marks_us(since_us, growth))
+
+    def _tell_growth(self, words: Narration, growth: _Growth, marks_us: Sequence[int]) -> None:
+        """Tell the backlog of this moment, and set a timer for the first of the times at which it is told again."""
+        run, gb = self._run, growth.gb_at(self._run.now_us)
+        is_filling = run.now_us < growth.full_at_us if marks_us else run.now_us + 1 <= growth.full_at_us
+        run.replication = evolve(run.replication, is_outrun=growth.link_mbit > 0 and is_filling)
+        if self._is_sequence or not marks_us:
+            self._tell(words, 0, gb, gb)
+        else:
+            self._tell(words, marks_us[0] - run.now_us, gb, growth.gb_at(marks_us[0]))
+        if marks_us:
+            timer = _Timer(self, partial(Protection._reach_mark, growth=growth, later_us=marks_us[1:]))
+            self._stories = [timer]
+            run.begin(timer, marks_us[0] - run.now_us, is_timer=True)
+
+    def _reach_mark(self, growth: _Growth, later_us: Sequence[int]) -> None:
+        self._advance()
+        now_us = self._run.now_us
+        behind_us, gb = now_us - growth.since_us, growth.gb_at(now_us)
+        words = narration.explain_backlog(behind_us, gb)
+        if now_us + 1 > growth.full_at_us:
+            words = narration.explain_log_limit(behind_us, gb, growth.filling)
+        self._tell_growth(words, growth, later_us)
 
     def _marks_us(self, since_us: int, growth: _Growth) -> list[int]:
         """Return the times at which a growing backlog is told again. In a sequence, each wait tells it too."""

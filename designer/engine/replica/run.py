@@ -6,6 +6,7 @@ from dataclasses import replace
 from designer.base.texts import Message
 from designer.engine.cluster.recovery import beyond_recovery
 from designer.engine.kernel.compile import down_of
+from designer.engine.kernel.copying import with_own_collections
 from designer.engine.kernel.event_context import EventContext
 from designer.engine.kernel.event_queue import QueuedEvent
 from designer.engine.kernel.events import (
@@ -77,6 +78,14 @@ class TwoClusters:
 
     def has_settled(self) -> bool:
         return not self._run.has_story_at_work and self._have_clusters_settled()
+
+    def branch(self) -> "TwoClusters":
+        twin: TwoClusters = with_own_collections(self)
+        twin._run = run = self._run.branch()
+        twin.start, twin.agenda = run.state, run.agenda
+        twin._protection = self._protection.branch(run)
+        twin._failovers = self._failovers.branch(run, twin._protection)
+        return twin
 
     def _have_clusters_settled(self) -> bool:
         run = self._run

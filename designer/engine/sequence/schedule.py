@@ -19,12 +19,13 @@ each action injected during playback. An injected action changes nothing that co
 
 from collections import deque
 from collections.abc import Iterable
+from copy import copy
 from dataclasses import dataclass
 from heapq import heappop, heappush
-from itertools import count
 
 from designer.base.texts import Message
 from designer.base.units import US_PER_MS
+from designer.engine.kernel.copying import with_own_collections
 from designer.engine.kernel.event_queue import Priority, QueuedEvent
 from designer.engine.kernel.events import Event, Refuse, WaitEnds
 from designer.engine.sequence.causes import OverlappingCauses
@@ -63,13 +64,21 @@ class Schedule:
         """The further events of the actions that have begun, each with its action's index."""
         self._entered: dict[int, tuple[int, Entry]] = {}
         """The entries in the event queue, by its sequence number."""
-        self._numbers = count()
+        self._entry_count = 0
         self._last_begun = -1
         """The number of the entry that began last."""
 
+    def branch(self, clusters: RunningClusters) -> "Schedule":
+        """Return the schedule for a branch of the clusters. No action may be under way."""
+        assert self.is_over
+        twin: Schedule = with_own_collections(self)
+        twin._clusters, twin._agenda, twin._causes = clusters, clusters.agenda, copy(self._causes)
+        return twin
+
     def add(self, entries: Iterable[Entry]) -> None:
         for entry in entries:
-            number = next(self._numbers)
+            number = self._entry_count
+            self._entry_count += 1
             if entry.at_us is None:
                 self._unarmed.append((number, entry))
             else:

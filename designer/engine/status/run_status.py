@@ -47,6 +47,8 @@ class RunStatus:
     faults: tuple[Message, ...]
     away: tuple[str, ...]
     places: tuple[Message, ...]
+    without_replica: tuple[str, ...] = ()
+    """With two clusters, the VMs whose replica is not current."""
 
     @property
     def running_count(self) -> int:
@@ -75,6 +77,7 @@ def status_of(design: Design, state: ClusterState) -> RunStatus:
         faults=(*facts.equipment(), *facts.quorum(), *facts.settings(), *facts.storage(), *facts.replicas()),
         away=away,
         places=(*_places(design, tuple(not_running), away), *facts.switched_volumes()),
+        without_replica=tuple(facts.subjects(FactKind.NO_REPLICA)),
     )
 
 

@@ -1,20 +1,23 @@
 """A variant's card: its sites with the VMs on each node, what joins them, the running VMs, and what happens."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from designer.assessment.outcome_words import Judgement
 from designer.base.texts import Message, capitalised, msg, msg_n, sentences
 from designer.base.units import duration_text
 from designer.drawing.diagram.miniature import Miniature, ServerPlace
-from designer.drawing.graphics.geometry import Point, Rect, rounded_rectangle
+from designer.drawing.graphics.geometry import Point, Rect, polyline, rounded_rectangle
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
-from designer.drawing.graphics.marks import Mark, area
+from designer.drawing.graphics.marks import Mark, area, dot, line
+from designer.drawing.graphics.ruler import elided
 from designer.drawing.symbols.display_state import Health
 from designer.drawing.symbols.pictograms import switch_front
+from designer.drawing.symbols.pill import pill
 from designer.film.joint.census import Census
 from designer.film.joint.connections import connections, cross
 from designer.film.joint.variant_course import VariantCourse
+from designer.film.status_rows import StatusRow, running_row
 from designer.model.design import Design
 from designer.model.site import Site
 from designer.topology.down import Down
@@ -22,6 +25,7 @@ from designer.topology.down import Down
 TONE_ROLES = {Judgement.GOOD: Role.ONLINE, Judgement.DOUBTFUL: Role.PENDING, Judgement.BAD: Role.FAILED, None: Role.DIM}
 _INSET, _SITES_Y, _SITE_HEIGHT, _COUNT_Y = 16.0, 44.0, 120.0, 216.0
 _COUNT_EMS = 2.2
+_STATUS_PITCH, _WIDEST_VM = 17.0, 72.0
 _SMALL, _NOTE = Style(12, role=Role.DIM), Style(14, role=Role.DIM)
 _SAID = Style(15, Face.MEDIUM)
 
@@ -49,7 +53,12 @@ def card_content(
     yield from _sites(course.design, now, lettering, room)
     yield from connections(course.design, now, lettering, Rect(_INSET, _SITES_Y, room, _SITE_HEIGHT))
     count_y = _COUNT_Y + links_height
-    role = _count_role(now, course.counts[0].running) if doing and not course.is_spared else TONE_ROLES[course.tone]
+    role = _count_role(now, course.counts[0].running) if doing else TONE_ROLES[course.tone]
+    if course.lines:
+        rows = (running_row(now.running, total, _count_role(now, course.counts[0].running)), *now.status)
+        yield from _status(rows, lettering, Rect(_INSET, count_y - 26, room, 0))
+        yield from _scenario_words(course, now, doing, lettering, box=Rect(_INSET, count_y + 54, room, 0))
+        return
     running = msg("{value}", value=now.running)
     yield (count := lettering.line(running, Point(_INSET, count_y), Style(46, Face.SEMIBOLD, role)))
     x, has_time = _INSET + count.width + 10, bool(course.recovery_us and not doing)
@@ -58,15 +67,43 @@ def card_content(
     if has_time:
         after = msg("after {time}", time=duration_text(course.recovery_us))
         yield lettering.line(after, Point(x, count_y), Style(20, Face.SEMIBOLD, role), room=right - x)
-    if course.lines:
-        yield from _scenario_words(course, now, doing, lettering, box=Rect(_INSET, count_y + 30, room, 0))
-        return
     at, note = Point(_INSET, count_y + 30), course.data_note if doing else course.note
     said = lettering.block(doing or course.ending, at, _SAID, room=room, leading=19, lines=2 if note or doing else 4)
     yield from said
     if note and now.time_us >= 0:
         at = Point(_INSET, said[-1].origin.y + 22)
         yield from lettering.block(capitalised(note), at, _NOTE, room=room, leading=18, lines=5 - len(said))
+
+
+def _status(rows: Sequence[StatusRow], lettering: Lettering, box: Rect) -> Iterator[Mark]:
+    """List the rows of Status, each with its name at the left and its value at the right."""
+    for place, row in enumerate(rows):
+        y = box.y + 4 + place * _STATUS_PITCH
+        yield (name := lettering.line(row.name, Point(box.x, y), Style(13, role=Role.DIM), room=box.width / 2))
+        style = Style(13, Face.SEMIBOLD, row.role)
+        yield lettering.line(row.value, Point(box.right, y), style, anchor="end", room=box.width - name.width - 8)
+
+
+def journey_marks(course: VariantCourse, time_us: int, lettering: Lettering, *, width: float) -> Iterator[Mark]:
+    """Name the VM that moves, and draw it as a dot: it goes along as it is copied, until it runs on its new node."""
+    journey = course.journey
+    if journey is None:
+        return
+    miniature = _miniature(course.design, course.counts[0], lettering, width - 2 * _INSET)
+    places = (place for site in miniature.frames for place in miniature.server_places(site))
+    fronts = {node.id: place.front for place in places for node in place.nodes}
+    start, end = fronts[journey.source].centre, fronts[journey.target].centre
+    share = min(max(time_us / journey.arrival_us, 0.0), 1.0)
+    at = Point(start.x + share * (end.x - start.x), start.y + share * (end.y - start.y))
+    is_paused = journey.pause_us <= time_us < journey.arrival_us
+    ground = Role.PENDING if is_paused else Role.PRIMARY
+    if 0 < share < 1:
+        yield line(polyline((start, end)), ground, 1.5, (4.0, 3.0))
+    yield dot(at, 6.5, Role.PANEL)
+    yield dot(at, 5.0, ground)
+    name = elided(lettering.ruler, course.design.name_of(journey.vm), _WIDEST_VM, size=10.5, face=Face.SEMIBOLD)
+    between_sites = Point(width / 2, _SITES_Y + _SITE_HEIGHT / 2)
+    yield from pill(lettering, name, between_sites, role=Role.ON_SOLID, ground=ground, anchor="middle").marks
 
 
 def _count_role(now: Census, usual_count: int) -> Role:
@@ -102,9 +139,13 @@ def _scenario_words(
         yield from said
 
 
-def _sites(design: Design, now: Census, lettering: Lettering, width: float) -> Iterator[Mark]:
+def _miniature(design: Design, now: Census, lettering: Lettering, width: float) -> Miniature:
     box = Rect(_INSET, _SITES_Y, width, _SITE_HEIGHT)
-    miniature = Miniature(design, lettering, box, _SMALL.size, label_ems=_COUNT_EMS, down=now.down, off=now.off)
+    return Miniature(design, lettering, box, _SMALL.size, label_ems=_COUNT_EMS, down=now.down, off=now.off)
+
+
+def _sites(design: Design, now: Census, lettering: Lettering, width: float) -> Iterator[Mark]:
+    miniature = _miniature(design, now, lettering, width)
     yield from miniature.sites()
     yield from miniature.servers()
     yield from miniature.storage(now.copies)

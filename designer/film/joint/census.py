@@ -1,6 +1,7 @@
 """Where a variant's VMs run at one moment of an event."""
 
 from designer.base.record import record
+from designer.film.status_rows import StatusRow
 from designer.topology.down import Down
 
 _NOTHING = Down()
@@ -22,6 +23,8 @@ class Census:
     off: Down = _NOTHING
     paused: frozenset[str] = frozenset()
     shut_down_count: int = 0
+    status: tuple[StatusRow, ...] = ()
+    """In a scenario, the rows of Status other than that of the VMs."""
 
     @property
     def running(self) -> int:

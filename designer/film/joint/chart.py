@@ -10,7 +10,7 @@ from itertools import count, pairwise
 
 from designer.base.texts import Message, capitalised, msg, msg_n, with_semicolons
 from designer.base.units import US_PER_H, US_PER_MIN, US_PER_S, duration_text
-from designer.drawing.graphics.geometry import Point, Rect, distance, polyline, scaling
+from designer.drawing.graphics.geometry import Point, Rect, distance, polyline, rectangle, scaling
 from designer.drawing.graphics.ink import Face, Role
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Group, Mark, area, dot, line
@@ -19,6 +19,7 @@ from designer.film.joint.cards import TONE_ROLES
 from designer.film.joint.courses import JointCourses
 from designer.film.joint.outages import Outage, TimeScale, outages_of
 from designer.film.joint.variant_course import VariantCourse
+from designer.film.lanes import PROTECTION_LANE
 from designer.help.role_texts import counted
 
 _AXIS, _NAME, _RESULT = Style(12, role=Role.DIM), Style(13, Face.SEMIBOLD), Style(12, Face.SEMIBOLD)
@@ -29,6 +30,8 @@ _PITCH_ON_PAPER = 36.0
 _HEADROOM, _AXIS_HEIGHT = 22.0, 24.0
 """The room above each strip for its result, and below the last for the times."""
 _LEAST_PITCH = 42.0
+_LANE_HEIGHT, _LANE_GAP, _NARROWEST_PART = 17.0, 3.0, 2.0
+_LANE_TINT = 0.16
 _RUN_OUT = 1.05
 """The time axis goes on after the last step, to show the last level."""
 _SMALLEST_STEP = 2.0
@@ -39,14 +42,18 @@ _NOT_TO_SCALE = msg("Not to scale")
 def joint_chart(courses: JointCourses, lettering: Lettering, width: float) -> Scene:
     """Draw the finished chart for a document, in points. It is as low as its strips allow."""
     strip_count = sum(bool(course.counts) for course in courses.courses)
-    height = strip_count * _PITCH_ON_PAPER + _AXIS_HEIGHT * _ON_PAPER
+    height = strip_count * (_PITCH_ON_PAPER + _lane_room(courses) * _ON_PAPER) + _AXIS_HEIGHT * _ON_PAPER
     chart = RunningChart(courses, lettering, Rect(0, 0, width / _ON_PAPER, height / _ON_PAPER))
     marks = Group((*chart.axes(), *chart.curves(courses.end_us, is_finished=True)), scaling(_ON_PAPER))
     return Scene((placed("chart", (marks,), Rect(0, 0, width, height), 0),))
 
 
-def least_chart_height(variant_count: int) -> float:
-    return variant_count * _LEAST_PITCH + _AXIS_HEIGHT
+def least_chart_height(courses: JointCourses) -> float:
+    return len(courses.courses) * (_LEAST_PITCH + _lane_room(courses)) + _AXIS_HEIGHT
+
+
+def _lane_room(courses: JointCourses) -> float:
+    return _LANE_HEIGHT + _LANE_GAP if any(course.protection for course in courses.courses) else 0.0
 
 
 class RunningChart:
@@ -57,20 +64,22 @@ class RunningChart:
         self._lettering = lettering
         self._rect = rect
         self._end_us = courses.end_us
+        self._lane_room = _lane_room(courses)
         self._span_us = round(courses.end_us * _RUN_OUT)
         self._outages = [tuple(outages_of(course)) if course.lines else () for course in played]
         self._scale = TimeScale([outage for outages in self._outages for outage in outages], courses.end_us)
         self._most = max((len(course.design.vms) for course in played), default=1)
 
         widest_name = max((lettering.width(course.design.label, _NAME) for course in played), default=0)
-        captions = (_TITLE,) if self._scale.is_linear else (_TITLE, _NOT_TO_SCALE)
+        captions: tuple[Message, ...] = (_TITLE,) if self._scale.is_linear else (_TITLE, _NOT_TO_SCALE)
+        captions += (PROTECTION_LANE,) if self._lane_room else ()
         widest_caption = max(lettering.width(caption, _AXIS) for caption in captions)
         self._name_room = min(max(widest_name, widest_caption) + 1, rect.width / 4)
         left = rect.x + self._name_room + lettering.width(str(self._most), _AXIS) + 22
         right = rect.right - 20  # half of the last time on the axis
         pitch = (rect.height - _AXIS_HEIGHT) / max(len(played), 1)
         self._strips = [
-            (course, Rect(left, rect.y + number * pitch + _HEADROOM, right - left, pitch - _HEADROOM))
+            (course, Rect(left, rect.y + number * pitch + _HEADROOM, right - left, pitch - _HEADROOM - self._lane_room))
             for number, course in enumerate(played)
         ]
 
@@ -82,9 +91,12 @@ class RunningChart:
             corners = Point(strip.x, strip.y), Point(strip.x, strip.bottom), Point(strip.right, strip.bottom)
             yield line(polyline(corners), Role.DIM)
             yield from self._levels(course, strip)
+            if course.protection:
+                at = Point(self._rect.x, baseline(strip.bottom + _LANE_GAP + _LANE_HEIGHT / 2, _AXIS.size))
+                yield write(PROTECTION_LANE, at, _AXIS, room=self._name_room)
         if self._strips:
             yield write(_TITLE, Point(self._rect.x, self._rect.y + 10), _AXIS, room=self._name_room)
-            yield from self._time_axis(self._strips[-1][1])
+            yield from self._time_axis(self._strips[-1][1].moved(0, self._lane_room))
 
     def curves(self, time_us: int, *, is_finished: bool = False) -> Iterator[Mark]:
         """Draw up to this time, which is negative before the event. A finished curve runs on to the axis's end."""
@@ -98,6 +110,7 @@ class RunningChart:
                 yield area(polyline((*points, *floor)), Role.TRACK)
                 yield line(polyline(floor), Role.DIM)
                 yield line(polyline(points), role, 2.0)
+            yield from self._lane(course, strip, until_us)
             if not is_finished:
                 yield dot(tip, 3.5, role)
             if course.lines and until_us >= course.settled_us:
@@ -106,6 +119,23 @@ class RunningChart:
                 yield from self._outage_labels(outages, strip, until_us)
             elif until_us >= course.settled_us:
                 yield from self._result(course, strip)
+
+    def _lane(self, course: VariantCourse, strip: Rect, until_us: int) -> Iterator[Mark]:
+        """Draw the protection below the strip. Where it is reduced, the lane is outlined and says against what."""
+        ends_us = [*(part.time_us for part in course.protection[1:]), self._span_us]
+        for part, end_us in zip(course.protection, ends_us, strict=False):
+            if part.time_us >= min(end_us, until_us):
+                continue
+            left, right = (self._point(strip, time_us, 0).x for time_us in (part.time_us, min(end_us, until_us)))
+            box = Rect(left, strip.bottom + _LANE_GAP, max(right - left, _NARROWEST_PART), _LANE_HEIGHT)
+            is_solid = part.role is Role.ONLINE
+            yield Group((area(rectangle(box), part.role),), opacity=1.0 if is_solid else _LANE_TINT)
+            if not is_solid:
+                yield line(rectangle(box), part.role)
+            style = Style(_AXIS.size, Face.SEMIBOLD, Role.ON_SOLID if is_solid else part.role)
+            if self._lettering.width(part.text, style) + 6 <= box.width:
+                at = Point(box.centre.x, baseline(box.centre.y, style.size))
+                yield self._lettering.line(part.text, at, style, anchor="middle")
 
     def _levels(self, course: VariantCourse, strip: Rect) -> Iterator[Mark]:
         """Write zero, and the variant's number of VMs where that is clear of it."""

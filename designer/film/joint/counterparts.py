@@ -26,7 +26,8 @@ _MOST_NAMED = 5
 class ScenarioCounterpart:
     """``skipped`` has the titles of the actions that ``scenario`` leaves out; with ``is_spared``, one is a failure.
 
-    ``substitutions`` has a sentence for each failure that hits an element of another name here.
+    ``substitutions`` has a sentence for each failure that hits an element of another name here, and for nodes
+    that the scenario does not know.
     """
 
     scenario: Scenario
@@ -43,7 +44,7 @@ def scenario_counterpart(scenario: Scenario, design: Design, designs: Sequence[D
     """
     sources = sorted(designs, key=lambda source: source.id != scenario.design)
     if scenario.from_runbook is not None:
-        return ScenarioCounterpart(scenario.evolve(design=design.id, site=_own_site(scenario.site, design, sources)))
+        return _generated_counterpart(scenario, design, sources)
 
     contender = contender_of(design)
     scenario = scenario.evolve(sequence=contender.with_own_way_home(scenario.sequence))
@@ -67,7 +68,41 @@ def scenario_counterpart(scenario: Scenario, design: Design, designs: Sequence[D
     missed = [action for action in errors if action.kind not in contender.needless_actions]
     skipped = dict.fromkeys(_title(action, sources) for action in missed)
     is_spared = any(action.kind is ActionKind.FAIL for action in missed)
-    return ScenarioCounterpart(played, tuple(skipped), is_spared, tuple(_substitutions(own, design, sources)))
+    remarks = *_substitutions(own, design, sources), *_left_out_nodes(scenario, design, sources[0])
+    return ScenarioCounterpart(played, tuple(skipped), is_spared, remarks)
+
+
+def _generated_counterpart(scenario: Scenario, design: Design, sources: Sequence[Design]) -> ScenarioCounterpart:
+    """The variant plays its own steps, with each addition whose action and step it has."""
+    own: dict[Action, Action] = {}
+    additions, missed = [], []
+    for addition in scenario.additions:
+        try:
+            step = addition.step and _own_action(addition.step, design, sources)
+            own[addition.action] = _own_action(addition.action, design, sources)
+            additions.append(addition.evolve(action=own[addition.action], step=step))
+        except UnknownElement:
+            missed.append(addition.action)
+    site_id = _own_site(scenario.site, design, sources)
+    return ScenarioCounterpart(
+        scenario.evolve(design=design.id, site=site_id, additions=tuple(additions)),
+        tuple(dict.fromkeys(_title(action, sources) for action in missed)),
+        any(action.kind is ActionKind.FAIL for action in missed),
+        tuple(_substitutions(own, design, sources)),
+    )
+
+
+def _left_out_nodes(scenario: Scenario, design: Design, source: Design) -> Iterator[Message]:
+    """Say so if a scenario that switches off every node of its own variant spares some of this one."""
+    off = {action.target for action in scenario.sequence if action.kind is ActionKind.SHUTDOWN}
+    if source.node_ids and source.node_ids <= off and len(design.nodes) > len(source.nodes):
+        played = {_own_ids(source, design).get(node_id, node_id) for node_id in off}
+        spared = tuple(node for node in design.nodes if node.id not in played)
+        yield msg(
+            "The scenario was written for {variant}, and leaves out {nodes}.",
+            variant=source.label,
+            nodes=tuple(node.name for node in spared),
+        )
 
 
 def _substitutions(own: dict[Action, Action], design: Design, sources: Sequence[Design]) -> Iterator[Message]:
@@ -155,7 +190,9 @@ def _own_sequence(sequence: Sequence[Action], own: dict[Action, Action]) -> tupl
     kept: list[Action] = []
     skipped_ms = 0
     counts_from_settled = False
-    for action in sequence:
+    for place, action in enumerate(sequence):
+        if _is_wait_for_skipped(sequence, place, own):
+            continue
         if action.after_ms is None:
             skipped_ms, counts_from_settled = 0, True
         delay_ms = min(skipped_ms + (action.after_ms or 0), LONGEST_MS)
@@ -169,6 +206,16 @@ def _own_sequence(sequence: Sequence[Action], own: dict[Action, Action]) -> tupl
         kept.append(own[action].evolve(after_ms=delay_ms if is_timed else None))
         skipped_ms, counts_from_settled = 0, False
     return tuple(kept)
+
+
+def _is_wait_for_skipped(sequence: Sequence[Action], place: int, own: dict[Action, Action]) -> bool:
+    """Whether the action only waits while a node is off that this variant lacks."""
+    if sequence[place].kind is not ActionKind.WAIT or not 0 < place < len(sequence) - 1:
+        return False
+    before, after = sequence[place - 1], sequence[place + 1]
+    return (
+        (before.kind, after.kind) == (ActionKind.SHUTDOWN, ActionKind.START) and before not in own and after not in own
+    )
 
 
 def _title(action: Action, sources: Sequence[Design]) -> Message:

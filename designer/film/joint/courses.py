@@ -20,19 +20,19 @@ from designer.comparison.joint_run import refusal_text
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.run import PlayedScenario, run
 from designer.engine.scripted_failover import with_failover
-from designer.engine.sequence.older_form import single_failure
+from designer.engine.sequence.older_form import as_sequence, single_failure
 from designer.engine.status.ending import ending_of
-from designer.engine.status.run_kind import is_single_move, recovery_step, told_outcome
+from designer.engine.status.run_kind import is_single_move, recovery_step, single_move_of_vm, told_outcome
 from designer.film.joint.counterparts import counterpart, scenario_counterpart
 from designer.film.joint.events import JointEvent, failure_name
 from designer.film.joint.run_counts import counts_of_run
 from designer.film.joint.scenario_course import as_spared, scenario_course
 from designer.film.joint.shared_failure import shared_failure
-from designer.film.joint.variant_course import VariantCourse
+from designer.film.joint.variant_course import Journey, VariantCourse
 from designer.film.joint.verdict_counts import counts_of_verdict
-from designer.film.next_action import next_action
+from designer.film.next_action import next_recovery
 from designer.model.design import Design
-from designer.model.scenario import MOVEMENT_KINDS, Scenario
+from designer.model.scenario import MOVEMENT_KINDS, ActionKind, Scenario
 from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Instant, Loss, LossKind, parse_target
 from designer.resilience.evaluation.verdict import Verdict, evaluate_in_turn
@@ -167,9 +167,11 @@ def _of_scenario(design: Design, scenario: Scenario, designs: Sequence[Design], 
     actions = scenario.every_action()
     if len(actions) == 1 and actions[0].kind in MOVEMENT_KINDS:
         return _played(design, own.scenario)
-    course = scenario_course(design, play(design, own.scenario), own.skipped)
+    played = play(design, own.scenario)
+    course = scenario_course(design, played, own.skipped)
     course = replace(course, remarks=(*own.substitutions, *course.remarks))
-    return as_spared(course) if own.is_spared else course
+    is_spared = own.is_spared or any(addition.action.kind is ActionKind.FAIL for addition in played.unplayed)
+    return as_spared(course) if is_spared else course
 
 
 def _assessed(design: Design, kind: FailureKind, instants: tuple[Instant, ...], endings_of: _Endings) -> VariantCourse:
@@ -217,8 +219,9 @@ def recovery_run(design: Design, effect: Effect) -> Timeline:
 def _run_with_administrator(design: Design, scenario: Scenario) -> tuple[Scenario, Timeline]:
     """Run the scenario, and continue with whatever an administrator can do for the VMs short of a repair."""
     timeline = run(design, scenario, checks_invariants=False)
-    while timeline.left_down and (step := next_action(design, scenario, timeline)) and recovery_step(step.actions[0]):
-        scenario = step.scenario
+    while timeline.left_down and (actions := next_recovery(design, timeline)):
+        scenario = as_sequence(scenario, timeline.actions)
+        scenario = scenario.evolve(sequence=(*scenario.sequence, *actions))
         timeline = run(design, scenario, checks_invariants=False)
     return scenario, timeline
 
@@ -226,6 +229,7 @@ def _run_with_administrator(design: Design, scenario: Scenario) -> tuple[Scenari
 def _played(design: Design, scenario: Scenario) -> VariantCourse:
     scenario, timeline = _run_with_administrator(design, scenario)
     counts, ending = counts_of_run(design, timeline), ending_of(design, timeline)
+    journey = _journey(timeline)
     done = (result for result in timeline.actions if result.refusal is None)
     acts = {result.start_us: _BY_HAND[step] for result in done if (step := recovery_step(result.action))}
     tone = Judgement.GOOD if told_outcome(timeline).is_favourable and not acts else Judgement.DOUBTFUL
@@ -236,6 +240,26 @@ def _played(design: Design, scenario: Scenario) -> VariantCourse:
         tone=Judgement.BAD if timeline.left_down else tone,
         counts=counts,
         acts=tuple(sorted(acts.items())),
-        work=msg("The move is in progress") if is_single_move(timeline) else None,
+        work=_work(design, journey) if is_single_move(timeline) else None,
         scenario=scenario,
+        journey=journey,
     )
+
+
+def _journey(timeline: Timeline) -> Journey | None:
+    """Return the way of the one VM that the run moves, if that arrives."""
+    move = single_move_of_vm(timeline)
+    if move is None or not move.moved:
+        return None
+    vm_id = move.action.target
+    outage = next((outage for outage in timeline.ended_outages if outage.vm == vm_id), None)
+    if outage is None:
+        return None
+    return Journey(vm_id, timeline.start.vm(vm_id).node, timeline.end.vm(vm_id).node, outage.start_us, outage.end_us)
+
+
+def _work(design: Design, journey: Journey | None) -> Message:
+    if journey is None:
+        return msg("The move is in progress")
+    vm, source, target = map(design.name_of, (journey.vm, journey.source, journey.target))
+    return msg("{vm} moves from {source} to {target}", vm=vm, source=source, target=target)

@@ -1,7 +1,7 @@
 """The film of one event in all variants: its pace, and the layout of a frame."""
 
 from bisect import bisect_right
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from functools import cache, partial
 from itertools import accumulate, pairwise
 from math import ceil, isclose, sqrt
@@ -9,15 +9,15 @@ from math import ceil, isclose, sqrt
 from designer.assessment.outcome_words import joined
 from designer.base.texts import Message, Translator, msg, sentences
 from designer.base.units import US_PER_S, duration_text
-from designer.drawing.graphics.geometry import Point, Rect
+from designer.drawing.graphics.geometry import Point, Rect, translation
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style
-from designer.drawing.graphics.marks import bounds_of, card
+from designer.drawing.graphics.marks import Group, bounds_of, card
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import Scene, SceneItem, placed
 from designer.film.beat import Beat, BeatKind, Cue, FilmAct
 from designer.film.closeup_layout import item
-from designer.film.joint.cards import card_content
+from designer.film.joint.cards import card_content, journey_marks
 from designer.film.joint.census import Census
 from designer.film.joint.chart import RunningChart, least_chart_height
 from designer.film.joint.connections import connections_height
@@ -45,7 +45,7 @@ class JointFilm:
         self.title: Message | str = courses.title
         self._lettering = Lettering(ruler, translator)
         self._links_height = max(connections_height(course.design) for course in courses.courses)
-        self.bounds, self._places = _layout(len(courses.courses), room, cache(self._card_height))
+        self.bounds, self._places = _layout(courses, room, cache(self._card_height))
         self.captioned_bounds = self.bounds
         top = self._places[-1].bottom + _GAP
         self._chart = RunningChart(courses, self._lettering, Rect(0, top, self.bounds.width, self.bounds.bottom - top))
@@ -85,7 +85,8 @@ class JointFilm:
             _clock(self.courses, now_us), Point(self.bounds.right, 32), Style(30, Face.SEMIBOLD), anchor="end"
         )
         curves = self._chart.curves(self._times_us[cue.beat] if reduced_motion else now_us, is_finished=is_closing)
-        return Scene((*self._fixed, item("clock", "", (clock,)), *cards, item("curves", "", curves)))
+        journeys = self._journeys(self._times_us[cue.beat] if reduced_motion else now_us)
+        return Scene((*self._fixed, item("clock", "", (clock,)), *cards, *journeys, item("curves", "", curves)))
 
     captioned = frame
 
@@ -105,6 +106,11 @@ class JointFilm:
             if not doing:
                 told += filter(None, (*course.remarks, course.skipped))
         return sentences(*told)
+
+    def _journeys(self, time_us: int) -> Iterator[SceneItem]:
+        for number, (course, place) in enumerate(zip(self.courses.courses, self._places, strict=True)):
+            if marks := tuple(journey_marks(course, time_us, self._lettering, width=place.width)):
+                yield item(f"journey:{number}", "", (Group(marks, translation(place.x, place.y)),))
 
     def _drawn_card(self, number: int, now: Census | None, doing: Message | None) -> SceneItem:
         course, place = self.courses.courses[number], self._places[number]
@@ -155,14 +161,15 @@ def _lengths_s(courses: JointCourses, turns: list[int]) -> list[float]:
 
 
 def _layout(
-    count: int, room: tuple[float, float] | None, card_height: Callable[[float], float]
+    courses: JointCourses, room: tuple[float, float] | None, card_height: Callable[[float], float]
 ) -> tuple[Rect, list[Rect]]:
     """Return the frame and the cards, in as many rows as let them be shown largest."""
+    count = len(courses.courses)
 
     def needed(rows: int) -> tuple[float, float]:
         columns = ceil(count / rows)
         wide = max(_NARROWEST_CARD, (_SLIDE_WIDTH + _GAP) / columns - _GAP)
-        chart_height = max(210, least_chart_height(count))
+        chart_height = max(210, least_chart_height(courses))
         return columns * (wide + _GAP) - _GAP, _HEAD + rows * (card_height(wide) + _GAP) + chart_height
 
     width, height = room or needed(ceil(count / _SLIDE_COLUMNS))

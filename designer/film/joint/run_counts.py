@@ -12,18 +12,26 @@ from designer.engine.kernel.outages import OutageKind, OutageStart
 from designer.engine.kernel.state import ClusterState, VmState
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.kernel.tracking.differences import GroupIndex
+from designer.engine.status.facts import FactKind, FactReader
+from designer.engine.status.run_status import status_of
 from designer.film.joint.census import Census
+from designer.film.status_rows import StatusRow, cluster_rows
 from designer.model.design import Design
 from designer.model.products import mediator_of
 from designer.topology.down import Down
 
 _DRAWN = ("nodes", "arrays", "sites", "links", "switches", "drives", "paths", "fabrics", "witness", "mediator")
 """The failures that a card shows."""
+_SHOWN_IN_STATUS = frozenset(
+    {FactKind.UNPROTECTED, FactKind.NO_REPLICA, FactKind.POOL_BEHIND, FactKind.POOL_OFFLINE, FactKind.DATA_LOST}
+)
 _STARTING, _SHUT_DOWN, _DOWN = "(starting)", "(shut down)", "(down)"
 """Where a VM is counted that runs on no node. No id has brackets."""
 
 
-def counts_of_run(design: Design, timeline: Timeline, *, counts_pauses: bool = True) -> tuple[Census, ...]:
+def counts_of_run(
+    design: Design, timeline: Timeline, *, counts_pauses: bool = True, has_status: bool = False
+) -> tuple[Census, ...]:
     """Return the census before the run, and whenever it changes.
 
     Without ``counts_pauses``, a VM counts as running throughout a pause that its users' connections survive.
@@ -32,6 +40,7 @@ def counts_of_run(design: Design, timeline: Timeline, *, counts_pauses: bool = T
     index = GroupIndex(partial(_place, {(pause.vm, pause.start_us) for pause in ignored}))
     counts: list[Census] = []
     pairs, pair_copies = None, frozenset[str]()
+    status = _StatusFollower(design)
     states: dict[int, ClusterState] = {-1: timeline.start} | {step.time_us: step.state for step in timeline.steps}
     for time_us, state in states.items():
         if state.pairs is not pairs:
@@ -48,10 +57,32 @@ def counts_of_run(design: Design, timeline: Timeline, *, counts_pauses: bool = T
             off=off,
             paused=frozenset(node.id for node in state.nodes if node.paused),
             shut_down_count=index.count(state.vms, _SHUT_DOWN),
+            status=status.rows_in(state) if has_status else (),
         )
         if not counts or replace(counts[-1], time_us=time_us) != census:
             counts.append(census)
     return tuple(counts)
+
+
+class _StatusFollower:
+    """Reads the whole of a state only if something has changed that the rows of Status show."""
+
+    def __init__(self, design: Design) -> None:
+        self._design, self._reader = design, FactReader(design)
+        self._state: ClusterState | None = None
+        self._rows: tuple[StatusRow, ...] = ()
+
+    def rows_in(self, state: ClusterState) -> tuple[StatusRow, ...]:
+        before, self._state = self._state, state
+        if before is None or self._has_changed(before, state):
+            self._rows = cluster_rows(self._design, state, status_of(self._design, state))
+        return self._rows
+
+    def _has_changed(self, before: ClusterState, after: ClusterState) -> bool:
+        if before.quorums != after.quorums or before.nodes != after.nodes:
+            return True
+        ended, begun = self._reader.changes(before, after)
+        return any(fact.kind in _SHOWN_IN_STATUS for fact in (*ended, *begun))
 
 
 def _switched_off(design: Design, state: ClusterState) -> Down:

@@ -8,6 +8,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.narration.lines import Harm, ScenarioLine, lines_of
 from designer.engine.run import PlayedScenario
+from designer.engine.sequence.older_form import as_sequence
 from designer.engine.status.ending import ending_of
 from designer.film.joint.counterparts import skipped_text
 from designer.film.joint.run_counts import counts_of_run
@@ -19,7 +20,7 @@ from designer.model.design import Design
 def scenario_course(design: Design, played: PlayedScenario, skipped: Sequence[Message] = ()) -> VariantCourse:
     """``skipped`` has the titles of the actions without a counterpart in this design."""
     timeline = played.timeline
-    counts = counts_of_run(design, timeline, counts_pauses=False)
+    counts = counts_of_run(design, timeline, counts_pauses=False, has_status=True)
     if counts[-1].time_us < timeline.total_us:
         counts = (*counts, replace(counts[-1], time_us=timeline.total_us))
     lines = lines_of(design, timeline)
@@ -30,7 +31,7 @@ def scenario_course(design: Design, played: PlayedScenario, skipped: Sequence[Me
         note=detail,
         tone=_tone(timeline, lines),
         counts=counts,
-        scenario=played.scenario,
+        scenario=as_sequence(played.scenario, timeline.actions),
         lines=lines,
         remarks=played.notes or _omission(design, timeline),
         skipped=skipped_text(skipped),

@@ -7,8 +7,20 @@ from designer.base.record import record
 from designer.base.texts import Message, msg, with_semicolons
 from designer.engine.narration.lines import ScenarioLine
 from designer.film.joint.census import Census
+from designer.film.lanes import LanePart
 from designer.model.design import Design
 from designer.model.scenario import Scenario
+
+
+@record
+class Journey:
+    """A VM on its way between two nodes. It pauses at ``pause_us``, and runs on the target from ``arrival_us`` on."""
+
+    vm: str
+    source: str
+    target: str
+    pause_us: int
+    arrival_us: int
 
 
 @record
@@ -17,10 +29,10 @@ class VariantCourse:
 
     ``acts`` are the administrator's, with their times. ``recovery_us`` is the assessed time until the VMs run again,
     and ``cause`` is its own name for what fails, if the title has another. ``data_note`` stands until ``note``
-    replaces it. ``work`` says what goes on throughout a single move.
+    replaces it. ``work`` says what goes on throughout a single move, and ``journey`` is that of its one VM.
 
     A whole scenario has ``lines``, the runbook's ``remarks``, and a sentence on what was ``skipped``. With
-    ``is_spared`` that is a failure, and the course is not rated.
+    ``is_spared`` that is a failure, and the course is not rated. It may have a lane of ``protection``.
     """
 
     design: Design
@@ -38,6 +50,8 @@ class VariantCourse:
     remarks: tuple[Message, ...] = ()
     skipped: Message | None = None
     is_spared: bool = False
+    protection: tuple[LanePart, ...] = ()
+    journey: Journey | None = None
 
     @property
     def refusal(self) -> Message | None:

@@ -1,5 +1,7 @@
 """The two slides that are films: a planned move to the other site, and the loss of a site."""
 
+from collections.abc import Sequence
+
 from designer.assessment.main_failures import telling_failure
 from designer.base.errors import SimulationRefused
 from designer.base.texts import Message, msg, sentences
@@ -52,6 +54,14 @@ def failure_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
     return _film_slide(SlideTopic.FAILURE, headline, film, typesetter, explanation=explanation)
 
 
+def run_slide(
+    design: Design, timeline: Timeline, title: Text, typesetter: SlideTypesetter, *, notes: Sequence[Message] = ()
+) -> Slide:
+    """Return the film of any run. Only a presentation has it, since a file would grow by minutes of video."""
+    film = _film(design, timeline, typesetter, notes)
+    return _film_slide(SlideTopic.SCENARIO, title, film, typesetter, explanation=film.beats[-1].title)
+
+
 def _example_text(design: Design, timeline: Timeline) -> Message:
     """The film shows a typical move, while the headline gives the longest pause of any VM."""
     move = timeline.actions[0].action
@@ -62,9 +72,9 @@ def _example_text(design: Design, timeline: Timeline) -> Message:
     )
 
 
-def _film(design: Design, timeline: Timeline, typesetter: SlideTypesetter) -> Film:
+def _film(design: Design, timeline: Timeline, typesetter: SlideTypesetter, notes: Sequence[Message] = ()) -> Film:
     """A firm's master gets the same film, scaled to its room. Larger text would crowd out the picture."""
-    film = Film(design, timeline, typesetter.ruler, typesetter.translator, with_finale=False)
+    film = Film(design, timeline, typesetter.ruler, typesetter.translator, with_finale=False, notes=notes)
     return film.fitted(BODY_BOX.width, BODY_BOX.height - _CAPTION_ROOM, READABLE_TEXT)
 
 

@@ -21,7 +21,7 @@ from designer.report.ticked_scenarios import ToldScenario
 _MOST_ROWS = 7
 _RESULT_SIZE, _REMARK_SIZE, _TABLE_SIZE = 18.0, 14.0, 14.0
 _GAP = 10
-_CHART_HEIGHT = 88.0
+_CHART_HEIGHT = 108.0
 _TEXT_SHARE = 0.38
 """The most of the slide's body that the result and the remarks may take."""
 _COLUMN_SHARES = (0.15, 0.31, 0.33, 0.21)

@@ -7,67 +7,85 @@ Each of these outages and refusals gets a note with its cause.
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from designer.base.errors import SimulationRefused
-from designer.base.texts import Message, msg
+from designer.base.texts import Message
 from designer.engine.kernel.guest_status import is_powered_on
-from designer.engine.kernel.timeline import ActionResult, Timeline
+from designer.engine.kernel.timeline import Timeline
 from designer.engine.simulation import Simulation
 from designer.model.design import Design
-from designer.model.scenario import MOST_ACTIONS, Action, ActionKind
+from designer.model.scenario import Action, ActionKind, Addition
 from designer.model.site import Site
 from designer.replica.clusters import each_cluster
 from designer.runbook.scenarios import notes
+from designer.runbook.scenarios.additions import StepPlayer
 from designer.runbook.scenarios.needless import node_ids_of, what_is_left
-from designer.runbook.step_actions import play_together, together
+from designer.runbook.step_actions import together
 from designer.runbook.timing.rehearsal import vms_away
 
 
 class Administrator:
-    def __init__(self, design: Design, begins_at_min: int) -> None:
-        self._design, self._begins_at_min = design, begins_at_min
-        self._simulation = Simulation(design, begins_at_min)
+    def __init__(self, design: Design, begins_at_min: int, additions: Sequence[Addition] = ()) -> None:
+        self._design = design
+        self.player = StepPlayer(design, begins_at_min, additions)
         self._shut_down: list[str] = []
         """The VMs that are to be started again."""
         self.notes: list[Message] = []
+
+    @property
+    def _simulation(self) -> Simulation:
+        return self.player.simulation
 
     def switch_off_and_on(
         self, element_id: str, off_ms: int, before: Sequence[Action], after: Sequence[Action]
     ) -> bool:
         """Switch a node or a site off for a time, between the actions. Return False if it had to turn back."""
-        is_ready = self._prepare(element_id, before)
+        is_ready = self._is_calm(element_id) and self._prepare(element_id, before) and self._is_calm(element_id)
         if is_ready:
             self._switch_off(element_id)
-            self._play(Action(kind=ActionKind.WAIT, wait_ms=off_ms))
-            self._play(Action(kind=ActionKind.START, target=element_id))
+            self.player.wait(off_ms, Action(kind=ActionKind.SHUTDOWN, target=element_id))
+            self.player.play(Action(kind=ActionKind.START, target=element_id))
         self._go_through(after)
         return is_ready
 
     def lose_and_repair(self, site: Site, lost_ms: int, recovery: Sequence[Action], back: Sequence[Action]) -> None:
-        self._play(Action(kind=ActionKind.FAIL, target=f"site:{site.id}"))
+        loss = Action(kind=ActionKind.FAIL, target=f"site:{site.id}")
+        self.player.play(loss)
         self._go_through(recovery)
-        if waited_ms := sum(action.after_ms or 0 for action in self._simulation.actions):
+        played = zip(self._simulation.actions, self.player.origins, strict=True)
+        if waited_ms := sum(action.after_ms or 0 for action, origin in played if origin.addition is None):
             self.notes.append(notes.manual_recovery(waited_ms))
-        (waiting,) = self._play(Action(kind=ActionKind.WAIT, wait_ms=lost_ms))
-        if waiting.vms_down:
+        self.player.wait(lost_ms, loss)
+        if vms_down := self._simulation.results[-1].vms_down:
             steps = self._simulation.timeline().steps
-            self.notes.append(notes.off_until_repair(self._design, waiting.vms_down, site, steps))
+            self.notes.append(notes.off_until_repair(self._design, vms_down, site, steps))
         self._go_through(back)
 
     def finish(self) -> tuple[Timeline, tuple[Message, ...]]:
         """Return the run and its notes. A VM that could not be started so far gets a last try, which says why."""
+        last_tries = self.player.play(*(Action(kind=ActionKind.START, target=vm_id) for vm_id in self._shut_down))
         design, results = self._design, self._simulation.results
-        last_tries = self._play(*(Action(kind=ActionKind.START, target=vm_id) for vm_id in self._shut_down))
         self.notes += notes.refused(design, last_tries[:1])
         self.notes += notes.offline_moves(design, results)
-        if away := vms_away(design, self._simulation.state):
+        is_continued = any(addition.step is None for addition in self.player.unplayed)
+        if not is_continued and (away := vms_away(design, self._simulation.state)):
             self.notes.append(notes.not_back(design, away, results))
+        self.player.add_to_end()
+        self.notes += (notes.unplayed(design, addition) for addition in self.player.unplayed)
         return self._simulation.timeline(), tuple(dict.fromkeys(self.notes))
+
+    def _is_calm(self, element_id: str) -> bool:
+        """Whether planned work can go on. Nothing is switched off while an added action has left VMs down."""
+        if self.player.has_added and self._simulation.results[-1].left_down:
+            self.notes.append(notes.called_off(self._design, element_id))
+            return False
+        return True
 
     def _prepare(self, element_id: str, actions: Sequence[Action]) -> bool:
         for batch in _batches(actions):
-            results = self._play(*self._needed(batch, is_returning=False))
+            results = self.player.play(*self._needed(batch, is_returning=False))
             if (refusal := next(notes.refused(self._design, results), None)) is not None:
-                self.notes.append(notes.turned_back(self._design, element_id, refusal))
+                # After an added failure, the element may be down already, and not everything can return.
+                is_certain = not self.player.has_added
+                self.notes.append(notes.turned_back(self._design, element_id, refusal) if is_certain else refusal)
                 return False
         return True
 
@@ -78,7 +96,7 @@ class Administrator:
             needed = self._needed(batch, is_returning=True)
             if stopped := [action.target for action in needed if action.kind is ActionKind.SHUTDOWN]:
                 self.notes.append(notes.offline_failback(self._design, stopped))
-            self.notes += notes.refused(self._design, self._play(*needed))
+            self.notes += notes.refused(self._design, self.player.play(*needed))
             self._start_vms()
 
     def _needed(self, batch: Sequence[Action], *, is_returning: bool) -> tuple[Action, ...]:
@@ -100,26 +118,22 @@ class Administrator:
         self._stop_vms(vm_id for vm_id in staying if vm_id in clustered)
 
         # Which of the other VMs depend on the element shows once it is off.
-        played = self._simulation.actions
         shutdown = Action(kind=ActionKind.SHUTDOWN, target=element_id)
-        (result,) = self._play(shutdown)
+        (result,) = self.player.play_alone(shutdown)
         harmed = {*result.vms_down, *result.restarted}.difference(staying)
         dependent = [vm.id for vm in running if vm.id in harmed]
-        if not dependent:
-            return
-        if not all(quorum.living for quorum in self._simulation.state.quorums):
+        if dependent and not all(quorum.living for quorum in self._simulation.state.quorums):
             self.notes.append(notes.without_quorum(design, element_id, self._simulation.state))
-            return
-
-        # An administrator would have known, so the run is played again with those VMs shut down first.
-        self.notes.append(notes.without_storage(design, dependent, element_id))
-        self._simulation = Simulation(design, self._begins_at_min)
-        self._simulation.play(*played)
-        self._stop_vms(dependent)
-        self._play(shutdown)
+        elif dependent:
+            # An administrator would have known, so the run is played again with those VMs shut down first.
+            self.notes.append(notes.without_storage(design, dependent, element_id))
+            self.player.take_back_last()
+            self._stop_vms(dependent)
+            self.player.play_alone(shutdown)
+        self.player.add_to_last(1)
 
     def _stop_vms(self, vm_ids: Iterable[str]) -> None:
-        results = self._play(*(Action(kind=ActionKind.SHUTDOWN, target=vm_id) for vm_id in vm_ids))
+        results = self.player.play(*(Action(kind=ActionKind.SHUTDOWN, target=vm_id) for vm_id in vm_ids))
         self._shut_down += (result.action.target for result in results if result.refusal is None)
 
     def _start_vms(self) -> None:
@@ -128,20 +142,9 @@ class Administrator:
         if not self._shut_down or any(node.paused for node in simulation.state.nodes):
             return
         wanted = (Action(kind=ActionKind.START, target=vm_id) for vm_id in self._shut_down)
-        self._play(*(action for action in wanted if simulation.refusal(action) is None))
+        self.player.play(*(action for action in wanted if simulation.refusal(action) is None))
         still_off = {vm.id for vm in simulation.state.vms if vm.is_shut_down}
         self._shut_down = [vm_id for vm_id in self._shut_down if vm_id in still_off]
-
-    def _play(self, *actions: Action) -> list[ActionResult]:
-        """Play the actions at one instant."""
-        if len(self._simulation.results) + len(actions) > MOST_ACTIONS:
-            text = msg(
-                "For {design}, this scenario would have more than {most} actions. Use fewer VMs.",
-                design=self._design.label,
-                most=MOST_ACTIONS,
-            )
-            raise SimulationRefused("scenario-too-long", text)
-        return play_together(self._simulation, actions)
 
 
 def _batches(actions: Iterable[Action]) -> Iterator[list[Action]]:

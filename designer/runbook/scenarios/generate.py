@@ -1,12 +1,13 @@
 """Generate a scenario from the design's procedures, and play it."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from designer.base.errors import SimulationRefused
+from designer.base.record import evolve
 from designer.base.texts import msg
 from designer.engine.run import PlayedScenario, run
 from designer.model.design import Design
-from designer.model.scenario import USUAL_START_MIN, Action, ActionKind, Scenario, ScenarioName
+from designer.model.scenario import USUAL_START_MIN, Action, ActionKind, Addition, Scenario, ScenarioName
 from designer.model.site import Site
 from designer.resilience.failover.durations import AWAY_MS, NODE_OFF_MS
 from designer.runbook.by_architecture.choice import procedures_of
@@ -30,13 +31,24 @@ def play_scenario(design: Design, scenario: Scenario) -> PlayedScenario:
     """Play a scenario of any form. The result holds a generated one as the sequence that this design gives."""
     if scenario.from_runbook is None:
         return PlayedScenario(scenario.name, scenario, run(design, scenario))
-    played = generate(design, scenario.from_runbook, begins_at_min=scenario.begins_at_min, site=scenario.site)
-    sequence = scenario.evolve(from_runbook=None, site=None, sequence=played.scenario.sequence)
-    return PlayedScenario(scenario.name, sequence, played.timeline, played.notes)
+    played = generate(
+        design,
+        scenario.from_runbook,
+        begins_at_min=scenario.begins_at_min,
+        site=scenario.site,
+        additions=scenario.additions,
+    )
+    sequence = scenario.evolve(from_runbook=None, site=None, additions=(), sequence=played.scenario.sequence)
+    return evolve(played, title=scenario.name, scenario=sequence)
 
 
 def generate(
-    design: Design, name: ScenarioName, *, begins_at_min: int = USUAL_START_MIN, site: str | None = None
+    design: Design,
+    name: ScenarioName,
+    *,
+    begins_at_min: int = USUAL_START_MIN,
+    site: str | None = None,
+    additions: Sequence[Addition] = (),
 ) -> PlayedScenario:
     """Play a scenario. ``site`` is the id of the site that is emptied or lost, by default the primary.
 
@@ -45,7 +57,7 @@ def generate(
     name = ScenarioName(name)
     _check_name(design, name)
     procedures = procedures_of(design, dialect_of(design))
-    administrator = Administrator(design, begins_at_min)
+    administrator = Administrator(design, begins_at_min, additions)
     if name is ScenarioName.PATCH_NIGHT:
         _patch_night(procedures, administrator)
     elif name is ScenarioName.SITE_OUTAGE:
@@ -57,7 +69,8 @@ def generate(
     scenario = Scenario(
         id=name.value, name=str(name.title), design=design.id, begins_at_min=begins_at_min, sequence=sequence
     )
-    return PlayedScenario(name.title, scenario, timeline, notes)
+    player = administrator.player
+    return PlayedScenario(name.title, scenario, timeline, notes, tuple(player.origins), tuple(player.unplayed))
 
 
 def _check_name(design: Design, name: ScenarioName) -> None:

@@ -8,6 +8,7 @@ from designer.engine.kernel.state import ClusterState, PartHealth
 from designer.engine.kernel.timeline import ActionResult, Step
 from designer.engine.narration.actions import action_title
 from designer.model.design import Design
+from designer.model.scenario import Addition
 from designer.model.site import Site
 from designer.model.tiers import is_from_backup
 from designer.resilience.evaluation.name_lists import named
@@ -21,6 +22,19 @@ def refused(design: Design, results: Sequence[ActionResult]) -> Iterator[Message
             yield msg(
                 "“{action}” is refused: {reason}.", action=action_title(design, result.action), reason=result.refusal
             )
+
+
+def unplayed(design: Design, addition: Addition) -> Message:
+    assert addition.step is not None
+    return msg(
+        "“{action}” is not played, because this variant's procedure has no step “{step}”.",
+        action=action_title(design, addition.action),
+        step=action_title(design, addition.step),
+    )
+
+
+def called_off(design: Design, element_id: str) -> Message:
+    return msg("VMs are down, so the work on {element} is called off.", element=design.name_of(element_id))
 
 
 def turned_back(design: Design, element_id: str, refusal: Message) -> Message:

@@ -86,6 +86,7 @@ _NAMED = {
     "small-survivor": lambda: _sample("small-survivor", "static-memory"),
     "iscsi": lambda: _sample("three-variants", "two-plus-one"),
 }
+NAMES = tuple(_NAMED)
 _GENERATED = {"operated": operated_design, "two-clusters": two_clusters}
 _TURNS = (*_NAMED, *["operated"] * 6, *["two-clusters"] * 3)
 

@@ -22,12 +22,15 @@ from designer.drawing.graphics.ink import Role
 from designer.film.joint.courses import JointCourses, joint_courses
 from designer.film.joint.events import JointEvent, joint_events, joint_generated, joint_saved
 from designer.film.joint.film import JointFilm
+from designer.film.joint.protection import is_computed_unasked, with_protection, with_unknown_protection
 from designer.model.design import Design
 from designer.model.scenario import ScenarioName
 from designer.runbook.scenarios.generate import names_for, play_scenario
 
 CHANNEL = "joint run"
+_PROTECTION_CHANNEL = "joint protection"
 _NAME = msg("Simulating all variants")
+_PROTECTION_NAME = msg("Computing the protection")
 _MANY_VMS = 150
 """Above this many VMs the runs are computed in a worker process, to keep the window responsive."""
 _FRAME_MS = 33
@@ -126,13 +129,16 @@ class JointPlayer(QFrame):
         self.choice.setMaxVisibleItems(20)
         self.choice.activated.connect(self._choose)
         close = push_button(context, msg("Close"), self.stop)
-        parts = (self.button, grows(self.slider), self.choice, close)
+        self.ask_protection = push_button(context, msg("Compute protection"), self._compute_protection)
+        self.ask_protection.hide()
+        parts = (self.button, grows(self.slider), self.ask_protection, self.choice, close)
         controls = container(row(*parts, margins=(2 * PADDING, 0, 2 * PADDING, PADDING), spacing=PADDING))
         self._stack = stack(self.waiting, container(column(grows(self.picture), controls, spacing=0)))
         self.setLayout(column(self._stack))
 
     def _open(self, designs: Sequence[Design], event: JointEvent | None) -> None:
         self._context.tasks.forget(CHANNEL)
+        self._context.tasks.forget(_PROTECTION_CHANNEL)
         self.designs, self.played, self.courses = designs, event, None
         self.animation.offered = None
         self.to_start()
@@ -141,18 +147,40 @@ class JointPlayer(QFrame):
         self.open_changed.emit()
 
     def _on_result(self, outcome: JobOutcome[JointCourses]) -> None:
-        context, courses = self._context, outcome.value
+        courses = outcome.value
         if courses is None or self.played is None:
             self.stop()
             if outcome.refusal is not None and not outcome.is_cancelled:
                 self._controller.notify(notice_of(outcome.refusal))
             return
-        self.courses = courses
         self._list_events(self.played)
         self._stack.setCurrentIndex(1)
+        self._show_courses(with_unknown_protection(courses))
+        self._set_playing(playing=self.isVisible())
+        is_unasked = is_computed_unasked(courses)
+        self.ask_protection.setVisible(courses.is_scenario and not is_unasked)
+        if courses.is_scenario and is_unasked:
+            self._compute_protection()
+
+    def _show_courses(self, courses: JointCourses) -> None:
+        context, self.courses = self._context, courses
         self.picture.show_film(JointFilm(courses, context.lettering.ruler, context.translator))
         self.animation.offered = partial(JointFilm, courses), context.text(courses.title)
-        self._set_playing(playing=self.isVisible())
+
+    def _compute_protection(self) -> None:
+        """The film plays meanwhile, with grey lanes."""
+        assert self.courses is not None
+        self.ask_protection.hide()
+        job = partial(with_protection, self.courses, report_progress)
+        self._context.tasks.submit(
+            _PROTECTION_CHANNEL, job, self._on_protection, name=_PROTECTION_NAME, heavy=True, automatic=True
+        )
+
+    def _on_protection(self, outcome: JobOutcome[JointCourses]) -> None:
+        if outcome.value is not None:
+            self._show_courses(outcome.value)
+        else:
+            self.ask_protection.show()
 
     def _list_events(self, played: JointEvent) -> None:
         names = {name for design in self.designs for name in names_for(design)}

@@ -2,8 +2,7 @@
 
 from collections.abc import Sequence
 
-from designer.app.modes.simulate.scenarios.forking import Fork
-from designer.base.errors import UnknownElement
+from designer.base.errors import SimulationRefused, UnknownElement
 from designer.base.record import evolve, record
 from designer.base.texts import Message
 from designer.editing.support.stale_scenarios import why_not_playable
@@ -23,7 +22,7 @@ class Original:
 
 @record
 class RunRequest:
-    """A requested run. ``fork`` says where it branches off the run that is shown.
+    """A requested run.
 
     After an edit, ``place`` is the index of the action that the film plays from, or else rests after.
     """
@@ -31,7 +30,6 @@ class RunRequest:
     design: Design
     scenario: Scenario
     plays: bool = False
-    fork: Fork | None = None
     place: int | None = None
     original: Original | None = None
 
@@ -54,14 +52,15 @@ def adapted(request: RunRequest, designs: Sequence[Design]) -> RunRequest:
     if scenario.design not in {None, design.id}:  # it was saved for the variant shown before
         scenario = scenario.evolve(design=None)
         request = evolve(request, scenario=scenario)
-    if scenario.from_runbook is not None or why_not_playable(scenario, design) is None:
+    is_plain_runbook = scenario.from_runbook is not None and not scenario.additions
+    if is_plain_runbook or why_not_playable(scenario, design) is None:
         return request
     source = next((other for other in designs if why_not_playable(scenario, other) is None), None)
     if source is None:
         return request
     try:
         own = scenario_counterpart(scenario.evolve(design=source.id), design, designs)
-    except UnknownElement:
+    except (UnknownElement, SimulationRefused):
         return request
     skipped = skipped_text(own.skipped)
     original = Original(source, scenario, (*own.substitutions, *([skipped] if skipped else [])))

@@ -1,14 +1,19 @@
-"""The widgets that show a run: the film, the transport row and, on request, the details."""
+"""The widgets that show a run: the film, Status, the transport row with its lanes and, on request, the details."""
+
+from bisect import bisect_right
 
 from PySide6.QtCore import QEvent, QObject, Qt
-from PySide6.QtGui import QAction, QKeyEvent
+from PySide6.QtGui import QAction, QHideEvent, QKeyEvent, QResizeEvent, QShowEvent
 from PySide6.QtWidgets import QAbstractItemView, QWidget
 
 from designer.app.layouts import column, gap, grows, row, scroll_area, splitter
-from designer.app.modes.simulate.branches_panel import BranchesPanel
 from designer.app.modes.simulate.film_playback import FilmPlayback
+from designer.app.modes.simulate.outlook.lane_strip import LaneStrip
+from designer.app.modes.simulate.outlook.outlooks import Outlooks
+from designer.app.modes.simulate.outlook.status_panel import StatusPanel
 from designer.app.modes.simulate.playback import Cursor
 from designer.app.modes.simulate.run_tabs import RunTabs
+from designer.app.modes.simulate.scenarios.edits import editable
 from designer.app.modes.simulate.scenarios.standard_scenarios import scenario_title
 from designer.app.modes.simulate.transport import PaceBar, TransportBar
 from designer.app.modes.simulate.views.film_screen import FilmScreen
@@ -24,10 +29,12 @@ from designer.base.texts import Message, msg, msg_in
 from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.timeline import Moment
 from designer.film.film import Film
+from designer.film.lanes import PROTECTION_LANE, VMS_LANE, vm_lane
 from designer.model.scenario import Scenario
 
 _CARD_HEIGHT = 112
 _DETAILS_WIDTH = 400
+_WIDTH_FOR_BOTH = 1400
 _LIST_KEYS = frozenset({Qt.Key.Key_Up, Qt.Key.Key_Down, Qt.Key.Key_Home, Qt.Key.Key_End})
 
 
@@ -40,9 +47,12 @@ class RunView(QWidget):
         self._playback = playback
         self._facts: RunFacts | None = None
         self._step: int | None = None
+        self._line_starts: list[int] = []
         self.moment: Moment | None = None
         self.title = ""
-        self.film_screen = FilmScreen(context, playback)
+        self.outlooks = Outlooks(context.tasks, self)
+        self.status = StatusPanel(context, self.outlooks)
+        self.film_screen = FilmScreen(context, playback, self.status)
         controls = self._build_controls()
         self.details = self._build_details()
         self._stage = splitter(self.film_screen, self.details)
@@ -56,6 +66,7 @@ class RunView(QWidget):
         context.settings.keep_tab("run details tab", self.tabs)
         self.tabs.setTabVisible(self.tabs.currentIndex(), True)
         playback.cursor_changed.connect(self._show_cursor)
+        self.outlooks.changed.connect(self._show_protection)
         self.ruler.sought.connect(playback.seek)
         self.film_screen.steps_asked.connect(self._show_steps)
         self.film_screen.canvas.installEventFilter(self)
@@ -73,19 +84,39 @@ class RunView(QWidget):
         ruler, translator = self._context.lettering.ruler, self._context.translator
         earlier = self._playback.film if continues else None
         film = Film(facts.design, facts.timeline, ruler, translator, notes=notes, earlier=earlier)
+        self._line_starts = [act.line.result.steps.start for act in film.acts]
+        self.status.show_design(facts.design)
+        self.lanes.show_lane(VMS_LANE, vm_lane(facts.timeline, shows_pauses=film.is_closeup))
+        self.outlooks.show_run(facts.design, editable(scenario, facts.timeline), [act.line for act in film.acts])
         self._playback.set_film(film, facts.track)
         self.film_screen.canvas.fit()
+        if self.isVisible():
+            self.outlooks.start()
         return film
 
     def show_tab(self, name: str) -> None:
         """Open the details on one of the tabs that are hidden at first."""
-        page = {"states": self.tabs.states, "ending": self.tabs.endings, "branches": self.branch_list}[name]
+        page = {"states": self.tabs.states, "ending": self.tabs.endings}[name]
         self.details_button.setChecked(True)
         self.tabs.reveal(page)
         self.tabs.setCurrentWidget(page)
 
     def forget_run(self) -> None:
         self._facts = self.moment = None
+        self.outlooks.stop()
+
+    def showEvent(self, event: QShowEvent) -> None:
+        super().showEvent(event)
+        if self._facts is not None:
+            self.outlooks.start()
+
+    def hideEvent(self, event: QHideEvent) -> None:
+        super().hideEvent(event)
+        self.outlooks.stop()
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        self._fit_status()
 
     def focus_default(self) -> None:
         """Set the focus so that Space plays the run."""
@@ -113,7 +144,9 @@ class RunView(QWidget):
         self.details_button.setObjectName("runDetails")
         self.details_button.setCheckable(True)
         self.details_button.setProperty("kind", "chip")
-        return plain_area(row(self.transport, grows(self.ruler), self.details_button, gap(PADDING), spacing=0))
+        self.lanes = LaneStrip(self._context, self.ruler)
+        timeline = row(self.transport, grows(self.ruler), self.details_button, gap(PADDING), spacing=0)
+        return plain_area(column(timeline, self.lanes, spacing=0))
 
     def _build_details(self) -> QWidget:
         self.numbers = NumberStrip(self._context)
@@ -123,8 +156,6 @@ class RunView(QWidget):
         title = section_head(self._context, msg_in("run", "Details"))
         head = row(grows(title), self.close_details, margins=(PADDING, 2, 4, 0))
         self.tabs = RunTabs(self._context, self._playback)
-        self.branch_list = BranchesPanel(self._context)
-        self.tabs.add_hidden(self.branch_list, self._context.text(msg("Branches")))
         self.card = StepCard(self._context)
         explanation = scroll_area(self.card, name=self._context.text(msg("Step")))
         explanation.setFixedHeight(_CARD_HEIGHT)
@@ -137,6 +168,11 @@ class RunView(QWidget):
         self.details.setVisible(is_shown)
         self._playback.steps_by_caption = not is_shown
         self._stage.setSizes([self.width() - _DETAILS_WIDTH, _DETAILS_WIDTH])
+        self._fit_status()
+
+    def _fit_status(self) -> None:
+        """In a narrow window, Details takes the place of Status."""
+        self.status.setVisible(not self.details_button.isChecked() or self.width() >= _WIDTH_FOR_BOTH)
 
     def _show_steps(self, steps: range) -> None:
         self.details_button.setChecked(True)
@@ -148,6 +184,7 @@ class RunView(QWidget):
         facts = self._facts
         if facts is None:
             return
+        self._show_status(facts, self._playback.pace.step_of(cursor))
         if not facts.timeline.steps:
             self._show_no_steps()
             return
@@ -158,6 +195,16 @@ class RunView(QWidget):
         if step != self._step:
             self._step = step
             self._show_step(facts, moment, step)
+
+    def _show_status(self, facts: RunFacts, step: int) -> None:
+        film, timeline = self._playback.film, facts.timeline
+        if film is not None and step != self._step:
+            shown_step = min(step, len(timeline.steps) - 1)
+            self.status.show_state(film.script.state_shown(timeline, shown_step), timeline.planned_off)
+            self.outlooks.go_to_line(bisect_right(self._line_starts, step) - 1)
+
+    def _show_protection(self) -> None:
+        self.lanes.show_lane(PROTECTION_LANE, self.outlooks.lane)
 
     def _show_no_steps(self) -> None:
         self.moment = None

@@ -10,19 +10,21 @@ from PySide6.QtWidgets import QSizePolicy, QWidget
 from designer.app.document.document_controller import DocumentController
 from designer.app.layouts import STRETCH, column, grows, row, scroll_area
 from designer.app.modes.simulate.film_playback import FilmPlayback
+from designer.app.modes.simulate.playback import Cursor
 from designer.app.modes.simulate.scenarios.edits import editable
 from designer.app.modes.simulate.scenarios.line_list import LineList
 from designer.app.modes.simulate.scenarios.line_menu import LineMenu
 from designer.app.modes.simulate.scenarios.line_rows import played_row, unplayed_row
 from designer.app.modes.simulate.scenarios.saved_scenarios import SavedScenarios
 from designer.app.modes.simulate.scenarios.scenario_chooser import ScenarioChooser
+from designer.app.modes.simulate.simulation_job import Suggestion
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, Scrolled, hint_label, push_button
 from designer.base.errors import UnknownElement
 from designer.base.texts import Message, msg
+from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Role
 from designer.film.film import Film
-from designer.film.next_action import NextAction, next_action
 from designer.model.design import Design
 from designer.model.scenario import Scenario
 
@@ -38,7 +40,7 @@ class ScenarioColumn(QWidget):
         super().__init__()
         self._context, self._playback = context, playback
         self._first_steps: list[int] = []
-        self.suggestion: NextAction | None = None
+        self.suggestion: Suggestion | None = None
         self.setObjectName("plainArea")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.setFixedWidth(_WIDTH)
@@ -48,6 +50,7 @@ class ScenarioColumn(QWidget):
         self.suggested = push_button(context, msg("Play"), accent=True)
         self.suggested.setObjectName("nextAction")
         self.suggested.setAccessibleDescription(context.text(msg("Play the administrator's next action")))
+        self.loss = hint_label(context, role=Role.FAILED)
         self.then = push_button(context, msg("Then…"), tip=msg("Add an action at the moment shown"))
         self.hint = hint_label(context, msg("Or drag a VM to a node, or right-click anything in the picture."))
         self.hint.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
@@ -56,7 +59,7 @@ class ScenarioColumn(QWidget):
         self._notes_area = scroll_area(Scrolled(column(self.notes)), framed=False, name=context.text(msg("Notes")))
         self.saving = SavedScenarios(controller, context)
         self._buttons = row(grows(self.suggested, 2), grows(self.then), spacing=6)
-        middle = (self.lines, self._buttons, self.hint, self._notes_area)
+        middle = (self.lines, self._buttons, self.loss, self.hint, self._notes_area)
         self.setLayout(column(self.chooser, *middle, STRETCH, self.saving, margins=PADDING, spacing=8))
         self.lines.chosen.connect(self.go_to_line)
         self.lines.menu_asked.connect(self._offer_menu)
@@ -64,12 +67,12 @@ class ScenarioColumn(QWidget):
         playback.cursor_changed.connect(self._mark_line)
         self.forget_run()
 
-    def show_run(self, scenario: Scenario, film: Film) -> None:
+    def show_run(self, scenario: Scenario, film: Film, suggestion: Suggestion | None) -> None:
         design, sequence = film.design, editable(scenario, film.timeline)
         lines = [act.line for act in film.acts]
         self._first_steps = [line.result.steps.start for line in lines]
         self.lines.show_rows([played_row(design, line, sequence.sequence[line.places.start]) for line in lines])
-        self._suggest(next_action(design, sequence, film.timeline))
+        self._suggest(suggestion)
         self._show_notes(film.notes)
         self.then.setEnabled(True)
         self.hint.setVisible(not film.notes)
@@ -102,7 +105,10 @@ class ScenarioColumn(QWidget):
         if not self._first_steps:
             self.lines.mark(number)
         elif number + 1 < len(self._first_steps):
-            self._playback.go_to_step(self._first_steps[number + 1] - 1)
+            following = self._playback.track.start_of(self._first_steps[number + 1])
+            is_wait = self.lines.rows[number].action.wait_ms is not None
+            last = self._playback.track.start_of(following.step - 1)
+            self._playback.go_to(Cursor(last.step, following.time_us) if is_wait else last)
         else:
             self._playback.to_end()
         self._mark_line()
@@ -117,11 +123,12 @@ class ScenarioColumn(QWidget):
             self.lines.mark(bisect_right(self._first_steps, step) - 1)
             self._show_suggested(is_shown=self.suggestion is not None and step >= 0)
 
-    def _suggest(self, suggestion: NextAction | None) -> None:
+    def _suggest(self, suggestion: Suggestion | None) -> None:
         self.suggestion = suggestion
         if suggestion is None:
             self._show_suggested(is_shown=False)
             return
+        self.loss.setText(self._context.text(_loss_warning(suggestion.lost_us) or ""))
         whole, metrics = self._context.text(suggestion.label), self.suggested.fontMetrics()
         room = _WIDTH - 2 * PADDING - _BUTTON_MARGINS
         self.suggested.setText(metrics.elidedText(whole, Qt.TextElideMode.ElideRight, room).replace("&", "&&"))
@@ -136,6 +143,7 @@ class ScenarioColumn(QWidget):
         if not is_shown and self.suggested.hasFocus():
             self.then.setFocus()
         self.suggested.setVisible(is_shown)
+        self.loss.setVisible(is_shown and bool(self.loss.text()))
 
     def _show_notes(self, notes: Sequence[Message]) -> None:
         self.notes.setText("\n\n".join(self._context.text(note) for note in notes))
@@ -150,3 +158,9 @@ class ScenarioColumn(QWidget):
 
     def _ask_deletion(self, number: int) -> None:
         self.line_menu.deletion_asked.emit(self.lines.rows[number])
+
+
+def _loss_warning(lost_us: int | None) -> Message | None:
+    if lost_us is None:
+        return msg("This discards changes of unknown age.")
+    return msg("This discards up to {time} of changes.", time=duration_text(lost_us)) if lost_us else None

@@ -1,5 +1,6 @@
 """The Simulate page: choose or compose a scenario, play it on the diagram and read the explanation of each step."""
 
+from collections.abc import Sequence
 from functools import partial
 
 from PySide6.QtCore import Qt, Signal
@@ -11,11 +12,11 @@ from designer.app.modes.simulate.animation_export import AnimationExport
 from designer.app.modes.simulate.film_playback import FilmPlayback
 from designer.app.modes.simulate.operating.operator import Operator
 from designer.app.modes.simulate.playback import Clock
+from designer.app.modes.simulate.presented_run import PresentedRun
 from designer.app.modes.simulate.run_request import RunRequest, adapted
 from designer.app.modes.simulate.run_view import RunView
 from designer.app.modes.simulate.scenario_column import ScenarioColumn
 from designer.app.modes.simulate.scenarios import edits
-from designer.app.modes.simulate.scenarios.forking import Branches, Fork, ForkedRun
 from designer.app.modes.simulate.scenarios.history import HistoryStep, ScenarioHistory
 from designer.app.modes.simulate.scenarios.line_rows import LineRow
 from designer.app.modes.simulate.scenarios.standard_scenarios import (
@@ -28,18 +29,17 @@ from designer.app.modes.simulate.simulation_job import Runner, RunNews, RunOrder
 from designer.app.modes.simulate.views.run_facts import RunFacts
 from designer.app.runtime.background import JobOutcome
 from designer.app.services.context import AppContext
-from designer.app.services.notices import Notice
+from designer.app.services.notices import Notice, NoticeSeverity
 from designer.app.widgets.parts import EmptyState, page_style, push_button
 from designer.base.errors import DesignerError
 from designer.base.record import evolve
-from designer.base.texts import Message, msg, msg_in
-from designer.base.units import US_PER_MS
+from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.editing.support.stale_scenarios import why_not_playable
 from designer.engine.kernel.timeline import Moment, Timeline
 from designer.engine.narration.actions import action_title
 from designer.film.film import Film
-from designer.film.next_action import due_ms, next_action
-from designer.model.scenario import MOST_ACTIONS, MOVEMENT_KINDS, Action, Scenario
+from designer.film.next_action import due_ms, next_action, next_recovery
+from designer.model.scenario import MOST_ACTIONS, MOVEMENT_KINDS, Action, ActionKind, Scenario
 
 CHANNEL = "simulation"
 _MANY_VMS = 150
@@ -61,7 +61,9 @@ class SimulatePage(QWidget):
         self._context = context
         self._request: RunRequest | None = None
         self._facts: RunFacts | None = None
-        self._branches = Branches()
+        self._news: RunNews | None = None
+        self._insertion: edits.Spot | None = None
+        """Where the action goes that Insert before has asked for."""
         self._runner = Runner()
         self._is_computing = False
         self.history = ScenarioHistory()
@@ -114,11 +116,10 @@ class SimulatePage(QWidget):
     def copy_state_from(self, former: "SimulatePage") -> None:
         """Copy the run and playback position from a window that is replaced after a language or theme change."""
         self.history = former.history
-        if former.facts is not None and former.request is not None and former.shows_run and not former.is_computing:
+        if former.facts and former.request and former.news and former.shows_run and not former.is_computing:
             self._context.tasks.forget(CHANNEL)
-            self._request, self._facts, self._branches = former.request, former.facts, former.branches
-            self.is_chosen = True
-            self._show_run(former.branches.rows[former.branches.shown], former.request)
+            self._request, self.is_chosen = former.request, True
+            self._show_run(former.facts, former.news, former.request)
             self.playback.go_to(former.playback.cursor)
             if former.playback.is_playing:
                 self.playback.play()
@@ -131,6 +132,20 @@ class SimulatePage(QWidget):
         if self._request is not None:
             written = self._request.original or self._request
             self.column.saving.save_at_once(written.design, written.scenario)
+
+    def presented_run(self) -> PresentedRun | None:
+        """Pause the run that is shown, and return it for a slide; None if there is none, or it is empty."""
+        film, request = self.playback.film, self._request
+        if film is None or request is None or self._shown_run() is None or not film.timeline.steps:
+            return None
+        self.playback.pause()
+        saved = self.column.saving.saved_as(request.design, request.written)
+        is_saved = saved is not None and has_same_events(saved, request.written)
+        title = self.column.chooser.title if saved is not None else self.view.title
+        is_for_this_variant = is_saved and saved is not None and saved.design == request.design.id
+        return PresentedRun(
+            film.design, film.timeline, title, film.notes, request.written.id if is_for_this_variant else None
+        )
 
     def cancel(self) -> None:
         """Cancel the computation in progress."""
@@ -153,8 +168,9 @@ class SimulatePage(QWidget):
         return self._facts
 
     @property
-    def branches(self) -> Branches:
-        return self._branches
+    def news(self) -> RunNews | None:
+        """What the job has said about the run that is shown."""
+        return self._news
 
     @property
     def moment(self) -> Moment | None:
@@ -208,6 +224,7 @@ class SimulatePage(QWidget):
         column.suggested.clicked.connect(self._add_suggested)
         column.then.clicked.connect(self.ask_next_action)
         menu.deletion_asked.connect(self._delete_line)
+        menu.insertion_asked.connect(self._ask_insertion)
         menu.start_chosen.connect(self._change_start)
         menu.wait_chosen.connect(self._change_wait)
         saving.start_again.clicked.connect(self.start_again)
@@ -215,8 +232,9 @@ class SimulatePage(QWidget):
         saving.retimed.connect(self._change_start_time)
         saving.all_variants.clicked.connect(self._ask_all_variants)
         self.operator.chosen.connect(self.add_action)
+        self.operator.inserted.connect(self._insert)
         self.playback.playing_changed.connect(self._report_move)
-        self.view.branch_list.chosen.connect(self._show_branch)
+        self.view.status.failure_chosen.connect(self._add_failure)
         self.canvas.clicked.connect(self._select_clicked)
         self._controller.document_opened.connect(self._forget_run)
         for signal in (self._controller.design_shown, self._controller.document_changed, self._controller.mode_changed):
@@ -225,51 +243,94 @@ class SimulatePage(QWidget):
     # Edits
 
     def add_action(self, action: Action) -> None:
-        """Add an action at the playhead. In the past, the run as it was is kept as a branch."""
-        facts, request = self._facts, self._request
-        if facts is None or request is None or self._is_computing:
-            return
-        timeline, cursor = facts.timeline, self.playback.cursor
-        step, title = self.playback.pace.step_of(cursor), action_title(facts.design, action)
-        if step < 0 and self.column.chooser.current is not None:  # a standard scenario that has not begun
-            self._edit(title, edits.with_actions(request.scenario.evolve(name=AD_HOC_ID), (action,)), 0, plays=True)
-        elif len(timeline.actions) >= MOST_ACTIONS:
-            self._controller.notify(Notice(msg("A scenario can have at most {most} actions.", most=MOST_ACTIONS)))
-        else:
-            place, so_far = edits.begun_count(timeline, step), edits.settled_run(timeline, step)
-            at_ms = 0 if so_far is None else due_ms(facts.design, so_far, action)
-            scenario = edits.with_action_at(
-                request.scenario, timeline, action, step=step, time_us=cursor.time_us, due_ms=at_ms
-            )
-            fork = Fork(self._branches.shown, -(-cursor.time_us // US_PER_MS), title, place)
-            self._edit(title, scenario, place, plays=True, fork=None if self._is_at_last_step() else fork)
+        """Add an action at the playhead. In the past, it replaces what followed."""
+        if (run := self._shown_run()) is not None and self._facts is not None:
+            cursor = self.playback.cursor
+            step = self.playback.pace.step_of(cursor)
+            so_far = edits.settled_run(run.timeline, step)
+            at_ms = 0 if so_far is None else due_ms(self._facts.design, so_far, action)
+            self._add(edits.spot_at(run.timeline, step=step, time_us=cursor.time_us, due_ms=at_ms), (action,))
 
-    def _is_at_last_step(self) -> bool:
-        step = self.playback.pace.step_of(self.playback.cursor)
-        return self._facts is not None and step >= len(self._facts.timeline.steps) - 1
+    def _add_failure(self, target: str) -> None:
+        """Add a card's failure where it was worked out: after the current line, or in a wait at the playhead."""
+        failure, number = Action(kind=ActionKind.FAIL, target=target), self.view.outlooks.line
+        if number < 0 or self.column.lines.rows[number].action.kind is ActionKind.WAIT:
+            self.add_action(failure)
+        else:
+            self._add(edits.Spot(self.column.lines.rows[number].places.stop), (failure,))
+
+    def _ask_insertion(self, line: LineRow) -> None:
+        if self._shown_run() is None:
+            return
+        if line.places.start:
+            self.column.go_to_action(line.places.start - 1)
+        else:
+            self.playback.to_start()
+        self._insertion = edits.Spot(line.places.start)
+        self.operator.ask_insertion(self.column.then)
+
+    def _insert(self, action: Action) -> None:
+        if self._insertion is not None:
+            self._add(self._insertion, (action,), keeps_later=True)
+
+    def _add_suggested(self) -> None:
+        """Play what the runbook has the administrator do after the last line."""
+        suggestion, run = self.column.suggestion, self._shown_run()
+        if suggestion is not None and run is not None:
+            spot = edits.Spot(len(run.timeline.actions), suggestion.actions[0].after_ms)
+            self._add(spot, suggestion.actions, label=suggestion.label)
+
+    def _add(
+        self, spot: edits.Spot, actions: Sequence[Action], *, label: Message | None = None, keeps_later: bool = False
+    ) -> None:
+        run = self._shown_run()
+        if run is None or self._facts is None:
+            return
+        if (len(run.timeline.actions) if keeps_later else spot.place) + len(actions) > MOST_ACTIONS:
+            self._controller.notify(Notice(msg("A scenario can have at most {most} actions.", most=MOST_ACTIONS)))
+            return
+        scenario = edits.with_actions_at(run, spot, actions, keeps_later=keeps_later)
+        is_new = not (spot.place or keeps_later) and self.column.chooser.current is not None
+        if is_new:  # a standard scenario that has not begun
+            scenario = scenario.evolve(name=AD_HOC_ID)
+        elif not keeps_later and (count := edits.replaced_count(run, spot)):
+            text = msg_n(
+                "{n} later action was replaced; Undo restores it.",
+                "{n} later actions were replaced; Undo restores them.",
+                count,
+            )
+            self._controller.notify(Notice(text, NoticeSeverity.DONE))
+        self._edit(label or action_title(self._facts.design, actions[0]), scenario, spot.new_place, plays=True)
+
+    def _shown_run(self) -> edits.ShownRun | None:
+        """Return the run whose lines are shown; None while they are out of date."""
+        if self._request is None or self._facts is None or self._news is None or self._is_computing:
+            return None
+        return edits.ShownRun(self._request.scenario, self._facts.timeline, self._news.origins)
 
     def _suggested_at_playhead(self) -> Action | None:
-        """Return what the administrator would do after the line that is shown, if that is one action."""
+        """Return what the administrator would do after the line that is shown, if that is one action.
+
+        A recovery comes first, also where the blue button prefers a repair.
+        """
         facts, shown = self._facts, self._sequence()
         if facts is None or shown is None:
             return None
         so_far = edits.settled_run(facts.timeline, self.playback.pace.step_of(self.playback.cursor))
         if so_far is None:
             return None
-        found = next_action(facts.design, edits.with_actions(shown, shown.sequence[: len(so_far.actions)]), so_far)
-        return found.actions[0].evolve(after_ms=None) if found is not None and len(found.actions) == 1 else None
-
-    def _add_suggested(self) -> None:
-        """Play what the runbook has the administrator do after the last line."""
-        suggestion, shown = self.column.suggestion, self._sequence()
-        if suggestion is not None and shown is not None:
-            scenario = edits.with_actions(shown, (*shown.sequence, *suggestion.actions))
-            self._edit(suggestion.label, scenario, len(shown.sequence), plays=True)
+        actions = next_recovery(facts.design, so_far)
+        earlier = edits.with_actions(shown, shown.sequence[: len(so_far.actions)])
+        if not actions and (found := next_action(facts.design, earlier, so_far)) is not None:
+            actions = found.actions
+        return actions[0].evolve(after_ms=None) if len(actions) == 1 else None
 
     def _delete_line(self, line: LineRow) -> None:
-        if (sequence := self._sequence()) is not None:
-            label = msg("Delete “{line}”", line=line.title)
-            self._edit(label, edits.without(sequence, line.places), line.places.start)
+        label, run = msg("Delete “{line}”", line=line.title), self._shown_run()
+        if run is not None:
+            self._edit(label, edits.without(run, line.places), line.places.start)
+        elif (unplayed := self._sequence()) is not None:
+            self._edit(label, edits.without_places(unplayed, line.places), line.places.start)
 
     def _change_start(self, line: LineRow, after_ms: int | None) -> None:
         if (sequence := self._sequence()) is not None:
@@ -294,13 +355,11 @@ class SimulatePage(QWidget):
             return None
         return edits.editable(self._request.scenario, None if self._facts is None else self._facts.timeline)
 
-    def _edit(
-        self, label: Message, scenario: Scenario, place: int | None, *, plays: bool = False, fork: Fork | None = None
-    ) -> None:
+    def _edit(self, label: Message, scenario: Scenario, place: int | None, *, plays: bool = False) -> None:
         if self._request is not None and scenario != self._request.scenario:
             self._remember(label, place)
             self.is_chosen = True
-            self._compute(RunRequest(self._request.design, scenario, plays, fork, place))
+            self._compute(RunRequest(self._request.design, scenario, plays, place))
 
     def _remember(self, label: Message, place: int | None) -> None:
         if self._request is not None:
@@ -333,6 +392,7 @@ class SimulatePage(QWidget):
             self._show_message(msg("This scenario cannot be simulated"), lack)
             return
         self.operator.forget_run()
+        self.view.outlooks.stop()
         is_large = len(design.vms) > _MANY_VMS
         if request.place is None or not self.shows_run:  # after an edit, the picture stays until the new one is ready
             self._stack.setCurrentWidget(self._waiting)
@@ -366,35 +426,17 @@ class SimulatePage(QWidget):
             self._show_error(outcome.refusal)
             return
         timeline = news.timeline(() if self._facts is None else self._facts.timeline.steps)
-        run = ForkedRun(
-            request.scenario, RunFacts(request.design, timeline), request.fork, (*request.remarks, *news.notes)
-        )
-        is_edit = request.place is not None and request.fork is None
-        self._branches = self._branches.edited(run) if is_edit else self._branches.added(run)
-        self._show_run(run, request, continues=news.known_steps > 0)
+        self._show_run(RunFacts(request.design, timeline), news, request, continues=news.known_steps > 0)
         if self.shows_run and timeline.actions:
             self._go_to_change(request, timeline)
 
     def _go_to_change(self, request: RunRequest, timeline: Timeline) -> None:
         if request.place is not None and request.plays:
-            self.playback.go_to_step(timeline.actions[request.place].steps.start)
+            self.playback.go_to_step(timeline.actions[min(request.place, len(timeline.actions) - 1)].steps.start)
         elif request.place is not None:
             self.column.go_to_action(request.place)
         if request.plays and not self.playback.is_at_end:
             self.playback.play()
-
-    def _show_branch(self, place: int) -> None:
-        """Show an earlier run, at its start or at the action with which it branches off."""
-        if place == self._branches.shown:
-            return
-        self._context.tasks.forget(CHANNEL)
-        self._remember(msg("Choose a scenario"), None)
-        self._branches = self._branches.showing(place)
-        branch = self._branches.rows[place]
-        self._request = RunRequest(branch.facts.design, branch.scenario)
-        self._show_run(branch, self._request)
-        if branch.fork is not None:
-            self.column.go_to_action(branch.fork.place)
 
     def _name_scenario(self, request: RunRequest) -> None:
         """A scenario that is saved for all variants does not count as changed where it is only adapted."""
@@ -422,22 +464,19 @@ class SimulatePage(QWidget):
         self._stack.setCurrentWidget(self.message)
         self._controller.set_timeline(None)
 
-    def _show_run(self, run: ForkedRun, request: RunRequest, *, continues: bool = False) -> None:
-        facts, focused = run.facts, self.window().focusWidget()
+    def _show_run(self, facts: RunFacts, news: RunNews, request: RunRequest, *, continues: bool = False) -> None:
+        notes, focused = (*request.remarks, *news.notes), self.window().focusWidget()
         if facts.timeline.actions and not facts.timeline.steps:
             self._show_message(facts.ending.text, msg("The run has no steps."))
             return
-        self._facts, self._is_computing = facts, False
+        self._facts, self._news, self._is_computing = facts, news, False
         self._name_scenario(request)
         self._stack.setCurrentWidget(self.view)
         self._controller.set_timeline(facts.timeline)
-        film = self.view.show_run(facts, request.scenario, run.notes, continues=continues)
-        self.column.show_run(request.scenario, film)
+        film = self.view.show_run(facts, request.scenario, notes, continues=continues)
+        self.column.show_run(request.scenario, film, news.suggestion)
         self.operator.show_run(facts.design, facts.timeline)
-        self.animation.offered = partial(Film, facts.design, facts.timeline, notes=run.notes), self.view.title
-        self.view.branch_list.show_branches(self._branches)
-        if any(branch.fork is not None for branch in self._branches.rows):
-            self.view.tabs.reveal(self.view.branch_list)
+        self.animation.offered = partial(Film, facts.design, facts.timeline, notes=notes), self.view.title
         if focused is self.column.chooser.button or (focused is self.column.lines and not film.acts):
             self.column.focus_default()
         elif request.place is None and (not self.column.isAncestorOf(focused) or focused.isHidden()):
@@ -487,7 +526,7 @@ class SimulatePage(QWidget):
     def _forget_run(self) -> None:
         self.playback.pause()
         self._context.tasks.forget(CHANNEL)
-        self._request, self._branches, self.is_chosen = None, Branches(), False
+        self._request, self.is_chosen = None, False
         self._runner, self.history = Runner(), ScenarioHistory()
         self._show_message(msg("Choose a scenario"))
         self._follow_project()

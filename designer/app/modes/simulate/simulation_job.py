@@ -7,10 +7,14 @@ from dataclasses import replace
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.engine.kernel.timeline import Step, Timeline
+from designer.engine.run import Origin
 from designer.engine.simulation import Simulation
+from designer.film.next_action import next_action
 from designer.model.design import Design
-from designer.model.scenario import Scenario
+from designer.model.scenario import Action, ActionKind, Scenario
 from designer.runbook.scenarios.generate import play_scenario
+
+_MAY_DISCARD = frozenset({ActionKind.REPAIR, ActionKind.FAILOVER, ActionKind.START})
 
 
 @record
@@ -23,12 +27,23 @@ class RunOrder:
 
 
 @record
+class Suggestion:
+    """What the administrator would do next. ``lost_us`` is the time of the changes that this would discard."""
+
+    label: Message
+    actions: tuple[Action, ...]
+    lost_us: int | None = 0
+
+
+@record
 class RunNews:
     """A run without its first ``known_steps``, which need not travel between processes again."""
 
     rest: Timeline
     known_steps: int = 0
     notes: tuple[Message, ...] = ()
+    origins: tuple[Origin, ...] = ()
+    suggestion: Suggestion | None = None
 
     def timeline(self, known: Sequence[Step]) -> Timeline:
         """Return the whole run, given the steps of the one that it continues."""
@@ -66,22 +81,42 @@ class Runner:
         kept = self._take()
         if not is_plain_sequence(scenario):
             played = play_scenario(design, scenario)
-            return RunNews(played.timeline, notes=played.notes)
+            suggestion = _suggestion(design, played.scenario, played.timeline)
+            return RunNews(played.timeline, 0, played.notes, played.origins, suggestion)
         if kept is None or not kept.is_continued_by(order):
             kept = _Kept(Simulation(design, scenario.begins_at_min), scenario.begins_at_min, ())
         simulation = kept.simulation
         if further := scenario.sequence[len(simulation.results) :]:
             simulation.play(*further)
         timeline = simulation.timeline()
+        suggestion = _suggestion(design, scenario, timeline, simulation)
         self._kept.append(_Kept(simulation, scenario.begins_at_min, timeline.steps))
         known_steps = shared_count(kept.steps, timeline.steps)
-        return RunNews(replace(timeline, steps=timeline.steps[known_steps:]), known_steps)
+        return RunNews(replace(timeline, steps=timeline.steps[known_steps:]), known_steps, suggestion=suggestion)
 
     def _take(self) -> _Kept | None:
         try:
             return self._kept.pop()
         except IndexError:
             return None
+
+
+def _suggestion(
+    design: Design, scenario: Scenario, timeline: Timeline, simulation: Simulation | None = None
+) -> Suggestion | None:
+    """Return the next action. One that may discard changes is tried first, on a branch of the run's ``simulation``."""
+    found = next_action(design, scenario, timeline)
+    if found is None:
+        return None
+    if found.actions[0].kind not in _MAY_DISCARD:
+        return Suggestion(found.label, found.actions)
+    if simulation is None:
+        simulation = Simulation(design, scenario.begins_at_min, checks_invariants=False)
+        simulation.play(*found.scenario.sequence[: -len(found.actions)])
+    losses_us = [result.lost_us for result in simulation.branch().play(*found.actions)]
+    return Suggestion(
+        found.label, found.actions, None if None in losses_us else max(filter(None, losses_us), default=0)
+    )
 
 
 _WORKER_RUNNER = Runner()

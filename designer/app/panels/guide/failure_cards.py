@@ -77,9 +77,8 @@ class FailureCards(QWidget):
         elif design is not None and outcome.value is not None:
             self._design_id = design.id
             failures = outcome.value[: len(self.cards)]
-            storage = msg("A drive") if is_about_drive(design, failures[-1]) else msg("An array")
-            for card, title, answer in zip(self.cards, (*_TITLES, storage), failures, strict=True):
-                card.show_answer(worded_for(title, design), answer)
+            for card, title, answer in zip(self.cards, card_titles(design, failures[-1]), failures, strict=True):
+                card.show_answer(title, answer)
             has_policy = len(outcome.value) > len(failures)
             self.encryption.setVisible(has_policy)
             if has_policy:
@@ -99,11 +98,11 @@ class FailureCards(QWidget):
 class FailureCard(QPushButton):
     """Disabled while there is no failure to play or explain."""
 
-    def __init__(self, context: AppContext, title: Message) -> None:
+    def __init__(self, context: AppContext, title: Message, height: int = _HEIGHT) -> None:
         super().__init__()
-        self._context = context
+        self._context, self._height = context, height
         self.fault = ""
-        self.setFixedHeight(_HEIGHT)
+        self.setFixedHeight(height)
         self.setCursor(Qt.CursorShape.PointingHandCursor)
         self.setAccessibleName(context.text(title))
         self.setEnabled(False)
@@ -130,7 +129,7 @@ class FailureCard(QPushButton):
         restore = self._context.text(answer.restore or "")
         clauses = [clause for clause in lines[-1].split("; ") if clause not in restore.split("; ")]
         lines[-1:] = "; ".join(clauses), restore
-        self.setFixedHeight(_HEIGHT_WITH_RESTORE if restore else _HEIGHT)
+        self.setFixedHeight(_HEIGHT_WITH_RESTORE if restore else self._height)
         for label, line in zip((self.title, self.outcome, self.note, self.restore), lines, strict=True):
             show_or_hide(label, line)
             label.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)  # the card's tooltip says more
@@ -158,6 +157,12 @@ class FailureCard(QPushButton):
         )
         if sheet != self.styleSheet():
             self.setStyleSheet(sheet)
+
+
+def card_titles(design: Design, storage: "OverviewAnswer") -> tuple[Message, ...]:
+    """Return the titles of the four cards. The last depends on the failure of ``storage`` that it shows."""
+    last = msg("A drive") if is_about_drive(design, storage) else msg("An array")
+    return tuple(worded_for(title, design) for title in (*_TITLES, last))
 
 
 def is_about_drive(design: Design, storage: "OverviewAnswer") -> bool:

@@ -64,6 +64,11 @@ class StateChoices:
     def plain(self, action: Action) -> Choice:
         return Choice(action, action_title(self.design, action))
 
+    def move(self, vm_id: str, node_id: str) -> Action:
+        """Return the usual move of a VM or another role."""
+        kind = ActionKind.MIGRATE if self.design.vm(vm_id).is_vm else ActionKind.MOVE
+        return Action(kind=kind, target=vm_id, to=node_id)
+
     def vms_on(self, node_id: str) -> list[str]:
         return [vm.id for vm in self.state.vms if vm.node == node_id]
 

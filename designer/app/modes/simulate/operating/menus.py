@@ -58,6 +58,14 @@ class ActionMenus:
             self._list(menu, msg("Volumes"), [lun for lun in self._design.luns if element.id in lun.arrays])
         self._add_faults(menu, element_ids)
 
+    def list_moves(self, menu: QMenu, vm_ids: Sequence[str], node_id: str) -> None:
+        """List the VMs by name, each for its move to the node."""
+
+        def add_move(target: QMenu, vm_id: str) -> None:
+            self._add(target, self._choices.plain(self._choices.move(vm_id, node_id)), self._design.name_of(vm_id))
+
+        self._fill_list(menu, vm_ids, add_move)
+
     def _add_planned(self, menu: QMenu, planned: Sequence[Choice]) -> None:
         for kind, same_kind in groupby(planned, key=lambda choice: choice.action.kind):
             choices = list(same_kind)
@@ -98,23 +106,28 @@ class ActionMenus:
     def _list(self, menu: QMenu, name: Message | str, elements: Sequence[Element]) -> None:
         if elements:
             submenu = self._submenu(menu, name)
-            submenu.aboutToShow.connect(partial(self._fill_list, submenu, [element.id for element in elements]))
+            submenu.aboutToShow.connect(
+                partial(self._fill_list, submenu, [element.id for element in elements], self._add_element)
+            )
 
-    def _fill_list(self, menu: QMenu, element_ids: Sequence[str]) -> None:
+    def _add_element(self, menu: QMenu, element_id: str) -> None:
+        submenu = self._submenu(menu, self._design.name_of(element_id))
+        submenu.aboutToShow.connect(partial(self._fill_once, submenu, element_id))
+
+    def _fill_list(self, menu: QMenu, element_ids: Sequence[str], add: Callable[[QMenu, str], None]) -> None:
         if not menu.isEmpty():
             return
         name_of = self._design.name_of
         if len(element_ids) <= _LONGEST_LIST:
             for element_id in element_ids:
-                submenu = self._submenu(menu, name_of(element_id))
-                submenu.aboutToShow.connect(partial(self._fill_once, submenu, element_id))
+                add(menu, element_id)
             return
         by_name = sorted(element_ids, key=lambda element_id: name_of(element_id).casefold())
         size = max(_LONGEST_LIST, -(-len(by_name) // _LONGEST_LIST))
         for start in range(0, len(by_name), size):
             part = by_name[start : start + size]
             submenu = self._submenu(menu, f"{name_of(part[0])} – {name_of(part[-1])}")
-            submenu.aboutToShow.connect(partial(self._fill_list, submenu, part))
+            submenu.aboutToShow.connect(partial(self._fill_list, submenu, part, add))
 
     def _fill_once(self, menu: QMenu, element_id: str) -> None:
         if menu.isEmpty():

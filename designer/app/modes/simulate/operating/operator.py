@@ -1,8 +1,9 @@
 """Lets the user choose an action for the state at the playhead: by a drag, from a menu, or by its name."""
 
+from collections.abc import Sequence
 from functools import partial
 
-from PySide6.QtCore import QEvent, QObject, QPoint, Signal
+from PySide6.QtCore import QEvent, QObject, QPoint, Signal, SignalInstance
 from PySide6.QtGui import QContextMenuEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
@@ -30,6 +31,8 @@ class Operator(QObject):
     """It only chooses. The page adds the action to the scenario."""
 
     chosen = Signal(Action)
+    inserted = Signal(Action)
+    """The action for which :meth:`ask_insertion` has asked."""
 
     def __init__(self, context: AppContext, film_screen: FilmScreen, playback: FilmPlayback, parent: QWidget) -> None:
         super().__init__(parent)
@@ -41,6 +44,7 @@ class Operator(QObject):
         self.drag = VmDrag(context, self._canvas, self._choices_now)
         self.drag.begun.connect(playback.pause)
         self.drag.dropped.connect(self.chosen)
+        self.drag.dropped_several.connect(self._ask_which_vm)
         self._tip = Tip(self._canvas)
         self._canvas.tip_asked.connect(self._name_vm)
         self._canvas.tip_ended.connect(self._tip.hide)
@@ -59,6 +63,9 @@ class Operator(QObject):
     def ask_next(self, button: QWidget, suggested: Action | None) -> None:
         """Offer every action in a list that can be searched, the suggested one first."""
         self._open_dialog(button, suggested)
+
+    def ask_insertion(self, button: QWidget) -> None:
+        self._open_dialog(button, None, self.inserted)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """The menu key has no pointer, so it opens the cluster's menu, which leads to every element."""
@@ -111,15 +118,27 @@ class Operator(QObject):
         choices = self._choices_now()
         if choices is None:
             return
-        if self.menu is not None:
-            self.menu.deleteLater()
-        self.menu = menu = QMenu(self._canvas)
+        menu = self._new_menu()
         menus = ActionMenus(self._context, choices, self._choose)
         if element_ids:
             self._fill_for_element(menu, menus, choices, element_ids)
         else:
             self._fill_for_cluster(menu, menus, choices)
         menu.popup(position)
+
+    def _new_menu(self) -> QMenu:
+        if self.menu is not None:
+            self.menu.deleteLater()
+        self.menu = QMenu(self._canvas)
+        return self.menu
+
+    def _ask_which_vm(self, vm_ids: Sequence[str], node_id: str, position: QPoint) -> None:
+        """A count was dragged, which stands for VMs that the card has no room to name."""
+        if (choices := self._choices_now()) is not None:
+            menu = self._new_menu()
+            menu.setAccessibleName(self._context.text(msg("Virtual machines")))
+            ActionMenus(self._context, choices, self._choose).list_moves(menu, vm_ids, node_id)
+            menu.popup(position)
 
     def _fill_for_element(self, menu: QMenu, menus: ActionMenus, choices: StateChoices, ids: tuple[str, ...]) -> None:
         name, drawn = choices.design.name_of(ids[0]), self._canvas.canvas.value.by_key
@@ -151,7 +170,9 @@ class Operator(QObject):
         if (dialog := self._open_dialog(self._canvas, None)) is not None:
             dialog.go_to(choice)
 
-    def _open_dialog(self, parent: QWidget, suggested: Action | None) -> ThenDialog | None:
+    def _open_dialog(
+        self, parent: QWidget, suggested: Action | None, answer: SignalInstance | None = None
+    ) -> ThenDialog | None:
         self._playback.pause()
         choices = self._choices_now()
         if choices is None:
@@ -160,7 +181,7 @@ class Operator(QObject):
             suggested = None
         self.dialog = dialog = ThenDialog(self._context, choices, suggested, parent.window())
         dialog.finished.connect(self._forget_dialog)
-        dialog.chosen.connect(self.chosen)
+        dialog.chosen.connect(answer or self.chosen)
         dialog.open_once()
         return dialog
 

@@ -20,15 +20,22 @@ def elements_at(canvas: CanvasScene, choices: StateChoices, point: Point) -> tup
     return tuple(element_id for element_id in element_ids if element_id in choices.design.by_id)
 
 
-def vm_to_drag(canvas: CanvasScene, choices: StateChoices, point: Point) -> str | None:
-    """Return the VM at the point. In a close-up, the memory in a node's card is that of its one VM."""
+def vms_to_drag(canvas: CanvasScene, choices: StateChoices, point: Point) -> tuple[str, ...]:
+    """Return the VM at the point, or those that a count on a node's card stands for.
+
+    In a close-up, the memory in a node's card is that of its one VM.
+    """
     element_id = next(iter(elements_at(canvas, choices, point)), "")
     if isinstance(choices.design.find(element_id), VirtualMachine):
-        return element_id
-    stack = canvas.value.by_key.get(f"resource:{VM}")
+        return (element_id,)
+    drawn = canvas.value.by_key
+    stack = drawn.get(f"resource:{VM}")
     if stack is not None and choices.state.vm(stack.element_id).node == element_id:
-        return stack.element_id
-    return None
+        return (stack.element_id,)
+    count = drawn.get(f"{element_id}:more")
+    if count is not None and count.bounds.holds(point):
+        return tuple(vm_id for vm_id in choices.vms_on(element_id) if vm_id not in drawn)
+    return ()
 
 
 def node_at(scene: Scene, node_ids: Iterable[str], point: Point) -> str | None:

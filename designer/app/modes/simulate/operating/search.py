@@ -9,10 +9,17 @@ from designer.app.modes.simulate.operating.choices import Choice, StateChoices
 from designer.app.modes.simulate.operating.wording import FAIL, verb_of
 from designer.app.services.context import AppContext
 from designer.base.lazy import cached_property
+from designer.base.texts import Message, msg, msg_in
 from designer.engine.kernel.guest_status import is_powered_on
 from designer.engine.kernel.state import CLUSTER
 from designer.engine.sequence.rules import USUAL_WAIT_MS
+from designer.model.array import Array, LunPair
+from designer.model.link import NetworkLink, ReplicationLink
+from designer.model.node import Node
 from designer.model.scenario import LONGEST_MS, Action, ActionKind
+from designer.model.site import Site
+from designer.model.workload import VirtualMachine
+from designer.report.terms import SITE_ROLE
 
 _MOST_SEARCHED = 12
 """Each VM and volume has an action for every node, so only those whose names fit best are searched."""
@@ -20,6 +27,8 @@ _TIME = re.compile(r"(?:^|\s)(?P<number>\d{1,11}(?:[.,]\d{1,6})?)\s*(?P<unit>[a-
 _WORD = re.compile(r"\w+")
 _MS_PER_UNIT = {"ms": 1, "m": 60_000, "h": 3_600_000, "s": 1000, "d": 86_400_000}
 """A unit is known by its first letters, which English and Czech share."""
+_UNSIMULATED_WORDS = msg_in("search words", "restore backup ransomware encryption test")
+_SHORTEST_KEYWORD = 4
 _USUAL_UNITS = ("m", "h", "s")
 
 _Entry = tuple[Choice, str]
@@ -109,12 +118,39 @@ class ActionSearch:
     def _entries_of(self, element_id: str) -> list[_Entry]:
         if element_id not in self._entries:
             choices = (*self._choices.planned(element_id), *self._choices.faults((element_id,)))
-            self._entries[element_id] = [self._entry(choice) for choice in choices]
+            words = self._words_of(element_id)
+            self._entries[element_id] = [self._entry(choice, words) for choice in choices]
         return self._entries[element_id]
 
-    def _entry(self, choice: Choice) -> _Entry:
+    def _words_of(self, element_id: str) -> str:
+        """Return what the picture and the menus call an element beside its name, such as a site's town."""
+        words: tuple[Message | str, ...] = ()
+        match self._choices.design.find(element_id):
+            case Site() as site:
+                words = msg("Sites"), site.place, SITE_ROLE[site.role]
+            case Node():
+                words = msg("Nodes"), msg_in("search words", "servers hosts")
+            case Array() as array:
+                words = msg("Storage"), msg_in("search words", "arrays"), array.model
+            case NetworkLink():
+                words = msg("Links"), "LAN"
+            case ReplicationLink():
+                words = msg("Links"), msg("Replication")
+            case VirtualMachine():
+                words = msg("Virtual machines"), msg_in("status", "VMs")
+            case LunPair():
+                words = (msg("Volumes"),)
+        return " ".join(map(self._context.text, words))
+
+    def asks_for_unsimulated(self, query: str) -> bool:
+        """Whether a word of the query begins one for a restore, ransomware or a test failover."""
+        known = _folded(self._context.text(_UNSIMULATED_WORDS)).split()
+        typed = (word for word in _folded(query).split() if len(word) >= _SHORTEST_KEYWORD)
+        return any(keyword.startswith(word) for word in typed for keyword in known)
+
+    def _entry(self, choice: Choice, words: str = "") -> _Entry:
         verb = verb_of(choice) if choice.what is None else FAIL
-        return choice, _folded(f"{self._context.text(choice.title)} {self._context.text(verb)}")
+        return choice, _folded(f"{self._context.text(choice.title)} {self._context.text(verb)} {words}")
 
     def _typed_waits(self, query: str) -> Iterator[Choice]:
         """Read "wait 8 h" or "8h". After "wait", a number without a unit is offered in each usual one."""

@@ -14,7 +14,8 @@ from designer.app.services.context import AppContext
 from designer.app.widgets.dialog import ButtonBox, Dialog
 from designer.app.widgets.parts import compact_label, filter_field, named, pad_spin_box, plain_label, show_or_hide
 from designer.app.widgets.unit_fields import UnitDoubleSpinBox
-from designer.base.texts import Message, msg
+from designer.assessment.ransomware import attack_on
+from designer.base.texts import Message, msg, sentences
 from designer.drawing.graphics.ink import Role
 from designer.model.scenario import Action, ActionKind
 
@@ -133,6 +134,11 @@ class ThenDialog(Dialog):
         show_or_hide(self.hint, self._context.text(self._hint_for(choice)))
 
     def _hint_for(self, choice: Choice | None) -> Message | str:
+        if self._finder.asks_for_unsimulated(self.search.text()):
+            attack = attack_on(self._choices.design)
+            return sentences(
+                msg("Restores, ransomware and test failovers are not simulated."), attack.sentence if attack else None
+            )
         if choice is None:
             return msg("No available action has these words.")
         if choice.action.kind is ActionKind.WAIT:

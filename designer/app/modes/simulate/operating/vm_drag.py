@@ -10,13 +10,13 @@ from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.overlays.adornments import Adornments
 from designer.app.canvas.overlays.bubble import Bubble
 from designer.app.modes.simulate.operating.choices import StateChoices
-from designer.app.modes.simulate.operating.pointing import node_at, vm_to_drag
+from designer.app.modes.simulate.operating.pointing import node_at, vms_to_drag
 from designer.app.services.announcements import announce
 from designer.app.services.context import AppContext
 from designer.base.record import record
 from designer.base.texts import Message, msg
 from designer.drawing.graphics.ink import Role
-from designer.model.scenario import Action, ActionKind
+from designer.model.scenario import Action
 
 _GHOST_OFFSET, _REASON_OFFSET = QPoint(6, -26), QPoint(12, 20)
 _REASON_MS = 6000
@@ -24,9 +24,9 @@ _REASON_MS = 6000
 
 @record
 class _Carried:
-    """The VM in the hand, with its move to each other node and the reason for each that is refused."""
+    """The VMs in the hand, with the first one's move to each other node, and the reason if all are refused there."""
 
-    vm_id: str
+    vm_ids: tuple[str, ...]
     moves: dict[str, Action]
     refusals: dict[str, Message]
     adornments_before: Adornments
@@ -37,11 +37,13 @@ class VmDrag(QObject):
 
     begun = Signal()
     dropped = Signal(Action)
+    dropped_several = Signal(object, str, QPoint)
+    """The ids of the VMs of which one is to move, the id of the node, and the pointer's place on the screen."""
 
     def __init__(self, context: AppContext, canvas: CanvasView, choices_now: Callable[[], StateChoices | None]) -> None:
         super().__init__(canvas)
         self._context, self._canvas, self._choices_now = context, canvas, choices_now
-        self._pressed: tuple[str, QPoint] | None = None
+        self._pressed: tuple[tuple[str, ...], QPoint] | None = None
         self._carried: _Carried | None = None
         self.ghost, self.reason = Bubble(canvas, "ghost"), Bubble(canvas)
         self.ghost.setStyleSheet(
@@ -87,46 +89,48 @@ class VmDrag(QObject):
                 self._release(position)
         else:
             self.cancel()
-            vm_id = self._vm_at(position) if is_left else None
-            self._pressed = None if vm_id is None else (vm_id, position)
+            vm_ids = self._vms_at(position) if is_left else ()
+            self._pressed = (vm_ids, position) if vm_ids else None
         return was_carrying
 
-    def _vm_at(self, position: QPoint) -> str | None:
+    def _vms_at(self, position: QPoint) -> tuple[str, ...]:
         choices = self._choices_now()
-        return None if choices is None else vm_to_drag(self._canvas.canvas, choices, self._canvas.point_at(position))
+        return () if choices is None else vms_to_drag(self._canvas.canvas, choices, self._canvas.point_at(position))
 
     def _move(self, position: QPoint, buttons: Qt.MouseButton) -> None:
         if buttons == Qt.MouseButton.NoButton:
             self._hover(position)
         elif self._pressed is not None:
-            vm_id, start = self._pressed
+            vm_ids, start = self._pressed
             if (position - start).manhattanLength() >= QApplication.startDragDistance():
-                self._pick_up(vm_id)
+                self._pick_up(vm_ids)
         if self._carried is not None:
             self._carry(self._carried, position)
 
     def _hover(self, position: QPoint) -> None:
         if self._carried is not None:  # the release went elsewhere
             self.cancel()
-        is_over_vm = self._vm_at(position) is not None
+        is_over_vm = bool(self._vms_at(position))
         self._canvas.viewport().setCursor(Qt.CursorShape.OpenHandCursor if is_over_vm else Qt.CursorShape.ArrowCursor)
 
-    def _pick_up(self, vm_id: str) -> None:
+    def _pick_up(self, vm_ids: tuple[str, ...]) -> None:
         self._pressed = None
         self.begun.emit()
         choices = self._choices_now()
         if choices is None:
             return
-        kind = ActionKind.MIGRATE if choices.design.vm(vm_id).is_vm else ActionKind.MOVE
+        vm_id = vm_ids[0]
         others = (node.id for node in choices.design.nodes if node.id != choices.state.vm(vm_id).node)
-        moves = {node_id: Action(kind=kind, target=vm_id, to=node_id) for node_id in others}
+        moves = {node_id: choices.move(vm_id, node_id) for node_id in others}
         refusals = {}
         for node_id, move in moves.items():
-            if (reason := choices.refusal(move)) is not None:
+            reason = choices.refusal(move)
+            if reason is not None and all(choices.refusal(choices.move(other, node_id)) for other in vm_ids[1:]):
                 vm, node = choices.design.name_of(vm_id), choices.design.name_of(node_id)
                 refusals[node_id] = msg("{vm} cannot move to {node}: {reason}.", vm=vm, node=node, reason=reason)
-        self._carried = _Carried(vm_id, moves, refusals, self._canvas.adornments)
-        self.ghost.setText(choices.design.name_of(vm_id))
+        self._carried = _Carried(vm_ids, moves, refusals, self._canvas.adornments)
+        several = self._context.text(msg("One of {count} VMs", count=len(vm_ids)))
+        self.ghost.setText(several if vm_ids[1:] else choices.design.name_of(vm_id))
 
     def _carry(self, carried: _Carried, position: QPoint) -> None:
         node_id = self._node_at(carried, position)
@@ -151,7 +155,10 @@ class VmDrag(QObject):
         if carried is None or node_id is None:
             return
         if node_id not in carried.refusals:
-            self.dropped.emit(carried.moves[node_id])
+            if carried.vm_ids[1:]:
+                self.dropped_several.emit(carried.vm_ids, node_id, self._canvas.viewport().mapToGlobal(position))
+            else:
+                self.dropped.emit(carried.moves[node_id])
             return
         text = self._context.text(carried.refusals[node_id])
         self.reason.set_text(text, position + _REASON_OFFSET)

@@ -1,16 +1,51 @@
-"""The edits of a scenario's actions. Each returns a new scenario, as a sequence."""
+"""The edits of a scenario's actions. Each returns a new scenario.
+
+Acting in the past replaces what followed. A scenario from the runbook keeps its own steps instead, and takes the action
+as an addition. Any other edit of its steps makes it a plain sequence.
+"""
 
 from collections.abc import Sequence
 
+from designer.base.record import record
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.timeline import Timeline
+from designer.engine.run import Origin
 from designer.engine.sequence.older_form import actions_in_order, as_sequence
 from designer.film.next_action import delay_after_run_ms, run_up_to
-from designer.model.scenario import LONGEST_MS, Action, Scenario
+from designer.model.scenario import LONGEST_MS, Action, ActionKind, Addition, Scenario
+
+
+@record
+class ShownRun:
+    """A scenario as it is written, with its run. A generated one has the ``origins`` of the run's actions."""
+
+    scenario: Scenario
+    timeline: Timeline
+    origins: tuple[Origin, ...] = ()
+
+
+@record
+class Spot:
+    """Where an action is added: after the first ``place`` actions, and ``after_ms`` after the last of them began.
+
+    With ``waited_ms``, that last action is a wait, which is cut off after this time.
+    """
+
+    place: int
+    after_ms: int | None = None
+    is_injected: bool = False
+    waited_ms: int | None = None
+
+    @property
+    def new_place(self) -> int:
+        """The index that the new action gets. Of a wait that has only just begun, nothing is left."""
+        return self.place - (self.waited_ms == 0)
 
 
 def with_actions(scenario: Scenario, actions: Sequence[Action]) -> Scenario:
-    return scenario.evolve(movement=None, actions=(), from_runbook=None, site=None, sequence=tuple(actions))
+    return scenario.evolve(
+        movement=None, actions=(), from_runbook=None, site=None, additions=(), sequence=tuple(actions)
+    )
 
 
 def editable(scenario: Scenario, timeline: Timeline | None) -> Scenario:
@@ -35,37 +70,75 @@ def settled_run(timeline: Timeline, step: int) -> Timeline | None:
     return timeline if step == len(timeline.steps) - 1 else run_up_to(timeline, count)
 
 
-def with_action_at(
-    scenario: Scenario, timeline: Timeline, action: Action, *, step: int, time_us: int, due_ms: int = 0
-) -> Scenario:
-    """Add an action at the playhead, or at ``due_ms`` since the start if that is later.
+def spot_at(timeline: Timeline, *, step: int, time_us: int, due_ms: int = 0) -> Spot:
+    """Return the spot at the playhead, or at ``due_ms`` since the start if that is later.
 
-    Where the cluster has settled, the action gets no time, so that it also fits a slower variant. Later actions remain,
-    and those with a time keep it, unless this one is due after them.
+    Where the cluster has settled, the action gets no time, so that it also fits a slower variant.
     """
-    sequence = editable(scenario, timeline).sequence
     place = begun_count(timeline, step)
-    earlier, later = sequence[:place], list(sequence[place:])
-    is_due_later = due_ms * US_PER_MS > time_us
-    next_after_ms = later[0].after_ms if later else None
-    if not earlier:
-        added = action
-    elif step == len(timeline.steps) - 1:
-        added = action.evolve(after_ms=delay_after_run_ms(timeline, due_ms))
-    elif later and next_after_ms is None and not is_due_later and settled_run(timeline, step):
-        added = action
-    else:
-        since_us = max(time_us, due_ms * US_PER_MS) - timeline.actions[place - 1].start_us
-        after_ms = min(-(-since_us // US_PER_MS), LONGEST_MS)
-        added = action.evolve(after_ms=after_ms, injected=not is_due_later)
-        if next_after_ms is not None:
-            is_overtaken = is_due_later and after_ms >= next_after_ms
-            later[0] = later[0].evolve(after_ms=None if is_overtaken else max(next_after_ms - after_ms, 0))
-    return with_actions(scenario, (*earlier, added, *later))
+    if not place:
+        return Spot(0)
+    last = timeline.actions[place - 1]
+    if last.action.kind is ActionKind.WAIT and last.refusal is None and time_us < last.end_us:
+        return Spot(place, waited_ms=(time_us - last.start_us) // US_PER_MS)
+    if (so_far := settled_run(timeline, step)) is not None:
+        has_time_passed = step < len(timeline.steps) - 1 and time_us > so_far.total_us
+        return Spot(place, delay_after_run_ms(so_far, max(due_ms, time_us // US_PER_MS if has_time_passed else 0)))
+    since_us = time_us - last.start_us
+    return Spot(place, min(-(-since_us // US_PER_MS), LONGEST_MS), is_injected=True)
 
 
-def without(scenario: Scenario, places: range) -> Scenario:
-    """Delete a line of a sequence. An action that was timed from it keeps its time, or else takes its place."""
+def with_actions_at(run: ShownRun, spot: Spot, actions: Sequence[Action], *, keeps_later: bool = False) -> Scenario:
+    """Add actions at a spot. The first gets the spot's time, and the others keep theirs."""
+    first, *others = actions
+    added = (first.evolve(after_ms=spot.after_ms, injected=spot.is_injected), *others)
+    if run.origins and spot.place:
+        return _with_additions(run, spot, added, keeps_later=keeps_later)
+    sequence = editable(run.scenario, run.timeline).sequence
+    earlier = sequence[: spot.place]
+    if spot.waited_ms is not None:
+        shortened = (earlier[-1].evolve(wait_ms=spot.waited_ms),) if spot.waited_ms else ()
+        earlier = (*earlier[:-1], *shortened)
+    return with_actions(run.scenario, (*earlier, *added, *(sequence[spot.place :] if keeps_later else ())))
+
+
+def replaced_count(run: ShownRun, spot: Spot) -> int:
+    """Count the later actions that go when one is added at the spot."""
+    if run.origins and spot.place:
+        return len(_additions_in(run.origins[spot.place :]))
+    return len(run.timeline.actions) - spot.place
+
+
+def _with_additions(run: ShownRun, spot: Spot, actions: Sequence[Action], *, keeps_later: bool) -> Scenario:
+    origin, last = run.origins[spot.place - 1], run.timeline.actions[spot.place - 1]
+    has_later_step = any(later.addition is None for later in run.origins[spot.place :])
+    if not has_later_step and not spot.is_injected and (origin.addition is None or origin.step is None):
+        origin = Origin(None)  # so it also comes last in a variant with other steps
+    in_wait_ms = None
+    if origin.addition is not None:
+        in_wait_ms = origin.addition.in_wait_ms
+    elif origin.wait_start_us is not None:
+        time_us = last.end_us if spot.waited_ms is None else last.start_us + spot.waited_ms * US_PER_MS
+        in_wait_ms = (time_us - origin.wait_start_us) // US_PER_MS
+    new = (Addition(action=action, step=origin.step, repeat=origin.repeat, in_wait_ms=in_wait_ms) for action in actions)
+    later = _additions_in(run.origins[spot.place :]) if keeps_later else ()
+    return run.scenario.evolve(additions=(*_additions_in(run.origins[: spot.place]), *new, *later))
+
+
+def _additions_in(origins: Sequence[Origin]) -> tuple[Addition, ...]:
+    return tuple(origin.addition for origin in origins if origin.addition is not None)
+
+
+def without(run: ShownRun, places: range) -> Scenario:
+    """Delete a line. An action that was timed from it keeps its time, or else takes its place."""
+    if run.origins and all(run.origins[place].addition is not None for place in places):
+        kept = (*run.origins[: places.start], *run.origins[places.stop :])
+        return run.scenario.evolve(additions=_additions_in(kept))
+    return without_places(editable(run.scenario, run.timeline), places)
+
+
+def without_places(scenario: Scenario, places: range) -> Scenario:
+    """Delete actions of a sequence."""
     earlier, later = scenario.sequence[: places.start], list(scenario.sequence[places.stop :])
     if later and later[0].after_ms is not None:
         deleted_after_ms = scenario.sequence[places.start].after_ms

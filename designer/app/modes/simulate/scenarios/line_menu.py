@@ -24,6 +24,7 @@ class LineMenu(QMenu):
     start_chosen = Signal(object, object)
     """The time after the one before is None for a line that waits until the cluster has settled."""
     wait_chosen = Signal(object, object)
+    insertion_asked = Signal(object)
     deletion_asked = Signal(object)
 
     def __init__(self, context: AppContext, parent: QWidget) -> None:
@@ -44,6 +45,7 @@ class LineMenu(QMenu):
             timed = partial(self._ask_start, line)
             self._add(msg("Start a time after the one before…"), timed, is_checked=bool(after_ms))
         self.addSeparator()
+        self._add(msg("Insert before…"), partial(self.insertion_asked.emit, line))
         self._add(msg("Delete the line"), partial(self.deletion_asked.emit, line))
         self.popup(position)
 

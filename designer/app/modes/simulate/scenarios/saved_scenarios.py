@@ -82,7 +82,8 @@ class SavedScenarios(QWidget):
     def is_unsaved(self, scenario: Scenario) -> bool:
         """A single action is quickly repeated, and a scenario that was removed is not wanted."""
         known = (*self._controller.project.listed_scenarios, *self._removed)
-        return len(scenario.sequence) > 1 and not any(has_same_events(other, scenario) for other in known)
+        is_composed = len(scenario.sequence) > 1 or bool(scenario.additions)
+        return is_composed and not any(has_same_events(other, scenario) for other in known)
 
     def save_at_once(self, design: Design, scenario: Scenario) -> None:
         self._shown = design, scenario
@@ -133,11 +134,12 @@ class SavedScenarios(QWidget):
             from_runbook=scenario.from_runbook,
             site=scenario.site,
             is_in_document=is_in_document,
+            additions=scenario.additions,
         )
         if self._controller.run(command):
             self.renamed.emit(self._controller.project.scenarios[-1])
             self._confirm_saving()
-            if asks_name and len(scenario.sequence) > _MOST_SELF_NAMING:
+            if asks_name and (len(scenario.sequence) > _MOST_SELF_NAMING or scenario.additions):
                 self._ask_change()
 
     def _confirm_saving(self) -> None:

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from enum import StrEnum
+from operator import attrgetter
 
 from designer.analysis.single_verdicts import verdicts_of
 from designer.app.modes.simulate.scenarios.by_architecture import scenarios_of
@@ -30,6 +31,7 @@ from designer.runbook.scenarios.generate import names_for
 AD_HOC_ID = "run"
 """The id of a scenario that is not saved."""
 LONGEST_NAME = 120
+_settings_of = attrgetter("begins_at_min", "from_runbook", "site", "additions")
 _VM_MOVES = (ActionKind.MIGRATE, ActionKind.QUICK, ActionKind.MOVE)
 
 
@@ -177,11 +179,7 @@ def parameters_of(scenario: Scenario) -> dict[str, str]:
 
 def has_same_events(first: Scenario, second: Scenario) -> bool:
     """Whether two scenarios do the same, whatever their names and their form."""
-    if (first.begins_at_min, first.from_runbook, first.site) != (
-        second.begins_at_min,
-        second.from_runbook,
-        second.site,
-    ):
+    if _settings_of(first) != _settings_of(second):
         return False
     try:
         return actions_in_order(first) == actions_in_order(second)
@@ -195,9 +193,9 @@ def is_empty(scenario: Scenario) -> bool:
 
 def edited_title(scenario: Scenario) -> Message | None:
     """Return "Patch night (changed)" for an unsaved scenario that began as one from the runbook."""
-    if scenario.id != AD_HOC_ID or scenario.from_runbook is not None or is_empty(scenario):
+    if scenario.id != AD_HOC_ID or is_empty(scenario) or (scenario.from_runbook and not scenario.additions):
         return None
-    origin = next((name for name in ScenarioName if name.value == scenario.name), None)
+    origin = scenario.from_runbook or next((name for name in ScenarioName if name.value == scenario.name), None)
     return None if origin is None else msg("{name} (changed)", name=origin.title)
 
 
@@ -236,7 +234,8 @@ def _with_worse_winner(design: Design, target: str) -> str:
 
 def _summary(design: Design, scenario: Scenario) -> Message:
     if scenario.from_runbook is not None:
-        return _generated_title(design, scenario.from_runbook, scenario.site)
+        generated = _generated_title(design, scenario.from_runbook, scenario.site)
+        return msg("{name} (changed)", name=generated) if scenario.additions else generated
     actions = actions_in_order(scenario)
     for action in actions:
         check_targets(design, action)

@@ -10,7 +10,6 @@ from designer.app.canvas.canvas_view import CanvasView
 from designer.app.canvas.rendering.fonts import interface_font
 from designer.app.layouts import column, grows, row
 from designer.app.modes.simulate.film_playback import FilmPlayback
-from designer.app.modes.simulate.views.count_bar import CountBar
 from designer.app.modes.simulate.views.node_tray import with_node_tray
 from designer.app.services.context import AppContext
 from designer.app.widgets.elided_label import ElidedLabel
@@ -22,7 +21,6 @@ from designer.drawing.graphics.scene import Scene
 from designer.film.beat import Beat, BeatKind, Cue
 from designer.film.clocks import ClockReading, clock_readings
 from designer.film.film import Film
-from designer.film.overview_counts import counts_in
 
 _MAX_ZOOM = 3.0
 _FIT_MARGIN = 10.0
@@ -30,7 +28,7 @@ _FAR_SCALE = 0.3
 """A frame tells its story in figures and states, so it keeps small text longer than the editor does."""
 _TITLE_POINTS, _DETAIL_POINTS = 14.0, 10.0
 _USUAL_STAGE = QSize(1146, 600)
-"""Caption and counters grow on a larger stage, as the picture does."""
+"""The caption grows on a larger stage, as the picture does."""
 _MOST_SCALE = 2.2
 _MOST_CLOSING_LINES = 10
 _DETAIL_LINES = 2
@@ -147,7 +145,8 @@ class FilmScreen(QWidget):
     steps_asked = Signal(object)
     """The ``range`` of step indices of the beat that the user wants opened."""
 
-    def __init__(self, context: AppContext, playback: FilmPlayback) -> None:
+    def __init__(self, context: AppContext, playback: FilmPlayback, beside: QWidget) -> None:
+        """``beside`` stands to the right of the picture."""
         super().__init__()
         self._context = context
         self._playback = playback
@@ -156,10 +155,9 @@ class FilmScreen(QWidget):
         self.canvas.canvas.far_scale = _FAR_SCALE
         self.canvas.setAccessibleName(context.text(msg("Simulation diagram")))
         self.canvas.show_grid(shown=False)
-        self.counters = CountBar(context)
         self.caption = CaptionBar(context)
         self._scale = 0.0
-        self.setLayout(column(self.counters, grows(self.canvas), self.caption, spacing=0))
+        self.setLayout(column(grows(row(grows(self.canvas), beside, spacing=1)), self.caption, spacing=0))
         self.caption.open_steps.clicked.connect(self._open_beat)
         self.caption.whole_design.clicked.connect(self._switch_picture)
         playback.cursor_changed.connect(self._show_frame)
@@ -181,7 +179,6 @@ class FilmScreen(QWidget):
         if scale != self._scale:
             self._scale = scale
             self.caption.set_scale(scale)
-            self.counters.set_scale(scale)
 
     def still(self) -> tuple[Scene, Rect] | None:
         """Return the frame shown, with its caption, and the area that it covers; None without a film."""
@@ -209,7 +206,7 @@ class FilmScreen(QWidget):
             is_switched = film is not self._playback.film
             self.caption.whole_design.setText(self._context.text(_CLOSE_UP if is_switched else _WHOLE_DESIGN))
             self.caption.whole_design.setVisible(is_switched or not film.shows_whole_design)
-            self._show_counts(film, cue)
+            self._show_clocks(film, cue)
             film = self._fitting(film)
             if self.canvas.extent != film.bounds:
                 self.canvas.extent = film.bounds
@@ -226,19 +223,16 @@ class FilmScreen(QWidget):
             self._finale = frame, with_node_tray(film, frame)
         return self._finale[1]
 
-    def _show_counts(self, film: Film, cue: Cue) -> None:
-        """Show the counters and the clocks, except with a close-up, which draws its own clocks."""
-        timeline = film.timeline
-        self.counters.show_counts(counts_in(timeline.state_after(cue.step), timeline.planned_off))
-        self.counters.setVisible(not film.is_closeup)
-        self.caption.show_clocks(() if film.is_closeup else clock_readings(timeline, cue.step, cue.time_us))
+    def _show_clocks(self, film: Film, cue: Cue) -> None:
+        """Show the clocks, except with a close-up, which draws its own."""
+        self.caption.show_clocks(() if film.is_closeup else clock_readings(film.timeline, cue.step, cue.time_us))
 
     def _fitting(self, film: Film) -> Film:
         """Return the film composed for the size of the canvas."""
         size = self.canvas.viewport().size()
         if self._fitted is None or self._fitted[:2] != (film, size):
             width, height = size.width() - 2 * _FIT_MARGIN, size.height() - 2 * _FIT_MARGIN
-            self._fitted = film, size, film.fitted(width, height, has_counters=False)
+            self._fitted = film, size, film.fitted(width, height, has_status=False)
         return self._fitted[2]
 
     def _open_beat(self) -> None:

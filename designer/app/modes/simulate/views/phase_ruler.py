@@ -35,7 +35,7 @@ from designer.engine.kernel.state import Phase
 from designer.film.act_heading import act_role
 from designer.film.captions.topics import FilmPhase
 
-_HEAD = 8
+_HEAD = 6
 _BAND = 24
 _SIDE = 8
 _REACH = 4
@@ -133,6 +133,7 @@ def handle_playback_key(playback: Playback, event: QKeyEvent) -> bool:
 class PhaseRuler(QWidget):
     sought = Signal(float)
     """A position on the pace axis."""
+    laid_out = Signal()
 
     def __init__(self, context: AppContext, playback: Playback) -> None:
         super().__init__()
@@ -163,6 +164,11 @@ class PhaseRuler(QWidget):
         index = bisect_left(self._bands, band.first, key=lambda other: other.first)
         return QRectF(self._edges[index], _HEAD, self._edges[index + 1] - self._edges[index], _BAND)
 
+    def x_of_step(self, step: int | None) -> float:
+        """Return where the step with this index begins; None stands for the end of the last one."""
+        starts = self._pace.starts
+        return self._x(starts[-1 if step is None else min(step, len(starts) - 1)])
+
     def sizeHint(self) -> QSize:
         return QSize(480, 2 * _HEAD + _BAND)
 
@@ -188,11 +194,11 @@ class PhaseRuler(QWidget):
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
         if event.button() is Qt.MouseButton.LeftButton:
-            self._seek(event.position().x())
+            self.seek_to(event.position().x())
 
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
         if event.buttons() & Qt.MouseButton.LeftButton:
-            self._seek(event.position().x())
+            self.seek_to(event.position().x())
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if not handle_playback_key(self._playback, event):
@@ -248,6 +254,7 @@ class PhaseRuler(QWidget):
         self._named = frozenset(names)
         self._edges = tuple(accumulate(widths, initial=float(_SIDE)))
         self._positions = (*(starts[band.first] for band in self._bands), starts[-1])
+        self.laid_out.emit()
 
     def _show_cursor(self, cursor: Cursor) -> None:
         self.setAccessibleDescription(
@@ -257,7 +264,7 @@ class PhaseRuler(QWidget):
         left, right = sorted(round(self._x(self._pace.position(shown))) for shown in (before, cursor))
         self.update(left - _REACH, 0, right - left + 2 * _REACH, self.height())
 
-    def _seek(self, x: float) -> None:
+    def seek_to(self, x: float) -> None:
         if _SIDE < x < self._edges[-1]:
             self.sought.emit(_interpolated(x, self._edges, self._positions))
         else:

@@ -1,0 +1,21 @@
+"""What the Simulate page hands to Present."""
+
+from typing import TYPE_CHECKING
+
+from designer.base.record import record
+from designer.base.texts import Message
+from designer.model.design import Design
+
+if TYPE_CHECKING:
+    from designer.engine.kernel.timeline import Timeline
+
+
+@record
+class PresentedRun:
+    """A run to play on a slide. ``scenario_id`` names the saved scenario that it is, if any."""
+
+    design: Design
+    timeline: "Timeline"
+    title: Message | str
+    notes: tuple[Message, ...] = ()
+    scenario_id: str | None = None

@@ -1,0 +1,16 @@
+"""The copy of a run's mutable objects. States are immutable, so only the collections that hold them are copied."""
+
+from collections import deque
+from copy import copy
+from typing import TypeVar
+
+_Object = TypeVar("_Object")
+
+
+def with_own_collections(original: _Object) -> _Object:
+    """Return a copy whose lists, sets and dictionaries are copies too. All else is shared with the original."""
+    twin = copy(original)
+    for name, value in vars(original).items():
+        if isinstance(value, list | set | dict | deque):
+            setattr(twin, name, copy(value))
+    return twin

@@ -1,0 +1,169 @@
+"""The cards of If this fails now: the worst failure of each kind, in the words of Design's cards and without times."""
+
+from designer.assessment.by_architecture import failure_words_of
+from designer.assessment.effects import FailureKind, single_effects
+from designer.assessment.failure_answers import RESTORE, OverviewAnswer, blank_answer, failure_answer
+from designer.assessment.outcome_words import (
+    OUTCOME_WORDS,
+    RESTARTS_ELSEWHERE,
+    Judgement,
+    joined,
+    left_out_note,
+    on_site_label,
+    stay_off_note,
+)
+from designer.base.record import evolve
+from designer.base.texts import Message, capitalised, msg, msg_in, sentences, with_commas
+from designer.drawing.graphics.ink import Role
+from designer.film.if_fails.outlook import KINDS, Outlook
+from designer.film.if_fails.trial import RecoveryMode, TrialResult
+from designer.film.lanes import AS_DESIGNED, ProtectionLevel
+from designer.model.design import Design
+from designer.resilience.cluster.fault_syntax import LossKind, describe
+from designer.resilience.cluster.outcome import Outcome
+from designer.storage.racks import SiteText, worded_for
+
+_NOTHING_LEFT = blank_answer(msg("Nothing of this kind can fail now."))
+_KIND_NAMES: dict[FailureKind, Message | SiteText] = {
+    FailureKind.NODE: msg_in("reduced against the failure of", "node"),
+    FailureKind.SITE: SiteText(
+        msg_in("reduced against the failure of", "site"), msg_in("reduced against the failure of", "rack")
+    ),
+    FailureKind.LINK: msg_in("reduced against the failure of", "link"),
+    FailureKind.ARRAY: msg_in("reduced against the failure of", "storage"),
+}
+_REDUCED = msg("This ends worse than in the healthy design.")
+
+
+def outlook_cards(design: Design, outlook: Outlook, designed: Outlook) -> tuple[OverviewAnswer, ...]:
+    """Return a card for a node, a site, a link and an array. ``designed`` is the outlook before the first action."""
+    return tuple(_card(design, outlook, designed, kind) for kind in KINDS)
+
+
+def protection_level(design: Design, outlook: Outlook) -> ProtectionLevel:
+    """Say against which failures protection is reduced: ``reduced: node, site``. That of a node is the likeliest."""
+    kinds = outlook.reduced_kinds
+    if not kinds:
+        return AS_DESIGNED
+    text = msg("reduced: {kinds}", kinds=with_commas(*(worded_for(_KIND_NAMES[kind], design) for kind in kinds)))
+    return ProtectionLevel(Role.FAILED if FailureKind.NODE in kinds else Role.PENDING, text, len(kinds))
+
+
+def worse_texts(design: Design, outlook: Outlook) -> tuple[Message, ...]:
+    """Give the worst failure of each kind against which protection is reduced, each on one line."""
+    results = filter(None, map(outlook.worst, outlook.reduced_kinds))
+    worded = ((_label(design, result), _note(design, result) or _name(design, result)) for result in results)
+    return tuple(msg("{label} ({note})", label=label, note=note) for label, note in worded)
+
+
+def _card(design: Design, outlook: Outlook, designed: Outlook, kind: FailureKind) -> OverviewAnswer:
+    result = outlook.worst(kind)
+    if result is None:
+        return _NOTHING_LEFT
+    event = msg("Failure: {what}.", what=describe(design, ((result.loss,),)))
+    is_reduced = result in outlook.worse
+    reason = sentences(event, _REDUCED if is_reduced else None)
+    card = OverviewAnswer(_label(design, result), reason, _note(design, result), _tone(design, result), result.event)
+    if _changes_nothing(result, outlook):
+        return OverviewAnswer(msg("No further impact"), event, event=result.event)
+    usual = designed.worst(kind)
+    if is_reduced or usual is None or _outline(usual) != _outline(result):
+        return card
+    # Design also judges the targets and the services, and the same outcome must not get two names or two colours.
+    assessed = failure_answer(design, kind, single_effects(design).worst_case(kind), with_time=False)
+    return card if assessed.tone is None else evolve(card, text=assessed.text, tone=assessed.tone)
+
+
+def _changes_nothing(result: TrialResult, outlook: Outlook) -> bool:
+    """Whether VMs are down already, and the failure neither stops more nor keeps an administrator from helping them."""
+    fewest_down = min(other.down_count for other in outlook.results)
+    return result.were_vms_down and result.recovery is RecoveryMode.NONE and result.down_count == fewest_down
+
+
+def _outline(result: TrialResult) -> TrialResult:
+    """Return the result without the name of what fails."""
+    return evolve(result, loss=evolve(result.loss, id=""), winner=None)
+
+
+def _is_harmless(result: TrialResult) -> bool:
+    return result.recovery is RecoveryMode.NONE and not (result.down_count or result.loses_data)
+
+
+def _off_count(result: TrialResult) -> int:
+    return result.down_count - result.planned_off_count
+
+
+def _is_all_restored(result: TrialResult) -> bool:
+    return result.loses_only_copy and result.restored_count == result.down_count
+
+
+def _label(design: Design, result: TrialResult) -> Message:
+    if result.recovery is RecoveryMode.NONE:
+        if result.down_count:
+            return stay_off_note(design, result.down_count)
+        return msg("No restart") if result.pauses_io else OUTCOME_WORDS[Outcome.N].label
+    if _is_all_restored(result):
+        return RESTORE
+    if result.needs_administrator:
+        return OUTCOME_WORDS[Outcome.M_T if result.moved_count else Outcome.Q].label
+    if result.recovery is RecoveryMode.IMPOSSIBLE:
+        return OUTCOME_WORDS[Outcome.O].label
+    if off_count := _off_count(result):
+        return stay_off_note(design, off_count)
+    return _automatic_label(design, result)
+
+
+def _automatic_label(design: Design, result: TrialResult) -> Message:
+    if result.kind is FailureKind.NODE and result.moved_count:
+        return worded_for(RESTARTS_ELSEWHERE, design)
+    if result.moved_count or result.switches_storage:
+        return OUTCOME_WORDS[Outcome.X].label
+    return on_site_label(design, result.restarted_count) if result.restarted_count else msg("No restart")
+
+
+def _note(design: Design, result: TrialResult) -> Message | None:
+    """Name what fails, unless nothing comes of it, and add what the label leaves out."""
+    if _is_harmless(result):
+        return msg("I/O pauses") if result.pauses_io else None
+    off_count = _off_count(result)
+    is_counted_by_label = result.recovery in {RecoveryMode.NONE, RecoveryMode.AUTOMATIC} and not _is_all_restored(
+        result
+    )
+    off = stay_off_note(design, off_count) if off_count and not is_counted_by_label else None
+    notes = joined(off, _data_note(design, result), _planned_note(result))
+    name = _name(design, result)
+    return name if notes is None else msg("{name}: {note}", name=name, note=notes)
+
+
+def _name(design: Design, result: TrialResult) -> Message:
+    loss = result.loss
+    is_element = loss.kind in {LossKind.NODE, LossKind.SITE, LossKind.ARRAY}
+    return msg("{name}", name=design.name_of(loss.id)) if is_element else capitalised(describe(design, ((loss,),)))
+
+
+def _data_note(design: Design, result: TrialResult) -> Message | None:
+    if result.loses_changes:
+        return msg("changes are lost")
+    if result.may_lose_changes:
+        return msg("data may be lost")
+    is_told_by_label = _is_all_restored(result)
+    return failure_words_of(design).data_of_stranded_vms if result.loses_only_copy and not is_told_by_label else None
+
+
+def _planned_note(result: TrialResult) -> Message | None:
+    if _is_all_restored(result):
+        return None
+    if result.restored_count:
+        return msg("{count} from backup", count=result.restored_count)
+    return left_out_note(result.planned_off_count, result.planned_off_count) if result.planned_off_count else None
+
+
+def _tone(design: Design, result: TrialResult) -> Judgement | None:
+    if _is_harmless(result):
+        return Judgement.GOOD
+    if _off_count(result):
+        return Judgement.BAD
+    leaves_site = result.kind is FailureKind.NODE and result.moved_count > 0 and design.requires_restart_on_site
+    is_avoidable = leaves_site or result.kind is FailureKind.LINK or result.winner is not None
+    is_smooth = result.recovery is RecoveryMode.AUTOMATIC and not result.loses_data
+    return Judgement.GOOD if is_smooth and not is_avoidable else Judgement.DOUBTFUL

@@ -1,0 +1,98 @@
+"""What every further failure would do after a line of a scenario, and whether protection is then as designed.
+
+Protection is *reduced* where the worst failure of a kind ends worse than the healthy design's worst of that kind:
+manual instead of automatic, with more VMs left down, or with data lost where none was. While one node of a 1+1 is
+drained, for example, the failure of the other needs an administrator, which no failure of a node did before.
+"""
+
+from collections.abc import Callable, Iterator, Sequence
+
+from designer.assessment.effects import FailureKind, single_losses
+from designer.base.lazy import cached_property
+from designer.base.record import record
+from designer.engine.simulation import Simulation
+from designer.film.failed_parts import FailedParts
+from designer.film.if_fails.trial import TrialResult, try_failure
+from designer.model.design import Design
+from designer.model.scenario import USUAL_START_MIN, Action
+from designer.resilience.cluster.fault_syntax import Loss, LossKind
+
+KINDS = (FailureKind.NODE, FailureKind.SITE, FailureKind.LINK, FailureKind.ARRAY)
+MOST_VMS_UNASKED = 200
+"""In a larger design, the protection of a whole scenario is computed only on request."""
+
+
+@record
+class Outlook:
+    """The result of each failure that can still happen. ``worse`` are those that reduce protection."""
+
+    results: tuple[TrialResult, ...]
+    worse: tuple[TrialResult, ...] = ()
+
+    @property
+    def reduced_kinds(self) -> tuple[FailureKind, ...]:
+        """The kinds of failure against which protection is reduced; none if it is as designed."""
+        return tuple(kind for kind in KINDS if any(result.kind is kind for result in self.worse))
+
+    def worst(self, kind: FailureKind) -> TrialResult | None:
+        """Return the gravest failure of a kind, preferring one that reduces protection; None if none can happen."""
+        of_kind = [result for result in self.worse if result.kind is kind]
+        of_kind = of_kind or [result for result in self.results if result.kind is kind]
+        return max(of_kind, key=lambda result: result.gravity, default=None)
+
+
+class Lookout:
+    """Gives the outlook after any number of a scenario's actions. It is fastest when asked in their order.
+
+    It suits one thread. ``on_trial`` is called before each failure is played, and may raise to cancel.
+    """
+
+    def __init__(
+        self, design: Design, begins_at_min: int = USUAL_START_MIN, on_trial: Callable[[], None] = lambda: None
+    ) -> None:
+        self.design, self.begins_at_min, self._on_trial = design, begins_at_min, on_trial
+        self._simulation = self._new_simulation()
+
+    def _new_simulation(self) -> Simulation:
+        return Simulation(self.design, self.begins_at_min, checks_invariants=False)
+
+    @cached_property
+    def designed(self) -> Outlook:
+        """The outlook before the first action."""
+        return Outlook(self._try_all(self._new_simulation()))
+
+    def after(self, actions: Sequence[Action]) -> Outlook:
+        """Return the outlook once the cluster has settled after these actions."""
+        if not actions:
+            return self.designed
+        played = self._simulation.actions
+        if tuple(actions[: len(played)]) != played:
+            self._simulation, played = self._new_simulation(), ()
+        if further := actions[len(played) :]:
+            self._simulation.play(*further)
+        results = self._try_all(self._simulation)
+        return Outlook(results, tuple(result for result in results if self._is_worse_than_designed(result)))
+
+    def _try_all(self, simulation: Simulation) -> tuple[TrialResult, ...]:
+        results: list[TrialResult] = []
+        for loss, kind in _working_parts(simulation):
+            self._on_trial()
+            results += try_failure(simulation, loss, kind)
+        return tuple(results)
+
+    def _is_worse_than_designed(self, result: TrialResult) -> bool:
+        designed = [other for other in self.designed.results if other.kind is result.kind]
+        is_newly_manual = result.needs_administrator and not any(other.needs_administrator for other in designed)
+        is_newly_lossy = result.loses_data and not any(other.loses_data for other in designed)
+        most_down = max((other.down_count for other in designed), default=0)
+        # An administrator who brings back VMs that the design leaves down has made nothing worse.
+        return result.down_count > most_down or is_newly_lossy or (is_newly_manual and result.down_count == most_down)
+
+
+def _working_parts(simulation: Simulation) -> Iterator[tuple[Loss, FailureKind]]:
+    """Yield the failures of Design's cards that can still happen. The site of the witness counts as a site."""
+    failed = FailedParts(simulation.design, simulation.state)
+    for loss, designed_kind in single_losses(simulation.design).items():
+        kind = FailureKind.SITE if loss.kind is LossKind.SITE else designed_kind
+        if kind in KINDS and failed.can_fail(loss):
+            yield loss, kind

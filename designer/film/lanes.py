@@ -1,0 +1,98 @@
+"""The two lanes under a timeline: whether the VMs run, and whether protection is as designed."""
+
+from bisect import bisect_left
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
+
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_in
+from designer.drawing.graphics.ink import Role
+from designer.engine.kernel.outages import OutageKind
+from designer.engine.kernel.timeline import Timeline
+from designer.engine.narration.lines import ScenarioLine
+from designer.model.scenario import ActionKind
+
+VMS_LANE, PROTECTION_LANE = msg_in("status", "VMs"), msg("Protection")
+_VM_TEXTS = {
+    Role.ONLINE: msg_in("lane of the VMs", "no outage"),
+    Role.PENDING: msg_in("lane of the VMs", "planned interruption"),
+    Role.FAILED: msg_in("lane of the VMs", "outage"),
+}
+
+
+@record
+class ProtectionLevel:
+    """The protection after a line, which is reduced against ``reduced_count`` kinds of failure."""
+
+    role: Role
+    text: Message
+    reduced_count: int = 0
+
+
+AS_DESIGNED = ProtectionLevel(Role.ONLINE, msg("as designed"))
+_UNKNOWN = ProtectionLevel(Role.OFFLINE, msg("not computed yet"))
+
+
+@record
+class LanePart:
+    """A lane has this state from the step with the index ``step``, at ``time_us``, until its next part.
+
+    ``role`` is ``ONLINE`` if all is well, ``PENDING`` or ``FAILED`` if not, and ``OFFLINE`` if that is not known.
+    """
+
+    step: int
+    time_us: int
+    role: Role
+    text: Message
+
+
+def vm_lane(timeline: Timeline, *, shows_pauses: bool = False) -> tuple[LanePart, ...]:
+    """Mark the times in which a VM is out. The pauses that connections survive would stripe the lane of a drain."""
+    changes: dict[int, Counter[Role]] = {0: Counter()}
+    for start_us, end_us, role in _outages(timeline, with_pauses=shows_pauses):
+        changes.setdefault(start_us, Counter())[role] += 1
+        if end_us is not None:
+            changes.setdefault(end_us, Counter())[role] -= 1
+    parts: list[LanePart] = []
+    under_way: Counter[Role] = Counter()
+    for time_us in sorted(changes):
+        under_way.update(changes[time_us])
+        role = next((role for role in (Role.FAILED, Role.PENDING) if under_way[role] > 0), Role.ONLINE)
+        if not parts or parts[-1].role is not role:
+            parts.append(LanePart(bisect_left(timeline.times_us, time_us), time_us, role, _VM_TEXTS[role]))
+    return tuple(parts)
+
+
+def _outages(timeline: Timeline, *, with_pauses: bool) -> Iterator[tuple[int, int | None, Role]]:
+    """Yield the start, the end and the gravity of each outage. One is planned unless a failure has caused it."""
+    failures = {place for place, result in enumerate(timeline.actions) if result.action.kind is ActionKind.FAIL}
+    for outage in timeline.ended_outages:
+        if with_pauses or outage.kind is not OutageKind.PAUSE:
+            is_unplanned = outage.kind is OutageKind.OUTAGE and outage.action in failures
+            yield outage.start_us, outage.end_us, Role.FAILED if is_unplanned else Role.PENDING
+    left_down = set(timeline.left_down)
+    for vm in timeline.end.vms:
+        if vm.down_since_us is not None:
+            yield vm.down_since_us, None, Role.FAILED if vm.id in left_down else Role.PENDING
+
+
+def protection_lane(lines: Sequence[ScenarioLine], known: Mapping[int, ProtectionLevel]) -> tuple[LanePart, ...]:
+    """Return the lane for what is ``known``: the protection after each line, by its number.
+
+    A line that reduces protection counts from its start, and one that restores it from its end.
+    """
+    parts: list[LanePart] = []
+
+    def add(step: int, time_us: int, level: ProtectionLevel) -> None:
+        if not parts or (parts[-1].role, parts[-1].text) != (level.role, level.text):
+            parts.append(LanePart(step, time_us, level.role, level.text))
+
+    for number, line in enumerate(lines):
+        level, start = known.get(number, _UNKNOWN), (line.result.steps.start, line.result.start_us)
+        earlier = known.get(number - 1, AS_DESIGNED)
+        if level is not _UNKNOWN and level.reduced_count < earlier.reduced_count:
+            ends = [(max(line.result.steps.stop - 1, line.result.steps.start), line.result.end_us)]
+            ends += ((later.result.steps.start, later.result.start_us) for later in lines[number + 1 : number + 2])
+            start = min(ends)
+        add(*start, level)
+    return tuple(parts)

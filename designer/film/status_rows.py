@@ -1,0 +1,95 @@
+"""The four figures of Status, as the window and the exported films show them in every run."""
+
+from designer.base.record import record
+from designer.base.texts import Message, msg, msg_in, msg_n
+from designer.base.units import duration_text
+from designer.drawing.graphics.ink import Role
+from designer.engine.kernel.guest_status import GuestStatus
+from designer.engine.kernel.state import ClusterState, NodeCondition
+from designer.engine.status.run_status import RunStatus
+from designer.model.design import Design
+from designer.replica.clusters import each_cluster, is_single_host
+from designer.replica.sizing import replicated_vms
+from designer.storage.capacity.logs import log_volumes
+
+NOT_AS_DESIGNED = msg("Not as designed")
+_VMS, _QUORUM = msg_in("status", "VMs"), msg_in("status", "Quorum")
+_SECOND_COPY, _DATA_LOST = msg_in("status", "Second copy"), msg_in("status", "Data lost")
+
+
+@record
+class StatusRow:
+    """``role`` rates the value: ``ONLINE``, ``PENDING`` or ``FAILED``, or ``DIM`` where there is nothing to rate."""
+
+    name: Message
+    value: Message
+    role: Role
+
+
+def status_rows(
+    design: Design, state: ClusterState, status: RunStatus, planned_off: frozenset[str] = frozenset()
+) -> tuple[StatusRow, ...]:
+    """Return the rows for the ``status`` of a state. The VMs in ``planned_off`` may stay off, as their tier plans."""
+    return _vms_row(status, planned_off), *cluster_rows(design, state, status)
+
+
+def cluster_rows(design: Design, state: ClusterState, status: RunStatus) -> tuple[StatusRow, ...]:
+    """Return all rows but that of the VMs."""
+    return _quorum_row(design, state, status), _copy_row(design, status), _loss_row(status)
+
+
+def _vms_row(status: RunStatus, planned_off: frozenset[str]) -> StatusRow:
+    role = Role.PENDING if status.not_running else Role.ONLINE
+    if any(guest is GuestStatus.DOWN and vm_id not in planned_off for vm_id, guest in status.not_running):
+        role = Role.FAILED
+    return running_row(status.running_count, status.vm_count, role)
+
+
+def running_row(count: int, total: int, role: Role) -> StatusRow:
+    return StatusRow(_VMS, msg("{count} of {total} running", count=count, total=total), role)
+
+
+def _quorum_row(design: Design, state: ClusterState, status: RunStatus) -> StatusRow:
+    """Of two clusters, give the votes of the one that has quorum and runs more VMs."""
+
+    def rank(place: int) -> tuple[bool, int]:
+        hosted_count = sum(vm.node in clusters[place].node_ids for vm in state.vms)
+        return bool(hosted_count and state.quorums[place].living), hosted_count
+
+    clusters = each_cluster(design)
+    place = max(range(len(clusters)), key=rank) if clusters[1:] else 0
+    quorum = state.quorums[place]
+    if is_single_host(clusters[place]):
+        return StatusRow(_QUORUM, msg_in("quorum", "no cluster"), Role.DIM)
+    if not status.has_quorum:
+        return StatusRow(_QUORUM, msg_in("quorum", "lost"), Role.FAILED)
+    has_dead_member = any(state.node(node_id).condition is NodeCondition.DOWN for node_id in quorum.living)
+    if has_dead_member or not quorum.settled:
+        return StatusRow(_QUORUM, msg_in("quorum", "undecided"), Role.PENDING)
+    if quorum.forced_by is not None:
+        return StatusRow(_QUORUM, msg_in("quorum", "forced"), Role.PENDING)
+    votes = msg_n("{held} of {n} vote", "{held} of {n} votes", quorum.total, held=quorum.votes_held)
+    return StatusRow(_QUORUM, votes, Role.ONLINE if quorum.votes_held == quorum.total else Role.PENDING)
+
+
+def _copy_row(design: Design, status: RunStatus) -> StatusRow:
+    """Count the volumes that the design gives a second copy, or with two clusters the VMs."""
+    if total := len(replicated_vms(design)):
+        count = max(total - len(status.without_replica), 0)
+        value = msg_n("{count} of {n} VM", "{count} of {n} VMs", total, count=count)
+    else:
+        pools = {pool.id for pool in design.pools}
+        copied = {lun.id for lun in design.luns if lun.r2 is not None or not pools.isdisjoint(lun.arrays)}
+        copied.difference_update(log_volumes(design))
+        total, count = len(copied), len(copied.difference(status.unprotected))
+        value = msg_n("{count} of {n} volume", "{count} of {n} volumes", total, count=count)
+    if not total:
+        return StatusRow(_SECOND_COPY, msg_in("second copy", "not designed"), Role.DIM)
+    return StatusRow(_SECOND_COPY, value, Role.ONLINE if count == total else Role.PENDING)
+
+
+def _loss_row(status: RunStatus) -> StatusRow:
+    if status.lost_us == 0:
+        return StatusRow(_DATA_LOST, msg_in("loss of data", "none"), Role.ONLINE)
+    value = msg("no bound") if status.lost_us is None else msg("up to {time}", time=duration_text(status.lost_us))
+    return StatusRow(_DATA_LOST, value, Role.FAILED)
