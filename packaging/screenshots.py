@@ -31,6 +31,7 @@ _WALKS = {
     "tiers": manual.tiers,
     "firm": manual.firm,
     "jobs": readme.jobs,
+    "variants": readme.patch_night,
     "film": readme.film,
 }
 

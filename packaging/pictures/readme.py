@@ -2,6 +2,7 @@
 
 from PySide6.QtCore import QRect, Qt
 
+from designer.app.modes.compare.joint_player import JointPlayer
 from pictures.camera import Camera
 from pictures.manual import open_sample, scroll_to
 from pictures.user import ROOT, WINDOW_SIZE, User
@@ -28,6 +29,16 @@ def jobs(user: User) -> None:
     user.click("Document")
     scroll_to(user, "summary/recommendation")
     _shoot_part(user, "export", left=304, top=160, width=654)
+
+
+def patch_night(user: User) -> None:
+    open_sample(user)
+    user.click("Simulate")
+    user.click("Scenario")
+    user.pick("Patch night")
+    user.click("Play in all variants")
+    user.one(JointPlayer).to_end()
+    user.shoot("patch-night", _IMAGES, QRect(0, 78, WINDOW_SIZE[0], 620))
 
 
 def film(user: User) -> None:

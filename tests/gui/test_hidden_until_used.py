@@ -65,7 +65,7 @@ def test_the_menu_has_the_cluster_enabler_only_where_it_applies(open_window, blu
     assert "Configure Cluster Enabler…" in [entry.text for entry in window.search.finder.entries()]
 
 
-@pytest.mark.parametrize("title", ["State table", "Final state", "Branches"])
+@pytest.mark.parametrize("title", ["State table", "Final state"])
 def test_search_opens_a_hidden_tab_of_a_run(open_window, project, title):
     window = open_window(project)
     window.actions_set.trigger("mode.simulate")

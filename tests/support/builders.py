@@ -134,7 +134,7 @@ from designer.model.project_data.reliability import (
     TypedReliability,
 )
 from designer.model.project_data.text_basis import TextBasis
-from designer.model.scenario import Action, ActionKind, Movement, MovementKind, Scenario, ScenarioName
+from designer.model.scenario import Action, ActionKind, Addition, Movement, MovementKind, Scenario, ScenarioName
 from designer.model.site import SiteRole
 from designer.model.storage.catalogue import ACTIVECLUSTER, CHOICES, S2D_CAMPUS, STORAGE_REPLICA
 from designer.model.stored_prices import StoredPrice
@@ -253,6 +253,13 @@ def full_project() -> Project:
                 from_runbook=ScenarioName.SITE_OUTAGE,
                 site="site-s",
                 is_in_document=True,
+                additions=(
+                    Addition(
+                        action=Action(kind=ActionKind.FAIL, target="witness"),
+                        step=Action(kind=ActionKind.SHUTDOWN, target="site-s"),
+                        in_wait_ms=60_000,
+                    ),
+                ),
             ),
         ),
         registers=(

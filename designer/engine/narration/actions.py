@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from designer.base.texts import Message, msg, msg_n
-from designer.base.units import US_PER_MS, exact_duration_text
+from designer.base.units import US_PER_MIN, US_PER_MS, duration_text, exact_duration_text
 from designer.model.design import Design
 from designer.model.scenario import EVERY_MOVEMENT, FAULT_KINDS, Action, ActionKind
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, describe, parse_target
@@ -19,7 +19,7 @@ def action_title(design: Design, action: Action) -> Message:
     if action.kind is ActionKind.MOVE_WITNESS:
         return _witness_title(design, action.target)
     name, node = design.name_of(action.target), design.name_of(action.to or "")
-    time = exact_duration_text((action.wait_ms or 0) * US_PER_MS)
+    time = _wait_text((action.wait_ms or 0) * US_PER_MS)
     vote = msg("Give {name} a vote", name=name) if action.vote else msg("Remove the vote of {name}", name=name)
     return {
         ActionKind.CANCEL: msg("Cancel the migration of {name}", name=name),
@@ -40,6 +40,12 @@ def action_title(design: Design, action: Action) -> Message:
         ActionKind.REVERSE: msg("Reverse replication"),
         ActionKind.WAIT: msg("Wait {time}", time=time),
     }[action.kind]
+
+
+def _wait_text(time_us: int) -> Message:
+    """A typed time is exact. One at which the playhead has split a wait would read as "7,563.2 s", and is rounded."""
+    is_round = time_us % US_PER_MIN == 0 or (time_us < 5 * US_PER_MIN and time_us % (100 * US_PER_MS) == 0)
+    return exact_duration_text(time_us) if is_round else duration_text(time_us)
 
 
 def _witness_title(design: Design, target: str) -> Message:

@@ -121,7 +121,7 @@ def _play(
         winner,
         stopped_count=len(stopped),
         restarted_count=len(returned.intersection(vm_id for result in new_results for vm_id in result.restarted)),
-        moved_count=sum(_site_of(design, before, vm_id) != _site_of(design, timeline.end, vm_id) for vm_id in returned),
+        moved_count=len(returned & _at_other_site(design, before, timeline.end)),
         down_count=len(down),
         planned_off_count=len(timeline.planned_off),
         restored_count=len(without_copy) if surviving_backups(design, down_of(timeline.end)) else 0,
@@ -143,8 +143,9 @@ def _recovery(stopped: Collection[str], returned: set[str], unattended: Timeline
     return RecoveryMode.AUTOMATIC if returned.isdisjoint(unattended.still_down) else RecoveryMode.MANUAL
 
 
-def _site_of(design: Design, state: ClusterState, vm_id: str) -> str:
-    return design.site_by_node[state.vms[at_start(design).position_by_vm[vm_id]].node]
+def _at_other_site(design: Design, before: ClusterState, after: ClusterState) -> set[str]:
+    site_of = design.site_by_node
+    return {new.id for old, new in zip(before.vms, after.vms, strict=True) if site_of[old.node] != site_of[new.node]}
 
 
 def _without_copy(design: Design, state: ClusterState, vm_ids: Collection[str]) -> set[str]:

@@ -65,8 +65,8 @@ class Administrator:
         design, results = self._design, self._simulation.results
         self.notes += notes.refused(design, last_tries[:1])
         self.notes += notes.offline_moves(design, results)
-        is_continued = any(addition.step is None for addition in self.player.unplayed)
-        if not is_continued and (away := vms_away(design, self._simulation.state)):
+        has_additions = self.player.has_added or bool(self.player.unplayed)
+        if not has_additions and (away := vms_away(design, self._simulation.state)):
             self.notes.append(notes.not_back(design, away, results))
         self.player.add_to_end()
         self.notes += (notes.unplayed(design, addition) for addition in self.player.unplayed)
@@ -96,7 +96,9 @@ class Administrator:
             needed = self._needed(batch, is_returning=True)
             if stopped := [action.target for action in needed if action.kind is ActionKind.SHUTDOWN]:
                 self.notes.append(notes.offline_failback(self._design, stopped))
-            self.notes += notes.refused(self._design, self.player.play(*needed))
+            results = self.player.play(*needed)
+            if not self.player.has_added:  # or else the addition is the cause, and the lines tell the rest
+                self.notes += notes.refused(self._design, results)
             self._start_vms()
 
     def _needed(self, batch: Sequence[Action], *, is_returning: bool) -> tuple[Action, ...]:

@@ -5,7 +5,6 @@ import pytest
 from designer.engine.kernel.timeline import RunOutcome
 from designer.engine.run import run
 from designer.engine.scripted_failover import with_failover
-from designer.film.overview_counts import counts_in
 from designer.model.era import Era
 from designer.model.replica import ReplicaSettings
 from designer.model.scenario import Movement, MovementKind
@@ -32,7 +31,7 @@ def test_nobody_starts_the_replicas_of_a_tier_that_is_restored_from_backup():
 
     assert verdict.outcome is Outcome.M_T
     assert set(verdict.left_out) == timeline.planned_off == {"vm-01", "vm-02"}
-    assert [count.number for count in counts_in(timeline.end, timeline.planned_off)] == [4, 2]
+    assert set(timeline.still_down) == timeline.planned_off
 
 
 @pytest.mark.parametrize("make", [replicated, single_site])

@@ -2,6 +2,7 @@
 
 import pytest
 
+from designer.assets.translations import translator
 from designer.base.texts import ENGLISH, msg
 from designer.drawing.diagram.compose import DEFAULT_OPTIONS
 from designer.drawing.diagram.legibility import fitting_scale
@@ -17,8 +18,11 @@ from designer.engine.run import run
 from designer.film.beat import Cue
 from designer.film.film import Film
 from designer.film.overview import FilmOverview
+from designer.model.era import Era
 from designer.model.scenario import Action, ActionKind, Scenario
-from designer.planning.blueprint import Blueprint, build
+from designer.planning.blueprint import Blueprint, WitnessPlace, build
+from designer.report.fonts.ruler import FallbackRuler
+from tests.support.ledger.stories import sequence
 from tests.support.pictures import RULER, texts_in
 from tests.support.sample_projects import article
 from tests.support.sample_runs import sample_runs
@@ -48,9 +52,9 @@ def words(scene, key):
     return [text.text for text, _ in texts_in(scene.by_key[key])]
 
 
-def counts(scene):
-    keys = (f"overview:count:{state}" for state in ("running", "pending", "failed"))
-    return tuple(int(words(scene, key)[0]) if key in scene.by_key else 0 for key in keys)
+def status(scene):
+    """Return the values of VMs and Quorum."""
+    return tuple(words(scene, f"overview:status:{place}")[1] for place in range(2))
 
 
 def partitions(scene):
@@ -65,7 +69,7 @@ def is_dead(item):
 def test_run_begins_healthy(recovery):
     scene = recovery[1].frame(Cue(0, -1, 0, 0.5))
 
-    assert counts(scene) == (6, 0, 0)
+    assert status(scene) == ("6 of 6 running", "3 of 3 votes")
     assert not scene.alarms
     assert not partitions(scene)
 
@@ -73,15 +77,15 @@ def test_run_begins_healthy(recovery):
 @pytest.mark.parametrize(
     ("seconds", "clock", "expected", "votes"),
     [
-        (600, "10\u00a0min", (0, 0, 6), "1 of 3 votes · no quorum"),
-        (3660, "61\u00a0min", (0, 6, 0), "1 of 3 votes · forced quorum"),
-        (7205, "2\u00a0h", (6, 0, 0), "1 of 3 votes · forced quorum"),
+        (600, "10\u00a0min", ("0 of 6 running", "lost"), "1 of 3 votes · no quorum"),
+        (3660, "61\u00a0min", ("0 of 6 running", "forced"), "1 of 3 votes · forced quorum"),
+        (7205, "2\u00a0h", ("6 of 6 running", "forced"), "1 of 3 votes · forced quorum"),
     ],
 )
-def test_counts_clock_and_votes_follow_the_recovery(recovery, seconds, clock, expected, votes):
+def test_status_clock_and_votes_follow_the_recovery(recovery, seconds, clock, expected, votes):
     scene = frame_at(recovery, seconds)
 
-    assert (words(scene, "overview:clock")[1], counts(scene), partitions(scene)) == (clock, expected, [votes])
+    assert (words(scene, "overview:clock")[1], status(scene), partitions(scene)) == (clock, expected, [votes])
 
 
 def test_lan_cut_shows_both_partitions():
@@ -153,7 +157,7 @@ def test_a_crowded_node_counts_its_vms_by_state():
     named = sum(vm.id in first.by_key for vm in design.vms_on("p2"))
     assert 0 < named < own
     assert words(first, "p2:more") == [f"+{own - named}"]
-    assert counts(first) == (40 - len(design.vms_on("p1")), 0, len(design.vms_on("p1")))
+    assert status(first)[0] == f"{40 - len(design.vms_on('p1'))} of 40 running"
     assert words(overview.frame(Cue(1, booting, 0)), "p2:more")[:2] == [f"{own} running,", "1 starting,"]
 
 
@@ -168,11 +172,11 @@ def test_a_count_is_shortened_to_fit(width, text):
     assert " ".join(one.text for one, _ in texts_of(marks)) == text
 
 
-def test_a_frame_has_no_legend_and_no_counter_at_zero(recovery):
+def test_a_frame_has_no_legend_and_lists_no_faults_while_there_are_none(recovery):
     keys = recovery[1].frame(Cue(0, -1, 0)).by_key
 
     assert {key for key in keys if "overview:" in key or "legend" in key} == {
-        "overview:count:running",
+        *(f"overview:status:{place}" for place in range(4)),
         "overview:clock",
     }
 
@@ -191,3 +195,22 @@ def test_a_film_fitted_to_the_window_is_readable(nodes):
 
     texts = texts_of(film.frame(film.step_cue(len(timeline.steps) - 1)).marks)
     assert min(text.size * transform.a for text, transform in texts) * fitting_scale(film.bounds, 1126, 480) >= 11
+
+
+@pytest.mark.every_case
+def test_while_votes_are_counted_each_shows_on_its_voter_in_the_colour_of_its_side():
+    design = build(Blueprint(2, 2, WitnessPlace.THIRD, era=Era.W2025))
+    timeline = run(design, sequence("fail node:s2+link:link-lan"))
+    film = Film(design, timeline, FallbackRuler(), translator("en"))
+    counting = next(beat for beat in film.beats if str(beat.title).startswith("Votes are counted"))
+
+    scene = film.frame(film.step_cue(counting.steps[-1]))
+
+    def vote(voter_id):
+        ground = next(mark for mark, _ in flattened(scene.by_key[f"vote:{voter_id}"].marks) if isinstance(mark, Path))
+        return *words(scene, f"vote:{voter_id}"), ground.fill
+
+    assert [vote(voter_id) for voter_id in ("p1", "p2", design.witness.id)] == [("1 vote", Role.ONLINE)] * 3
+    assert (vote("s1"), vote("s2")) == (("1 vote", Role.FAILED), ("vote missing", Role.OFFLINE))
+    assert partitions(scene) == ["3 of 5 votes · quorum", "1 of 5 votes · no quorum"]
+    assert not any(key.startswith("vote:") for key in film.frame(film.step_cue(0)).by_key)

@@ -74,9 +74,13 @@ def test_redirection_after_a_fault_belongs_to_its_detection():
     assert {step.phase for step in timeline.steps if step.kind is StepKind.IO_REDIRECTED} == {"detect"}
 
 
-@pytest.mark.parametrize("movement", VM_MOVES, ids=lambda movement: movement.kind)
+@pytest.mark.parametrize("movement", VM_MOVES[:-1], ids=lambda movement: movement.kind)
 def test_the_move_of_the_volume_comes_next(movement):
     assert offered(replicated(1, 1), movement).actions == (action_of(VOLUME_MOVE),)
+
+
+def test_after_a_drain_the_way_home_comes_next():
+    assert [action.command for action in offered(replicated(1, 1), VM_MOVES[-1]).actions] == ["resume p1"]
 
 
 def test_nothing_comes_next_if_the_vm_has_its_volume():

@@ -5,14 +5,16 @@ import random
 import pytest
 
 from designer.base.texts import ENGLISH
+from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.marks import texts_of
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.engine.kernel.state import CLUSTER
 from designer.engine.simulation import Simulation
+from designer.engine.status.run_status import status_of
 from designer.film.closeup import has_closeup
 from designer.film.film import Film
 from designer.film.lateral import compare_with_lateral
-from designer.film.overview_counts import counts_in
+from designer.film.status_rows import status_rows
 from designer.model.scenario import Action, ActionKind
 from tests.support.film_beats import beats_of, told_phases
 from tests.support.replica import replicated
@@ -81,12 +83,11 @@ def test_the_ending_tells_the_failure_after_a_drain():
 
 
 def test_a_vm_that_was_shut_down_is_counted_as_planned():
-    counts = counts_in(played(act("shutdown", "vm-01")).end)
+    state = played(act("shutdown", "vm-01")).end
 
-    assert [(str(count.name), count.number) for count in counts] == [
-        ("running", len(DESIGN.vms) - 1),
-        ("off as planned", 1),
-    ]
+    vms, *_ = status_rows(DESIGN, state, status_of(DESIGN, state))
+
+    assert (str(vms.value), vms.role) == (f"{len(DESIGN.vms) - 1} of {len(DESIGN.vms)} running", Role.PENDING)
 
 
 @pytest.mark.slow

@@ -20,7 +20,7 @@ from designer.planning.storage_choice import MediatorPlace, usual_choice
 from designer.resilience.evaluation.matrix import row
 from designer.runbook.assemble import assemble
 from designer.runbook.procedures import moving
-from designer.runbook.scenarios import administrator
+from designer.runbook.scenarios import additions
 from designer.runbook.scenarios.generate import generate, names_for
 from designer.runbook.step_actions import resynchronize
 from designer.storage.pair import REPLICATING_STATES
@@ -294,7 +294,7 @@ def test_a_rack_of_a_campus_pool_is_marked_as_undocumented() -> None:
 
 
 def test_too_many_actions_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(administrator, "MOST_ACTIONS", 1)
+    monkeypatch.setattr(additions, "MOST_ACTIONS", 1)
 
     with pytest.raises(DesignerError, match="more than 1 actions"):
         generate(built(Blueprint(1, 1, vms=1)), PATCH_NIGHT)

@@ -116,14 +116,14 @@ def test_without_a_saved_scenario_a_migration_is_ready(page, controller):
 
 
 @pytest.mark.slow
-def test_the_picture_has_60_percent_of_a_small_window_until_details_are_opened(qtbot, window):
+def test_the_picture_with_its_status_and_lanes_has_60_percent_of_a_small_window_until_details_are_opened(qtbot, window):
     window.resize(1366, 768)
     view = window.pages.simulate.view
     screen = view.film_screen
     qtbot.waitUntil(lambda: view.width() > 1000)
     height = screen.height()
     assert (window.width(), window.height()) == (1366, 768)
-    assert screen.width() * height >= 0.6 * 1366 * 768
+    assert screen.width() * (height + view.lanes.height()) >= 0.6 * 1366 * 768
     assert not any(part.isVisible() for part in (view.tabs, view.numbers, view.card, view.ending))
 
     qtbot.mouseClick(view.details_button, LEFT)
@@ -139,18 +139,18 @@ def test_details_open_beside_a_readable_picture_and_close_there(qtbot, window):
     window.pages.simulate.play_event("site:site-p")
     window.pages.simulate.playback.pause()
     view = window.pages.simulate.view
-    canvas, counters = view.film_screen.canvas, view.film_screen.counters
-    qtbot.waitUntil(lambda: view.width() > 1000 and counters.isVisible())
-    heights = canvas.height(), counters.height()
+    canvas = view.film_screen.canvas
+    qtbot.waitUntil(lambda: view.width() > 1000 and view.status.isVisible())
+    height = canvas.height()
 
     qtbot.mouseClick(view.details_button, LEFT)
-    qtbot.waitUntil(lambda: canvas.width() < 800)
+    qtbot.waitUntil(lambda: view.details.isVisible() and canvas.width() < 800)
 
     sizes = [text.size * transform.a for text, transform in texts_of(canvas.canvas.value.marks)]
     assert min(sizes) * canvas.current_scale >= 11
-    assert (canvas.height(), counters.height()) == heights
-    assert [count.number for count in counters.counts] == [6]
+    assert (canvas.height(), view.status.isVisible()) == (height, False)
     qtbot.mouseClick(view.close_details, LEFT)
+    assert view.status.isVisible()
     assert not view.details.isVisible()
     assert not view.details_button.isChecked()
 

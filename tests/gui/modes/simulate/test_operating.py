@@ -276,7 +276,7 @@ def test_the_search_has_every_failure_of_the_matrix_and_only_what_the_storage_ha
 def test_a_decision_by_hand_waits_as_long_as_the_suggested_one(simulate, qtbot, action, title):
     earlier = ["repair quorum:s1@1800"] if "promote" in action.target else []
     page = simulate("article", "fail site:site-p", *earlier)
-    suggested_at_us = page.column.suggestion.at_us
+    suggested_at_us = page.facts.timeline.actions[-1].start_us + page.column.suggestion.actions[0].after_ms * 1000
 
     page.operator.chosen.emit(action)
     played(qtbot, page)

@@ -59,8 +59,9 @@ def test_a_click_goes_to_the_state_after_a_line_and_an_action_is_added_there(pag
     assert not any(vm.node == "p1" for vm in page.moment.state.vms)
     page.operator.chosen.emit(WAIT)
 
-    assert page.request.scenario.sequence == (DRAIN, WAIT, RESUME)
-    assert page.branches.rows[-2].scenario.sequence == (DRAIN, RESUME), "the other future is kept"
+    assert page.request.scenario.sequence == (DRAIN, WAIT)
+    trigger(page, "edit.undo")
+    assert page.request.scenario.sequence == (DRAIN, RESUME)
 
 
 def test_lines_are_deleted_down_to_an_empty_scenario_and_come_back(page):

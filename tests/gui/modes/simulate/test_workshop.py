@@ -6,7 +6,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QToolButton
 
 from designer.app.document.document_controller import Mode
-from designer.app.modes.simulate.operating.pointing import vm_to_drag
+from designer.app.modes.simulate.operating.pointing import vms_to_drag
 from designer.app.modes.simulate.simulate_page import SimulatePage
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import RunOutcome
@@ -87,7 +87,7 @@ def drag_vm(page: SimulatePage, vm_id: str, node_id: str) -> None:
     home = canvas.canvas.value.symbol_of(choices.state.vm(vm_id).node).bounds
     area = canvas.mapFromScene(home.x, home.y, home.width, home.height).boundingRect()
     points = (QPoint(x, y) for y in range(area.bottom(), area.top(), -4) for x in range(area.left(), area.right(), 4))
-    start = next(point for point in points if vm_to_drag(canvas.canvas, choices, canvas.point_at(point)) == vm_id)
+    start = next(point for point in points if vms_to_drag(canvas.canvas, choices, canvas.point_at(point)) == (vm_id,))
     end = point_of(page, node_id)
     QTest.mousePress(canvas.viewport(), LEFT, pos=start)
     QTest.mouseMove(canvas.viewport(), end)
@@ -192,6 +192,5 @@ def test_after_a_step_back_the_suggestion_and_its_time_are_those_of_that_line(pa
     assert page._suggested_at_playhead() == repair
     page.add_action(repair)
 
-    _, repaired, drained = page.facts.timeline.actions
+    _, repaired = page.facts.timeline.actions
     assert repaired.start_us == 8 * 3600 * 10**6
-    assert drained.start_us >= repaired.end_us

@@ -1,0 +1,220 @@
+"""What one more failure would do during planned work, the lanes that show it, and the way home."""
+
+import json
+from functools import cache
+
+import pytest
+
+from designer.assessment.effects import FailureKind
+from designer.cli.main import main
+from designer.drawing.graphics.ink import Role
+from designer.engine.run import run
+from designer.film.closeup_pings import pings_of
+from designer.film.if_fails.cards import outlook_cards
+from designer.film.if_fails.outlook import Lookout
+from designer.film.joint.courses import joint_courses
+from designer.film.joint.events import joint_generated, joint_scenario
+from designer.film.joint.protection import with_protection
+from designer.film.lanes import vm_lane
+from designer.film.next_action import next_action
+from designer.model.scenario import Action, ActionKind, Addition, Scenario, ScenarioName
+from designer.persistence.files import save
+from designer.runbook.scenarios.generate import play_scenario
+from tests.support.ledger.stories import sequence
+from tests.support.shipped import sample_project
+
+MINUTE_US = 60 * 10**6
+
+
+@cache
+def variant(design_id):
+    return sample_project("three-variants").design(design_id)
+
+
+def outlook_after(design_id, *lines):
+    return Lookout(variant(design_id)).after(sequence(*lines).sequence)
+
+
+def cards_after(design, *lines):
+    lookout = Lookout(design)
+    cards = outlook_cards(design, lookout.after(sequence(*lines).sequence), lookout.designed)
+    return [(str(card.text), str(card.note or "")) for card in cards]
+
+
+def patch_night_with(action, node_id, **place):
+    addition = Addition(action=action, step=Action(kind=ActionKind.SHUTDOWN, target=node_id), **place)
+    return Scenario(
+        id="x", name="x", design="two-plus-one", from_runbook=ScenarioName.PATCH_NIGHT, additions=(addition,)
+    )
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize(
+    ("design_id", "lines", "reduced"),
+    [
+        ("one-plus-one", ["drain s1"], {"node", "site", "array"}),
+        ("two-plus-one", ["drain p2", "shutdown p2"], set()),
+        # Three nodes have the three votes, so the witness has none, and the site with one node has no majority.
+        ("two-plus-two", ["drain p1", "shutdown p1"], {"site"}),
+        ("two-plus-one", ["fail witness"], {"node", "site"}),  # only P1 and S1 vote
+    ],
+)
+def test_protection_is_reduced_against_the_failures_that_now_end_worse(design_id, lines, reduced):
+    assert set(outlook_after(design_id, *lines).reduced_kinds) == reduced
+
+
+def test_what_is_down_or_off_is_not_failed_again():
+    events = {result.event for result in outlook_after("two-plus-two", "shutdown site-s", "fail node:p2").results}
+
+    assert {"node:p1", "site:site-p", "array:array-p"} <= events
+    assert events.isdisjoint({"node:p2", "node:s1", "node:s2", "site:site-s", "array:array-s"})
+
+
+def test_a_vm_that_was_shut_down_by_hand_is_not_counted():
+    outlook = outlook_after("one-plus-one", "shutdown vm-01", "shutdown s1")
+
+    assert outlook.worst(FailureKind.NODE).down_count == 9
+
+
+def test_a_failure_that_keeps_the_administrator_from_helping_is_told_apart_from_one_that_changes_nothing():
+    node, _, link, _ = cards_after(sample_project("article").design("two-plus-one"), "fail site:site-p")
+
+    assert node == ("6 VMs stay off", "S1")
+    assert link == ("No further impact", "")
+
+
+def test_a_restore_is_named_where_the_last_copy_goes():
+    *_, array = cards_after(variant("two-plus-one"), "fail array:array-s")
+
+    assert array == ("Restore from backup", "Array P: 10 VMs stay off")
+
+
+@pytest.mark.slow
+def test_patch_night_leaves_only_the_smallest_variant_one_node_away_from_an_outage():
+    designs = sample_project("three-variants").designs
+    courses = joint_courses(designs, joint_generated(ScenarioName.PATCH_NIGHT), play=play_scenario)
+
+    lanes = {course.design.label: course.protection for course in with_protection(courses).courses}
+
+    assert [label for label, lane in lanes.items() if any(part.role is Role.FAILED for part in lane)] == ["1+1"]
+    assert {lane[-1].role for lane in lanes.values()} == {Role.ONLINE}
+
+
+def test_the_lane_of_the_vms_tells_a_planned_outage_from_a_failure_and_ignores_a_blackout():
+    timeline = run(variant("two-plus-one"), sequence("drain p2", "shutdown vm-01", "start vm-01", "fail node:p1"))
+    _, shutdown, start, failure = timeline.actions
+
+    assert [(part.time_us, part.role) for part in vm_lane(timeline)] == [
+        (0, Role.ONLINE),
+        (shutdown.start_us, Role.PENDING),
+        (start.end_us, Role.FAILED),  # the failure follows at once
+        (failure.start_us + failure.outage_us, Role.ONLINE),
+    ]
+
+
+@pytest.mark.every_case
+@pytest.mark.parametrize("verb", ["migrate", "quick"])
+def test_the_pings_of_the_blackout_stay_unanswered(verb):
+    timeline = run(sample_project("article").design("two-plus-one"), sequence(f"{verb} vm-01 s1"))
+    (outage,) = timeline.ended_outages
+    silent_s = [second for second in range(2000) if outage.start_us <= second * 10**6 < outage.end_us]
+
+    pings = pings_of(timeline, "vm-01")
+
+    assert [ping.time_us // 10**6 for ping in pings if not ping.is_answered] == silent_s
+    assert len(silent_s) >= 8
+    assert pings[0].is_answered
+    assert pings[-1].is_answered
+
+
+def test_all_variants_show_the_vm_that_moves():
+    designs = sample_project("three-variants").designs
+
+    courses = joint_courses(designs, joint_scenario(designs, sequence("migrate vm-01 s1")))
+
+    assert {str(course.doing(10**6)) for course in courses.courses} == {"erp-db moves from P1 to S1"}
+    assert all(0 < course.journey.pause_us < course.journey.arrival_us for course in courses.courses)
+
+
+# Additions to a scenario from the runbook
+
+
+@pytest.mark.slow
+def test_each_variant_plays_its_own_patch_night_with_the_addition():
+    designs = sample_project("three-variants").designs
+    scenario = patch_night_with(Action(kind=ActionKind.FAIL, target="link:link-lan"), "p1", in_wait_ms=120_000)
+
+    courses = joint_courses(designs, joint_scenario(designs, scenario), play=play_scenario).courses
+
+    for course in courses:
+        starts_us = {line.result.action.command: line.result.start_us for line in course.lines}
+        assert starts_us["fail link:link-lan"] - starts_us["wait 2min"] == 2 * MINUTE_US
+        assert {f"drain {node.id}" for node in course.design.nodes} <= starts_us.keys()
+        assert not course.is_spared
+
+
+@pytest.mark.slow
+def test_a_variant_without_the_step_is_not_comparable():
+    designs = sample_project("three-variants").designs
+    scenario = patch_night_with(Action(kind=ActionKind.FAIL, target="witness"), "p2")
+
+    courses = joint_courses(designs, joint_scenario(designs, scenario), play=play_scenario).courses
+
+    assert [course.is_spared for course in courses] == [True, False, False]
+
+
+def test_no_further_node_is_switched_off_while_an_added_failure_keeps_vms_down():
+    scenario = patch_night_with(Action(kind=ActionKind.FAIL, target="array:array-p+array:array-s"), "p1")
+
+    stopped = play_scenario(variant("two-plus-one"), scenario)
+
+    assert [action.target for action in stopped.scenario.sequence if action.kind is ActionKind.SHUTDOWN] == ["p1"]
+    assert "VMs are down, so the work on P2 is called off." in map(str, stopped.notes)
+
+
+# The suggestion
+
+
+def suggested(design_id, *lines):
+    scenario = sequence(*lines)
+    found = next_action(variant(design_id), scenario, run(variant(design_id), scenario))
+    return [action.command for action in found.actions]
+
+
+def test_the_suggestion_leads_back_to_the_design():
+    assert suggested("two-plus-one", "drain p1", "fail node:p2", "repair node:p2") == ["resume p1"]
+
+
+def test_the_volumes_of_moved_vms_follow_at_once():
+    design = variant("two-plus-one")
+    vms = {vm.luns: vm for vm in design.vms}.values()
+
+    commands = suggested("two-plus-one", *(f"migrate {vm.id} s1" for vm in vms))
+
+    assert sorted(commands) == sorted(f"move-volume {vm.luns[0]} s1" for vm in vms)
+    assert len(commands) > 1
+
+
+def test_an_outdated_copy_is_not_suggested_while_the_current_one_is_intact():
+    lines = "evacuate site-p", "shutdown site-p", "wait 7200", "fail node:s1", "start site-p"
+
+    assert suggested("two-plus-one", *lines) == ["repair node:s1"]
+
+
+# The command line
+
+
+@pytest.mark.slow
+def test_if_fails_lists_every_part_that_can_still_fail_after_each_action(tmp_path, capsys):
+    path = tmp_path / "three.geocluster"
+    save(sample_project("three-variants"), path)
+    actions = ["--do", "drain s1", "--do", "shutdown s1", "--do", "start s1", "--do", "resume s1"]
+
+    main(["simulate", str(path), "--design", "one-plus-one", *actions, "--if-fails", "--json"])
+
+    results = json.loads(capsys.readouterr().out)["actions"]
+    assert [result["protection"] for result in results] == ["reduced", "reduced", "reduced", "as-designed"]
+    assert {"event": "node:p1", "recovery": "manual", "vms_down": 0} in results[0]["if_fails"]
+    assert {"event": "node:p1", "recovery": "impossible", "vms_down": 10} in results[1]["if_fails"]
+    assert {answer["event"].partition(":")[0] for answer in results[1]["if_fails"]} == {"node", "site", "link", "array"}
+    assert "node:s1" not in {answer["event"] for answer in results[1]["if_fails"]}
