@@ -24,7 +24,7 @@ def jobs(user: User) -> None:
     user.click("Then…")
     user.enter("fail Praha")
     user.line("Failure: Praha")
-    _shoot_part(user, "operate", left=294, top=114, width=786)
+    _shoot_part(user, "operate", left=294, top=84, width=786)
     user.window.resize(*WINDOW_SIZE)
     user.click("Document")
     scroll_to(user, "summary/recommendation")
