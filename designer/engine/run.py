@@ -12,7 +12,7 @@ from designer.model.scenario import Action, Addition, Scenario
 
 
 @record
-class Origin:
+class ActionOrigin:
     """Where an action of a generated scenario stands: it is, or follows, this ``repeat`` of the runbook's ``step``.
 
     ``wait_start_us`` is set within the wait of that step. An action that the runbook lacks has its ``addition``.
@@ -35,7 +35,7 @@ class PlayedScenario:
     scenario: Scenario
     timeline: Timeline
     notes: tuple[Message, ...] = ()
-    origins: tuple[Origin, ...] = ()
+    origins: tuple[ActionOrigin, ...] = ()
     unplayed: tuple[Addition, ...] = ()
 
 

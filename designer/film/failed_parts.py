@@ -41,6 +41,10 @@ class FailedParts:
         self._switched_off = _parts(_switched_off(design, state))
         self._failed = _parts(down) - self._switched_off
 
+    @property
+    def has_any(self) -> bool:
+        return bool(self._failed or self._degraded)
+
     def has_failed(self, loss: Loss) -> bool:
         """Whether everything that the fault takes down has failed. Of a site, its own network is enough."""
         if loss.kind is LossKind.SITE:

@@ -21,7 +21,7 @@ _LABEL_GAP = 1.0
 
 
 @record
-class Side:
+class VotingSide:
     """The running nodes of one partition, with the words for its votes."""
 
     node_ids: frozenset[str]
@@ -59,12 +59,12 @@ def _partition_items(
         own = sum(votes for node_id, votes in quorum.votes if node_id in partition)
         held = quorum.votes_held if has_quorum else own
         text = votes_text(held, quorum.total, has_quorum=has_quorum, is_forced=quorum.forced_by is not None)
-        sides.append(Side(frozenset(running.intersection(partition)), has_quorum, text))
+        sides.append(VotingSide(frozenset(running.intersection(partition)), has_quorum, text))
     yield from side_items(design, sides, cards, lettering)
 
 
 def side_items(
-    design: Design, sides: Sequence[Side], cards: Mapping[str, Rect], lettering: Lettering
+    design: Design, sides: Sequence[VotingSide], cards: Mapping[str, Rect], lettering: Lettering
 ) -> Iterator[SceneItem]:
     """Yield a region for each side's nodes at each site, and their labels."""
     taken = list(cards.values())
@@ -79,7 +79,7 @@ def side_items(
                 yield shown
 
 
-def _regions(sides: Sequence[Side], at_site: Sequence[str], cards: Mapping[str, Rect]) -> Iterator[_Region]:
+def _regions(sides: Sequence[VotingSide], at_site: Sequence[str], cards: Mapping[str, Rect]) -> Iterator[_Region]:
     for side in sides:
         if members := [node_id for node_id in at_site if node_id in side.node_ids]:
             boxes = _boxes(cards, members, [node_id for node_id in at_site if node_id not in members])

@@ -13,7 +13,7 @@ from designer.engine.kernel.state import CLUSTER
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.film.captions.topics import FilmPhase
-from designer.film.overview_partitions import Side, side_items, votes_text
+from designer.film.overview_partitions import VotingSide, side_items, votes_text
 from designer.film.script import Script
 from designer.model.design import Design
 from designer.replica.clusters import each_cluster, is_single_host
@@ -47,7 +47,7 @@ def vote_items(
         has_quorum = bool(quorum.living) and standing.nodes == quorum.living
         held = standing.gathered if standing is witness_side else standing.own
         text = votes_text(held, count.total, has_quorum=has_quorum, is_forced=quorum.forced_by is not None)
-        sides.append(Side(frozenset(standing.nodes), has_quorum, text))
+        sides.append(VotingSide(frozenset(standing.nodes), has_quorum, text))
     yield from side_items(design, sides, cards, lettering)
 
     side_of = {node_id: side for side in sides for node_id in side.node_ids}
@@ -67,7 +67,7 @@ def _side_with_witness(count: Quorum) -> PartitionVotes | None:
     return strongest if strongest is not None and strongest.reaches_witness else None
 
 
-def _badge(voter_id: str, end: Point, side: Side | None, lettering: Lettering) -> SceneItem:
+def _badge(voter_id: str, end: Point, side: VotingSide | None, lettering: Lettering) -> SceneItem:
     """Draw a vote that ends at this point, in the colour of the side that gets it."""
     text: Message = _MISSING if side is None else _VOTE
     ground = Role.OFFLINE if side is None else Role.ONLINE if side.has_quorum else Role.FAILED

@@ -7,10 +7,12 @@ from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.guest_status import GuestStatus
 from designer.engine.kernel.state import ClusterState, NodeCondition
 from designer.engine.status.run_status import RunStatus
+from designer.film.failed_parts import FailedParts
 from designer.model.design import Design
 from designer.replica.clusters import each_cluster, is_single_host
 from designer.replica.sizing import replicated_vms
 from designer.storage.capacity.logs import log_volumes
+from designer.storage.copies import has_redundancy
 
 NOT_AS_DESIGNED = msg("Not as designed")
 _VMS, _QUORUM = msg_in("status", "VMs"), msg_in("status", "Quorum")
@@ -63,13 +65,15 @@ def _quorum_row(design: Design, state: ClusterState, status: RunStatus) -> Statu
         return StatusRow(_QUORUM, msg_in("quorum", "no cluster"), Role.DIM)
     if not status.has_quorum:
         return StatusRow(_QUORUM, msg_in("quorum", "lost"), Role.FAILED)
-    has_dead_member = any(state.node(node_id).condition is NodeCondition.DOWN for node_id in quorum.living)
-    if has_dead_member or not quorum.settled:
+    gone = {node_id for node_id in quorum.living if state.node(node_id).condition is NodeCondition.DOWN}
+    held = quorum.votes_held - sum(vote for node_id, vote in quorum.votes if node_id in gone)
+    # A node that is shut down or started cleanly puts nothing in doubt, as long as a majority is there.
+    if (gone or not quorum.settled) and (held < quorum.need or FailedParts(design, state).has_any):
         return StatusRow(_QUORUM, msg_in("quorum", "undecided"), Role.PENDING)
     if quorum.forced_by is not None:
         return StatusRow(_QUORUM, msg_in("quorum", "forced"), Role.PENDING)
-    votes = msg_n("{held} of {n} vote", "{held} of {n} votes", quorum.total, held=quorum.votes_held)
-    return StatusRow(_QUORUM, votes, Role.ONLINE if quorum.votes_held == quorum.total else Role.PENDING)
+    votes = msg_n("{held} of {n} vote", "{held} of {n} votes", quorum.total, held=held)
+    return StatusRow(_QUORUM, votes, Role.ONLINE if held == quorum.total else Role.PENDING)
 
 
 def _copy_row(design: Design, status: RunStatus) -> StatusRow:
@@ -78,8 +82,7 @@ def _copy_row(design: Design, status: RunStatus) -> StatusRow:
         count = max(total - len(status.without_replica), 0)
         value = msg_n("{count} of {n} VM", "{count} of {n} VMs", total, count=count)
     else:
-        pools = {pool.id for pool in design.pools}
-        copied = {lun.id for lun in design.luns if lun.r2 is not None or not pools.isdisjoint(lun.arrays)}
+        copied = {lun.id for lun in design.luns if has_redundancy(design, lun)}
         copied.difference_update(log_volumes(design))
         total, count = len(copied), len(copied.difference(status.unprotected))
         value = msg_n("{count} of {n} volume", "{count} of {n} volumes", total, count=count)

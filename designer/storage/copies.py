@@ -32,6 +32,11 @@ def has_second_copy(design: Design, lun: LunPair) -> bool:
     return kind_of(design, lun).is_protected and not is_never_copied(design, lun)
 
 
+def has_redundancy(design: Design, lun: LunPair) -> bool:
+    """Whether the design gives the volume a second copy anywhere: by replication, or in a pool's mirror."""
+    return lun.r2 is not None or any(pool.id in lun.arrays for pool in design.pools)
+
+
 def stores_with_data(design: Design, lun: LunPair) -> frozenset[str]:
     """Return the arrays or pools that hold the volume's data."""
     if is_never_copied(design, lun):

@@ -8,7 +8,7 @@ from designer.base.record import evolve
 from designer.base.texts import msg
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.timeline import ActionResult
-from designer.engine.run import Origin
+from designer.engine.run import ActionOrigin
 from designer.engine.simulation import Simulation
 from designer.model.design import Design
 from designer.model.scenario import MOST_ACTIONS, Action, ActionKind, Addition
@@ -21,7 +21,7 @@ class StepPlayer:
     def __init__(self, design: Design, begins_at_min: int, additions: Sequence[Addition] = ()) -> None:
         self._design, self._begins_at_min = design, begins_at_min
         self.simulation = Simulation(design, begins_at_min)
-        self.origins: list[Origin] = []
+        self.origins: list[ActionOrigin] = []
         self.unplayed = list(additions)
         self._played: Counter[Action] = Counter()
 
@@ -41,7 +41,7 @@ class StepPlayer:
         self._check_length(len(steps))
         for step in steps:
             untimed = step.evolve(after_ms=None)
-            self.origins.append(Origin(untimed, self._played[untimed]))
+            self.origins.append(ActionOrigin(untimed, self._played[untimed]))
             self._played[untimed] += 1
         return play_together(self.simulation, steps)
 
@@ -64,7 +64,7 @@ class StepPlayer:
     def wait(self, wait_ms: int, step: Action) -> None:
         """Wait for as long as a step keeps something off. Its additions split the wait, and do not delay its end."""
         start_us = self.simulation.now_us
-        origin = Origin(step, self._played[step] - 1, start_us)
+        origin = ActionOrigin(step, self._played[step] - 1, start_us)
         for addition in self._additions_to(origin):
             if addition.action.after_ms is None:
                 self._wait_until(start_us + min(addition.in_wait_ms or 0, wait_ms) * US_PER_MS, origin)
@@ -72,19 +72,19 @@ class StepPlayer:
         self._wait_until(start_us + wait_ms * US_PER_MS, origin)
 
     def add_to_end(self) -> None:
-        for addition in self._additions_to(Origin(None)):
-            self._add(addition, Origin(None))
+        for addition in self._additions_to(ActionOrigin(None)):
+            self._add(addition, ActionOrigin(None))
 
-    def _additions_to(self, origin: Origin) -> list[Addition]:
+    def _additions_to(self, origin: ActionOrigin) -> list[Addition]:
         return [other for other in self.unplayed if (other.step, other.repeat) == (origin.step, origin.repeat)]
 
-    def _wait_until(self, time_us: int, origin: Origin) -> None:
+    def _wait_until(self, time_us: int, origin: ActionOrigin) -> None:
         if (wait_ms := (time_us - self.simulation.now_us) // US_PER_MS) > 0:
             self._check_length(1)
             self.simulation.play(Action(kind=ActionKind.WAIT, wait_ms=wait_ms))
             self.origins.append(origin)
 
-    def _add(self, addition: Addition, origin: Origin) -> None:
+    def _add(self, addition: Addition, origin: ActionOrigin) -> None:
         self._check_length(1)
         self.simulation.play(addition.action)
         self.unplayed.remove(addition)

@@ -17,7 +17,7 @@ from designer.app.modes.simulate.scenarios.line_menu import LineMenu
 from designer.app.modes.simulate.scenarios.line_rows import played_row, unplayed_row
 from designer.app.modes.simulate.scenarios.saved_scenarios import SavedScenarios
 from designer.app.modes.simulate.scenarios.scenario_chooser import ScenarioChooser
-from designer.app.modes.simulate.simulation_job import Suggestion
+from designer.app.modes.simulate.simulation_job import SuggestedAction
 from designer.app.services.context import AppContext
 from designer.app.widgets.parts import PADDING, Scrolled, hint_label, push_button
 from designer.base.errors import UnknownElement
@@ -40,7 +40,7 @@ class ScenarioColumn(QWidget):
         super().__init__()
         self._context, self._playback = context, playback
         self._first_steps: list[int] = []
-        self.suggestion: Suggestion | None = None
+        self.suggestion: SuggestedAction | None = None
         self.setObjectName("plainArea")
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.setFixedWidth(_WIDTH)
@@ -67,7 +67,7 @@ class ScenarioColumn(QWidget):
         playback.cursor_changed.connect(self._mark_line)
         self.forget_run()
 
-    def show_run(self, scenario: Scenario, film: Film, suggestion: Suggestion | None) -> None:
+    def show_run(self, scenario: Scenario, film: Film, suggestion: SuggestedAction | None) -> None:
         design, sequence = film.design, editable(scenario, film.timeline)
         lines = [act.line for act in film.acts]
         self._first_steps = [line.result.steps.start for line in lines]
@@ -123,7 +123,7 @@ class ScenarioColumn(QWidget):
             self.lines.mark(bisect_right(self._first_steps, step) - 1)
             self._show_suggested(is_shown=self.suggestion is not None and step >= 0)
 
-    def _suggest(self, suggestion: Suggestion | None) -> None:
+    def _suggest(self, suggestion: SuggestedAction | None) -> None:
         self.suggestion = suggestion
         if suggestion is None:
             self._show_suggested(is_shown=False)

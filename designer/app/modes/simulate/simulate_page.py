@@ -62,7 +62,7 @@ class SimulatePage(QWidget):
         self._request: RunRequest | None = None
         self._facts: RunFacts | None = None
         self._news: RunNews | None = None
-        self._insertion: edits.Spot | None = None
+        self._insertion: edits.InsertionPoint | None = None
         """Where the action goes that Insert before has asked for."""
         self._runner = Runner()
         self._is_computing = False
@@ -257,7 +257,7 @@ class SimulatePage(QWidget):
         if number < 0 or self.column.lines.rows[number].action.kind is ActionKind.WAIT:
             self.add_action(failure)
         else:
-            self._add(edits.Spot(self.column.lines.rows[number].places.stop), (failure,))
+            self._add(edits.InsertionPoint(self.column.lines.rows[number].places.stop), (failure,))
 
     def _ask_insertion(self, line: LineRow) -> None:
         if self._shown_run() is None:
@@ -266,7 +266,7 @@ class SimulatePage(QWidget):
             self.column.go_to_action(line.places.start - 1)
         else:
             self.playback.to_start()
-        self._insertion = edits.Spot(line.places.start)
+        self._insertion = edits.InsertionPoint(line.places.start)
         self.operator.ask_insertion(self.column.then)
 
     def _insert(self, action: Action) -> None:
@@ -277,11 +277,16 @@ class SimulatePage(QWidget):
         """Play what the runbook has the administrator do after the last line."""
         suggestion, run = self.column.suggestion, self._shown_run()
         if suggestion is not None and run is not None:
-            spot = edits.Spot(len(run.timeline.actions), suggestion.actions[0].after_ms)
+            spot = edits.InsertionPoint(len(run.timeline.actions), suggestion.actions[0].after_ms)
             self._add(spot, suggestion.actions, label=suggestion.label)
 
     def _add(
-        self, spot: edits.Spot, actions: Sequence[Action], *, label: Message | None = None, keeps_later: bool = False
+        self,
+        spot: edits.InsertionPoint,
+        actions: Sequence[Action],
+        *,
+        label: Message | None = None,
+        keeps_later: bool = False,
     ) -> None:
         run = self._shown_run()
         if run is None or self._facts is None:

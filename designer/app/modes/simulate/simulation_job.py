@@ -7,7 +7,7 @@ from dataclasses import replace
 from designer.base.record import record
 from designer.base.texts import Message
 from designer.engine.kernel.timeline import Step, Timeline
-from designer.engine.run import Origin
+from designer.engine.run import ActionOrigin
 from designer.engine.simulation import Simulation
 from designer.film.next_action import next_action
 from designer.model.design import Design
@@ -27,7 +27,7 @@ class RunOrder:
 
 
 @record
-class Suggestion:
+class SuggestedAction:
     """What the administrator would do next. ``lost_us`` is the time of the changes that this would discard."""
 
     label: Message
@@ -42,8 +42,8 @@ class RunNews:
     rest: Timeline
     known_steps: int = 0
     notes: tuple[Message, ...] = ()
-    origins: tuple[Origin, ...] = ()
-    suggestion: Suggestion | None = None
+    origins: tuple[ActionOrigin, ...] = ()
+    suggestion: SuggestedAction | None = None
 
     def timeline(self, known: Sequence[Step]) -> Timeline:
         """Return the whole run, given the steps of the one that it continues."""
@@ -103,18 +103,18 @@ class Runner:
 
 def _suggestion(
     design: Design, scenario: Scenario, timeline: Timeline, simulation: Simulation | None = None
-) -> Suggestion | None:
+) -> SuggestedAction | None:
     """Return the next action. One that may discard changes is tried first, on a branch of the run's ``simulation``."""
     found = next_action(design, scenario, timeline)
     if found is None:
         return None
     if found.actions[0].kind not in _MAY_DISCARD:
-        return Suggestion(found.label, found.actions)
+        return SuggestedAction(found.label, found.actions)
     if simulation is None:
         simulation = Simulation(design, scenario.begins_at_min, checks_invariants=False)
         simulation.play(*found.scenario.sequence[: -len(found.actions)])
     losses_us = [result.lost_us for result in simulation.branch().play(*found.actions)]
-    return Suggestion(
+    return SuggestedAction(
         found.label, found.actions, None if None in losses_us else max(filter(None, losses_us), default=0)
     )
 

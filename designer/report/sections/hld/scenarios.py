@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from designer.base.texts import msg, sentences
+from designer.drawing.graphics.ink import Role
 from designer.drawing.graphics.lettering import Lettering
 from designer.editing.support.text_bases import paragraphs_of
 from designer.film.joint.chart import joint_chart
@@ -13,6 +14,9 @@ from designer.report.paper import PORTRAIT
 from designer.report.sections.story import scenario_texts as texts
 from designer.report.ticked_scenarios import ToldScenario
 
+_REDUCED = msg(
+    "Protection is reduced while one more failure of the kind named would end worse than in the healthy design."
+)
 _COLUMNS = (
     Column(texts.START, Align.RIGHT, share=0.1),
     Column(texts.ACTION, share=3),
@@ -49,6 +53,8 @@ def _blocks(evidence: Evidence, told: ToldScenario) -> Iterator[Block]:
     chart = joint_chart(told.courses, lettering, (evidence.sheet or PORTRAIT).room_width)
     caption = texts.chart_caption(told)
     yield Figure(chart, caption, caption, name="chart")
+    if any(part.role is not Role.ONLINE for course in told.courses.courses for part in course.protection):
+        yield Paragraph(_REDUCED, name="protection")
     yield _table(told)
 
 

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from designer.base.record import record
 from designer.base.units import US_PER_MS
 from designer.engine.kernel.timeline import Timeline
-from designer.engine.run import Origin
+from designer.engine.run import ActionOrigin
 from designer.engine.sequence.older_form import actions_in_order, as_sequence
 from designer.film.next_action import delay_after_run_ms, run_up_to
 from designer.model.scenario import LONGEST_MS, Action, ActionKind, Addition, Scenario
@@ -21,11 +21,11 @@ class ShownRun:
 
     scenario: Scenario
     timeline: Timeline
-    origins: tuple[Origin, ...] = ()
+    origins: tuple[ActionOrigin, ...] = ()
 
 
 @record
-class Spot:
+class InsertionPoint:
     """Where an action is added: after the first ``place`` actions, and ``after_ms`` after the last of them began.
 
     With ``waited_ms``, that last action is a wait, which is cut off after this time.
@@ -70,25 +70,29 @@ def settled_run(timeline: Timeline, step: int) -> Timeline | None:
     return timeline if step == len(timeline.steps) - 1 else run_up_to(timeline, count)
 
 
-def spot_at(timeline: Timeline, *, step: int, time_us: int, due_ms: int = 0) -> Spot:
+def spot_at(timeline: Timeline, *, step: int, time_us: int, due_ms: int = 0) -> InsertionPoint:
     """Return the spot at the playhead, or at ``due_ms`` since the start if that is later.
 
     Where the cluster has settled, the action gets no time, so that it also fits a slower variant.
     """
     place = begun_count(timeline, step)
     if not place:
-        return Spot(0)
+        return InsertionPoint(0)
     last = timeline.actions[place - 1]
     if last.action.kind is ActionKind.WAIT and last.refusal is None and time_us < last.end_us:
-        return Spot(place, waited_ms=(time_us - last.start_us) // US_PER_MS)
+        return InsertionPoint(place, waited_ms=(time_us - last.start_us) // US_PER_MS)
     if (so_far := settled_run(timeline, step)) is not None:
         has_time_passed = step < len(timeline.steps) - 1 and time_us > so_far.total_us
-        return Spot(place, delay_after_run_ms(so_far, max(due_ms, time_us // US_PER_MS if has_time_passed else 0)))
+        return InsertionPoint(
+            place, delay_after_run_ms(so_far, max(due_ms, time_us // US_PER_MS if has_time_passed else 0))
+        )
     since_us = time_us - last.start_us
-    return Spot(place, min(-(-since_us // US_PER_MS), LONGEST_MS), is_injected=True)
+    return InsertionPoint(place, min(-(-since_us // US_PER_MS), LONGEST_MS), is_injected=True)
 
 
-def with_actions_at(run: ShownRun, spot: Spot, actions: Sequence[Action], *, keeps_later: bool = False) -> Scenario:
+def with_actions_at(
+    run: ShownRun, spot: InsertionPoint, actions: Sequence[Action], *, keeps_later: bool = False
+) -> Scenario:
     """Add actions at a spot. The first gets the spot's time, and the others keep theirs."""
     first, *others = actions
     added = (first.evolve(after_ms=spot.after_ms, injected=spot.is_injected), *others)
@@ -102,18 +106,18 @@ def with_actions_at(run: ShownRun, spot: Spot, actions: Sequence[Action], *, kee
     return with_actions(run.scenario, (*earlier, *added, *(sequence[spot.place :] if keeps_later else ())))
 
 
-def replaced_count(run: ShownRun, spot: Spot) -> int:
+def replaced_count(run: ShownRun, spot: InsertionPoint) -> int:
     """Count the later actions that go when one is added at the spot."""
     if run.origins and spot.place:
         return len(_additions_in(run.origins[spot.place :]))
     return len(run.timeline.actions) - spot.place
 
 
-def _with_additions(run: ShownRun, spot: Spot, actions: Sequence[Action], *, keeps_later: bool) -> Scenario:
+def _with_additions(run: ShownRun, spot: InsertionPoint, actions: Sequence[Action], *, keeps_later: bool) -> Scenario:
     origin, last = run.origins[spot.place - 1], run.timeline.actions[spot.place - 1]
     has_later_step = any(later.addition is None for later in run.origins[spot.place :])
     if not has_later_step and not spot.is_injected and (origin.addition is None or origin.step is None):
-        origin = Origin(None)  # so it also comes last in a variant with other steps
+        origin = ActionOrigin(None)  # so it also comes last in a variant with other steps
     in_wait_ms = None
     if origin.addition is not None:
         in_wait_ms = origin.addition.in_wait_ms
@@ -125,7 +129,7 @@ def _with_additions(run: ShownRun, spot: Spot, actions: Sequence[Action], *, kee
     return run.scenario.evolve(additions=(*_additions_in(run.origins[: spot.place]), *new, *later))
 
 
-def _additions_in(origins: Sequence[Origin]) -> tuple[Addition, ...]:
+def _additions_in(origins: Sequence[ActionOrigin]) -> tuple[Addition, ...]:
     return tuple(origin.addition for origin in origins if origin.addition is not None)
 
 
