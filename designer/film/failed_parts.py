@@ -1,12 +1,14 @@
 """Whether a fault is in force in a state. What an administrator has switched off is down, but has not failed."""
 
-from collections.abc import Hashable
+from collections.abc import Collection, Hashable
 from dataclasses import replace
 
+from designer.analysis.figures.restores import vms_without_copy
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState
 from designer.engine.status.facts import faulty_resources
 from designer.model.design import Design
+from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, down_by
 from designer.topology.down import Down
 
@@ -89,3 +91,13 @@ def _parts(down: Down) -> set[_Part]:
     parts: set[_Part] = {(field, element) for field in _SETS for element in getattr(down, field)}
     parts.update((field, None) for field in ("witness", "mediator") if getattr(down, field))
     return parts
+
+
+def without_working_copy(design: Design, state: ClusterState, vm_ids: Collection[str]) -> set[str]:
+    """Return those of the VMs whose disks are lost. A site or an array that is only switched off keeps its data."""
+    down = down_of(state)
+    off = {part.id for part in (*state.sites, *state.arrays) if part.is_switched_off}
+    failed = replace(down, sites=down.sites - off, arrays=down.arrays - off)
+    if not (vm_ids and (failed.sites or failed.arrays)):
+        return set()
+    return vms_without_copy(design, vm_ids, replace(at_start(design), down=failed))

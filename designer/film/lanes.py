@@ -13,11 +13,11 @@ from designer.engine.narration.lines import ScenarioLine
 from designer.model.scenario import ActionKind
 
 VMS_LANE, PROTECTION_LANE = msg_in("status", "VMs"), msg("Protection")
-_VM_TEXTS = {
-    Role.ONLINE: msg_in("lane of the VMs", "no outage"),
-    Role.PENDING: msg_in("lane of the VMs", "planned interruption"),
-    Role.FAILED: msg_in("lane of the VMs", "outage"),
-}
+_VmCondition = tuple[Role, Message]
+_NO_OUTAGE = Role.ONLINE, msg_in("lane of the VMs", "no outage")
+_PLANNED = Role.PENDING, msg_in("lane of the VMs", "planned interruption")
+_BACKUP_TIERS_OFF = Role.PENDING, msg_in("lane of the VMs", "backup tiers off")
+_OUTAGE = Role.FAILED, msg_in("lane of the VMs", "outage")
 
 
 @record
@@ -48,32 +48,34 @@ class LanePart:
 
 def vm_lane(timeline: Timeline, *, shows_pauses: bool = False) -> tuple[LanePart, ...]:
     """Mark the times in which a VM is out. The pauses that connections survive would stripe the lane of a drain."""
-    changes: dict[int, Counter[Role]] = {0: Counter()}
-    for start_us, end_us, role in _outages(timeline, with_pauses=shows_pauses):
-        changes.setdefault(start_us, Counter())[role] += 1
+    changes: dict[int, Counter[_VmCondition]] = {0: Counter()}
+    for start_us, end_us, condition in _outages(timeline, with_pauses=shows_pauses):
+        changes.setdefault(start_us, Counter())[condition] += 1
         if end_us is not None:
-            changes.setdefault(end_us, Counter())[role] -= 1
+            changes.setdefault(end_us, Counter())[condition] -= 1
     parts: list[LanePart] = []
-    under_way: Counter[Role] = Counter()
+    under_way: Counter[_VmCondition] = Counter()
     for time_us in sorted(changes):
         under_way.update(changes[time_us])
-        role = next((role for role in (Role.FAILED, Role.PENDING) if under_way[role] > 0), Role.ONLINE)
-        if not parts or parts[-1].role is not role:
-            parts.append(LanePart(bisect_left(timeline.times_us, time_us), time_us, role, _VM_TEXTS[role]))
+        role, text = next((key for key in (_OUTAGE, _BACKUP_TIERS_OFF, _PLANNED) if under_way[key] > 0), _NO_OUTAGE)
+        if not parts or parts[-1].text != text:
+            parts.append(LanePart(bisect_left(timeline.times_us, time_us), time_us, role, text))
     return tuple(parts)
 
 
-def _outages(timeline: Timeline, *, with_pauses: bool) -> Iterator[tuple[int, int | None, Role]]:
-    """Yield the start, the end and the gravity of each outage. One is planned unless a failure has caused it."""
+def _outages(timeline: Timeline, *, with_pauses: bool) -> Iterator[tuple[int, int | None, _VmCondition]]:
+    """Yield the start, the end and the kind of each outage. One is planned unless a failure has caused it."""
     failures = {place for place, result in enumerate(timeline.actions) if result.action.kind is ActionKind.FAIL}
     for outage in timeline.ended_outages:
-        if with_pauses or outage.kind is not OutageKind.PAUSE:
+        if outage.kind is OutageKind.PLANNED_OFF:
+            yield outage.start_us, outage.end_us, _BACKUP_TIERS_OFF
+        elif with_pauses or outage.kind is not OutageKind.PAUSE:
             is_unplanned = outage.kind is OutageKind.OUTAGE and outage.action in failures
-            yield outage.start_us, outage.end_us, Role.FAILED if is_unplanned else Role.PENDING
-    left_down = set(timeline.left_down)
+            yield outage.start_us, outage.end_us, _OUTAGE if is_unplanned else _PLANNED
+    lasting = dict.fromkeys(timeline.left_down, _OUTAGE) | dict.fromkeys(timeline.planned_off, _BACKUP_TIERS_OFF)
     for vm in timeline.end.vms:
         if vm.down_since_us is not None:
-            yield vm.down_since_us, None, Role.FAILED if vm.id in left_down else Role.PENDING
+            yield vm.down_since_us, None, lasting.get(vm.id, _PLANNED)
 
 
 def protection_lane(lines: Sequence[ScenarioLine], known: Mapping[int, ProtectionLevel]) -> tuple[LanePart, ...]:

@@ -185,7 +185,7 @@ class _Administrator:
 
     def recoveries(self) -> Iterator[_Proposal]:
         """Propose what brings VMs back without a repair."""
-        if any(vm.waits_for is Waiting.PAUSED for vm in self._state.vms):
+        if any(vm.waits_for is Waiting.PAUSED for vm in self._state.vms) or self._do_paused_nodes_hold_a_copy():
             yield from self._resume()
         for quorum in self._state.quorums:
             yield from self._force_quorum(quorum)
@@ -207,6 +207,18 @@ class _Administrator:
         yield self._move_volumes_left_behind()
         yield from self._fail_back()
         yield from self._return_to_primary()
+
+    def _do_paused_nodes_hold_a_copy(self) -> bool:
+        """Whether a VM is down without its disks, and only paused nodes reach their other copy."""
+        state = self._state
+        paused = [node_id for node_id in state.quorum.living if state.node(node_id).paused]
+        if not paused:
+            return False
+        in_use = self._arrays_of(set(state.quorum.living).difference(paused))
+        waiting = (self._design.vm(vm.id) for vm in state.vms if vm.down_since_us is not None and not vm.is_shut_down)
+        pairs = (state.pair(lun_id) for vm in waiting for lun_id in vm.luns)
+        copies = {side for pair in pairs if pair.writable not in in_use for side in (pair.source, pair.target)}
+        return not copies.isdisjoint(self._arrays_of(paused) - in_use)
 
     def _is_current_copy_intact(self) -> bool:
         """Whether VMs wait for a volume whose other copy is outdated, while its own array has not failed."""

@@ -1,7 +1,7 @@
 """Frames of the whole design, for failures and for runs that move several VMs."""
 
 from dataclasses import replace
-from functools import cache, lru_cache, partial
+from functools import lru_cache, partial
 
 from designer.base.texts import Translator
 from designer.drawing.diagram.cluster_frames import is_cluster_outline
@@ -21,7 +21,7 @@ from designer.film.beat import Cue
 from designer.film.overview_glides import Glides
 from designer.film.overview_partitions import partition_items
 from designer.film.overview_vms import VmLayer, visitors_of
-from designer.film.overview_votes import counting_steps, vote_items
+from designer.film.overview_votes import vote_items
 from designer.film.script import Script, script_of
 from designer.film.status_strip import StatusStrip
 from designer.film.traffic import POSITIONS, change_items
@@ -69,12 +69,13 @@ class FilmOverview:
         )
         self._strip = StatusStrip(design, whole, self._lettering, timeline) if has_status else None
         self.bounds: Rect = whole.united(self._strip.bounds if self._strip else whole).grown(_MARGIN)
-        self._counts = cache(partial(counting_steps, timeline, script))
         self._still = lru_cache(maxsize=_CACHED_STILLS)(self._compose)
 
     def frame(self, cue: Cue, *, reduced_motion: bool = False) -> Scene:
         """Return the picture at a cue; before the first step, the healthy cluster."""
-        items, arrows = self._still(cue.step, self._in_progress(cue, reduced_motion=reduced_motion))
+        is_closing = cue.beat == len(self._script.beats) - 1
+        step = len(self._timeline.steps) if is_closing else cue.step
+        items, arrows = self._still(step, self._in_progress(cue, reduced_motion=reduced_motion))
         if arrows:
             position = 0 if reduced_motion else int(self._glides.screen_time(cue) * POSITIONS) % POSITIONS
             items += tuple(change_items(arrows, position, self._lettering.weight))
@@ -100,7 +101,7 @@ class FilmOverview:
         diagram = compose(
             self._design, lettering.ruler, lettering.translator, options=self._options, condition=condition
         )
-        counts = self._counts(self._script.beat_of(step)) if step >= 0 else ()
+        counts = self._script.counts_at(self._timeline, step)
         draw_count = partial(vote_items, self._design, cards=self._cards, diagram=diagram, lettering=lettering)
         votes = tuple(item for count in counts for item in draw_count(count))
         partitions = votes or tuple(partition_items(self._design, state, self._cards, lettering))

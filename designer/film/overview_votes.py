@@ -10,27 +10,14 @@ from designer.drawing.graphics.marks import bounds_of
 from designer.drawing.graphics.scene import BADGE_Z, Scene, SceneItem
 from designer.drawing.symbols.pill import pill
 from designer.engine.kernel.state import CLUSTER
-from designer.engine.kernel.step_kind import StepKind
-from designer.engine.kernel.timeline import Step, Timeline
-from designer.film.captions.topics import FilmPhase
+from designer.engine.kernel.timeline import Step
 from designer.film.overview_partitions import VotingSide, side_items, votes_text
-from designer.film.script import Script
 from designer.model.design import Design
 from designer.replica.clusters import each_cluster, is_single_host
 from designer.resilience.cluster.votes import PartitionVotes, Quorum
 
-_RESULTS = frozenset({StepKind.QUORUM_RETAINED, StepKind.QUORUM_LOST})
 _VOTE, _MISSING = msg("1 vote"), msg("vote missing")
 _INSET = 4.0
-
-
-def counting_steps(timeline: Timeline, script: Script, beat: int) -> tuple[Step, ...]:
-    """Return the steps with the result of a count, if the beat's caption is about one; one for each cluster."""
-    indices = script.beats[beat].steps
-    results = [index for index in indices if timeline.steps[index].kind in _RESULTS and timeline.steps[index].count]
-    if not results or script.phases[results[-1]] is not FilmPhase.QUORUM:
-        return ()
-    return tuple({timeline.steps[index].subject: timeline.steps[index] for index in results}.values())
 
 
 def vote_items(

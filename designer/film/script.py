@@ -2,14 +2,15 @@
 
 from bisect import bisect_right
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from functools import reduce
 from itertools import chain
 
 from designer.base.lazy import cached_property
 from designer.base.texts import Message, msg, sentences
 from designer.drawing.overlays.replica_state import with_backlog_of
 from designer.engine.kernel.guest_status import is_running
-from designer.engine.kernel.state import ClusterState, Phase
+from designer.engine.kernel.state import CLUSTER, ClusterState, Phase
 from designer.engine.kernel.step_kind import StepKind
 from designer.engine.kernel.timeline import Step, Timeline
 from designer.engine.narration.lines import lines_of
@@ -56,12 +57,47 @@ class Script:
         return following if is_pause else None
 
     def state_shown(self, timeline: Timeline, step: int) -> ClusterState:
-        """Return the state after the step. During a wait it has the backlog of the wait's end."""
-        state = timeline.state_after(step)
-        told = self.beats[self.beat_of(step)].steps if step >= 0 else range(0)
+        """Return the state after the step; the index after the last step stands for the closing.
+
+        During a wait it has the backlog of the wait's end. While votes are counted, it has those that count, and not
+        yet those that dynamic quorum gives out afterwards.
+        """
+        if not 0 <= step < len(timeline.steps):
+            return timeline.start if step < 0 else timeline.end
+        state = reduce(_with_counted_votes, self.counts_at(timeline, step), timeline.state_after(step))
+        told = self.beats[self.beat_of(step)].steps
         if not told or timeline.steps[told.start].kind is not StepKind.WAITING:
             return state
         return with_backlog_of(state, timeline.state_after(told[-1]))
+
+    def counts_at(self, timeline: Timeline, step: int) -> tuple[Step, ...]:
+        """Return the counts of votes that decide over quorum, if the step's caption is about one; one per cluster."""
+        if not 0 <= step < len(timeline.steps) or self.phases[step] is not FilmPhase.QUORUM:
+            return ()
+        deciding = (index for index in self.beats[self.beat_of(step)].steps if _decides_quorum(timeline, index))
+        return tuple({timeline.steps[index].subject: timeline.steps[index] for index in deciding}.values())
+
+
+def _decides_quorum(timeline: Timeline, index: int) -> bool:
+    """Whether the step is the result of a count after which the cluster stops, or goes on without some members."""
+    step = timeline.steps[index]
+    if step.count is None or step.kind not in {StepKind.QUORUM_RETAINED, StepKind.QUORUM_LOST}:
+        return False
+    place = 0 if step.subject == CLUSTER else 1
+    old, new = timeline.state_after(index - 1).quorums[place], step.state.quorums[place]
+    return not new.living or (new.forced_by is None and not set(old.living) <= set(new.living))
+
+
+def _with_counted_votes(state: ClusterState, step: Step) -> ClusterState:
+    count, place = step.count, 0 if step.subject == CLUSTER else 1
+    quorum = step.state.quorums[place]
+    if count is None or count.votes is None:
+        return state
+    held = next((side.gathered for side in count.standings if side.nodes == quorum.living), quorum.votes_held)
+    counted = replace(quorum, votes=count.votes.nodes, witness_votes=count.votes.witness, votes_held=held)
+    if place and state.replica is not None:
+        return replace(state, replica=replace(state.replica, standby=counted))
+    return replace(state, quorum=counted)
 
 
 def is_told_by_action(timeline: Timeline) -> bool:

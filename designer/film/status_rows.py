@@ -5,10 +5,11 @@ from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.guest_status import GuestStatus
-from designer.engine.kernel.state import ClusterState, NodeCondition
+from designer.engine.kernel.state import ClusterState, NodeCondition, VmCondition
 from designer.engine.status.run_status import RunStatus
-from designer.film.failed_parts import FailedParts
+from designer.film.failed_parts import FailedParts, without_working_copy
 from designer.model.design import Design
+from designer.model.tiers import is_from_backup
 from designer.replica.clusters import each_cluster, is_single_host
 from designer.replica.sizing import replicated_vms
 from designer.storage.capacity.logs import log_volumes
@@ -32,17 +33,18 @@ def status_rows(
     design: Design, state: ClusterState, status: RunStatus, planned_off: frozenset[str] = frozenset()
 ) -> tuple[StatusRow, ...]:
     """Return the rows for the ``status`` of a state. The VMs in ``planned_off`` may stay off, as their tier plans."""
-    return _vms_row(status, planned_off), *cluster_rows(design, state, status)
+    return _vms_row(state, status, planned_off), *cluster_rows(design, state, status)
 
 
 def cluster_rows(design: Design, state: ClusterState, status: RunStatus) -> tuple[StatusRow, ...]:
     """Return all rows but that of the VMs."""
-    return _quorum_row(design, state, status), _copy_row(design, status), _loss_row(status)
+    return _quorum_row(design, state, status), _copy_row(design, status), _loss_row(design, state, status)
 
 
-def _vms_row(status: RunStatus, planned_off: frozenset[str]) -> StatusRow:
+def _vms_row(state: ClusterState, status: RunStatus, planned_off: frozenset[str]) -> StatusRow:
     role = Role.PENDING if status.not_running else Role.ONLINE
-    if any(guest is GuestStatus.DOWN and vm_id not in planned_off for vm_id, guest in status.not_running):
+    unplanned = ((guest, state.vm(vm_id)) for vm_id, guest in status.not_running if vm_id not in planned_off)
+    if any(guest is GuestStatus.DOWN or vm.condition is VmCondition.PAUSED_CRITICAL for guest, vm in unplanned):
         role = Role.FAILED
     return running_row(status.running_count, status.vm_count, role)
 
@@ -91,7 +93,10 @@ def _copy_row(design: Design, status: RunStatus) -> StatusRow:
     return StatusRow(_SECOND_COPY, value, Role.ONLINE if count == total else Role.PENDING)
 
 
-def _loss_row(status: RunStatus) -> StatusRow:
+def _loss_row(design: Design, state: ClusterState, status: RunStatus) -> StatusRow:
+    """Give the changes that were lost. Disks of which no copy works are graver, unless a backup is their plan."""
+    if without_working_copy(design, state, [vm.id for vm in design.vms if not is_from_backup(design, vm)]):
+        return StatusRow(_DATA_LOST, msg_in("loss of data", "no working copy"), Role.FAILED)
     if status.lost_us == 0:
         return StatusRow(_DATA_LOST, msg_in("loss of data", "none"), Role.ONLINE)
     value = msg("no bound") if status.lost_us is None else msg("up to {time}", time=duration_text(status.lost_us))

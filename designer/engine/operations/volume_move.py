@@ -56,11 +56,16 @@ def move_volume(context: EventContext, lun_id: str, node_id: str) -> tuple[str, 
 
 
 def fail_volumes_back(context: EventContext, site_id: str | None = None) -> None:
-    """Move each CSV that belongs at the site, or at any, back to its source in the design."""
+    """Move each CSV that belongs at the site, or at any, back to its source in the design.
+
+    A volume that no member reaches is offline. It is not moved, but left to the cluster's failover.
+    """
     plan, done = context.plan, set[str]()
+    members = context.state.quorum.living
+    reached = {store for node_id in members for store in plan.arrays_reached(context.down, node_id)}
     for lun in context.with_same_cause(plan.design.luns):
-        home = lun.writable_array
-        is_away = lun.csv and context.pair(lun.id).writable != home and plan.kinds[lun.id].has_one_source
+        home, writable = lun.writable_array, context.pair(lun.id).writable
+        is_away = lun.csv and writable != home and writable in reached and plan.kinds[lun.id].has_one_source
         if not is_away or lun.id in done or site_id not in {None, plan.design.site_of(home)}:
             continue
         node_id = _node_at(plan, context.state, home)

@@ -104,7 +104,9 @@ def _down_title(design: Design, status: RunStatus) -> Message:
 
 
 def _move_title(design: Design, timeline: Timeline, move: ActionResult) -> Message | None:
-    """Say where the VM of a run's only move is, if that is all that has changed."""
+    """Say where the VM of a run's only move is, if that is all that has changed, and nothing has followed the move."""
+    if any(result.steps.start >= move.steps.stop for result in timeline.actions if result is not move):
+        return None
     vm = timeline.end.vm(move.action.target)
     if not is_running(timeline.end, vm) or any(
         old.node != new.node for old, new in _vms_before_and_after(timeline) if old.id != vm.id

@@ -75,7 +75,9 @@ def _card(design: Design, outlook: Outlook, designed: Outlook, kind: FailureKind
 
 
 def _changes_nothing(result: TrialResult, outlook: Outlook) -> bool:
-    """Whether VMs are down already, and the failure neither stops more nor keeps an administrator from helping them."""
+    """Whether VMs are down already, and the failure stops no more, loses no data, and hinders no administrator."""
+    if result.loses_data:
+        return False
     fewest_down = min(other.down_count for other in outlook.results)
     return result.were_vms_down and result.recovery is RecoveryMode.NONE and result.down_count == fewest_down
 
@@ -98,14 +100,14 @@ def _is_all_restored(result: TrialResult) -> bool:
 
 
 def _label(design: Design, result: TrialResult) -> Message:
+    if _is_all_restored(result):
+        return RESTORE
     if result.recovery is RecoveryMode.NONE:
         if result.down_count:
             return stay_off_note(design, result.down_count)
         return msg("No restart") if result.pauses_io else OUTCOME_WORDS[Outcome.N].label
-    if _is_all_restored(result):
-        return RESTORE
     if result.needs_administrator:
-        return OUTCOME_WORDS[Outcome.M_T if result.moved_count else Outcome.Q].label
+        return OUTCOME_WORDS[Outcome.M_T if result.moved_count or result.switches_storage else Outcome.Q].label
     if result.recovery is RecoveryMode.IMPOSSIBLE:
         return OUTCOME_WORDS[Outcome.O].label
     if off_count := _off_count(result):

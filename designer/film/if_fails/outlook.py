@@ -1,8 +1,9 @@
 """What every further failure would do after a line of a scenario, and whether protection is then as designed.
 
 Protection is *reduced* where the worst failure of a kind ends worse than the healthy design's worst of that kind:
-manual instead of automatic, with more VMs left down, or with data lost where none was. While one node of a 1+1 is
-drained, for example, the failure of the other needs an administrator, which no failure of a node did before.
+manual instead of automatic, with more VMs left down, or with data lost where none was or from an outdated copy. While
+one node of a 1+1 is drained, for example, the failure of the other needs an administrator, which no failure of a node
+did before.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -10,7 +11,9 @@ from collections.abc import Callable, Iterator, Sequence
 from designer.assessment.effects import FailureKind, single_losses
 from designer.base.lazy import cached_property
 from designer.base.record import record
+from designer.engine.kernel.state import ClusterState
 from designer.engine.simulation import Simulation
+from designer.engine.status.run_status import status_of
 from designer.film.failed_parts import FailedParts
 from designer.film.if_fails.trial import TrialResult, try_failure
 from designer.model.design import Design
@@ -71,7 +74,16 @@ class Lookout:
         if further := actions[len(played) :]:
             self._simulation.play(*further)
         results = self._try_all(self._simulation)
-        return Outlook(results, tuple(result for result in results if self._is_worse_than_designed(result)))
+        is_behind = not self._unprotected_in(self._simulation.state) <= self._designed_unprotected
+        worse = (result for result in results if self._is_worse(result) or (is_behind and result.loses_changes))
+        return Outlook(results, tuple(worse))
+
+    def _unprotected_in(self, state: ClusterState) -> frozenset[str]:
+        return frozenset(status_of(self.design, state).unprotected)
+
+    @cached_property
+    def _designed_unprotected(self) -> frozenset[str]:
+        return self._unprotected_in(self._new_simulation().state)
 
     def _try_all(self, simulation: Simulation) -> tuple[TrialResult, ...]:
         results: list[TrialResult] = []
@@ -80,7 +92,7 @@ class Lookout:
             results += try_failure(simulation, loss, kind)
         return tuple(results)
 
-    def _is_worse_than_designed(self, result: TrialResult) -> bool:
+    def _is_worse(self, result: TrialResult) -> bool:
         designed = [other for other in self.designed.results if other.kind is result.kind]
         is_newly_manual = result.needs_administrator and not any(other.needs_administrator for other in designed)
         is_newly_lossy = result.loses_data and not any(other.loses_data for other in designed)

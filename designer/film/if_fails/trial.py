@@ -5,20 +5,20 @@ the design allows for a decision.
 """
 
 from collections.abc import Collection
-from dataclasses import replace
 from enum import StrEnum
+from itertools import pairwise
 
-from designer.analysis.figures.restores import surviving_backups, vms_without_copy
+from designer.analysis.figures.restores import surviving_backups
 from designer.assessment.effects import FailureKind
 from designer.base.record import record
 from designer.engine.kernel.compile import down_of
 from designer.engine.kernel.state import ClusterState
 from designer.engine.kernel.timeline import Timeline
 from designer.engine.simulation import Simulation
+from designer.film.failed_parts import without_working_copy
 from designer.film.next_action import next_recovery
 from designer.model.design import Design
 from designer.model.scenario import Action, ActionKind
-from designer.resilience.cluster.condition import at_start
 from designer.resilience.cluster.fault_syntax import Loss, LossKind, format_target
 from designer.storage.failover_table import CopyAge
 
@@ -111,7 +111,7 @@ def _play(
     stopped = ran & {*timeline.still_down, *(outage.vm for outage in timeline.ended_outages)}
     returned = stopped.difference(timeline.still_down)
     down = set(timeline.still_down).difference(timeline.shut_down)
-    without_copy = _without_copy(design, timeline.end, down)
+    without_copy = without_working_copy(design, timeline.end, down)
     new_results = timeline.actions[len(simulation.results) :]
     switched = [old for old, new in zip(before.pairs, timeline.end.pairs, strict=True) if old.writable != new.writable]
     result = TrialResult(
@@ -126,9 +126,9 @@ def _play(
         planned_off_count=len(timeline.planned_off),
         restored_count=len(without_copy) if surviving_backups(design, down_of(timeline.end)) else 0,
         loses_changes=any(result.lost_us != 0 for result in new_results),
-        may_lose_changes=any(pair.copy is not CopyAge.EQUAL for pair in switched),
+        may_lose_changes=bool(switched) and _switches_to_lagging_copy(before, timeline),
         switches_storage=bool(switched),
-        loses_only_copy=not stopped.isdisjoint(without_copy - timeline.planned_off),
+        loses_only_copy=bool(without_copy - timeline.planned_off - without_working_copy(design, before, without_copy)),
         pauses_io=timeline.io_pause_us > 0,
         were_vms_down=any(vm.id not in ran and not vm.is_shut_down for vm in before.vms),
     )
@@ -148,14 +148,15 @@ def _at_other_site(design: Design, before: ClusterState, after: ClusterState) ->
     return {new.id for old, new in zip(before.vms, after.vms, strict=True) if site_of[old.node] != site_of[new.node]}
 
 
-def _without_copy(design: Design, state: ClusterState, vm_ids: Collection[str]) -> set[str]:
-    """Return those of the VMs whose disks are lost. A site or an array that is only switched off keeps its data."""
-    down = down_of(state)
-    off = {part.id for part in (*state.sites, *state.arrays) if part.is_switched_off}
-    failed = replace(down, sites=down.sites - off, arrays=down.arrays - off)
-    if not (vm_ids and (failed.sites or failed.arrays)):
-        return set()
-    return vms_without_copy(design, vm_ids, replace(at_start(design), down=failed))
+def _switches_to_lagging_copy(before: ClusterState, timeline: Timeline) -> bool:
+    """Whether a copy becomes writable that was not equal to the other at that moment."""
+    states = (before, *(step.state for step in timeline.steps))
+    return any(
+        old.writable != new.writable and old.copy is not CopyAge.EQUAL
+        for earlier, later in pairwise(states)
+        if earlier.pairs is not later.pairs
+        for old, new in zip(earlier.pairs, later.pairs, strict=True)
+    )
 
 
 def _losers_of_race(design: Design, timeline: Timeline) -> list[str]:

@@ -79,7 +79,7 @@ class _StatusFollower:
         return self._rows
 
     def _has_changed(self, before: ClusterState, after: ClusterState) -> bool:
-        if before.quorums != after.quorums or before.nodes != after.nodes:
+        if before.quorums != after.quorums or before.nodes != after.nodes or before.arrays != after.arrays:
             return True
         ended, begun = self._reader.changes(before, after)
         return any(fact.kind in _SHOWN_IN_STATUS for fact in (*ended, *begun))

@@ -15,7 +15,7 @@ from tests.support.operating import played
 from tests.support.scripts import fails, ran
 from tests.support.unstretched import replicated
 
-FOLLOWS = "Windows would migrate VM-01 to the site that owns its CSV, which is not simulated"
+FOLLOWS = "Windows would have migrated VM-01 to the site of its CSV, which is not simulated"
 DRAINS = "Windows may drain it instead"
 SAVES = "Windows saves and restores them"
 CUT = ("fail link:link-lan", "repair link:link-lan@40")
@@ -74,8 +74,8 @@ def test_no_vm_follows_its_csv_to_nodes_without_room():
     for node_id in ("p1", "p2"):
         small = changed(small, "nodes", node_id, memory_mib=4096)
 
-    assert "Windows would migrate VM-01" in detail(design, "wait 3600")
-    assert "Windows would migrate" not in detail(small, "wait 3600")
+    assert "Windows would have migrated VM-01" in detail(design, "wait 3600")
+    assert "Windows would have migrated" not in detail(small, "wait 3600")
 
 
 def test_the_restart_at_a_quarantine_is_called_an_assumption():

@@ -1,15 +1,20 @@
 """What one more failure would do during planned work, the lanes that show it, and the way home."""
 
 import json
+import re
 from functools import cache
 
 import pytest
 
 from designer.assessment.effects import FailureKind
+from designer.assets.translations import translator
 from designer.cli.main import main
 from designer.drawing.graphics.ink import Role
+from designer.drawing.graphics.marks import texts_of
 from designer.engine.run import run
+from designer.engine.status.run_status import status_of
 from designer.film.closeup_pings import pings_of
+from designer.film.film import Film
 from designer.film.if_fails.cards import outlook_cards
 from designer.film.if_fails.outlook import Lookout
 from designer.film.joint.courses import joint_courses
@@ -17,9 +22,12 @@ from designer.film.joint.events import joint_generated, joint_scenario
 from designer.film.joint.protection import with_protection
 from designer.film.lanes import vm_lane
 from designer.film.next_action import next_action
+from designer.film.status_rows import status_rows
 from designer.model.scenario import Action, ActionKind, Addition, Scenario, ScenarioName
 from designer.persistence.files import save
+from designer.report.fonts.ruler import FallbackRuler
 from designer.runbook.scenarios.generate import play_scenario
+from tests.support.ledger.designs import design_named
 from tests.support.ledger.stories import sequence
 from tests.support.shipped import sample_project
 
@@ -218,3 +226,51 @@ def test_if_fails_lists_every_part_that_can_still_fail_after_each_action(tmp_pat
     assert {"event": "node:p1", "recovery": "impossible", "vms_down": 10} in results[1]["if_fails"]
     assert {answer["event"].partition(":")[0] for answer in results[1]["if_fails"]} == {"node", "site", "link", "array"}
     assert "node:s1" not in {answer["event"] for answer in results[1]["if_fails"]}
+
+
+def test_a_copy_that_only_paused_nodes_reach_is_a_manual_failover_and_resuming_them_is_no_refused_move():
+    design, lines = variant("two-plus-one"), ("evacuate site-p", "fail array:array-s")
+    scenario = sequence(*lines)
+
+    suggested = next_action(design, scenario, run(design, scenario))
+    resumed = run(design, suggested.scenario)
+
+    assert cards_after(design, lines[0])[3] == ("Manual failover", "Array S")
+    assert str(suggested.label) == "Resume Praha"
+    assert not resumed.still_down
+    assert not resumed.actions[-1].stayed
+
+
+def test_the_loss_of_the_last_copy_is_told_although_the_vms_are_down_already():
+    design, lines = variant("two-plus-one"), ["fail array:array-p", "fail node:s1"]
+    end = run(design, sequence(*lines, "fail array:array-s")).end
+
+    vms, *_, loss = status_rows(design, end, status_of(design, end))
+
+    assert cards_after(design, *lines)[3] == ("Restore from backup", "Array S: 10 VMs stay off")
+    assert (vms.role, str(loss.value)) == (Role.FAILED, "no working copy")
+
+
+def test_replicas_that_wait_for_their_resynchronization_reduce_protection():
+    design = design_named("backup-tier")
+    actions = sequence("fail site:site-p", "wait 28800", "repair site:site-p").sequence
+
+    assert FailureKind.SITE in Lookout(design).after(actions).reduced_kinds
+
+
+def test_vms_that_wait_for_their_restore_are_no_planned_interruption():
+    timeline = run(design_named("backup-tier"), sequence("fail site:site-p", "failover"))
+
+    assert [str(part.text) for part in vm_lane(timeline)] == ["outage", "backup tiers off"]
+
+
+@pytest.mark.parametrize("lines", [["fail witness"], ["fail node:p1"], ["drain p1", "fail node:p2", "repair node:p2"]])
+def test_every_frame_has_one_count_of_the_votes(lines):
+    design = variant("two-plus-two")
+    timeline = run(design, sequence(*lines))
+    film = Film(design, timeline, FallbackRuler(), translator("en"))
+
+    for cue in (*map(film.step_cue, range(len(timeline.steps))), film.cue_at(film.length_s)):
+        scene = film.frame(cue)
+        texts = [text.text for item in scene.items for text, _ in texts_of(item.marks)]
+        assert len({found[1] for text in texts if (found := re.match(r"(\d+ of \d+) vote", text))}) <= 1, texts

@@ -199,8 +199,7 @@ class RunView(QWidget):
     def _show_status(self, facts: RunFacts, step: int) -> None:
         film, timeline = self._playback.film, facts.timeline
         if film is not None and step != self._step:
-            shown_step = min(step, len(timeline.steps) - 1)
-            self.status.show_state(film.script.state_shown(timeline, shown_step), timeline.planned_off)
+            self.status.show_state(film.script.state_shown(timeline, step), timeline.planned_off)
             self.outlooks.go_to_line(bisect_right(self._line_starts, step) - 1)
 
     def _show_protection(self) -> None:

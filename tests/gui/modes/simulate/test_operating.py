@@ -232,9 +232,10 @@ def test_the_exact_title_comes_before_the_suggestion(context):
     choices = StateChoices(design, rules_for(design), FaultTargets(design), simulation.state)
     both = Action(kind=ActionKind.REPAIR, target="node:s1+node:p1")
 
-    first = next(search.ActionSearch(context, choices, both).matches("repair node p1"))
+    finder = search.ActionSearch(context, choices, both)
 
-    assert first.action.command == "repair node:p1"
+    assert next(finder.matches("repair p1")).action.command == "repair node:p1"
+    assert next(finder.matches("fail Array S")).action.command == "fail array:array-s"
 
 
 @pytest.mark.parametrize(

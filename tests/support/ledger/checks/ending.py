@@ -214,7 +214,7 @@ def detour(claim: Claim) -> None:
 
 
 @checks(
-    _IN_ENDING, "Within minutes, Windows would migrate {vms} to the site that owns its CSV, which is not simulated."
+    _IN_ENDING, "During this run, Windows would have migrated {vms} to the site of its CSV, which is not simulated."
 )
 def would_follow_csv(claim: Claim) -> None:
     """The state does not keep a CSV's owner, but either the VM or a volume must have left its place."""

@@ -4,6 +4,7 @@ import re
 import unicodedata
 from collections.abc import Iterator, Sequence
 from heapq import nsmallest
+from operator import itemgetter
 
 from designer.app.modes.simulate.operating.choices import Choice, StateChoices
 from designer.app.modes.simulate.operating.wording import FAIL, verb_of
@@ -13,6 +14,7 @@ from designer.base.texts import Message, msg, msg_in
 from designer.engine.kernel.guest_status import is_powered_on
 from designer.engine.kernel.state import CLUSTER
 from designer.engine.sequence.rules import USUAL_WAIT_MS
+from designer.engine.status.run_kind import recovery_step
 from designer.model.array import Array, LunPair
 from designer.model.link import NetworkLink, ReplicationLink
 from designer.model.node import Node
@@ -20,6 +22,7 @@ from designer.model.scenario import LONGEST_MS, Action, ActionKind
 from designer.model.site import Site
 from designer.model.workload import VirtualMachine
 from designer.report.terms import SITE_ROLE
+from designer.resilience.cluster.fault_syntax import LossKind
 
 _MOST_SEARCHED = 12
 """Each VM and volume has an action for every node, so only those whose names fit best are searched."""
@@ -82,13 +85,17 @@ class ActionSearch:
                 yield from self._entries_of(element_id)
         yield from self._combined
 
-    def _titled_exactly(self, words: Sequence[str]) -> Iterator[_Entry]:
-        """The query "repair Praha" means "Repair: Praha", even if the suggestion repairs the witness too."""
-        typed = _WORD.findall(" ".join(words))
-        for entry in self._equipment:
-            title = _folded(self._context.text(entry[0].title))
-            if _WORD.findall(title) == typed:
-                yield entry
+    def _titled_exactly(self, words: Sequence[str]) -> list[_Entry]:
+        """Return the choices whose title has the whole words that follow the verb, the shortest title first.
+
+        So "repair P1" means P1 alone, even if the suggestion repairs the witness too, and "fail Array S" not Array P.
+        """
+        names = _WORD.findall(" ".join(words[1:]))
+        if not names:
+            return []
+        titled = ((_WORD.findall(_folded(self._context.text(entry[0].title))), entry) for entry in self._equipment)
+        fitting = [(len(title), entry) for title, entry in titled if set(names) <= set(title[1:])]
+        return [entry for _, entry in sorted(fitting, key=itemgetter(0))]
 
     def _named_exactly(self, words: Sequence[str]) -> list[str]:
         """A VM called "db" comes before everything that only contains these letters."""
@@ -150,6 +157,8 @@ class ActionSearch:
 
     def _entry(self, choice: Choice, words: str = "") -> _Entry:
         verb = verb_of(choice) if choice.what is None else FAIL
+        if recovery_step(choice.action) is LossKind.FAILOVER:
+            verb = msg_in("search words", "unplanned failover")
         return choice, _folded(f"{self._context.text(choice.title)} {self._context.text(verb)} {words}")
 
     def _typed_waits(self, query: str) -> Iterator[Choice]:
