@@ -16,12 +16,12 @@ from designer.assessment.outcome_words import (
     on_site_label,
 )
 from designer.assessment.ransomware import Attack
-from designer.assessment.recovery import Certainty, Means
+from designer.assessment.recovery import Means
 from designer.assessment.recovery_texts import loss_note, outage_cell, outage_clause
 from designer.assessment.takeover_texts import takeovers_note
 from designer.assessment.targets import exceeds_rto
 from designer.base.record import evolve, record
-from designer.base.texts import Message, msg, msg_in, msg_n, with_commas
+from designer.base.texts import Message, msg, msg_in, msg_n
 from designer.model.design import Design
 from designer.storage.failover_table import DataLoss
 
@@ -36,7 +36,7 @@ class OverviewAnswer:
     ``tone`` is None where there is nothing to rate. ``event`` is the failure that the cell describes, if any.
     ``loss`` is the clause of the note that says which data is lost. ``doubt`` says why a recovery that reads well is
     rated as doubtful, for a reader who cannot open the explanation. ``restore`` is the part of the note that says
-    how long a restore from backup takes.
+    how long a restore from backup takes. ``short_note`` has only what matters most, if the note has more.
     """
 
     text: Message
@@ -48,6 +48,7 @@ class OverviewAnswer:
     loss: Message | None = None
     doubt: Message | None = None
     restore: Message | None = None
+    short_note: Message | None = None
 
 
 def blank_answer(reason: Message) -> OverviewAnswer:
@@ -63,27 +64,6 @@ def failure_answer(
     if worst.recovery.needs_backup:
         return _restore_answer(design, worst)
     return _recovery_answer(design, kind, worst, with_time=with_time)
-
-
-def brief_answer(kind: FailureKind, worst: WorstCase) -> Message:
-    """Give the answer on one line, for a director's table: ``manual, 42 min, 7.6 min of data lost``."""
-    recovery = worst.recovery
-    if recovery.means is Means.OUTAGE:
-        return _off_text(max(len(effect.left_off) + effect.planned_off_count for effect in worst.effects))
-    if recovery.time_s == inf:
-        return outage_clause(recovery)
-    if recovery.certainty is Certainty.AFTER_DELIVERY:
-        recovery = evolve(recovery, certainty=Certainty.LOWER_BOUND)
-
-    if recovery.means is Means.RESTORE:
-        how = msg_in("recovery", "from backup")
-    elif recovery.means is Means.MANUAL:
-        how = msg_in("recovery", "manual")
-    elif kind is FailureKind.NODE and not recovery.takeovers:
-        how = msg_n("{n} VM", "{n} VMs", recovery.count)
-    else:
-        how = msg_in("recovery", "automatic")
-    return with_commas(how, outage_cell(recovery), loss_note(recovery))
 
 
 def attack_answer(attack: Attack | None) -> OverviewAnswer:
@@ -134,7 +114,8 @@ def _restore_answer(design: Design, worst: WorstCase) -> OverviewAnswer:
         return OverviewAnswer(effect.impact.label, effect.explanation, note, rating.tone, effect.event, loss=loss)
     time = outage_cell(recovery)
     note = joined(count, time, loss, rating.remark)
-    return OverviewAnswer(RESTORE, effect.explanation, note, rating.tone, effect.event, loss=loss, restore=time)
+    answer = OverviewAnswer(RESTORE, effect.explanation, note, rating.tone, effect.event, loss=loss, restore=time)
+    return evolve(answer, short_note=joined(time, loss))
 
 
 def _recovery_answer(design: Design, kind: FailureKind, worst: WorstCase, *, with_time: bool) -> OverviewAnswer:
@@ -159,7 +140,18 @@ def _recovery_answer(design: Design, kind: FailureKind, worst: WorstCase, *, wit
         loss=loss,
         doubt=_doubt(rating, worst),
         restore=left_out if worst.most_left_out.left_out_restore else None,
+        short_note=_short_note(worst, count, joined(time, loss), left_out),
     )
+
+
+def _short_note(
+    worst: WorstCase, count: Message | None, figures: Message | None, left_out: Message | None
+) -> Message | None:
+    """Give the VMs that stay off against the plan, and otherwise the time and the lost data."""
+    if worst.off_count and count:
+        return count
+    is_unplanned = len(worst.most_left_out.left_out) > worst.most_left_out.planned_off_count
+    return joined(figures, left_out) if is_unplanned else figures
 
 
 def _counting_label(design: Design, kind: FailureKind, worst: WorstCase) -> Message | None:

@@ -23,6 +23,13 @@ _LOSS_CELLS = {
     LostData.POSSIBLE: msg_in("loss of data", "possible"),
     LostData.ALL: msg_in("loss of data", "all"),
 }
+_MEANS_CELLS = {
+    Means.UNAFFECTED: msg_in("recovery", "not needed"),
+    Means.MANUAL: msg_in("recovery", "manual"),
+    Means.UNREACHABLE: msg("VMs are unreachable"),
+    Means.RESTORE: msg_in("recovery", "from backup"),
+    Means.LOST: msg_in("recovery", "no backup left"),
+}
 _LOSS_CLAUSES = {
     LostData.SECONDS: msg("the last seconds of data can be lost"),
     LostData.ASSUMED_SECONDS: msg("the last seconds of data are assumed to be lost"),
@@ -30,6 +37,13 @@ _LOSS_CLAUSES = {
     LostData.SINCE_BACKUP: msg("data written since the last backup is lost"),
     LostData.POSSIBLE: msg("data can be lost"),
 }
+
+
+def means_cell(recovery: Recovery) -> Message:
+    """Fill a column that is headed "Recovery"."""
+    if recovery.means is Means.OUTAGE:
+        return msg_n("{n} VM stays off", "{n} VMs stay off", recovery.count) if recovery.count else msg("VMs stay off")
+    return _MEANS_CELLS.get(recovery.means) or msg_in("recovery", "automatic")
 
 
 def outage_cell(recovery: Recovery) -> Message:

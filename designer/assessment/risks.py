@@ -8,10 +8,10 @@ from designer.assessment import risk_texts
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind, evaluated, single_kind
 from designer.assessment.failure_classes import FailureClass
-from designer.assessment.failure_lines import TierLine
+from designer.assessment.failure_lines import TierLine, failure_lines
 from designer.assessment.failure_names import PartClass, happening
 from designer.assessment.likelihood import Likelihood
-from designer.assessment.recovery import Means, Recovery
+from designer.assessment.recovery import Means, Recovery, recovery_by
 from designer.assessment.recovery_texts import outage_cell, outage_clause, restore_sentence
 from designer.assessment.remedies import remedy
 from designer.assessment.targets import tier_text
@@ -58,6 +58,8 @@ class Risk:
     """A sentence that names the other tiers which it hits."""
     key: str = ""
     """What fails, such as ``site-then-server``. Projects store it, with the architect's wording and choice of risks."""
+    recovery: Recovery | None = None
+    """What becomes of the tier that it is told of, if that has figures."""
 
     @property
     def advice(self) -> Message:
@@ -139,6 +141,7 @@ def _risk(design: Design, failure: FailureClass, likelihood: Likelihood) -> Risk
         tier_rank=tiers.index(tier),
         other_tiers=_other_tiers_text(of_all, [name for name in tiers if name != tier]),
         key=_failure_key(failure),
+        recovery=failure_lines(design, line.worst)[0].recovery,
     )
 
 
@@ -196,7 +199,15 @@ def _failed_failover(
     consequence = sentence_of(outage_clause(by_hand, msg("the VMs")))
     advice = msg("Test the failover twice a year.")
     yield Risk(
-        cause, cause, consequence, advice, None, (1 - coverage) * harm, assumption=assumption, key="failed-failover"
+        cause,
+        cause,
+        consequence,
+        advice,
+        None,
+        (1 - coverage) * harm,
+        assumption=assumption,
+        key="failed-failover",
+        recovery=by_hand,
     )
 
 
@@ -225,4 +236,5 @@ def _campus(design: Design) -> Iterator[Risk]:
             harm=0.0,
             data_rank=5,
             key="campus",
+            recovery=recovery_by(restore) if restore else None,
         )

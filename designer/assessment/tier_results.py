@@ -2,13 +2,11 @@
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import WorstCase, worst_case
-from designer.assessment.recovery import Means
-from designer.assessment.recovery_texts import recovery_clause, recovery_phrase
-from designer.assessment.takeover_texts import takeovers_note
+from designer.assessment.recovery import Means, Recovery
+from designer.assessment.recovery_texts import loss_cell, means_cell, outage_cell
 from designer.assessment.target_texts import required_text
-from designer.assessment.targets import rpo_text, rto_text
 from designer.base.record import record
-from designer.base.texts import Message, msg, with_semicolons
+from designer.base.texts import Message
 from designer.model.policy import FailureCase
 from designer.model.tiers import TierGroup, tier_groups
 
@@ -19,7 +17,9 @@ class TierCaseResult:
 
     case: FailureCase
     required: Message
-    achieved: Message
+    recovery: Message
+    outage: Message
+    loss: Message
     is_met: bool | None
 
 
@@ -67,16 +67,12 @@ def _result(variant: Assessment, group: TierGroup, case: FailureCase) -> TierCas
     met = [check.is_met for check in variant.stated_targets if (check.tier, check.case) == (group.name, case)]
     worst = worst_case(tuple(effect.of_tier(group.name) for effect in variant.singles.in_case(case)))
     required = required_text(variant.design, group.tier, case)
-    return TierCaseResult(case, required, _achieved(worst), all(met) if met else None)
+    return TierCaseResult(case, required, *_achieved(worst), all(met) if met else None)
 
 
-def _achieved(worst: WorstCase | None) -> Message:
-    if worst and worst.recovery.means > Means.MANUAL:
-        return recovery_clause(worst.recovery)
-    if worst and worst.left_out_result:
-        return recovery_clause(worst.left_out_recovery) if worst.restore else worst.left_out_result
-    if worst is None or not (worst.rto_s or worst.rpo_s or worst.takeovers):
-        return msg("no impact")
-    is_automatic = worst.gravest.is_automatic and worst.recovery.is_automatic
-    phrase = recovery_phrase(rto_text(worst.latest), rpo_text(worst.oldest_data), is_automatic=is_automatic)
-    return with_semicolons(phrase, takeovers_note(worst.takeovers))
+def _achieved(worst: WorstCase | None) -> tuple[Message, Message, Message]:
+    """Return how the tier recovers, its outage and its lost data."""
+    recovery = Recovery(Means.UNAFFECTED, 0, time_s=0) if worst is None else worst.recovery
+    if worst and worst.left_out_result and recovery.means <= Means.MANUAL:
+        recovery = worst.left_out_recovery
+    return means_cell(recovery), outage_cell(recovery), loss_cell(recovery)

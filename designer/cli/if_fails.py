@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from designer.film.if_fails.outlook import Outlook
 
 _LISTED = frozenset({LossKind.NODE, LossKind.SITE, LossKind.LINK, LossKind.ARRAY})
-"""Switches, cable routes and drives count for the protection, but are not listed."""
+"""Switches, cable routes, drives, the witness and the paths to it count for the protection, but are not listed."""
 
 
 def outlooks_by_line(design: Design, scenario: Scenario, timeline: Timeline) -> list[tuple[ScenarioLine, "Outlook"]]:
@@ -28,7 +28,7 @@ def outlooks_by_line(design: Design, scenario: Scenario, timeline: Timeline) -> 
 
 
 def outlook_json(outlook: "Outlook") -> dict[str, object]:
-    listed = (result for result in outlook.results if result.loss.kind in _LISTED)
+    listed = (result for result in outlook.results if result.loss.kind in _LISTED and result.kind != "path")
     return {
         "protection": "reduced" if outlook.worse else "as-designed",
         "if_fails": [

@@ -72,7 +72,8 @@ def _outages(timeline: Timeline, *, with_pauses: bool) -> Iterator[tuple[int, in
         elif with_pauses or outage.kind is not OutageKind.PAUSE:
             is_unplanned = outage.kind is OutageKind.OUTAGE and outage.action in failures
             yield outage.start_us, outage.end_us, _OUTAGE if is_unplanned else _PLANNED
-    lasting = dict.fromkeys(timeline.left_down, _OUTAGE) | dict.fromkeys(timeline.planned_off, _BACKUP_TIERS_OFF)
+    failed = (vm_id for vm_id in timeline.left_down if timeline.end.vm(vm_id).down_by in {*failures, None})
+    lasting = dict.fromkeys(failed, _OUTAGE) | dict.fromkeys(timeline.planned_off, _BACKUP_TIERS_OFF)
     for vm in timeline.end.vms:
         if vm.down_since_us is not None:
             yield vm.down_since_us, None, lasting.get(vm.id, _PLANNED)

@@ -6,7 +6,7 @@ from designer.base.units import duration_text
 from designer.drawing.graphics.ink import Role
 from designer.engine.kernel.guest_status import GuestStatus
 from designer.engine.kernel.state import ClusterState, NodeCondition, VmCondition
-from designer.engine.status.run_status import RunStatus
+from designer.engine.status.run_status import RunStatus, whole_sites_down
 from designer.film.failed_parts import FailedParts, without_working_copy
 from designer.model.design import Design
 from designer.model.tiers import is_from_backup
@@ -38,7 +38,7 @@ def status_rows(
 
 def cluster_rows(design: Design, state: ClusterState, status: RunStatus) -> tuple[StatusRow, ...]:
     """Return all rows but that of the VMs."""
-    return _quorum_row(design, state, status), _copy_row(design, status), _loss_row(design, state, status)
+    return _quorum_row(design, state, status), _copy_row(design, state, status), _loss_row(design, state, status)
 
 
 def _vms_row(state: ClusterState, status: RunStatus, planned_off: frozenset[str]) -> StatusRow:
@@ -78,10 +78,11 @@ def _quorum_row(design: Design, state: ClusterState, status: RunStatus) -> Statu
     return StatusRow(_QUORUM, votes, Role.ONLINE if held == quorum.total else Role.PENDING)
 
 
-def _copy_row(design: Design, status: RunStatus) -> StatusRow:
+def _copy_row(design: Design, state: ClusterState, status: RunStatus) -> StatusRow:
     """Count the volumes that the design gives a second copy, or with two clusters the VMs."""
     if total := len(replicated_vms(design)):
-        count = max(total - len(status.without_replica), 0)
+        is_one_site_left = any(design.nodes_in(site_id) for site_id in whole_sites_down(design, state))
+        count = 0 if is_one_site_left else max(total - len(status.without_replica), 0)
         value = msg_n("{count} of {n} VM", "{count} of {n} VMs", total, count=count)
     else:
         copied = {lun.id for lun in design.luns if has_redundancy(design, lun)}

@@ -43,6 +43,7 @@ from designer.report.sections.hld.implementation import implementation_chapter
 from designer.report.sections.hld.move import current_state_chapter
 from designer.report.sections.hld.outages import outages_chapter
 from designer.report.sections.hld.scenarios import scenarios_chapter
+from designer.report.sections.hld.servers import workload_table
 from designer.report.sections.inventory import infrastructure
 from designer.report.sections.inventory.addresses import addresses_section
 from designer.report.sections.inventory.dependencies import with_dependencies
@@ -70,7 +71,7 @@ from designer.report.wording.states import OwnWording, PassageState
 PROGRAM = f"Geocluster Designer {__version__}"
 _SHOWN_DIGITS = 12
 GeneratedChapters = dict[Chapter, tuple[Block, ...]]
-READ_OWN_TEXTS = frozenset({Chapter.SUMMARY, Chapter.SCOPE})
+READ_OWN_TEXTS = frozenset({Chapter.SUMMARY, Chapter.SCOPE, Chapter.OUTAGES})
 """The chapters whose generated blocks depend on a chapter's text, or on the summary's fields or risks."""
 
 
@@ -285,6 +286,13 @@ def _installed_state(evidence: Evidence) -> Block:
     return installed_state_section(evidence.chosen.design, evidence.collected)
 
 
+def _capacity(evidence: Evidence) -> Block:
+    section = capacity_section(evidence.chosen, Lettering(evidence.ruler, evidence.translator))
+    if not (evidence.chosen.design.nodes and evidence.chosen.design.vms):
+        return section
+    return replace(section, blocks=(*section.blocks, workload_table(evidence.chosen.assessment, in_detail=True)))
+
+
 def _criteria(evidence: Evidence) -> Block | None:
     return criteria_section(evidence) if evidence.is_comparison else None
 
@@ -303,6 +311,7 @@ _PROFILE_WRITERS: dict[Chapter, Callable[[Evidence, Profile], Block | None]] = {
     Chapter.ADDRESSES: lambda evidence, profile: addresses_section(
         evidence.chosen, by_hand=profile is Profile.AS_BUILT
     ),
+    Chapter.STORAGE: lambda evidence, profile: storage_chapter(evidence, with_sizing=profile is Profile.LLD),
     Chapter.TESTS: lambda evidence, profile: _TEST_PLANS[profile](evidence.chosen),
 }
 
@@ -328,15 +337,12 @@ _WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.IMPLEMENTATION: implementation_chapter,
     Chapter.CHANGES: changes_section,
     Chapter.ALL_CHANGES: all_changes_section,
-    Chapter.STORAGE: storage_chapter,
     Chapter.CABLING: lambda evidence: cabling_section(evidence.chosen.design),
     Chapter.VARIANTS: lambda evidence: target_section(evidence.chosen),
     Chapter.NODES: lambda evidence: infrastructure.node_records_section(evidence.chosen),
     Chapter.GROUPS: lambda evidence: with_dependencies(infrastructure.groups_section(evidence.chosen), evidence),
     Chapter.FINDINGS: lambda evidence: findings_section(evidence.chosen, evidence.date),
-    Chapter.CAPACITY: lambda evidence: capacity_section(
-        evidence.chosen, Lettering(evidence.ruler, evidence.translator)
-    ),
+    Chapter.CAPACITY: _capacity,
     Chapter.MATERIALS: lambda evidence: materials_section(
         evidence.chosen, evidence.project.prices, chosen_cost(evidence)
     ),

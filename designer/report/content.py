@@ -67,14 +67,26 @@ class Look(StrEnum):
 
 
 @record
+class TableRow:
+    """A paragraph's form as a row under these ``columns``. Without ``cells``, its text spans the row."""
+
+    columns: "tuple[Column, ...]"
+    cells: "tuple[Cell, ...]" = ()
+
+
+@record
 class Paragraph:
-    """Body text, preceded by ``label`` in semibold. One that ``is_optional`` is printed only if it is reworded."""
+    """Body text, preceded by ``label`` in semibold. One that ``is_optional`` is printed only if it is reworded.
+
+    One with a ``row`` is printed as that; its text is what the architect starts from to reword it.
+    """
 
     text: Text
     look: Look = Look.BODY
     label: Text = ""
     name: str = ""
     is_optional: bool = False
+    row: TableRow | None = None
 
 
 @record
@@ -163,10 +175,14 @@ class Cell:
 
 @record
 class GroupRow:
-    """A full-width subheading for the rows below it; one that ``is_total`` closes the table with a sum instead."""
+    """A full-width subheading for the rows below it; one that ``is_total`` closes the table with a sum instead.
+
+    One with an ``own_text`` prints that paragraph across the table, and heads nothing.
+    """
 
     text: Text
     is_total: bool = False
+    own_text: "Paragraph | Prose | None" = None
 
 
 Row = tuple[Cell | Text, ...] | GroupRow
@@ -182,7 +198,9 @@ class Table:
     """A table with an optional ``note`` below it. Only a table with a ``caption`` is numbered.
 
     A short table stays on one page, and a ``whole`` one up to three quarters of a page's height. One that
-    ``is_optional`` is printed only if its caption or its note is reworded.
+    ``is_optional`` is printed only if its caption or its note is reworded. One that ``has_marks`` shows a cell's tone
+    as a mark beside black text. ``pictures`` stand in the header, above the last columns. ``row_names`` are the
+    passages of the rows, where each is one.
     """
 
     caption: Text
@@ -192,6 +210,9 @@ class Table:
     whole: bool = False
     name: str = ""
     is_optional: bool = False
+    has_marks: bool = False
+    pictures: tuple[Scene, ...] = ()
+    row_names: tuple[str, ...] = ()
 
     def has_assumed(self) -> bool:
         """Whether any cell is assumed, so that the table needs the footnote."""
@@ -213,6 +234,7 @@ class Figure:
 
     ``scale`` is points on paper per scene point; None scales to fit. A summary that needs the room leaves out a figure
     that ``is_dispensable``. A chart takes the firm's accent, and a diagram keeps the colours of its sites.
+    One that ``is_optional`` is printed only if its caption is reworded.
     """
 
     scene: Scene
@@ -222,6 +244,7 @@ class Figure:
     name: str = ""
     is_dispensable: bool = False
     is_chart: bool = False
+    is_optional: bool = False
 
 
 @record
@@ -557,7 +580,7 @@ def _texts_of_block(block: Block) -> Iterator[Text]:  # noqa: C901, PLR0912 - on
 
 def _texts_of_row(row: Row) -> Iterator[Text]:
     if isinstance(row, GroupRow):
-        yield row.text
+        yield from _texts_of_block(row.own_text) if row.own_text else (row.text,)
         return
     for cell in row:
         yield cell.text if isinstance(cell, Cell) else cell

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.whole_names import with_whole_names
-from designer.report.content import Block, Figure, Landscape, Section, Storyboard
+from designer.report.content import Block, Figure, Landscape, Section, Storyboard, Table
 
 
 def with_whole_figures(blocks: tuple[Block, ...], ruler: TextRuler) -> Iterator[Block]:
@@ -16,6 +16,8 @@ def with_whole_figures(blocks: tuple[Block, ...], ruler: TextRuler) -> Iterator[
                 yield replace(block, blocks=tuple(with_whole_figures(block.blocks, ruler)))
             case Figure():
                 yield replace(block, scene=with_whole_names(block.scene, ruler))
+            case Table(pictures=pictures) if pictures:
+                yield replace(block, pictures=tuple(with_whole_names(scene, ruler) for scene in pictures))
             case Storyboard():
                 frames = (replace(frame, scene=with_whole_names(frame.scene, ruler)) for frame in block.frames)
                 yield replace(block, frames=tuple(frames))

@@ -21,24 +21,32 @@ def path_pause_us(design: Design) -> int:
 def path_pause_text(pause_us: int) -> Message | None:
     if not pause_us:
         return None
-    return msg("I/O pauses for {time} (assumed) until MPIO uses another iSCSI path.", time=duration_text(pause_us))
+    return msg(
+        "I/O pauses for {time} (assumed) until it takes another path to the storage.", time=duration_text(pause_us)
+    )
 
 
 def path_changes(design: Design, before: Down, after: Down) -> Callable[[str, str], bool]:
     """Return a predicate of a VM and its node: whether one of its volumes loses a path in use, and keeps another.
 
+    Redirection through another node counts as a path of a Cluster Shared Volume.
     A node uses its own site's array while it reaches that. The pause after an array's failure is the product's.
     """
     old, new = reach_in(design, before), reach_in(design, after)
 
     @cache
-    def changes(arrays: frozenset[str], node_id: str) -> bool:
+    def changes(arrays: frozenset[str], node_id: str, *, is_shared: bool) -> bool:
         node = design.node(node_id)
         had, has = _paths(old, node, arrays - after.arrays), _paths(new, node, arrays)
         near = {path for path in had if design.site_of(path[0]) == node.site}
-        return node_id not in after.nodes and bool(has) and not has.issuperset(near or had)
+        peers = (peer for peer in design.nodes_in(node.site) if is_shared and peer.id not in after.nodes)
+        keeps_access = bool(has) or any(_paths(new, peer, arrays) for peer in peers)
+        return node_id not in after.nodes and keeps_access and not has.issuperset(near or had)
 
-    return lambda vm_id, node_id: any(changes(design.lun(key).arrays, node_id) for key in design.vm(vm_id).luns)
+    def changes_for(vm_id: str, node_id: str) -> bool:
+        return any(changes(lun.arrays, node_id, is_shared=lun.csv) for lun in map(design.lun, design.vm(vm_id).luns))
+
+    return changes_for
 
 
 def _paths(links: Links[bool], node: Node, arrays: frozenset[str]) -> set[tuple[str, int, bool]]:

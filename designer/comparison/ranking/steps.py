@@ -32,12 +32,16 @@ _MOST_GAINS = 2
 
 @record
 class CostStep:
-    """Another variant beside the recommended one. A step up that costs little has a ``brief`` form for the summary."""
+    """Another variant beside the recommended one. A step up that costs little has a ``brief`` form for the summary.
+
+    ``sentence`` replaces a longer ``text`` beside the table of the variants.
+    """
 
     design: str
     title: Message
     text: Message
     brief: Message | None = None
+    sentence: Message | None = None
 
 
 def step_down(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
@@ -51,7 +55,7 @@ def step_down(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | Non
     saving = msg("It {cost}, but {shortfall}.", cost=_cost_clause(rival, first), shortfall=shortfall)
     consequence = missed_recovery_text(rival, first) if working else None
     title = msg("One step down: {label}", label=rival.design.label)
-    return CostStep(rival.design.id, title, sentences(saving, consequence))
+    return CostStep(rival.design.id, title, sentences(saving, consequence), sentence=saving)
 
 
 def step_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
@@ -61,7 +65,12 @@ def step_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
         return None
     title = msg("One step up: {label}", label=rival.design.label)
     brief = _main_gain_text(rival, first) if difference_of(rival, first).is_small else None
-    return CostStep(rival.design.id, title, _gains_text(rival, first), brief)
+    return CostStep(rival.design.id, title, _gains_text(rival, first), brief, _gain_sentence(rival, first))
+
+
+def _gain_sentence(rival: Assessment, first: Assessment) -> Message:
+    gain = next(better_outcomes(rival, first)).advantage(rival, first)
+    return msg("It {cost}, and in return {gain}.", cost=_cost_clause(rival, first), gain=gain)
 
 
 def _main_gain_text(rival: Assessment, first: Assessment) -> Message:
@@ -128,7 +137,7 @@ def runner_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | Non
     rival = rivals[0]
     title = msg("Runner-up: {label}", label=rival.design.label)
     if recovers_better(rival, first):
-        return CostStep(rival.design.id, title, _gains_text(rival, first))
+        return CostStep(rival.design.id, title, _gains_text(rival, first), sentence=_gain_sentence(rival, first))
     cost = _cost_clause(rival, first)
     if gain := _array_gain(rival, first):
         gained = msg("It {cost}. In return, it {gain}.", cost=cost, gain=gain)

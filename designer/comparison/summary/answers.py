@@ -24,6 +24,7 @@ from designer.assessment.target_texts import missed_target_name, result_sentence
 from designer.assessment.targets import TargetCheck, is_missed_in, tier_text
 from designer.assessment.tier_results import downtime_by_tier
 from designer.backup.plan import backup_need_text, backup_plan
+from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import milliseconds_text, percent_text, rate_text
 from designer.comparison import metrics
@@ -244,8 +245,14 @@ def _failure_name(variant: Assessment, check: TargetCheck) -> Message | None:
     return msg("if {cause}", cause=happening(design, [parse_target(check.effect.event, design)]))
 
 
-def _missed_note(design: Design, failure: Message | None, checks: Sequence[TargetCheck]) -> Message:
-    """``Gold: RTO and RPO if a site is lost``. A target that nobody stated comes with what is lacking."""
+def _missed_note(design: Design, failure: Message | None, checks: Sequence[TargetCheck]) -> Message | None:
+    """``Gold: RTO and RPO if a site is lost``. A target that nobody stated comes with what is lacking.
+
+    Return None if the tiers miss different targets, since the note would say that each misses all.
+    """
+    by_tier = group_by(checks, lambda check: check.tier)
+    if len({frozenset(check.id for check in own) for own in by_tier.values()}) > 1:
+        return None
     shortages = [missed_target_name(check) for check in checks if check.gap is not None]
     stated = target_names(design, [check for check in checks if check.gap is None])
     note = msg("{items}", items=(*stated, *shortages))

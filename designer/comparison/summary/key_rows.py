@@ -5,7 +5,6 @@ from dataclasses import replace
 from functools import partial
 from math import inf
 
-from designer.analysis.headroom import TODAYS_LOAD
 from designer.analysis.rules.products import figures_note
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect
@@ -35,7 +34,6 @@ __all__ = [
     "KeyRow",
     "OverviewAnswer",
     "OverviewTopic",
-    "basis_note",
     "design_caveats",
     "first_rows",
     "has_availability_target",
@@ -98,15 +96,6 @@ def ranked_rows(ranking: Ranking) -> tuple[KeyRow, ...]:
     """Return the rows as they stand once the variants are ranked, with the suggestion: only the downtime is pending."""
     suggested = (ranking.suggestion.assessment,) if ranking.suggestion else ()
     return _rows((*ranking.assessments, *suggested), {OverviewTopic.DOWNTIME}, cost_reference(ranking))
-
-
-def basis_note(designs: Sequence[Design]) -> Message:
-    """Say what the figures are of, for a table without the rows' scopes."""
-    has_growth = any(design.cluster.requirements.planned_growth_percent for design in designs)
-    return sentences(
-        TODAYS_LOAD if has_growth else None,
-        msg("Headroom is an average over the remaining nodes, and downtime over the VMs."),
-    )
 
 
 def key_caveats(comparison: Comparison | Ranking) -> tuple[Message, ...]:
@@ -269,7 +258,8 @@ def _orders_less_bandwidth(variant: Assessment, rival: Assessment) -> bool:
 def _failure(kind: FailureKind, variant: Assessment) -> OverviewAnswer:
     """Only what is doubtful or bad gets a sign."""
     answer = failure_answer(variant.design, kind, variant.singles.worst_case(kind))
-    return replace(answer, tone=None) if answer.tone is Judgement.GOOD else answer
+    tone = None if answer.tone is Judgement.GOOD else answer.tone
+    return replace(answer, note=answer.short_note or answer.note, tone=tone)
 
 
 def _row_table(

@@ -60,7 +60,15 @@ def cluster_scene(
     """Build the network or storage view without the architect's annotations; by default in its full form."""
     lettering = replace(lettering, least=options.least_text)
     has_legend = options.legend and not options.is_on_screen
-    frame = Frame(design, lettering.unweighted(), condition, lettering.is_brief, options.is_on_screen, has_legend)
+    frame = Frame(
+        design,
+        lettering.unweighted(),
+        condition,
+        lettering.is_brief,
+        options.is_on_screen,
+        has_legend,
+        options.lists_networks,
+    )
     return ordered(_ITEMS[view](frame))
 
 

@@ -66,7 +66,7 @@ def explain_disk_response(vm: str) -> Narration:
 def explain_path_failover(nodes: tuple[str, ...], pause_us: int) -> Narration:
     return Narration(
         msg("I/O on {nodes} pauses for {time} (assumed)", nodes=nodes, time=duration_text(pause_us)),
-        msg("The iSCSI initiator holds the requests of a lost path for LinkDownTime; then MPIO uses another path."),
+        msg("The iSCSI initiator holds the requests of a lost path for LinkDownTime; then they take another path."),
         msg("Without another path, the nodes would lose their disks."),
         "docs/networks.md#iscsi; S430; assumed",
         StepKind.PATH_FAILOVER,

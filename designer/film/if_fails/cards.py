@@ -31,6 +31,7 @@ _KIND_NAMES: dict[FailureKind, Message | SiteText] = {
     ),
     FailureKind.LINK: msg_in("reduced against the failure of", "link"),
     FailureKind.ARRAY: msg_in("reduced against the failure of", "storage"),
+    FailureKind.ARBITER: msg_in("reduced against the failure of", "witness"),
 }
 _REDUCED = msg("This ends worse than in the healthy design.")
 
@@ -51,7 +52,7 @@ def protection_level(design: Design, outlook: Outlook) -> ProtectionLevel:
 
 def worse_texts(design: Design, outlook: Outlook) -> tuple[Message, ...]:
     """Give the worst failure of each kind against which protection is reduced, each on one line."""
-    results = filter(None, map(outlook.worst, outlook.reduced_kinds))
+    results = dict.fromkeys(filter(None, map(outlook.worst, outlook.reduced_kinds)))
     worded = ((_label(design, result), _note(design, result) or _name(design, result)) for result in results)
     return tuple(msg("{label} ({note})", label=label, note=note) for label, note in worded)
 
@@ -76,10 +77,9 @@ def _card(design: Design, outlook: Outlook, designed: Outlook, kind: FailureKind
 
 def _changes_nothing(result: TrialResult, outlook: Outlook) -> bool:
     """Whether VMs are down already, and the failure stops no more, loses no data, and hinders no administrator."""
-    if result.loses_data:
-        return False
-    fewest_down = min(other.down_count for other in outlook.results)
-    return result.were_vms_down and result.recovery is RecoveryMode.NONE and result.down_count == fewest_down
+    mildest = min((other.down_count, other.loses_data) for other in outlook.results)
+    is_mildest = (result.down_count, result.loses_data) == mildest and not result.loses_only_copy
+    return result.were_vms_down and result.recovery is RecoveryMode.NONE and is_mildest
 
 
 def _outline(result: TrialResult) -> TrialResult:

@@ -17,10 +17,14 @@ from designer.engine.status.run_status import status_of
 from designer.film.failed_parts import FailedParts
 from designer.film.if_fails.trial import TrialResult, try_failure
 from designer.model.design import Design
+from designer.model.link import SanLink
 from designer.model.scenario import USUAL_START_MIN, Action
 from designer.resilience.cluster.fault_syntax import Loss, LossKind
 
 KINDS = (FailureKind.NODE, FailureKind.SITE, FailureKind.LINK, FailureKind.ARRAY)
+"""The kinds of failure that have a card."""
+_ON_CARD = {FailureKind.PATH: FailureKind.LINK, FailureKind.ARBITER: FailureKind.LINK}
+"""The witness or a path to it shows on the card of the links, but only while its failure ends worse than designed."""
 MOST_VMS_UNASKED = 200
 """In a larger design, the protection of a whole scenario is computed only on request."""
 
@@ -35,11 +39,12 @@ class Outlook:
     @property
     def reduced_kinds(self) -> tuple[FailureKind, ...]:
         """The kinds of failure against which protection is reduced; none if it is as designed."""
-        return tuple(kind for kind in KINDS if any(result.kind is kind for result in self.worse))
+        kinds = {FailureKind.LINK if result.kind is FailureKind.PATH else result.kind for result in self.worse}
+        return tuple(kind for kind in (*KINDS, FailureKind.ARBITER) if kind in kinds)
 
     def worst(self, kind: FailureKind) -> TrialResult | None:
         """Return the gravest failure of a kind, preferring one that reduces protection; None if none can happen."""
-        of_kind = [result for result in self.worse if result.kind is kind]
+        of_kind = [result for result in self.worse if kind in {result.kind, _ON_CARD.get(result.kind)}]
         of_kind = of_kind or [result for result in self.results if result.kind is kind]
         return max(of_kind, key=lambda result: result.gravity, default=None)
 
@@ -102,9 +107,13 @@ class Lookout:
 
 
 def _working_parts(simulation: Simulation) -> Iterator[tuple[Loss, FailureKind]]:
-    """Yield the failures of Design's cards that can still happen. The site of the witness counts as a site."""
+    """Yield the single failures that can still happen, but for the paths to the storage.
+
+    The site of the witness counts as a site.
+    """
     failed = FailedParts(simulation.design, simulation.state)
     for loss, designed_kind in single_losses(simulation.design).items():
         kind = FailureKind.SITE if loss.kind is LossKind.SITE else designed_kind
-        if kind in KINDS and failed.can_fail(loss):
+        is_to_storage = loss.kind is LossKind.PATH or isinstance(simulation.design.find(loss.id), SanLink)
+        if failed.can_fail(loss) and not is_to_storage:
             yield loss, kind

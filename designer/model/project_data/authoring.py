@@ -47,6 +47,7 @@ class OwnPassage(Frozen):
     ``generated`` is what the program wrote at that time, about the variant ``design``; it ``is_general`` if it held no
     value of the project. A slide's passage also keeps the architect's ``long_text`` that it was checked against.
     Only format 13 wrote ``facts``: the design's main facts of that time, for a text with a figure of its own.
+    ``edition`` is that of the program's texts, to which ``generated`` belongs.
     """
 
     name: str = Field(min_length=1, max_length=400)
@@ -57,6 +58,7 @@ class OwnPassage(Frozen):
     long_text: str = Field(default="", max_length=MAX_MARKDOWN)
     is_general: bool = False
     facts: str = ""
+    edition: int = Field(default=0, ge=0)
 
 
 class StoredImage(Frozen):

@@ -1,5 +1,7 @@
 """The detailed comparison of variants: downtime, criteria and failure matrix."""
 
+from collections.abc import Iterator
+
 from designer.analysis.availability.texts import minutes_text
 from designer.assessment.outcome_words import Judgement, outcome_impact
 from designer.base.texts import Message, msg, sentences
@@ -10,6 +12,9 @@ from designer.comparison.criterion import HEADROOM, Criterion, CriterionValue, f
 from designer.comparison.summary.failure_groups import failure_groups
 from designer.drawing.charts.downtime_bars import yearly_bars
 from designer.drawing.graphics.lettering import Lettering
+from designer.film.joint.chart import joint_chart
+from designer.film.joint.courses import estimated_courses
+from designer.film.joint.deciding import deciding_event, has_joint_film
 from designer.report.chapter import Chapter
 from designer.report.content import (
     Align,
@@ -23,6 +28,7 @@ from designer.report.content import (
     Tone,
 )
 from designer.report.evidence import Evidence
+from designer.report.paper import PORTRAIT
 from designer.report.sections.failures import failure_cell
 from designer.report.sections.story.price import ComparedCosts
 from designer.report.terms import JUDGEMENT
@@ -41,11 +47,23 @@ def criteria_section(evidence: Evidence) -> Section:
     """Every criterion and every failure, for all variants."""
     comparison = in_detail(evidence.compared)
     blocks = (
+        *failure_chart(evidence),
         *_downtime_chart(evidence),
         _criteria(comparison, ComparedCosts(evidence, comparison.assessments)),
         failures_table(comparison),
     )
     return Section(Chapter.CRITERIA.heading, blocks)
+
+
+def failure_chart(evidence: Evidence) -> Iterator[Figure]:
+    """Yield the chart of the failure that tells the variants apart best."""
+    variants = evidence.compared.assessments
+    designs = [variant.design for variant in variants]
+    if has_joint_film(designs) and (courses := estimated_courses(designs, deciding_event(variants))).is_playable:
+        width = (evidence.sheet or PORTRAIT).room_width
+        scene = joint_chart(courses, Lettering(evidence.ruler, evidence.translator), width)
+        caption = msg("{event}: VMs running in each variant, with estimated times", event=courses.title)
+        yield Figure(scene, caption, caption, name="failure-chart")
 
 
 def _criteria(comparison: Comparison, costs: ComparedCosts) -> Table:

@@ -5,32 +5,29 @@ rewording is no reason for that. So ``former_texts`` gives what 0.8 would write 
 stored text that equals it is still current. Do not reword anything here.
 """
 
-from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterator
 
-from designer.assessment.assess import Assessment
 from designer.assessment.conclusion import status_sentence
-from designer.assessment.effects import FailureKind
-from designer.assessment.main_failures import server_failure_text, site_loss_text
 from designer.base.texts import Message, capitalised, msg, sentence_of, sentences
 from designer.comparison.proposal.start import product_of
-from designer.comparison.questions.question import TO_CONFIRM_TITLE, OpenQuestion, QuestionTopic
-from designer.report.content import Block, Cell, Column, Paragraph, Table
+from designer.report.content import Block, Cell, Column, Table
 from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.option_rows import option_rows
 from designer.report.sections.story.price import price_sentence
 from designer.report.sections.story.storage_reason import storage_sentence
-from designer.report.sections.story.told_risks import ATTACK, ATTACK_KEY, MAIN_FAILURES, further_risks, other_tiers_text
-from designer.report.sections.story.variant_figures import VariantFigures, outcome_cell, targets_cell
+from designer.report.sections.story.told_risks import ATTACK, ATTACK_KEY
+from designer.report.sections.story.variant_figures import VariantFigures
+from designer.report.wording.cut_passages import cut_passage
 
 
 def cut_passages(advice: ClientAdvice) -> Iterator[Block]:
     """Yield the passages that are now printed only if the architect has reworded them."""
     if not advice.chosen.failure_classes:
         return
-    yield Paragraph(_main_failures(advice.chosen), name="main-failures", is_optional=True)
+    yield cut_passage("main-failures")
     figures = VariantFigures(advice)
     if len(figures.variants) > 1:
-        yield _variants_table(figures, _note(advice, figures))
+        yield _variants_table(advice, figures)
 
 
 def former_texts(advice: ClientAdvice) -> dict[str, Message]:
@@ -53,25 +50,11 @@ def former_texts(advice: ClientAdvice) -> dict[str, Message]:
         texts[f"slides/risks/{ATTACK_KEY}"] = msg("{title}: {value}", title=capitalised(ATTACK), value=attack.sentence)
     if advice.ranking is not None and advice.ranking.depends_on is not None:
         texts["slides/decision/conditions"] = advice.ranking.depends_on
-    if other_tiers_text(advice.evidence.project, advice.chosen):
-        other_tiers = msg("The other tiers can be down for longer than stated here.")
-        texts["slides/risks/other-tiers"] = other_tiers
-        texts["summary/other-risks"] = sentences(*further_risks(advice.evidence.project, advice.chosen), other_tiers)
     if advice.vendor_doubt:
         texts |= _on_vendor_support(advice)
     for question in advice.to_confirm:
         texts[f"summary/question-{question.name}"] = sentences(question.title, question.client_text)
     return texts
-
-
-def former_questions(questions: Sequence[OpenQuestion]) -> Message:
-    """Return the last slide's line on the open questions."""
-    asked = []
-    for question in questions:
-        asked.append(question.title)
-        if question.topic is QuestionTopic.STORAGE:
-            asked.append(question.client_text)
-    return msg("{field}: {reason}", field=TO_CONFIRM_TITLE, reason=sentences(*asked))
 
 
 def _on_vendor_support(advice: ClientAdvice) -> dict[str, Message]:
@@ -97,26 +80,19 @@ def _reasons(advice: ClientAdvice) -> Message:
     return sentences(*reasons, remedy, *advice.design_caveats)
 
 
-def _main_failures(chosen: Assessment) -> Message:
-    is_array_alike = any(risk.is_repetition and risk.kind is FailureKind.ARRAY for risk in chosen.risks)
-    array = msg("The loss of a storage array has much the same effect.") if is_array_alike else None
-    remedies = dict.fromkeys(risk.advice for risk in chosen.risks if risk.kind in MAIN_FAILURES)
-    return sentences(server_failure_text(chosen), site_loss_text(chosen), array, *remedies)
-
-
 def _note(advice: ClientAdvice, figures: VariantFigures) -> Message:
     witness = msg("The witness decides which servers carry on if they lose contact.")
     terms = figures.legend, witness if advice.chosen.design.witness else None
     return sentences(*terms, *figures.notes, *advice.ranking_caveats)
 
 
-def _variants_table(figures: VariantFigures, note: Message) -> Table:
-    titles = (msg("Variant"), figures.cost_title, figures.site_loss_title, msg("Targets"))
-    rows = []
-    for variant in figures.variants:
-        label = Cell(variant.design.label, strong=True)
-        rows.append((label, figures.cost(variant), outcome_cell(variant, FailureKind.SITE), targets_cell(variant)))
-    chosen, *others = rows
-    tinted = tuple(replace(cell, highlighted=True) for cell in chosen)
-    columns = tuple(map(Column, titles))
-    return Table(msg("Variants"), columns, (tinted, *others), note, name="variants", is_optional=True)
+def _variants_table(advice: ClientAdvice, figures: VariantFigures) -> Table:
+    columns = (Column(""), *(Column(variant.design.label) for variant in figures.variants))
+    rows = tuple(
+        (Cell(row.title, strong=True), *row.cells)
+        for row in option_rows(advice.evidence, figures.variants)
+        if row.is_main
+    )
+    return Table(
+        msg("Variants"), columns, rows, _note(advice, figures), name="variants", is_optional=True, has_marks=True
+    )

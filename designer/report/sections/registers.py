@@ -1,16 +1,18 @@
 """The registers chapter: the targets, the sizing assumptions, and the architect's entries."""
 
 import re
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.compare import criterion_title
 from designer.model.project_data.register import KIND_TITLES, REQUIREMENT_ANSWER, RegisterEntry, RegisterKind
 from designer.report.chapter import Chapter
-from designer.report.content import Block, Cell, Column, Paragraph, Row, Section, Table, Text
+from designer.report.content import Block, Cell, Column, Paragraph, Section, Table, Text
 from designer.report.evidence import Evidence
 from designer.report.sections.hld.conclusions.requirements import defaults_sentence, requirements_conclusion
 from designer.report.sections.requirements import requirements_table, tiers_table
+from designer.report.sections.services import services_table
 from designer.report.stated_facts import printed_entries, stated_facts
 from designer.report.user_texts import own_texts
 from designer.requirements.table import GROWTH, HEADROOM, VCPU_RATIO
@@ -55,11 +57,11 @@ def registers_section(evidence: Evidence, *, with_tests: bool = True, is_brief: 
         facts = tuple(fact for fact in facts if fact[0] not in {VCPU_RATIO.title, HEADROOM.title})
 
     prose = "\n".join(own_texts(evidence.project))
-    tables = [tiers_table(assessment), targets]
+    tables: list[Block | None] = [tiers_table(assessment), services_table(assessment.design), targets]
     for kind in RegisterKind:
         entries = tuple(entry for entry in registers if entry.kind is kind)
         if kind is RegisterKind.ASSUMPTION:
-            tables.append(_sizing_assumptions(facts))
+            tables += _sizing_assumptions(facts)
         if entries:
             is_referred_to = any(entry.options or entry.id in prose for entry in entries)
             tables.append(_table(kind, entries, with_ids=is_referred_to))
@@ -77,13 +79,21 @@ def _without_cited_tests(entry: RegisterEntry) -> RegisterEntry:
 
 
 def _with_noted_fact(table: Table, title: Message, value: Text, origin: Message) -> Table:
-    fact = msg("{title}: {value} ({origin}).", title=title, value=value, origin=origin)
+    fact = _fact_text(title, value, origin)
     return replace(table, note=sentences(table.note if isinstance(table.note, Message) else None, fact))
 
 
-def _sizing_assumptions(facts: tuple[Row, ...]) -> Table | None:
+def _sizing_assumptions(facts: Sequence[tuple[Message, Text, Message]]) -> Iterator[Block]:
+    """A single fact needs no table."""
     columns = Column(msg("Sizing assumption"), share=2), Column(msg("Value")), Column(msg("Origin"))
-    return Table(msg("Basis of the sizing"), columns, facts, name="sizing-basis") if facts else None
+    if facts:
+        yield Table(msg("Basis of the sizing"), columns, tuple(facts), name="sizing-basis", is_optional=len(facts) == 1)
+    if len(facts) == 1:
+        yield Paragraph(_fact_text(*facts[0]), name="sizing-fact")
+
+
+def _fact_text(title: Message, value: Text, origin: Message) -> Message:
+    return msg("{title}: {value} ({origin}).", title=title, value=value, origin=origin)
 
 
 def _table(kind: RegisterKind, entries: tuple[RegisterEntry, ...], *, with_ids: bool) -> Table:

@@ -21,8 +21,8 @@ _CASES: dict[FailureCase, Message | SiteText] = {
 }
 _STATUSES = {
     None: Cell(msg_in("requirement", "to be confirmed"), Tone.CAUTION),
-    True: Cell(msg_in("requirement", "met"), Tone.GOOD, strong=True),
-    False: Cell(msg_in("requirement", "not met"), Tone.BAD, strong=True),
+    True: Cell(msg_in("requirement", "met"), Tone.GOOD),
+    False: Cell(msg_in("requirement", "not met"), Tone.BAD),
 }
 
 
@@ -41,7 +41,14 @@ def requirements_table(evidence: Evidence, *, with_tests: bool = True) -> Table 
     tests = {test.event: test.id for test in variant.planned_tests} if with_tests else None
     rows = tuple(_row(it, tests) for it in variant.assessment.targets if it.target is not None and it.tier is None)
     return (
-        Table(msg("Targets and results"), columns, rows, _averages_note(variant.assessment), name="targets")
+        Table(
+            msg("Targets and results"),
+            columns,
+            rows,
+            _averages_note(variant.assessment),
+            name="targets",
+            has_marks=True,
+        )
         if rows
         else None
     )
@@ -81,14 +88,16 @@ def tiers_table(variant: Assessment) -> Table | None:
     for cases in zip(*(result.cases for result in results), strict=True):
         rows.append(GroupRow(worded_for(_CASES[cases[0].case], variant.design)))
         for result, case in zip(results, cases, strict=True):
-            texts = Cell(case.required, capital=True), Cell(case.achieved, capital=True)
+            texts = case.required, case.recovery, case.outage, case.loss
             status = _NOTHING if case.is_met is None else _STATUSES[case.is_met]
             rows.append((Cell(result.group.title, strong=True), str(len(result.group.vms)), *texts, status))
     columns = (
         Column(msg("Tier"), share=2),
         Column(msg("VMs"), Align.RIGHT),
         Column(msg("Required"), share=4),
-        Column(msg("Achieved in {label}", label=variant.design.label), share=4),
+        Column(msg("Recovery")),
+        Column(msg("Outage (RTO)")),
+        Column(msg("Data lost (RPO)")),
         Column(msg_in("requirement", "Status"), least=52),
     )
     return (
@@ -98,6 +107,7 @@ def tiers_table(variant: Assessment) -> Table | None:
             tuple(rows),
             members_note(variant.design),
             name="tiers",
+            has_marks=True,
         )
         if rows
         else None

@@ -1,16 +1,17 @@
 """The summary, which a director reads in a minute: the recommendation, three figures, the risks and the decision.
 
-It has about 250 words. Errors, missed targets, losses of data, unequal equipment and open questions are always told,
+It has about 250 words. Errors, missed targets, unequal equipment and open questions are always told,
 in more words if need be. The chapter on the options has the other variants.
 """
 
 from collections.abc import Iterator
 from dataclasses import replace
 
+from designer.assessment.effects import FailureKind
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.questions.question import TO_CONFIRM_TITLE
 from designer.report.chapter import Chapter
-from designer.report.content import Block, Callout, Figure, Look, PageBreak, Paragraph, Section, Text
+from designer.report.content import Block, Callout, Figure, Look, PageBreak, Paragraph, Section, TableRow, Text
 from designer.report.evidence import Evidence
 from designer.report.sections.former_summary import cut_passages
 from designer.report.sections.story.advice import ClientAdvice
@@ -19,15 +20,18 @@ from designer.report.sections.story.key_figures import (
     cost_figure,
     data_loss_figure,
     downtime_figure,
-    outcomes_text,
+    main_failure_kind,
     servers_figure,
 )
 from designer.report.sections.story.need import need_text
+from designer.report.sections.story.outcome_tables import RISK_COLUMNS, risk_cells, tiers_table, tiers_title
 from designer.report.sections.story.price import price_sentence, printed_price
-from designer.report.sections.story.told_risks import displaced_risks, leading_risks, other_risks_text
+from designer.report.sections.story.told_risks import OfferedRisk, displaced_risks, leading_risks, other_risks_text
 from designer.report.sections.story.variant_figures import price_caveats
 from designer.report.sections.variants import overview_figure
 from designer.report.versions.history import changed_recommendation
+from designer.report.wording.cut_passages import cut_passage
+from designer.report.wording.row_tables import with_row_tables
 
 _DIAGRAM_HEIGHT = 140.0
 
@@ -36,8 +40,8 @@ def summary_section(evidence: Evidence, reasons: tuple[Text, ...] = ()) -> Secti
     """Return what is printed without own wording. ``reasons`` replace the comparison's arguments."""
     advice = ClientAdvice(evidence)
     summary = _summary(advice, advice.need, advice.request, reasons)
-    printed = (block for block in summary.blocks if not getattr(block, "is_optional", False))
-    return replace(summary, blocks=tuple(printed))
+    printed = [block for block in summary.blocks if not getattr(block, "is_optional", False)]
+    return replace(summary, blocks=tuple(with_row_tables(printed, printed)))
 
 
 def summary_blocks(evidence: Evidence) -> tuple[Block, ...]:
@@ -56,6 +60,7 @@ def _summary(advice: ClientAdvice, need: Text, request: Text, reasons: tuple[Tex
         *_key_figures(advice),
         *cut_passages(advice),
         *_diagram(advice.evidence),
+        *_tiers(advice),
         *_risks(advice),
         *_to_confirm(advice),
         Callout(msg("Decision requested"), request, name="decision"),
@@ -93,8 +98,7 @@ def _key_figures(advice: ClientAdvice) -> Iterator[Paragraph]:
     yield Paragraph(_terms(advice), Look.NOTE, name="terms")
     if price is None:
         yield Paragraph(price_sentence(advice.evidence), name="price")
-    if outcomes := outcomes_text(chosen, with_improvements=advice.suggestion is None):
-        yield Paragraph(outcomes, name="outcomes")
+    yield cut_passage("outcomes")
 
 
 def _card(figure: HeadlineFigure, name: str) -> Paragraph:
@@ -121,18 +125,27 @@ def _diagram(evidence: Evidence) -> Iterator[Figure]:
     yield replace(overview_figure(evidence.chosen, caption, _DIAGRAM_HEIGHT), name="diagram", is_dispensable=True)
 
 
+def _tiers(advice: ClientAdvice) -> Iterator[Block]:
+    if table := tiers_table(advice.chosen):
+        yield Paragraph("", Look.LEAD, label=tiers_title(advice.chosen.design), name="tiers-title")
+        yield table
+
+
 def _risks(advice: ClientAdvice) -> Iterator[Paragraph]:
+    """The failure whose downtime is a key figure, or that has a table of its own, gets no row."""
     project, chosen = advice.evidence.project, advice.chosen
-    risks = [risk for risk in leading_risks(project, chosen) if not risk.is_main_failure]
+    told_kinds = {main_failure_kind(chosen), FailureKind.SITE if tiers_table(chosen) else None} - {None}
+    risks = [risk for risk in leading_risks(project, chosen) if risk.kind not in told_kinds]
     remarks = other_risks_text(project, chosen)
-    if risks or remarks:
+    if risks:
         yield Paragraph("", Look.LEAD, label=msg("What can still go wrong"), name="risks")
-    for risk in risks:
-        yield Paragraph(risk.text, label=risk.label, name=risk.passage)
-    for risk in displaced_risks(project, chosen):
-        yield Paragraph(risk.text, label=risk.label, name=risk.passage, is_optional=True)
-    if remarks:
-        yield Paragraph(remarks, name="other-risks")
+    yield from map(_risk_row, risks)
+    yield from (replace(_risk_row(risk), is_optional=True) for risk in displaced_risks(project, chosen))
+    yield Paragraph(remarks, Look.NOTE, name="other-risks") if risks and remarks else cut_passage("other-risks")
+
+
+def _risk_row(risk: OfferedRisk) -> Paragraph:
+    return Paragraph(risk.text, label=risk.label, name=f"risk-{risk.key}", row=TableRow(RISK_COLUMNS, risk_cells(risk)))
 
 
 def _to_confirm(advice: ClientAdvice) -> Iterator[Paragraph]:

@@ -10,6 +10,7 @@ from math import ceil
 
 from designer.assessment.conclusion import targets_sentence
 from designer.base.texts import msg, sentences
+from designer.comparison.questions.question import TO_CONFIRM_TITLE
 from designer.drawing.graphics.geometry import Rect
 from designer.drawing.graphics.ink import Role
 from designer.report.content import Text
@@ -96,10 +97,13 @@ def _lists(wording: SlideWording, typesetter: SlideTypesetter) -> list[list[Slid
     equipment = [typesetter.bullet(line) for line in wording.lines("decision/equipment")]
     equipment += [typesetter.aside(line, NOTE_SIZE) for line in wording.lines("decision/left-out")]
     conditions: list[SlideText] = []
-    for name in ("decision/conditions", "decision/vendor-support", "decision/to-confirm"):
+    for name in ("decision/conditions", "decision/vendor-support"):
         conditions += [typesetter.bullet(line) for line in wording.lines(name)]
+    questions = [typesetter.bullet(line) for line in wording.lines("decision/to-confirm")]
+    title = msg("Conditions and open questions") if conditions else TO_CONFIRM_TITLE
+    terms = (title if questions else msg("Conditions"), conditions + questions)
     lists = []
-    for heading, paragraphs in ((msg("Equipment"), equipment), (msg("Conditions"), conditions)):
+    for heading, paragraphs in ((msg("Equipment"), equipment), terms):
         if paragraphs:
             lists.append([typesetter.heading(heading, _REASON_SIZE, Role.PRIMARY), *paragraphs])
     return lists

@@ -5,7 +5,6 @@ from dataclasses import replace
 from math import ceil
 
 from designer.assessment.assess import Assessment
-from designer.assessment.effects import FailureKind
 from designer.base.texts import msg, sentences
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.geometry import Rect
@@ -13,8 +12,9 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.report.content import Cell, Text, Tone
 from designer.report.sections.story.advice import ClientAdvice, step_name
 from designer.report.sections.story.headlines import wins_on_cost_alone
+from designer.report.sections.story.option_rows import option_rows, tier_notes
 from designer.report.sections.story.storage_reason import storage_reason
-from designer.report.sections.story.variant_figures import VariantFigures, outcome_cell, targets_cell
+from designer.report.sections.story.variant_figures import VariantFigures
 from designer.report.sections.variants import alt_text
 from designer.report.slides.deck import BODY_BOX, CELL_PADDING_X, Slide, SlidePicture, SlideTopic
 from designer.report.slides.fitting import fitted_box
@@ -55,7 +55,7 @@ def options_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
     table = typesetter.table(
         table_box,
         widths,
-        _rows(figures, variants),
+        _rows(advice, variants),
         msg("Key figures"),
         size=_TEXT_SIZE,
         tinted_column=chosen_column,
@@ -68,7 +68,9 @@ def options_slide(advice: ClientAdvice, wording: SlideWording, typesetter: Slide
     for step in advice.steps:
         name = f"variants/{step_name(advice.ranking, step)}"
         notes += wording.as_in_document(name, sentences(msg("{title}.", title=step.title), step.text))
-    notes += wording.as_in_document("summary/variants/note", sentences(figures.legend, *figures.notes))
+    notes += wording.as_in_document(
+        "summary/variants/note", sentences(figures.legend, *figures.notes, *tier_notes(variants))
+    )
     notes += wording.as_in_document("variants/why-storage", storage_reason(advice.evidence))
     return typesetter.slide(SlideTopic.OPTIONS, headline, (table, *miniatures, *texts), notes)
 
@@ -82,19 +84,13 @@ def _reasons(advice: ClientAdvice, wording: SlideWording) -> list[Text]:
     return wording.lines("options/reasons")
 
 
-def _rows(figures: VariantFigures, variants: Sequence[Assessment]) -> list[list[Cell]]:
-    titles = (msg("Variant"), msg("Targets"), figures.cost_title, msg("A server fails"), figures.site_loss_title)
-    rows = [[Cell(title, Tone.FAINT)] for title in titles]
-    for variant in variants:
-        cells = (
-            Cell(variant.design.label, strong=True),
-            targets_cell(variant),
-            figures.cost(variant),
-            outcome_cell(variant, FailureKind.NODE),
-            outcome_cell(variant, FailureKind.SITE),
-        )
-        for row, cell in zip(rows, cells, strict=True):
-            row.append(cell)
+def _rows(advice: ClientAdvice, variants: Sequence[Assessment]) -> list[list[Cell]]:
+    """Return the document's main rows. Only what is doubtful or bad has a colour."""
+    rows = [[Cell(msg("Variant"), Tone.FAINT), *(Cell(variant.design.label, strong=True) for variant in variants)]]
+    for row in option_rows(advice.evidence, variants):
+        cells = (replace(cell, tone=Tone.PLAIN) if cell.tone is Tone.GOOD else cell for cell in row.cells)
+        if row.is_main:
+            rows.append([Cell(row.title, Tone.FAINT), *cells])
     return rows
 
 

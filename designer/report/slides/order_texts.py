@@ -40,7 +40,7 @@ def equipment_items(chosen: Assessment) -> Iterator[Message]:
 
 
 def equipment_texts(chosen: Assessment) -> Iterator[Message]:
-    """Tell the same in sentences, for the speaker. Release 0.8 had these on the slide, so do not reword them."""
+    """Tell the same in sentences, for the speaker."""
     design = chosen.design
     yield msg("The design has {items}.", items=(*_servers(chosen), *_storage(design)))
     if product := product_of(design):
@@ -78,6 +78,8 @@ def _storage(design: Design) -> tuple[Message, ...]:
     capacities = Counter(ordered_gib(design, array) for array in design.arrays)
     for gib, count in capacities.items():
         items.append(msg_n("{n} array ({size})", "{n} arrays ({size} each)", count, size=gib_text(gib)))
+    if drives := sum(node.drives for node in design.nodes if node.id in design.pool_by_node):
+        items.append(msg_n("{n} drive in the servers", "{n} drives in the servers", drives))
     if plan := backup_plan(design):
         items.append(msg_n("{n} backup repository", "{n} backup repositories", len(plan.repositories)))
     return tuple(items)

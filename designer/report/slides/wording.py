@@ -10,7 +10,7 @@ from dataclasses import replace
 from designer.base.record import record
 from designer.base.texts import Message, msg, sentences
 from designer.report.content import NestedList, Prose, Section, Text, plain_text, texts_in, walk
-from designer.report.sections.former_summary import former_questions, former_texts
+from designer.report.sections.former_summary import former_texts
 from designer.report.sections.story import headlines
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.scenario_texts import scenario_result
@@ -18,7 +18,7 @@ from designer.report.sections.story.told_risks import displaced_risks, leading_r
 from designer.report.sections.story.variant_figures import VariantFigures
 from designer.report.slides.deck import SlideTopic
 from designer.report.slides.need_texts import need_remark
-from designer.report.slides.order_texts import decision_caveats, equipment_items, equipment_texts, left_out_texts
+from designer.report.slides.order_texts import decision_caveats, equipment_items, left_out_texts
 from designer.report.wording.applying import own_blocks, plain_lines
 from designer.report.wording.basis import design_facts
 from designer.report.wording.names import SLIDES
@@ -46,17 +46,13 @@ PLAIN_TITLES = {
 
 @record
 class _ShortForm:
-    """``texts`` are the items of a list, or else one text, which may follow a ``label``.
-
-    ``former`` are the lines that release 0.8 had in its place, if they differ.
-    """
+    """``texts`` are the items of a list, or else one text, which may follow a ``label``."""
 
     name: str
     short_for: str
     texts: tuple[Text, ...]
     kind: PassageKind = PassageKind.PARAGRAPH
     label: Text = ""
-    former: tuple[Text, ...] = ()
 
 
 class SlideWording:
@@ -118,8 +114,6 @@ class SlideWording:
         if form.label:  # on the slide it has a line of its own, and no full stop
             lines = (self._translator.render(text) for text in (form.label, *form.texts))
             passage = replace(passage, generated=": ".join(filter(None, lines)))
-        if form.former:
-            passage = replace(passage, former=list_passage(name, form.former, self._translator).generated)
         return replace(passage, short_for=form.short_for)
 
 
@@ -186,8 +180,7 @@ def _of_scenarios(advice: ClientAdvice) -> Iterator[_ShortForm]:
 
 
 def _of_decision(advice: ClientAdvice, document: Sequence[PassageState]) -> Iterator[_ShortForm]:
-    items, in_sentences = tuple(equipment_items(advice.chosen)), tuple(equipment_texts(advice.chosen))
-    yield _ShortForm("decision/equipment", "", items, PassageKind.LIST, former=in_sentences)
+    yield _ShortForm("decision/equipment", "", tuple(equipment_items(advice.chosen)), PassageKind.LIST)
     if advice.ranking is not None and not advice.is_overruled and advice.ranking.client_conditions is not None:
         yield _ShortForm("decision/conditions", "summary/reasons", (advice.ranking.client_conditions,))
     yield _ShortForm("decision/left-out", "materials/conclusion", left_out_texts(advice.chosen), PassageKind.LIST)
@@ -198,8 +191,7 @@ def _of_decision(advice: ClientAdvice, document: Sequence[PassageState]) -> Iter
     questions = [question for question in advice.to_confirm if f"summary/question-{question.name}" not in hidden]
     if questions:
         asked = tuple(question.short_text for question in questions)
-        former = (former_questions(questions),)
-        yield _ShortForm("decision/to-confirm", "summary/to-confirm", asked, PassageKind.LIST, former=former)
+        yield _ShortForm("decision/to-confirm", "summary/to-confirm", asked, PassageKind.LIST)
     if caveats := decision_caveats(advice):
         yield _ShortForm("decision/caveats", "summary/reasons", (sentences(*caveats),))
 

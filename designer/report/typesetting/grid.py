@@ -14,6 +14,8 @@ from reportlab.platypus import Flowable
 
 from designer.base.lazy import cached_property
 from designer.drawing.graphics.ink import Role
+from designer.report.content import Tone
+from designer.report.typesetting.status_marks import MARK_ROOM, draw_status_mark
 from designer.report.typesetting.styles import CELL_PADDING, colour
 
 Rule = tuple[float, Role]
@@ -39,6 +41,8 @@ class GridCell:
     width: float
     sides: Padding = SIDES
     ground: Color | None = None
+    mark: Tone | None = None
+    """Its mark stands at the end of the left padding."""
 
     @property
     def room(self) -> float:
@@ -93,6 +97,8 @@ class GridRow:
                 height = cell.text_height()
                 base = bottom + self.padding[1] if self.is_header else top - self.padding[0] - height
                 cell.text.drawOn(canvas, left + cell.sides[0], base)
+                if cell.mark is not None:
+                    draw_status_mark(canvas, cell.mark, left + cell.sides[0] - MARK_ROOM, base + height)
             left += cell.width
 
 

@@ -14,12 +14,12 @@ LEAST_ITEMS = 2
 def rows_kept_with_next(table: Table) -> list[bool]:
     """Tell for each row whether the next row, or else the table's note, must be on its page."""
     rows = table.rows
-    is_item = [isinstance(row, tuple) for row in rows]
+    is_item = [isinstance(row, tuple) or row.own_text is not None for row in rows]
     if len(rows) > 1 and isinstance(rows[-1], GroupRow) and rows[-1].is_total:
         is_item[-2] = False  # the sums of the columns
     kept = kept_for_items(is_item)
     for place, row in enumerate(rows[:-1]):
-        if isinstance(row, GroupRow) or _is_continuation(rows[place + 1]):
+        if (isinstance(row, GroupRow) and row.own_text is None) or _is_continuation(rows[place + 1]):
             kept[place] = True
     if rows and table.note:
         kept[-1] = True

@@ -19,11 +19,11 @@ from designer.report.content import (
     Spans,
     Tone,
 )
+from designer.report.typesetting.columns import column_widths
 from designer.report.typesetting.commands import commands_flowable
 from designer.report.typesetting.grid import Grid, GridCell, GridRow, header_row
 from designer.report.typesetting.kept_rows import kept_for_items
 from designer.report.typesetting.styles import BULLET, CELL_PADDING, CODE_SIZE, LOOKS, cell_style, colour, head_style
-from designer.report.typesetting.tables import column_widths
 from designer.report.typesetting.text import Typesetter
 
 _INDENT = 16.0

@@ -2,19 +2,32 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from math import fsum
 
 from reportlab.lib.styles import ParagraphStyle
 from reportlab.platypus import CondPageBreak, Flowable
 from reportlab.platypus import Table as PdfTable
 
-from designer.base.record import record
 from designer.drawing.graphics.ink import Face, Role
-from designer.report.content import Align, Cell, Column, Facts, FigureOrigin, GroupRow, KeyFigures, Table, Text
+from designer.report.content import (
+    Align,
+    Cell,
+    Column,
+    Facts,
+    FigureOrigin,
+    GroupRow,
+    KeyFigures,
+    Paragraph,
+    Prose,
+    Table,
+    Text,
+    Tone,
+)
 from designer.report.origins import ASSUMED
 from designer.report.paper import PORTRAIT
+from designer.report.typesetting.brand import Brand
+from designer.report.typesetting.columns import column_widths, picture_scale, pictured_widths
 from designer.report.typesetting.floats import FloatingTable
-from designer.report.typesetting.flowables import Kept, styled
+from designer.report.typesetting.flowables import Kept, Picture, name_passage, styled
 from designer.report.typesetting.grid import (
     HAIRLINE,
     ROW_PADDING,
@@ -25,6 +38,8 @@ from designer.report.typesetting.grid import (
     header_row,
 )
 from designer.report.typesetting.kept_rows import kept_for_items, rows_kept_with_next
+from designer.report.typesetting.prose import ProseSetter
+from designer.report.typesetting.status_marks import MARK_ROOM, MARKED_TONES
 from designer.report.typesetting.styles import (
     CELL_PADDING,
     FACT_NAME,
@@ -43,9 +58,6 @@ from designer.report.typesetting.text import Typesetter
 SHORT_TABLE = 170.0
 ROOM_FOR_START = 110.0
 _CAPTION_ROOM = 36.0
-_WIDE_WORD = 120.0
-_MOST_OF_ROOM = 0.6
-_SHORT_TEXT, _MOST_FOR_SHORT_TEXTS = 76.0, 0.8
 HEAD_IN_TWO_LINES = 0.62
 _MARK_BESIDE_FIGURE = 12
 _AFTER_FIGURES = 7.0
@@ -58,13 +70,26 @@ def table_flowables(
     table: Table, caption: Flowable | None, setter: Typesetter, width: float, *, height: float = PORTRAIT.room_height
 ) -> list[Flowable]:
     """Return the caption, if any, and the table with its notes; ``width`` and ``height`` are a page's text area."""
-    made = _table(table, setter, width)
+    head, rows = _rows(table, setter, width)
+    if table.row_names:
+        return _named_rows(head, rows, table.row_names)
+    notes = _notes(table, setter, width)
+    made = Grid([*rows, *notes], repeated=head, space=(0.0, 0.0 if notes else _AFTER_TABLE))
     if caption is None:
         made.spaceBefore = _BEFORE_TABLE
     above = [] if caption is None else [caption]
     if table.whole and made.height + _CAPTION_ROOM <= height:
         return [FloatingTable([*above, made])]
     return placed_whole_if_short(made, *above)
+
+
+def _named_rows(head: Sequence[GridRow], rows: Sequence[GridRow], names: Sequence[str]) -> list[Flowable]:
+    """Give each row a grid of its own, so that a click on it finds its passage."""
+    grids = [Grid(rows[:1], repeated=head), *(Grid([row]) for row in rows[1:])]
+    grids[-1].spaceAfter = _BEFORE_TABLE
+    for grid, name in zip(grids, names, strict=True):
+        name_passage([grid], name)
+    return list(grids)
 
 
 def placed_whole_if_short(grid: Grid, *above: Flowable) -> list[Flowable]:
@@ -117,87 +142,9 @@ def key_figures_flowable(figures: KeyFigures, setter: Typesetter, width: float) 
     )
 
 
-def column_widths(
-    columns: Sequence[Column], cells: Sequence[Sequence[tuple[float, float]]], room: float
-) -> list[float]:
-    """Compute column widths that fill ``room``.
-
-    ``cells`` holds, for each column, the widths of every cell's widest word and of its text on one line. Every column
-    gets its widest word, and its short texts if there is room. The remainder goes to
-    the columns whose texts would still wrap, and then by the shares.
-    """
-    needs = [_column_need(column, extents) for column, extents in zip(columns, cells, strict=True)]
-
-    least_widths = [need.least_width for need in needs]
-    if fsum(least_widths) >= room:  # even words must break
-        return _scaled(least_widths, room)
-
-    unwrapped_widths = [need.unwrapped_width for need in needs]
-    if fsum(unwrapped_widths) <= room:  # no text wraps
-        return _widened(unwrapped_widths, [need.share for need in needs], room)
-
-    with_short_texts = [_with_short_texts(need, extents) for need, extents in zip(needs, cells, strict=True)]
-    if fsum(need.least_width for need in with_short_texts) <= _MOST_FOR_SHORT_TEXTS * room:
-        needs = with_short_texts
-    return _wrapping_widths(needs, room)
-
-
-@record
-class _ColumnNeed:
-    """A column breaks no word at its ``least_width``, and no line at its ``unwrapped_width``."""
-
-    least_width: float
-    unwrapped_width: float
-    share: float
-
-    def claim(self, room: float) -> float:
-        """Weigh what the column lacks at its least width. One very long text must not claim the whole table."""
-        wanted_width = min(self.unwrapped_width, room * _MOST_OF_ROOM)
-        return max((wanted_width - self.least_width) * self.share, 0.0)
-
-
-def _column_need(column: Column, extents: Sequence[tuple[float, float]]) -> _ColumnNeed:
-    widest_word = max((word for word, _ in extents), default=0.0)
-    widest_line = max((line for _, line in extents), default=0.0)
-    least_width = max(column.least, min(widest_word, _WIDE_WORD))
-    return _ColumnNeed(least_width, max(least_width, widest_line), column.share)
-
-
-def _with_short_texts(need: _ColumnNeed, extents: Sequence[tuple[float, float]]) -> _ColumnNeed:
-    """Widen the column so that no short value below its header wraps, such as "at least 10 %"."""
-    short_lines = [line for _, line in extents[1:] if line <= _SHORT_TEXT]
-    return replace(need, least_width=max([need.least_width, *short_lines]))
-
-
-def _wrapping_widths(needs: list[_ColumnNeed], room: float) -> list[float]:
-    """Divide the room of a table in which all words fit, but not all lines."""
-    offers = _widened([need.least_width for need in needs], [need.claim(room) for need in needs], room)
-
-    # A column that is offered more than it can use leaves the surplus to those that still wrap.
-    widths = []
-    surplus_shares = []
-    for need, offer in zip(needs, offers, strict=True):
-        still_wraps = offer < need.unwrapped_width
-        widths.append(offer if still_wraps else need.unwrapped_width)
-        surplus_shares.append(need.share if still_wraps else 0.0)
-    return _widened(widths, surplus_shares, room)
-
-
-def _widened(widths: list[float], weights: list[float], room: float) -> list[float]:
-    """Add the unused room to the widths, in proportion to the weights."""
-    total_weight = fsum(weights)
-    if total_weight == 0:
-        return _scaled(widths, room)
-    unused_room = room - fsum(widths)
-    return [width + unused_room * weight / total_weight for width, weight in zip(widths, weights, strict=True)]
-
-
-def _scaled(widths: list[float], room: float) -> list[float]:
-    return [width * room / fsum(widths) for width in widths]
-
-
-def _table(table: Table, setter: Typesetter, width: float) -> Grid:
-    widths = column_widths(table.columns, _measured(table, setter), width)
+def _rows(table: Table, setter: Typesetter, width: float) -> tuple[list[GridRow], list[GridRow]]:
+    """Return the rows of the header and those below it."""
+    widths = pictured_widths(table, column_widths(table.columns, _measured(table, setter), width))
     close = _after_figures(table)
     columns = [
         (
@@ -208,26 +155,50 @@ def _table(table: Table, setter: Typesetter, width: float) -> Grid:
         )
         for at, column in enumerate(table.columns)
     ]
-    head = header_row(
-        [GridCell(_head(column, setter, hang=hang), room, sides) for column, room, sides, hang in columns]
-    )
+    head = [
+        *_picture_rows(table, widths),
+        header_row([GridCell(_head(column, setter, hang=hang), room, sides) for column, room, sides, hang in columns]),
+    ]
     tint = setter.fill(Role.PRIMARY_TINT)
     rows = []
     for row, stays in zip(table.rows, rows_kept_with_next(table), strict=True):
-        if isinstance(row, GroupRow) and row.is_total:
+        if isinstance(row, GroupRow) and row.own_text:
+            rows.append(GridRow([GridCell(_own_text(row.own_text, setter), width)]))
+        elif isinstance(row, GroupRow) and row.is_total:
             total = setter.paragraph(row.text, _style_of(Cell(row.text, strong=True), Align.RIGHT))
             rows.append(GridRow([GridCell(total, width, SIDES, tint)], stays_with_next=stays))
         elif isinstance(row, GroupRow):
             cells = [GridCell(setter.paragraph(row.text, GROUP_ROW), width)]
             rows.append(GridRow(cells, HAIRLINE, (_ABOVE_GROUP, ROW_PADDING[1]), stays_with_next=True))
         else:
-            cells = [
-                GridCell(_cell(cell, column, setter, hang=hang), room, sides, tint if cell.highlighted else None)
-                for cell, (column, room, sides, hang) in zip(map(_as_cell, row), columns, strict=True)
-            ]
+            cells = []
+            for cell, (column, room, sides, hang) in zip(map(_as_cell, row), columns, strict=True):
+                mark = cell.tone if _is_marked(table, cell) else None
+                text = _cell(replace(cell, tone=Tone.PLAIN) if mark else cell, column, setter, hang=hang)
+                padding = (sides[0] + MARK_ROOM, sides[1]) if mark else sides
+                cells.append(GridCell(text, room, padding, tint if cell.highlighted else None, mark))
             rows.append(GridRow(cells, stays_with_next=stays, has_assumed=any(map(_is_assumed, row))))
-    notes = _notes(table, setter, width)
-    return Grid([*rows, *notes], repeated=[head], space=(0.0, 0.0 if notes else _AFTER_TABLE))
+    return head, rows
+
+
+def _picture_rows(table: Table, widths: Sequence[float]) -> list[GridRow]:
+    if not table.pictures:
+        return []
+    scale, blank_count = picture_scale(table, widths), len(widths) - len(table.pictures)
+    pictures = [None] * blank_count + [Picture(scene, scale, scene.bounds.width * scale) for scene in table.pictures]
+    cells = [GridCell(picture, width) for picture, width in zip(pictures, widths, strict=True)]
+    return [GridRow(cells, None, is_header=True)]
+
+
+def _own_text(block: Paragraph | Prose, setter: Typesetter) -> Flowable:
+    style = _style_of(Cell(""), Align.LEFT)
+    if isinstance(block, Prose):
+        return ProseSetter(setter, Brand(setter.template).link).paragraph(block.spans, style)
+    return setter.paragraph(block.text, style, label=block.label)
+
+
+def _is_marked(table: Table, cell: Cell) -> bool:
+    return table.has_marks and cell.tone in MARKED_TONES
 
 
 def _notes(table: Table, setter: Typesetter, width: float) -> list[GridRow]:
@@ -298,7 +269,8 @@ def _measured(table: Table, setter: Typesetter) -> list[list[tuple[float, float]
             if isinstance(row, tuple):
                 cell = _as_cell(row[at])
                 mark = ASSUMED if hangs or cell.origin is FigureOrigin.ASSUMED else ""
-                texts.append(_extent(cell.text, _style_of(cell, column.align), setter, mark))
+                word, line = _extent(cell.text, _style_of(cell, column.align), setter, mark)
+                texts.append((word + MARK_ROOM, line + MARK_ROOM) if _is_marked(table, cell) else (word, line))
         more = _AFTER_FIGURES if at in close else 0.0
         widths.append([(word + more, line + more) for word, line in texts])
     return widths

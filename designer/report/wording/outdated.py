@@ -16,6 +16,7 @@ from designer.editing.support.text_bases import can_become_outdated
 from designer.editing.undo.command import BaseCommand, refusal
 from designer.model.project import Project
 from designer.report.wording.basis import basis_of
+from designer.report.wording.editions import predates_rewriting
 from designer.report.wording.typed_texts import TypedText, typed_texts, with_text_replaced
 
 _NOT_IN_BASIS = frozenset(
@@ -49,7 +50,12 @@ def can_outdate_texts(before: Project, after: Project) -> bool:
 def texts_without_basis(project: Project) -> list[TypedText]:
     stored = project.document.basis_by_key
     new = (text for text in typed_texts(project) if text.key not in stored)
-    return [text for text in new if can_become_outdated(text.name, text.text, project)]
+    return [text for text in new if can_become_outdated(text.name, text.text, project) or _is_rewritten(text)]
+
+
+def _is_rewritten(text: TypedText) -> bool:
+    """Whether only its basis can tell that the passage is outdated."""
+    return text.passage is not None and predates_rewriting(text.passage)
 
 
 def missing_bases(project: Project, documented_id: str | None = None) -> dict[str, str]:

@@ -74,7 +74,7 @@ def passages_in(blocks: tuple[Block, ...], translator: Translator) -> list[Gener
         name = name_of(block)
         if name and not chapter_of_text(name):
             found = list(_passages_of(block, name, translator))
-            if isinstance(block, Paragraph | Table) and block.is_optional:
+            if isinstance(block, Paragraph | Table | Figure) and block.is_optional:
                 found = [replace(passage, is_optional=True) for passage in found]
             passages += [_joined(passages.pop(), found[0])] if continues_passage(previous, block) else found
         previous = block

@@ -16,6 +16,7 @@ from designer.editing.support.text_bases import passage_text_key
 from designer.model.project_data.authoring import OwnPassage
 from designer.model.project_data.register import DocumentDetails
 from designer.report.wording.basis import NO_FACTS, DesignFacts
+from designer.report.wording.editions import predates_rewriting
 from designer.report.wording.names import name_in_document
 from designer.report.wording.passages import GeneratedPassage
 
@@ -117,7 +118,8 @@ class OwnWording:
         # A heading such as "Monitoring" is the same in two languages. Hiding it holds for both, but words do not.
         if stored.language != self._translator.language:
             return None if is_same_generated and not stored.text else CheckReason.OTHER_LANGUAGE
-        if not is_same_generated:
+        is_rewritten = predates_rewriting(stored) and (stored.design == self._design_id or stored.is_general)
+        if not is_same_generated and not is_rewritten:
             return CheckReason.CHANGED if stored.design == self._design_id else CheckReason.OTHER_VARIANT
         return CheckReason.FACTS_CHANGED if self._is_outdated(stored) else None
 

@@ -274,3 +274,12 @@ def test_every_frame_has_one_count_of_the_votes(lines):
         scene = film.frame(cue)
         texts = [text.text for item in scene.items for text, _ in texts_of(item.marks)]
         assert len({found[1] for text in texts if (found := re.match(r"(\d+ of \d+) vote", text))}) <= 1, texts
+
+
+def test_a_witness_that_the_last_site_depends_on_shows_on_the_card_of_the_links():
+    lines = "evacuate site-p", "shutdown site-p"
+
+    label, _ = cards_after(variant("two-plus-one"), *lines)[2]
+
+    assert label in {"Manual restart", "Outage"}
+    assert {"link", "arbiter"} <= set(outlook_after("two-plus-one", *lines).reduced_kinds)

@@ -170,7 +170,7 @@ class Body:
             case Table():
                 if block.caption:
                     self._caption(self._tables, "Table Caption", block.caption)
-                add_table(flow, block)
+                add_table(flow, block, self._picture)
             case PlainTable():
                 add_plain_table(flow, block)
             case Facts():

@@ -1,11 +1,13 @@
 """Word tables: fixed column widths from their content, repeating heads, and rows that stay on one page."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from dataclasses import replace
 from itertools import pairwise
 from math import fsum
 
 from designer.base.record import record
 from designer.drawing.graphics.ink import Face, Role
+from designer.drawing.graphics.scene import Scene
 from designer.report.cards import CARD_PADDING, CardRow, has_long_figure
 from designer.report.content import (
     Align,
@@ -16,6 +18,7 @@ from designer.report.content import (
     GroupRow,
     KeyFigures,
     PlainTable,
+    Prose,
     Table,
     Text,
     Tone,
@@ -25,12 +28,18 @@ from designer.report.office.word.flow import KEEP_WITH_NEXT, BodyWriter
 from designer.report.office.word.markup import attribute, paragraph, run, twips
 from designer.report.office.word.styles import INSET, shading
 from designer.report.origins import ASSUMED, assumed_note
+from designer.report.typesetting.columns import column_widths, picture_scale, pictured_widths
 from designer.report.typesetting.kept_rows import kept_for_items, rows_kept_with_next
 from designer.report.typesetting.styles import CODE_SIZE, TABLE_SIZE
-from designer.report.typesetting.tables import FACT_NAME_WIDTH, HEAD_IN_TWO_LINES, SHORT_TABLE, column_widths
+from designer.report.typesetting.tables import (
+    FACT_NAME_WIDTH,
+    HEAD_IN_TWO_LINES,
+    SHORT_TABLE,
+)
 
 _ALIGNED = {Align.LEFT: "", Align.RIGHT: " Right", Align.CENTRE: " Centre"}
 _STATUS = {Tone.FAINT: "Status Faint", Tone.GOOD: "Status Good", Tone.CAUTION: "Status Caution", Tone.BAD: "Status Bad"}
+_MARKS = {Tone.GOOD: "✓", Tone.CAUTION: "!", Tone.BAD: "×"}
 _PADDING, _ROW_PADDING = 8.0, 4.5
 _USUAL_FONT, _WIDEST_FONT = 1.06, 1.26
 """How much wider Word's font may be than the measured one. A company's template may name one as wide as Verdana."""
@@ -53,12 +62,19 @@ Row = Sequence[Sequence[CellLine]]
 """The cells of a row; a single cell spans all columns."""
 
 
-def add_table(flow: BodyWriter, table: Table) -> None:
-    """Add the table and its notes."""
+def add_table(flow: BodyWriter, table: Table, draw: Callable[[Scene, float, Text], str]) -> None:
+    """Add the table and its notes. ``draw`` gives the run of a picture at a scale, with its alternative text."""
     head, rows = _head_and_rows(flow, table)
     is_explained = table.has_assumed() and flow.footnote_page != flow.page
     notes = (table.note, assumed_note() if is_explained else "")
-    widths = _widths(flow, table.columns, head, rows)
+    widths = pictured_widths(table, _widths(flow, table.columns, head, rows))
+    if table.pictures:
+        scale, first = picture_scale(table, widths), len(widths) - len(table.pictures)
+        pictures = (
+            CellLine("Frame Picture", draw(scene, scale, column.title), height=scene.bounds.height * scale)
+            for scene, column in zip(table.pictures, table.columns[first:], strict=True)
+        )
+        head = [*head[:first], *([picture, *lines] for picture, lines in zip(pictures, head[first:], strict=True))]
     note = " ".join(filter(None, map(flow.text, notes)))
     texts, height = (flow.text(table.caption), note), flow.room[1] if table.whole else SHORT_TABLE
     add_grid(
@@ -173,16 +189,22 @@ def add_grid(  # noqa: PLR0913 - the table and its options
 def _head_and_rows(flow: BodyWriter, table: Table) -> tuple[Row, list[Row]]:
     looks = _looks(table.columns)
     head = [[_line(flow, column.title, f"Table Head{look}")] for column, look in zip(table.columns, looks, strict=True)]
+    line_of = _marked_line if table.has_marks else _line
     rows: list[Row] = [
         [[_spanning_line(flow, row)]]
         if isinstance(row, GroupRow)
-        else [[_line(flow, cell, f"Table Text{look}")] for cell, look in zip(row, looks, strict=True)]
+        else [[line_of(flow, cell, f"Table Text{look}")] for cell, look in zip(row, looks, strict=True)]
         for row in table.rows
     ]
     return head, rows
 
 
 def _spanning_line(flow: BodyWriter, row: GroupRow) -> CellLine:
+    if isinstance(row.own_text, Prose):
+        return CellLine("Table Text", flow.spans(row.own_text.spans), flow.text(row.text))
+    if row.own_text is not None:
+        label, text = flow.text(row.own_text.label), flow.text(row.text)
+        return CellLine("Table Text", flow.run(label, "Strong") + run(f" {text}"), f"{label} {text}")
     if row.is_total:
         return _line(flow, Cell(row.text, strong=True, highlighted=True), "Table Text Right")
     return _line(flow, row.text, "Table Group")
@@ -229,6 +251,14 @@ def _line(flow: BodyWriter, value: Cell | Text, style: str) -> CellLine:
     return CellLine(
         style, run(text, flow.styles[letters] if letters else ""), text, face, is_highlighted=cell.highlighted
     )
+
+
+def _marked_line(flow: BodyWriter, value: Cell | Text, style: str) -> CellLine:
+    """Show a cell's tone as a coloured sign before its black text."""
+    if not isinstance(value, Cell) or value.tone not in _MARKS:
+        return _line(flow, value, style)
+    line, mark = _line(flow, replace(value, tone=Tone.PLAIN), style), f"{_MARKS[value.tone]}\u00a0"
+    return replace(line, runs=flow.run(mark, f"{_STATUS[value.tone]} Strong") + line.runs, text=mark + line.text)
 
 
 def _widths(flow: BodyWriter, columns: Sequence[Column], head: Row, rows: Sequence[Row]) -> list[float]:

@@ -1,7 +1,7 @@
 """The parts of the chapters that depend on the architecture."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from typing import ClassVar
 
 from designer.analysis.caveats import Result
@@ -46,13 +46,12 @@ BOOT_NOTE = msg("Estimated times end when the guest has booted.")
 class DesignPhrases:
     """A design in a few words.
 
-    ``layout`` ends the recommendation, ``extent`` opens the builder's architecture, and ``option`` stands under the
-    variant's sketch. ``title`` replaces a new project's title, where that would be untrue.
+    ``layout`` ends the recommendation, and ``extent`` opens the builder's architecture.
+    ``title`` replaces a new project's title, where that would be untrue.
     """
 
     layout: Message
     extent: Message
-    option: Message
     scope: Message
     title: Message | None = None
     times_note: Message = BOOT_NOTE
@@ -101,15 +100,6 @@ class ArchitectureWriter(ABC):
             second=sites[1],
         )
 
-    def other_data_losses(self, causes: Sequence[Message]) -> Message:
-        """Summary: name the ways to lose data that its risks leave out."""
-        listed = causes[0]
-        for cause in causes[1:-1]:
-            listed = msg("{first}, if {second}", first=listed, second=cause)
-        if len(causes) > 1:
-            listed = msg("{first}, or if {second}", first=listed, second=causes[-1])
-        return msg("Data can also be lost if {causes}.", causes=listed)
-
     @abstractmethod
     def introduction(self, assessment: Assessment) -> Message | None:
         """Architecture: what follows the headline."""
@@ -139,6 +129,10 @@ class ArchitectureWriter(ABC):
     def network_topics(self, _design: Design, core: Iterable[Topic]) -> Iterable[Topic]:
         """Short networks chapter: add what crosses the sites to the ``core`` network's topics."""
         return core
+
+    def address_sentences(self, _design: Design) -> Iterable[Message]:
+        """Say whether a VM keeps its address at the other site, unless another chapter does."""
+        return ()
 
     def network_sentences(self, _design: Design) -> Iterable[Message]:
         return ()
@@ -173,6 +167,10 @@ class ArchitectureWriter(ABC):
         if plan and plan.has_second_place:
             return msg("Only the backup copy leaves the site, so it must be encrypted on its way and where it is kept.")
         return msg("All data stays at one site, so its security rests on that site and on who administers the servers.")
+
+    def replication_exposure(self, _design: Design) -> Message | None:
+        """Say what protects the replication between two clusters on its way."""
+        return None
 
     def exposures(self, _design: Design) -> Iterable[Message]:
         """Security: what is exposed besides the cluster."""

@@ -78,10 +78,6 @@ def domain_sentences(design: Design, accounts: Message) -> Iterator[Message]:
     if not real_clusters(design):
         yield msg("The servers are members of one domain, and rely on the client's domain controllers and DNS.")
         return
-    if design.cluster.name_services_outside:
-        yield msg("The design relies on the client's domain controllers and DNS, which run outside the cluster.")
-    else:
-        yield msg("The design needs a domain controller and DNS outside the cluster, which the client provides.")
     yield accounts
     if oldest_era(design) in eras_before(limits.STARTS_WITHOUT_DIRECTORY.value):
         yield msg("On this Windows version the cluster cannot start without a domain controller.")

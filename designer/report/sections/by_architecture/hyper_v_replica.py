@@ -87,12 +87,10 @@ class HyperVReplicaWriter(TwoClustersWriter):
     def accounts(self, design: Design, cluster: Design) -> tuple[str, ...]:
         return cluster.cluster.name, clusters_of(design).broker_name(cluster)
 
-    def exposures(self, design: Design) -> Iterator[Message]:
+    def replication_exposure(self, design: Design) -> Message:
         if clusters_of(design).settings.authentication is ReplicaAuthentication.KERBEROS:
-            yield msg("With Kerberos, replication is not encrypted, so it needs a private or encrypted WAN.")
-        else:
-            yield msg("Certificates encrypt the replication. It stops when one expires.")
-        yield from super().exposures(design)
+            return msg("With Kerberos, replication is not encrypted, so it needs a private or encrypted WAN.")
+        return msg("Certificates encrypt the replication. It stops when one expires.")
 
     def assumptions(self, design: Design) -> Iterator[tuple[Message, Message]]:
         time = exact_duration_text(clusters_of(design).settings.failover_ms * US_PER_MS)

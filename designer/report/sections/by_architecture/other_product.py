@@ -55,9 +55,8 @@ class OtherProductWriter(TwoClustersWriter):
             need=rate_text(replica_load(design).needed_mbit),
         )
 
-    def exposures(self, design: Design) -> Iterator[Message]:
-        yield msg("Unless the product encrypts the replication, it needs a private or encrypted WAN.")
-        yield from super().exposures(design)
+    def replication_exposure(self, _design: Design) -> Message:
+        return msg("Unless the product encrypts the replication, it needs a private or encrypted WAN.")
 
     def assumptions(self, design: Design) -> Iterator[tuple[Message, Message]]:
         yield _failover_time(design)

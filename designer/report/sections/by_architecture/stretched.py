@@ -8,7 +8,7 @@ from designer.assessment.assess import Assessment
 from designer.assessment.memory_left import Fit
 from designer.assessment.recovery import Means
 from designer.base.texts import Message, msg, msg_n, sentences, with_semicolons
-from designer.base.units import US_PER_MS, US_PER_S, duration_text, exact_duration_text, microseconds, rate_text
+from designer.base.units import US_PER_MS, US_PER_S, exact_duration_text, rate_text
 from designer.model.array import ReplicationMode
 from designer.model.design import Design
 from designer.model.link import Network, NetworkRole
@@ -22,7 +22,6 @@ from designer.report.by_kind import texts_for
 from designer.report.content import Text
 from designer.report.sections.by_architecture.base import ArchitectureWriter, DesignPhrases
 from designer.report.sections.by_architecture.cluster_texts import (
-    OUTSIDE_THE_CLUSTER,
     cluster_scope,
     link_rates,
     name_services_need,
@@ -32,7 +31,7 @@ from designer.report.sections.by_architecture.cluster_texts import (
 from designer.report.sections.by_architecture.stretched_failback import stretched_failback
 from designer.report.sections.latency import stretched_latency
 from designer.report.sections.topics import Topic
-from designer.report.terms import QUORUM_MODE
+from designer.report.terms import longest_pause_text
 from designer.requirements.table import DISTANCE
 from designer.resilience.cluster.second_site import copies_any_data
 from designer.storage.capacity.logs import log_volumes
@@ -62,8 +61,7 @@ class StretchedWriter(ArchitectureWriter):
     )
 
     def phrases(self, design: Design) -> DesignPhrases:
-        option = msg("Quorum: {mode}.", mode=QUORUM_MODE[design.cluster.quorum.mode])
-        return DesignPhrases(_server_counts(design), _members(design), option, cluster_scope(design))
+        return DesignPhrases(_server_counts(design), _members(design), cluster_scope(design))
 
     def headline(self, design: Design) -> Message:
         cluster = msg("one cluster has {servers}", servers=_server_counts(design))
@@ -85,8 +83,8 @@ class StretchedWriter(ArchitectureWriter):
         remarks = (msg("a brief split brain is possible when the sites lose contact"),) if splits else ()
         yield msg("Quorum"), quorum_text(design, *remarks, unplaced=_OUTSIDE)
         if (pause_s := assessment.blackout.time_s) is not None:
-            pause = duration_text(microseconds(pause_s))
-            yield msg("Maintenance"), msg("VMs move while they run, and pause for up to {time}", time=pause)
+            pause = longest_pause_text(pause_s)
+            yield msg("Maintenance"), msg("VMs move while they run, and pause for {time}", time=pause)
         elif len(cluster_sites(design)) > 1 and design.vms:
             yield msg("Maintenance"), assessment.blackout.reason
 
@@ -94,6 +92,9 @@ class StretchedWriter(ArchitectureWriter):
         yield from (*_routes(design), *core)
         if addresses := tuple(_subnets(design)):
             yield msg("VM addresses"), sentences(*addresses)
+
+    def address_sentences(self, design: Design) -> Iterable[Message]:
+        return _subnets(design)
 
     def network_sentences(self, design: Design) -> Iterable[Message]:
         return *_subnets(design), *_paths(design)
@@ -106,11 +107,10 @@ class StretchedWriter(ArchitectureWriter):
 
     def services(self, design: Design) -> Iterable[tuple[Text, Message]]:
         need = SiteText(
-            msg("A domain controller and a DNS server that each site reaches when the other is lost."),
-            msg("A domain controller and a DNS server that each rack reaches when the other is lost."),
+            msg("For each site, a domain controller with DNS outside the cluster that outlives the other site."),
+            msg("For each rack, a domain controller with DNS outside the cluster that outlives the other rack."),
         )
-        text = sentences(need.in_document(design), OUTSIDE_THE_CLUSTER)
-        return (name_services_need(design, text),)
+        return (name_services_need(design, need.in_document(design)),)
 
     def directory(self, design: Design) -> Iterable[Message | None]:
         return *super().directory(design), _records(design)

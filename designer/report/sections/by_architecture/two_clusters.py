@@ -1,6 +1,6 @@
 """What a document says of a primary and a standby cluster."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect
@@ -54,7 +54,6 @@ class TwoClustersWriter(ArchitectureWriter):
         return DesignPhrases(
             layout=_layout(design),
             extent=_extent(design),
-            option=msg("Manual failover to a standby site."),
             scope=servers_scope(design),
             title=_title(design),
             times_note=_times_note(design),
@@ -82,10 +81,6 @@ class TwoClustersWriter(ArchitectureWriter):
             count=servers[1],
             second=sites[1],
         )
-
-    def other_data_losses(self, causes: Sequence[Message]) -> Message:
-        del causes  # any loss of the primary site loses some
-        return msg("A lost site costs more data if replication has fallen behind.")
 
     def operation(self, assessment: Assessment) -> Iterator[Topic]:
         design = assessment.design
@@ -160,7 +155,8 @@ class TwoClustersWriter(ArchitectureWriter):
         del design
         return msg("The standby site holds a full copy of the replicated VMs, so it needs the primary's protection.")
 
-    def exposures(self, _design: Design) -> Iterator[Message]:
+    def exposures(self, design: Design) -> Iterator[Message]:
+        yield from filter(None, (self.replication_exposure(design),))
         yield msg(
             "A failover should be reserved to named administrators: if only the link is down, both copies of a VM "
             "then run."

@@ -3,24 +3,20 @@
 from collections import Counter
 from collections.abc import Iterator
 
-from designer.assessment.settings import ChangedSetting
-from designer.base.texts import Message, msg, msg_n, sentences, with_semicolons
+from designer.base.texts import msg, msg_n, sentences, with_semicolons
 from designer.costs.equipment_titles import model_text
 from designer.costs.materials import arrays
-from designer.model.design import Design
 from designer.model.era import facts
 from designer.replica.clusters import local_pools
 from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Block, Paragraph, Section, Text
 from designer.report.evidence import AnalysedDesign
-from designer.report.row_grouping import name_ranges
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.conclusions.cloud_witness import cloud_witness_conclusion, has_third_site
 from designer.report.sections.hld.open_findings import findings_tables
-from designer.report.sections.inventory.infrastructure import operating_settings
 from designer.report.sections.missing_copy import missing_copy_warning
 from designer.report.sections.story.headlines import as_sentence, design_headline
-from designer.report.sections.topics import Topic, lines, topics_table
+from designer.report.sections.topics import Topic, topics_table
 from designer.report.terms import EDITION, ENABLER
 from designer.requirements.stored_texts import current_description
 from designer.storage.selection import enabler_pairs
@@ -75,25 +71,13 @@ def _equipment(variant: AnalysedDesign) -> Iterator[Topic]:
 
 
 def _defaults(variant: AnalysedDesign) -> Iterator[Topic]:
-    design, assessment = variant.design, variant.assessment
-    if real_clusters(design) and (changed := (*assessment.settings, *operating_settings(design))):
-        yield msg("Changed defaults"), lines(*(_setting(design, setting) for setting in changed))
+    """Yield the settings that the client notices. The low-level design has all."""
+    design = variant.design
+    for setting in variant.assessment.settings if real_clusters(design) else ():
+        if setting.name == "ResiliencyDefaultPeriod":
+            values = {"name": setting.name, "value": setting.value, "default": setting.default}
+            wait = msg("The cluster waits {value} instead of {default} for a lost node ({name})", **values)
+            yield msg("Changed defaults"), wait
     if any(node.processor_compatibility for node in design.nodes):
         why = msg("On, so that VMs can migrate between CPU generations. It hides the newer instructions from them.")
         yield msg("Processor compatibility"), why
-
-
-def _setting(design: Design, setting: ChangedSetting) -> Message:
-    values = {"name": setting.name, "value": setting.value, "default": setting.default}
-    match setting.name:
-        case "ResiliencyDefaultPeriod":
-            return msg("The cluster waits {value} instead of {default} for a lost node ({name})", **values)
-        case "AutoBalancerMode":
-            return msg("VM load balancing is off ({name})", name=setting.name)
-        case "PreferredSite":
-            return msg("Preferred site: {value} ({name})", name=setting.name, value=setting.value)
-        case "NodeWeight":
-            voteless = name_ranges(design, [node.id for node in design.nodes if not node.votes])
-            return msg("No vote for {nodes} ({name})", nodes=voteless, name=setting.name)
-        case _:
-            return msg("{name}: {value} instead of {default}", **values)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from designer.analysis.availability.logic.assumptions import assumptions_of
 from designer.analysis.availability.texts import hours_text
-from designer.analysis.caveats import Caveat, caveats
+from designer.analysis.caveats import Caveat, Result, caveats
 from designer.analysis.lookups import swaps_roles
 from designer.assessment.assess import Assessment
 from designer.assets.reliability import reliability
@@ -20,7 +20,6 @@ from designer.report.chapter import HLD_TITLES, Chapter
 from designer.report.clusters import real_clusters
 from designer.report.content import Align, Bullets, Column, Paragraph, Section, Table
 from designer.report.sections.assumptions import timing_titles
-from designer.report.sections.by_architecture.base import ArchitectureWriter
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.conclusions.assumptions import assumptions_conclusion
 from designer.report.sections.topics import Topic
@@ -35,20 +34,25 @@ def assumptions_section(assessment: Assessment) -> Section | None:
     if not design.vms:
         return None
     writer = writer_of(design)
-    rows = (*_times(assessment), *writer.assumptions(design), *_pool_reserve(design), *_reliability(assessment))
+    rows = (*_times(assessment), *writer.assumptions(design), *_pool_reserve(design))
+    if design.cluster.targets.availability_percent is not None:
+        rows += tuple(_reliability(assessment))
     columns = (Column(msg("Assumption"), share=3), Column(msg("Value"), Align.RIGHT, share=2))
     return Section(
         HLD_TITLES[Chapter.ASSUMPTIONS],
         (
             Paragraph(assumptions_conclusion(assessment), name="conclusion"),
             Table(msg("The values on which the figures mainly rest"), columns, rows, name="values"),
-            Bullets(tuple(caveat.text for caveat in caveats(design) if _is_relevant(writer, caveat)), name="limits"),
+            Bullets(tuple(caveat.text for caveat in caveats(design) if _is_relevant(design, caveat)), name="limits"),
         ),
     )
 
 
-def _is_relevant(writer: ArchitectureWriter, caveat: Caveat) -> bool:
-    return all(caveat.affects != (result,) for result in writer.unprinted_results)
+def _is_relevant(design: Design, caveat: Caveat) -> bool:
+    unprinted = set(writer_of(design).unprinted_results)
+    if design.cluster.targets.availability_percent is None:
+        unprinted.add(Result.AVAILABILITY)
+    return not unprinted.issuperset(caveat.affects)
 
 
 def _pool_reserve(design: Design) -> Iterator[Topic]:

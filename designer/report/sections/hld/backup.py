@@ -25,6 +25,7 @@ from designer.report.evidence import Evidence
 from designer.report.sections.hld.operations import backup_section, backup_software_needs
 from designer.report.sections.recovery_cells import recovery_cells
 from designer.report.sections.topics import Topic, topics_table
+from designer.report.wording.cut_passages import cut_passage
 from designer.requirements.backup_texts import retention_text
 from designer.runbook.restores import repository_name
 from designer.storage.racks import SiteText
@@ -36,13 +37,14 @@ def backup_chapter(evidence: Evidence) -> Section | None:
     plan = backup_plan(design)
     if plan is None:
         return backup_section(design, evidence.project.prices)
+    needs = tuple(backup_software_needs(design))
     blocks = (
         Paragraph(_opening(design, plan), name="conclusion"),
         topics_table(
             msg("Topic"), msg("Design"), _topics(design, plan), caption=msg("The backup and its size"), name="sizing"
         ),
         _restores_table(assessment, plan),
-        Paragraph(sentences(*_advice(plan), *backup_software_needs(design)), name="advice"),
+        Paragraph(sentences(*needs), name="advice") if needs else cut_passage("advice"),
     )
     return Section(Chapter.BACKUP.heading, blocks)
 
@@ -192,7 +194,7 @@ def _restores_table(assessment: Assessment, plan: BackupPlan) -> Table:
         Column(msg("Outage (RTO)"), least=96),
         Column(msg("Data lost (RPO)"), least=80),
     )
-    return Table(msg("Restores from backup"), columns, tuple(rows), sentences(*notes), name="restores")
+    return Table(msg("Restores from backup"), columns, tuple(rows), sentences(*notes), name="restores", has_marks=True)
 
 
 def _losses(assessment: Assessment) -> Iterator[tuple[Message, Restore]]:
@@ -256,15 +258,6 @@ def _attack_basis(plan: BackupPlan, attack: Attack) -> Iterator[Message]:
         yield msg("Offline media count as one rotation old, and fetching them is not timed.")
     if attack.alternative:
         yield attack.alternative
-
-
-def _advice(plan: BackupPlan) -> Iterator[Message]:
-    yield msg("The backup server belongs outside the production domain, with its configuration saved elsewhere.")
-    if plan.copy and plan.copy.site:
-        yield msg("That server is best placed at the recovery site.")
-    if any(map(plan.is_immutable, plan.repositories)):
-        yield msg("An immutable repository should be a physical machine.")
-    yield msg("Some products start a VM straight from its backup; it then runs sooner, but slowly.")
 
 
 def _days(count: int) -> Message:

@@ -11,6 +11,7 @@ from designer.analysis.figures.replication_link import (
     write_budget,
 )
 from designer.analysis.lookups import pairs_by_arrays
+from designer.assessment.assess import Assessment
 from designer.base.texts import Decimal, Message, msg, sentences, with_commas, with_semicolons
 from designer.base.units import BITS_PER_MIB, US_PER_MS, duration_text, microseconds, milliseconds_text, rate_text
 from designer.model.array import LunPair, ReplicationMode
@@ -23,6 +24,7 @@ from designer.planning.sizing.far_paths import READ_PERCENT
 from designer.planning.sizing.link_need import with_margins
 from designer.planning.sizing.links import with_sized_links
 from designer.report.content import Align, Cell, Column, Table, Text, Tone
+from designer.report.sections.passage_names import link_passage
 from designer.storage.racks import copies_across_racks, rack_links
 from designer.topology.carriers import carried_links, carriers_of
 
@@ -32,7 +34,12 @@ _AMPLE = 3
 _Step = tuple[Message, Text, Cell | Text]
 
 
-def bandwidth_table(design: Design, load: LinkLoad, *, name: str = "") -> Table:
+def bandwidth_tables(assessment: Assessment) -> tuple[Table, ...]:
+    loads = assessment.demand.links
+    return tuple(_table(assessment.design, load, name=link_passage("bandwidth", load, loads)) for load in loads)
+
+
+def _table(design: Design, load: LinkLoad, *, name: str) -> Table:
     """Lead from the write rate to the bandwidth needed, and set the link's own against it."""
     if load.is_between_racks:
         links, luns = list(rack_links(design)), list(design.luns_on(load.arrays[0]))

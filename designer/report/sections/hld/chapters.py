@@ -36,7 +36,9 @@ def purchase_chapter(evidence: Evidence) -> Block | None:
 
 
 def networks_chapter(evidence: Evidence) -> Block | None:
-    return short_networks_section(evidence.chosen.assessment, view_figures(evidence, View.NETWORK))
+    return short_networks_section(
+        evidence.chosen.assessment, view_figures(evidence, View.NETWORK, lists_networks=False)
+    )
 
 
 HLD_WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
@@ -49,5 +51,5 @@ HLD_WRITERS: dict[Chapter, Callable[[Evidence], Block | None]] = {
     Chapter.ASSUMPTIONS: lambda evidence: assumptions_section(evidence.chosen.assessment),
 }
 
-OPENS_PAGE = {Chapter.MATERIALS: 0.6}
-"""The chapters that begin a new page once the one before is filled to this share. The bill is best read on one page."""
+OPENS_PAGE = {Chapter.VARIANTS: 0.56, Chapter.MATERIALS: 0.6}
+"""The chapters that begin a new page once the one before is filled to this share. Their tables are best read whole."""

@@ -1,6 +1,7 @@
 """The networks chapter, in its short and its detailed form."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, sentences
@@ -11,11 +12,12 @@ from designer.report.by_kind import texts_for
 from designer.report.content import Block, Paragraph, Section
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.conclusions.networks import network_conclusion
-from designer.report.sections.hld.conclusions.route_rate import route_rate_blocks
 from designer.report.sections.hld.core_network import core_network_blocks, core_network_topics
+from designer.report.sections.hld.route_traffic import route_traffic_table
 from designer.report.sections.inventory.infrastructure import network_tables, traffic_table
 from designer.report.sections.lld.hosts import host_networking_section
 from designer.report.sections.topics import Topic, topics_table
+from designer.report.wording.cut_passages import cut_passage
 from designer.resilience.evaluation.name_lists import named
 
 
@@ -37,12 +39,13 @@ def networks_section(design: Design, view: tuple[Block, ...] = ()) -> Section | 
 
 
 def short_networks_section(assessment: Assessment, view: tuple[Block, ...] = ()) -> Section | None:
-    """Return None if the design has no network. With switches, the ``view`` lists the VLANs."""
+    """Return None if the design has no network. VLANs and routing are left to the low-level design."""
     design = assessment.design
     if not design.networks and not design.network_links and not design.switches:
         return None
-    reasons = _teaming(design) if design.switches else _switching(design)
-    opening = Paragraph(sentences(network_conclusion(assessment), *reasons), name="conclusion")
+    reasons = () if design.switches else _switching(design)
+    texts = tuple(filter(None, (network_conclusion(assessment), *reasons)))
+    opening = Paragraph(sentences(*texts), name="conclusion") if texts else cut_passage("conclusion")
     traffic = () if design.switches else (traffic_table(design),)
     topics: list[Topic] = []
     if design.vm_networks:
@@ -51,8 +54,17 @@ def short_networks_section(assessment: Assessment, view: tuple[Block, ...] = ())
     guides = [text for product in products_of(design) if design.switches for text in texts_for(product).network()]
     note = sentences(*guides) if guides else ""
     table = topics_table(msg("Part"), msg("Design"), topics, note, caption=msg("Routing and addresses"), name="routing")
-    rate = route_rate_blocks(design)
-    return Section(msg("Networks"), (opening, *view, *rate, *traffic, table))
+    details = (replace(detail, is_optional=True) for detail in (*traffic, table))
+    addresses = tuple(writer_of(design).address_sentences(design))
+    blocks = (
+        opening,
+        Paragraph(sentences(*addresses), name="addresses") if addresses else None,
+        *view,
+        cut_passage("route-rate"),
+        route_traffic_table(design),
+        *details,
+    )
+    return Section(msg("Networks"), tuple(block for block in blocks if block is not None))
 
 
 def _switching(design: Design) -> Iterator[Message]:

@@ -5,6 +5,7 @@ Policies are the architect's text.
 
 from collections.abc import Iterator
 
+from designer.analysis.lookups import cluster_sites
 from designer.backup.plan import backup_plan
 from designer.base.texts import Message, msg, sentences
 from designer.base.units import MIB_PER_GIB, memory_text
@@ -24,9 +25,28 @@ from designer.report.clusters import hosts_with_own_disks, real_clusters
 from designer.report.content import Bullets, Paragraph, Section
 from designer.report.left_out import backup_item_names, has_own_items
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.sections.services import group_witness_text
 from designer.runbook.provisioning.encryption import encrypts_migrations
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.selection import enabler_pairs, mirrored_volumes, protected_volumes
+
+
+def operating_needs(design: Design) -> Iterator[tuple[Message, Message]]:
+    """Yield what this design requires of the client's services, security and monitoring, for the prerequisites."""
+    if witness := group_witness_text(design):
+        yield msg("Availability groups"), witness
+    is_open = len(cluster_sites(design)) > 1 and design.is_stretched and not _encrypts_every_migration(design)
+    exposures = (_migration_exposure(design) if is_open else None, writer_of(design).replication_exposure(design))
+    if any(exposures):
+        yield msg("Security"), sentences(*exposures)
+    if protected_volumes(design) or replicated_vms(design):
+        yield msg("Monitoring"), msg("An alarm from outside the cluster when a part fails or replication stops.")
+
+
+def _encrypts_every_migration(design: Design) -> bool:
+    can_encrypt = all(facts(era).encrypts_migration for era in design.eras)
+    are_all_new = all(vm_generation(vm) == 2 for vm in design.vms if vm.is_vm)
+    return can_encrypt and are_all_new and any(map(encrypts_migrations, each_cluster(design)))
 
 
 def directory_section(design: Design) -> Section | None:
@@ -82,11 +102,7 @@ def monitoring_section(design: Design) -> Section | None:
     """What to monitor for the design's products; None if it has no nodes."""
     if not design.nodes:
         return None
-    if real_clusters(design):
-        need = msg("The cluster must be monitored from outside, because its redundancy hides a first failure.")
-    else:
-        need = msg("A server cannot report its own failure, so it must be monitored from another machine.")
-    intro = sentences(need, msg("The client's monitoring must report these conditions:"))
+    intro = msg("The client's monitoring must report these conditions:")
     return Section(
         msg("Monitoring"),
         (Paragraph(intro, name="conclusion"), Bullets(tuple(dict.fromkeys(_alerts(design))), name="alerts")),

@@ -1,26 +1,19 @@
-"""The options: Compare's overview, the costs, the storage, the deciding failure, and the variants' diagrams."""
+"""The options: one table under the variants' miniatures, a line on each, the steps down and up, and the costs."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from math import ceil
 
-from designer.assessment.outcome_words import joined
+from designer.analysis.rules.products import figures_note
+from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg, sentences
 from designer.comparison.automatic_failover import vote_trade_off
 from designer.comparison.recommend import architects_choice
 from designer.comparison.summary.key_rows import (
-    KeyRow,
-    OverviewAnswer,
-    OverviewTopic,
-    basis_note,
-    key_caveats,
-    key_rows,
+    design_caveats,
 )
 from designer.drawing.diagram.sketch import variant_sketch
 from designer.drawing.graphics.lettering import Lettering
-from designer.film.joint.chart import joint_chart
-from designer.film.joint.courses import estimated_courses
-from designer.film.joint.deciding import deciding_event, has_joint_film
 from designer.model.design import Design
 from designer.report.chapter import Chapter
 from designer.report.content import (
@@ -28,30 +21,27 @@ from designer.report.content import (
     Cell,
     Column,
     Figure,
+    Look,
     Paragraph,
     Section,
-    Storyboard,
-    StoryFrame,
     Table,
     Text,
-    Tone,
 )
 from designer.report.evidence import Evidence
-from designer.report.paper import PORTRAIT
-from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.sections.comparison import failure_chart
 from designer.report.sections.hld.alternatives import storage_alternatives
 from designer.report.sections.hld.conclusions.requirements import errors_sentence
 from designer.report.sections.hld.cost_chart import cost_chart
 from designer.report.sections.story.advice import step_name
 from designer.report.sections.story.headlines import as_sentence, is_only_kept, options_headline
-from designer.report.sections.story.price import ComparedCosts
-from designer.report.terms import JUDGEMENT
+from designer.report.sections.story.option_rows import option_rows, tier_notes
+from designer.report.wording.cut_passages import cut_passage
+from designer.requirements.equipment_texts import uncounted_cost_text
 from designer.requirements.like_for_like.unequal import unequal_note
 from designer.requirements.stored_texts import current_description
+from designer.storage.racks import is_campus_among_sites
 
-_ABREAST, _MOST_COLUMNS = 3, 4
-_LONGEST_DESCRIPTION = 300
-"""The characters that fit under a diagram. A longer description gets a paragraph of its own."""
+_MOST_COLUMNS = 4
 _TITLE_WIDTH = 84.0
 
 
@@ -61,52 +51,28 @@ def options_chapter(evidence: Evidence) -> Block | None:
         return None
     blocks: tuple[Block, ...] = (
         Paragraph(_conclusion(evidence), name="conclusion"),
-        *_overview(evidence),
+        *_comparison(evidence),
+        cut_passage("diagrams", Look.NOTE),
+        *_descriptions(evidence),
         *_remarks(evidence),
         *cost_chart(evidence),
         *storage_alternatives(evidence),
-        *_chart(evidence),
-        _diagrams(evidence),
-        *_long_descriptions(evidence),
+        *_reworded_chart(evidence),
     )
     return Section(Chapter.VARIANTS.heading, blocks)
 
 
 def _conclusion(evidence: Evidence) -> Message:
-    return sentences(as_sentence(options_headline(evidence)), errors_sentence(evidence.chosen.assessment))
+    """An error that all variants have is stated in the summary and among the open findings."""
+    chosen = evidence.chosen.assessment
+    is_shared = all(set(chosen.errors) <= set(variant.assessment.errors) for variant in evidence.designs)
+    return sentences(as_sentence(options_headline(evidence)), None if is_shared else errors_sentence(chosen))
 
 
-def _chart(evidence: Evidence) -> Iterator[Figure]:
-    """Yield the chart of the failure that tells the variants apart best."""
-    variants = evidence.compared.assessments
-    designs = [variant.design for variant in variants]
-    if has_joint_film(designs) and (courses := estimated_courses(designs, deciding_event(variants))).is_playable:
-        width = (evidence.sheet or PORTRAIT).room_width
-        scene = joint_chart(courses, Lettering(evidence.ruler, evidence.translator), width)
-        caption = msg("{event}: VMs running in each variant, with estimated times", event=courses.title)
-        yield Figure(scene, caption, caption, name="failure-chart")
-
-
-def _diagrams(evidence: Evidence) -> Storyboard:
-    designs = [variant.design for variant in evidence.designs]
-    lettering = Lettering(evidence.ruler, evidence.translator)
-    differ = len({writer_of(design).product_names(design) for design in designs}) > 1
-    frames = tuple(
-        StoryFrame(
-            number=0,
-            scene=variant_sketch(design, lettering),
-            title=_title(evidence, design),
-            time=msg("{name}", name=writer_of(design).product_names(design) or msg("No replication")) if differ else "",
-            texts=_frame_texts(evidence, design),
-            why="",
-        )
-        for design in designs
-    )
-    has_silent = any(not node.votes for design in designs for node in design.nodes)
-    caption = msg("The variants; a server with a small ring has no vote") if has_silent else msg("The variants")
-    if len(frames) == _ABREAST + 1:  # the last one would stand alone, perhaps on another page
-        return Storyboard(caption, caption, frames, abreast=2, name="diagrams")
-    return Storyboard(caption, caption, frames, _ABREAST, whole=len(frames) <= 2 * _ABREAST, name="diagrams")
+def _reworded_chart(evidence: Evidence) -> Iterator[Figure]:
+    """The chart belongs to the detailed comparison, but stays here for an architect who has written its caption."""
+    if any(passage.name == "variants/failure-chart" for passage in evidence.project.document.passages):
+        yield from (replace(chart, is_optional=True) for chart in failure_chart(evidence))
 
 
 def _title(evidence: Evidence, design: Design) -> Text:
@@ -124,72 +90,61 @@ def _description(evidence: Evidence, design: Design) -> str:
     return "" if is_shared else current_description(design)
 
 
-def _frame_texts(evidence: Evidence, design: Design) -> tuple[Text, ...]:
-    description = _description(evidence, design)
-    if 0 < len(description) <= _LONGEST_DESCRIPTION:
-        return (" ".join(evidence.translator.render(description).split()),)
-    options = {writer_of(variant.design).phrases(variant.design).option for variant in evidence.designs}
-    return (writer_of(design).phrases(design).option,) if len(options) > 1 else ()
-
-
-def _long_descriptions(evidence: Evidence) -> Iterator[Paragraph]:
+def _descriptions(evidence: Evidence) -> Iterator[Paragraph]:
+    """Yield the architect's line on each variant."""
     for variant in evidence.designs:
-        description = _description(evidence, variant.design)
-        if len(description) > _LONGEST_DESCRIPTION:
-            yield Paragraph(
-                description, label=msg("{title}.", title=variant.design.label), name=f"description-{variant.design.id}"
-            )
+        design = variant.design
+        if description := _description(evidence, design):
+            yield Paragraph(description, label=msg("{title}.", title=design.label), name=f"description-{design.id}")
 
 
-def _overview(evidence: Evidence) -> Iterator[Table]:
-    """Yield the key rows, with the chosen variant tinted; many variants are divided evenly among several tables."""
+def _comparison(evidence: Evidence) -> Iterator[Table]:
+    """Yield the table, with the chosen variant tinted. Many variants are divided evenly among several tables."""
     comparison = evidence.compared
-    titles: list[Text] = [variant.design.label for variant in comparison.assessments]
-    column_ids = [variant.design.id for variant in comparison.assessments]
+    variants = list(comparison.assessments)
+    titles = [_title(evidence, variant.design) for variant in variants]
+    column_ids = [variant.design.id for variant in variants]
     if comparison.suggestion is not None:
+        variants.append(comparison.suggestion.assessment)
         titles.append(msg("Suggested: {label}", label=comparison.suggestion.label))
         column_ids.append("suggestion")
     chosen = column_ids.index(evidence.chosen.design.id)
-    rows = [
-        _with_stated_costs(row, evidence) if row.topic is OverviewTopic.COST else row
-        for row in key_rows(comparison, with_suggestion=True)
-    ]
-    note = sentences(
-        msg("Each row shows the worst of the failures that it names; times are estimates."),
-        basis_note([variant.design for variant in comparison.assessments]),
-        msg("The best of a row, and whatever comes close, is in bold."),
-        *key_caveats(comparison),
-        unequal_note([variant.design for variant in comparison.assessments]),
-    )
+    rows, lettering = option_rows(evidence, variants), Lettering(evidence.ruler, evidence.translator)
     step = ceil(len(titles) / ceil(len(titles) / _MOST_COLUMNS))
     for start in range(0, len(titles), step):
         places = range(start, min(start + step, len(titles)))
-        columns = (Column(msg("Criterion"), share=0.5, least=_TITLE_WIDTH), *(Column(titles[at]) for at in places))
-        cells = tuple(
-            (Cell(row.title, strong=True), *(_answer(row.answers[at], is_chosen=at == chosen) for at in places))
+        cells = (
+            (Cell(row.title, strong=True), *(replace(row.cells[at], highlighted=at == chosen) for at in places))
             for row in rows
         )
-        caption = msg("The variants compared, continued") if start else msg("The variants compared")
-        name = f"comparison-from-{column_ids[start]}" if start else "comparison"
-        yield Table(caption, columns, cells, note if places.stop == len(titles) else "", whole=True, name=name)
+        yield Table(
+            msg("The variants compared, continued") if start else msg("The variants compared"),
+            (Column("", share=0.5, least=_TITLE_WIDTH), *(Column(titles[at]) for at in places)),
+            tuple(cells),
+            _note(variants) if places.stop == len(titles) else "",
+            whole=True,
+            name=f"comparison-from-{column_ids[start]}" if start else "comparison",
+            has_marks=True,
+            pictures=tuple(variant_sketch(variants[at].design, lettering) for at in places),
+        )
 
 
-def _with_stated_costs(row: KeyRow, evidence: Evidence) -> KeyRow:
-    variants = list(evidence.compared.assessments)
-    if suggestion := evidence.compared.suggestion:
-        variants.append(suggestion.assessment)
-    costs = ComparedCosts(evidence, variants)
-    answers = []
-    for variant, in_compare in zip(variants, row.answers, strict=True):
-        answers.append(replace(costs.answer(variant), is_best=in_compare.is_best))
-    return replace(row, answers=tuple(answers))
-
-
-def _answer(answer: OverviewAnswer, *, is_chosen: bool) -> Cell:
-    note = joined(answer.note, answer.doubt)
-    text = answer.text if note is None else msg("{base}\n{range}", base=answer.text, range=note)
-    tone = Tone.GOOD if answer.is_best and answer.tone is None else JUDGEMENT[answer.tone]
-    return Cell(text, tone, strong=answer.is_best, highlighted=is_chosen)
+def _note(variants: Sequence[Assessment]) -> Message:
+    """Say once what holds for a whole row. The note on a product that does not suit its arrays is the summary's."""
+    designs = [variant.design for variant in variants]
+    products = set(map(figures_note, designs))
+    left_out = {uncounted_cost_text(designs), *(products if len(products) == 1 else ())}
+    campuses = tuple(design.label for design in designs if is_campus_among_sites(design, designs))
+    has_silent = any(not node.votes for design in designs for node in design.nodes)
+    return sentences(
+        msg("Times are estimates for the worst case, at today's load."),
+        *tier_notes(variants),
+        msg("For {labels}, the lost site is one rack, not the campus.", labels=campuses) if campuses else None,
+        msg("A server with a small ring has no vote.") if has_silent else None,
+        msg("Equipment that you already own is not in the price.") if uncounted_cost_text(designs) else None,
+        *(caveat for caveat in design_caveats(designs) if caveat not in left_out),
+        unequal_note(designs),
+    )
 
 
 def _remarks(evidence: Evidence) -> Iterator[Paragraph]:
@@ -207,7 +162,7 @@ def _remarks(evidence: Evidence) -> Iterator[Paragraph]:
         yield _headed(msg("A close call"), recommendation.price_request, "close-call")
     if choice is None:  # the steps lead from the variant that ranks first
         for step in recommendation.steps:
-            yield _headed(step.title, step.text, step_name(recommendation, step))
+            yield _headed(step.title, step.sentence or step.text, step_name(recommendation, step))
 
 
 def _headed(title: Message, text: Message, name: str) -> Paragraph:

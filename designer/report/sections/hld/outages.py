@@ -1,4 +1,7 @@
-"""When something fails: one table by class of failure and by tier, and the expected downtime."""
+"""When something fails: one table by class of failure and by tier.
+
+It has every single failure. Of the combinations it has those that a client must know; the failure modes have the rest.
+"""
 
 from collections.abc import Iterator, Sequence
 
@@ -10,16 +13,16 @@ from designer.assessment.assess import Assessment
 from designer.assessment.effect import Effect
 from designer.assessment.failure_classes import FailureClass
 from designer.assessment.failure_lines import TierLine, failure_lines
-from designer.assessment.failure_names import arbiter_note
+from designer.assessment.failure_names import PartClass, arbiter_note
 from designer.assessment.failure_rating import rate_worst
 from designer.assessment.ransomware import RANSOMWARE
 from designer.assessment.recovery import LostData, Means
 from designer.assessment.recovery_texts import outage_cell
 from designer.assessment.risk_texts import line_explanation
+from designer.assessment.risks import Risk
 from designer.assessment.stopped_replication import strands_current_copy
 from designer.assessment.tier_results import downtime_by_tier
-from designer.base.record import record
-from designer.base.texts import Message, capitalised, msg, msg_in, sentences
+from designer.base.texts import Message, msg, msg_in, sentences
 from designer.comparison.ranking.measures import time_text
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
@@ -30,19 +33,13 @@ from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.removed_votes import removed_votes_note
 from designer.report.sections.recovery_cells import judged_loss, judged_outage, recovery_cells
 from designer.report.sections.requirements import errors_note
+from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import as_sentence, failure_headline
-from designer.report.sections.story.told_risks import told_risks
+from designer.report.sections.story.told_risks import MAIN_FAILURES, leading_risks
 from designer.report.terms import JUDGEMENT
+from designer.report.wording.cut_passages import cut_passage
 
 _LEAST_MINUTES = 0.1
-
-
-@record
-class _PlannedOutage:
-    """The row of the tiers that stay off after a single failure. Among several failures, ``note`` stands for it."""
-
-    row: Row
-    note: Message
 
 
 def outages_chapter(evidence: Evidence) -> Section | None:
@@ -50,15 +47,13 @@ def outages_chapter(evidence: Evidence) -> Section | None:
     classes = assessment.failure_classes
     if not classes:
         return None
-    unnoticed = [failure for failure in classes if failure.goes_unnoticed]
-    noticed = [failure for failure in classes if not failure.goes_unnoticed]
-    opening = sentences(
-        as_sentence(failure_headline(assessment)), _unnoticed_text(unnoticed), *_further_risks(assessment)
-    )
+    leading_keys = {risk.key for risk in leading_risks(evidence.project, assessment)}
+    leading = [risk for risk in assessment.risks if risk.key in leading_keys]
+    shown = [failure for failure in classes if _is_shown(assessment.design, failure, leading)]
     blocks: tuple[Block, ...] = (
-        Paragraph(opening, name="conclusion"),
-        _table(assessment, noticed),
-        *_precautions(assessment),
+        Paragraph(sentences(as_sentence(failure_headline(assessment)), *_further_risks(assessment)), name="conclusion"),
+        _table(assessment, shown),
+        *_precautions(assessment, leading, with_changes=ClientAdvice(evidence).suggestion is None),
         *removed_votes_note(assessment.design),
         Paragraph(
             writer_of(assessment.design).failback_after_loss(assessment), label=msg("Failback."), name="failback"
@@ -67,12 +62,18 @@ def outages_chapter(evidence: Evidence) -> Section | None:
     return Section(Chapter.OUTAGES.heading, (*blocks, *_downtime(assessment)))
 
 
-def _unnoticed_text(classes: Sequence[FailureClass]) -> Message | None:
-    if not classes:
-        return None
-    if len(classes) == 1:
-        return msg("No VM is affected if {part} fails.", part=classes[0].name)
-    return msg("Any one of these can fail without affecting a VM: {parts}.", parts=tuple(it.name for it in classes))
+def _is_shown(design: Design, failure: FailureClass, leading: Sequence[Risk]) -> bool:
+    if failure.is_single or failure.parts == ((PartClass.ALL_LINKS,),):
+        return True
+    is_leading = any(_is_in_table(risk.effect, (failure,)) for risk in leading)
+    return is_leading or any(_loses_covered_data(design, line) for line in failure_lines(design, failure.worst))
+
+
+def _loses_covered_data(design: Design, line: TierLine) -> bool:
+    """The tiers that rely on backup lose data with their site in any case, which the row of the site says."""
+    if line.is_left_out:
+        return False
+    return line.recovery.loss is not LostData.NONE or any(strands_current_copy(design, it) for it in line.worst.effects)
 
 
 def _further_risks(assessment: Assessment) -> Iterator[Message]:
@@ -82,9 +83,19 @@ def _further_risks(assessment: Assessment) -> Iterator[Message]:
             yield sentences(msg("One risk that remains is that {cause}.", cause=risk.cause), risk.consequence)
 
 
-def _precautions(assessment: Assessment) -> Iterator[Paragraph]:
-    if remedies := dict.fromkeys(risk.remedy for risk in told_risks(assessment).risks if not risk.needs_redesign):
-        yield Paragraph(sentences(*remedies), label=msg("Precautions."), name="precautions")
+def _precautions(assessment: Assessment, leading: Sequence[Risk], *, with_changes: bool) -> Iterator[Paragraph]:
+    """Say what lessens the risks of the summary, and ``with_changes`` which other design would."""
+    risks = [*leading, *(risk for risk in assessment.risks if risk.kind in MAIN_FAILURES)]
+    remedies = dict.fromkeys(risk.remedy for risk in risks if not risk.needs_redesign)
+    causes = {risk.remedy: risk.cause for risk in reversed(risks) if risk.needs_redesign and with_changes}
+    changes = [
+        msg("Possible improvement in case {cause}, not included: {change}", cause=cause, change=change)
+        for change, cause in reversed(causes.items())
+    ]
+    if remedies or changes:
+        yield Paragraph(sentences(*remedies, *changes), label=msg("Precautions."), name="precautions")
+    else:
+        yield cut_passage("precautions")
 
 
 def _is_in_table(effect: Effect | None, classes: Sequence[FailureClass]) -> bool:
@@ -101,29 +112,31 @@ def _table(assessment: Assessment, classes: Sequence[FailureClass]) -> Table:
             [failure for failure in classes if not failure.is_single],
         ),
     )
-    planned = _first_planned_outage(design, classes)
-    has_omissions = False
     rows: list[Row] = []
+    has_omissions = False
     for title, members in groups:
         if members:
             rows.append(GroupRow(title))
         for failure in members:
             lines = failure_lines(design, failure.worst)
-            own_rows = list(_rows(design, failure, lines, has_tiers=has_tiers))
-            if planned and not failure.is_single and _ends_with_own_tiers(lines) and own_rows[-1] == planned.row:
-                own_rows.pop()
-                has_omissions = True
-            rows += own_rows
+            shown = [it for it in lines if failure.is_single or it is lines[0] or _loses_covered_data(design, it)]
+            has_omissions |= len(shown) < len(lines)
+            rows += (
+                row
+                for line, row in zip(lines, _rows(design, failure, lines, has_tiers=has_tiers), strict=True)
+                if line in shown
+            )
     if attack := assessment.attack:
         tier = (msg_in("tiers", "All"),) if has_tiers else ()
+        what = msg("Recovery is from backup.") if attack.recovery.means is Means.RESTORE else attack.sentence
         rows.append(GroupRow(msg("A ransomware attack")))
-        rows.append((Cell(RANSOMWARE, strong=True), *tier, attack.sentence, *recovery_cells(attack.recovery)))
+        rows.append((Cell(RANSOMWARE, strong=True), *tier, what, *recovery_cells(attack.recovery)))
 
     columns = [
         Column(msg("What fails"), share=1, least=92 if has_tiers else 118),
         Column(msg("What happens"), share=6),
-        Column(msg("Outage (RTO)"), share=0.2, least=70),
-        Column(msg("Data lost (RPO)"), share=0.2, least=78),
+        Column(msg("Outage (RTO)"), share=0.2, least=84),
+        Column(msg("Data lost (RPO)"), share=0.2, least=92),
     ]
     if has_tiers:
         columns.insert(1, Column(msg("Tier"), share=0.2, least=68))
@@ -132,30 +145,14 @@ def _table(assessment: Assessment, classes: Sequence[FailureClass]) -> Table:
         msg("A restore from backup is always manual.") if attack else None,
         writer_of(design).outages_note(assessment),
         msg("Tiers that share a line show the longest outage among them.") if has_tiers else None,
-        planned.note if planned and has_omissions else None,
+        msg("After several failures, the tiers that are not listed can stay off for longer.")
+        if has_omissions
+        else None,
         TODAYS_LOAD if design.cluster.requirements.planned_growth_percent else None,
         arbiter_note(design),
     )
     caption = msg("The worst case of each kind of failure in {label}", label=design.label)
-    return Table(caption, tuple(columns), tuple(rows), note, name="failures")
-
-
-def _first_planned_outage(design: Design, classes: Sequence[FailureClass]) -> _PlannedOutage | None:
-    for failure in classes:
-        lines = failure_lines(design, failure.worst) if failure.is_single else ()
-        if _ends_with_own_tiers(lines):
-            *_, row = _rows(design, failure, lines, has_tiers=True)
-            note = msg("A tier that a failure does not list fares as under “{name}”.", name=capitalised(failure.name))
-            return _PlannedOutage(row, note)
-    return None
-
-
-def _ends_with_own_tiers(lines: Sequence[TierLine]) -> bool:
-    """Whether the last of several lines is for tiers that stay off, and that no other line covers."""
-    if len(lines) < 2 or not all(line.tiers for line in lines):
-        return False
-    *others, last = lines
-    return last.is_left_out and all(set(line.tiers).isdisjoint(last.tiers) for line in others)
+    return Table(caption, tuple(columns), tuple(rows), note, name="failures", has_marks=True)
 
 
 def _rows(design: Design, failure: FailureClass, lines: Sequence[TierLine], *, has_tiers: bool) -> Iterator[Row]:
@@ -180,9 +177,11 @@ def _judged_cells(design: Design, line: TierLine) -> tuple[Cell, Cell]:
 
 
 def _downtime(assessment: Assessment) -> Iterator[Block]:
+    """Without a target for it, the annual downtime decides nothing, and is left to the chapter on availability."""
     minutes = assessment.downtime
     if minutes is None:
         return
+    is_optional = assessment.design.cluster.targets.availability_percent is None
     figure = sentences(*_downtime_figures(assessment, minutes))
     limits = sentences(
         msg(
@@ -196,7 +195,10 @@ def _downtime(assessment: Assessment) -> Iterator[Block]:
     )
     yield Section(
         msg("Expected downtime"),
-        (Paragraph(figure, name="estimate"), Paragraph(limits, name="limits")),
+        (
+            Paragraph(figure, name="estimate", is_optional=is_optional),
+            Paragraph(limits, name="limits", is_optional=is_optional),
+        ),
         whole=True,
         name="downtime",
     )

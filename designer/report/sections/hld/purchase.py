@@ -11,6 +11,7 @@ from designer.report.left_out import has_own_items, left_out_text
 from designer.report.sections.bill.table import bill_table
 from designer.report.sections.budget import budget_table, cost_sentence
 from designer.report.sections.hld.core_network import Prerequisites, client_topics, prerequisites_table
+from designer.report.sections.hld.operations import operating_needs
 from designer.report.stated_cost import StatedCost
 
 
@@ -38,7 +39,7 @@ def _prerequisites(assessment: Assessment) -> Prerequisites:
     support = [
         (msg("Vendor's support"), sentences(each.message, each.remedy)) for each in assessment.unconfirmed_support
     ]
-    return Prerequisites((*support, *needs.billed), needs.provided)
+    return Prerequisites((*support, *needs.billed), (*needs.provided, *operating_needs(assessment.design)))
 
 
 def _equipment_text(design: Design) -> Message:

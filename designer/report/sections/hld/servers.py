@@ -2,6 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from math import inf
 
 from designer.analysis.headroom import (
@@ -38,9 +39,10 @@ def servers_section(assessment: Assessment) -> Section | None:
     design = assessment.design
     if not design.nodes:
         return None
-    blocks: list[Block] = [Paragraph(servers_conclusion(assessment), name="conclusion"), _nodes_table(design)]
+    nodes = replace(_nodes_table(design), is_optional=bool(design.vms))
+    blocks: list[Block] = [Paragraph(servers_conclusion(assessment), name="conclusion"), nodes]
     if design.vms:
-        blocks.append(_capacity_table(assessment))
+        blocks.append(workload_table(assessment, in_detail=False))
     return Section(HLD_TITLES[Chapter.CAPACITY], tuple(blocks))
 
 
@@ -79,38 +81,45 @@ def _cases(assessment: Assessment) -> Iterator[tuple[Message, Pool | None]]:
             yield title, survivors.memory.pool
 
 
-def _capacity_table(assessment: Assessment) -> Table:
+def workload_table(assessment: Assessment, *, in_detail: bool) -> Table:
+    """Set the servers against the workload after growth; ``in_detail`` also today, and for single nodes and volumes."""
     design = assessment.design
     growth = design.cluster.requirements.workload_growth_percent
-    stages = (0, growth) if growth else (0,)
+    stages = (0, growth) if growth and in_detail else (growth or 0,)
     cases = [(title, pool) for title, pool in _cases(assessment) if pool is not None]
     today = (msg("Needed today"), msg("Result today")) if growth else (msg("Needed"), msg("Result"))
     grown = (msg("Needed after growth"), msg("Result after growth")) if growth else ()
-    titles = (msg("Nodes"), msg("Available"), *today, *grown)
+    titles = (msg("Nodes"), msg("Available"), *(today if not stages[0] else ()), *grown)
     has_buffers = any(pool.wanted_mib != pool.needed_mib for _, pool in cases)
-    fullest_memory = tuple(_fullest_memory_rows(design, stages))
+    fullest_memory = tuple(_fullest_memory_rows(design, stages)) if in_detail else ()
     use_rows = tuple(_cpu_use_rows(design, stages))
-    note = sentences(
-        msg("The targets apply to the sum over the nodes that may run the VMs."),
-        on_site_note(design) if on_site_headrooms(design) else None,
+    method = (
         msg("A single node's row includes the VMs that restart on it, before any are moved.")
         if fullest_memory
         else None,
         msg("Available memory excludes the host reserve, and needed memory includes each VM's overhead."),
-        capacity_note(assessment),
         msg("Needed memory includes the Dynamic Memory buffers.") if has_buffers else None,
+    )
+    note = sentences(
+        msg("The targets apply to the sum over the nodes that may run the VMs."),
+        on_site_note(design) if on_site_headrooms(design) else None,
+        *(method if in_detail else ()),
+        capacity_note(assessment),
         measured_use_text(design.vms),
         msg("A new core is assumed to be as fast as one of today's.") if use_rows else None,
     )
-    columns = (Column(msg("Capacity"), share=3, least=110), *(Column(title, Align.RIGHT) for title in titles))
     rows = (
         *_memory_rows(design, cases, stages),
         *fullest_memory,
-        *_cpu_rows(design, cases[1:] if replicated_vms(design) else (), stages),
+        *_cpu_rows(design, cases[1:] if replicated_vms(design) else (), stages, in_detail=in_detail),
         *use_rows,
         *_disk_rows(design, stages),
     )
-    columns = (*columns, Column(msg("Target"), Align.RIGHT, least=68))
+    columns = (
+        Column(msg("Capacity"), share=3, least=110),
+        *(Column(title, Align.RIGHT) for title in titles),
+        Column(msg("Target"), Align.RIGHT, least=68),
+    )
     return Table(msg("Memory, CPU and disk against the workload"), columns, rows, note, whole=True, name="workload")
 
 
@@ -142,7 +151,9 @@ def _fullest_memory_rows(design: Design, stages: Sequence[int]) -> Iterator[Row]
         yield title, "1", _gib(room.pool.available_mib), *_load_cells(loads), "–"
 
 
-def _cpu_rows(design: Design, cases: Sequence[tuple[Message, Pool]], stages: Sequence[int]) -> Iterator[Row]:
+def _cpu_rows(
+    design: Design, cases: Sequence[tuple[Message, Pool]], stages: Sequence[int], *, in_detail: bool
+) -> Iterator[Row]:
     """Show these cases, and the worst one if it is not among them."""
     worst, most = worst_cpu_load(design), design.cluster.requirements.vcpus_per_core
     if worst is None:
@@ -157,7 +168,7 @@ def _cpu_rows(design: Design, cases: Sequence[tuple[Message, Pool]], stages: Seq
         )
         yield title, str(len(pool.nodes)), _number(pool.cores), *_load_cells(loads), target
     fullest = max(node_loads(design), key=lambda room: room.pool.vcpus_per_core, default=worst)
-    if fullest.pool.vcpus_per_core > worst.pool.vcpus_per_core:
+    if in_detail and fullest.pool.vcpus_per_core > worst.pool.vcpus_per_core:
         loads = ((_number(pool.vcpus), pool.ratio_text, False) for pool in map(fullest.pool.grown, stages))
         title = msg("Busiest node if {lost} fails", lost=site_text(design.name_of(fullest.lost)))
         yield title, "1", _number(fullest.pool.cores), *_load_cells(loads), "–"

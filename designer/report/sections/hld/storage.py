@@ -1,6 +1,7 @@
 """The storage chapter: what protects the data, the volumes, and the capacity that they take."""
 
 from collections import defaultdict
+from dataclasses import replace
 from itertools import takewhile
 
 from designer.assessment.assess import Assessment
@@ -16,13 +17,12 @@ from designer.report.clusters import with_replicas
 from designer.report.content import Align, Block, Cell, Column, Paragraph, Section, Table, Text, Tone
 from designer.report.row_grouping import abbreviated_names
 from designer.report.sections.by_architecture.lookup import writer_of
-from designer.report.sections.hld.bandwidth import bandwidth_table
+from designer.report.sections.hld.bandwidth import bandwidth_tables
 from designer.report.sections.hld.conclusions.links import link_paragraphs
 from designer.report.sections.hld.conclusions.storage import storage_conclusion
 from designer.report.sections.inventory.local_storage import local_storage_blocks
 from designer.report.sections.inventory.storage import has_one_copy, store_heading
 from designer.report.sections.missing_copy import missing_copy_warning
-from designer.report.sections.passage_names import link_passage
 from designer.storage.capacity.logs import log_volumes
 from designer.storage.capacity.pool_capacity import capacity_of
 from designer.storage.capacity.usage import VolumeUsage, volume_usage
@@ -36,19 +36,18 @@ def storage_section(assessment: Assessment, view: tuple[Block, ...] = ()) -> Sec
     if not principle:
         return None
     conclusion = storage_conclusion(assessment)
-    loads = assessment.demand.links
     explanations = tuple(takewhile(lambda block: isinstance(block, Paragraph), principle))
     return Section(
         heading_in(design, Chapter.STORAGE),
         (
             *((Paragraph(conclusion, name="conclusion"),) if conclusion else ()),
             *missing_copy_warning(design),
-            *explanations,
+            *(replace(block, is_optional=True) for block in explanations if isinstance(block, Paragraph)),
             *link_paragraphs(assessment),
             *principle[len(explanations) :],
             _volumes_table(assessment),
             *(() if local_pools(design) else (_pools_table(design),)),
-            *(bandwidth_table(design, load, name=link_passage("bandwidth", load, loads)) for load in loads),
+            *(replace(table, is_optional=True) for table in bandwidth_tables(assessment)),
             *view,
         ),
     )

@@ -93,12 +93,11 @@ def storyboard_blocks(
     lead = sentences(
         as_sentence(migration_headline(variant)),
         msg(
-            "For example, {vm} moves from {source} to {target} in {total}, and pauses for {blackout} of that time.",
+            "For example, {vm} moves from {source} to {target} in {total}.",
             vm=vm.name,
             source=nodes[0].name,
             target=nodes[1].name,
             total=duration_text(timeline.total_us),
-            blackout=duration_text(timeline.blackout_us),
         ),
         _storage_text(moment, is_switched=Phase.ROLE_CHANGE in times_us),
         msg("The pause is too long for its open connections.") if vm.id in timeline.dropped_sessions else None,

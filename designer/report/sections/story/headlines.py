@@ -7,7 +7,6 @@ figures from the assessment, as Compare does. It is None where the design has no
 from math import inf
 
 from designer.assessment.assess import Assessment
-from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_names import happening
@@ -24,6 +23,7 @@ from designer.model.site import Site
 from designer.model.tiers import ranked_tiers, tier_of, tier_targets
 from designer.report.evidence import AnalysedDesign, Evidence
 from designer.report.sections.by_architecture.lookup import writer_of
+from designer.report.terms import longest_pause_text
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.runbook.steps import is_plain_host
 from designer.storage.racks import SiteText, worded_for
@@ -39,13 +39,12 @@ def needed_case(design: Design) -> FailureCase:
 
 
 def _count_for_site_loss(design: Design) -> int:
-    vms = failure_words_of(design).production_vms(design)
-    return sum(tier_targets(design, tier_of(design, vm), FailureCase.SITE) is not None for vm in vms)
+    return sum(tier_targets(design, tier_of(design, vm), FailureCase.SITE) is not None for vm in design.vms)
 
 
 def need_headline(design: Design) -> Message | None:
     """Say how many VMs must survive the gravest failure for which the client has a target."""
-    vms = failure_words_of(design).production_vms(design)
+    vms = design.vms
     if not vms:
         return None
     count = _count_for_site_loss(design)
@@ -148,8 +147,8 @@ def migration_headline(variant: AnalysedDesign) -> Message | None:
     if variant.migration is None or variant.migration.outcome is not RunOutcome.COMPLETED:
         return None
     moves = SiteText(
-        msg("A running VM moves to the other site and pauses for up to {time}", time=time),
-        msg("A running VM moves to the other rack and pauses for up to {time}", time=time),
+        msg("A running VM moves to the other site and pauses for {time}", time=longest_pause_text(switch.downtime_s)),
+        msg("A running VM moves to the other rack and pauses for {time}", time=longest_pause_text(switch.downtime_s)),
     )
     return worded_for(moves, variant.design)
 

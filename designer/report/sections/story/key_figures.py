@@ -1,32 +1,27 @@
 """The three figures that a director remembers: the cost, the downtime, and the data that can be lost.
 
 Each holds for the most important tier and for those that fare alike, and names them. A lost site may give "2.8 min of
-downtime; the Gold and Silver VMs run again automatically". ``outcomes_text`` then tells what the figures leave out,
+downtime; the Gold and Silver VMs run again automatically". ``outcome_tables`` has what they leave out,
 such as the Test VMs that are restored from backup. The figures are those of the table of failures.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from math import inf
 
 from designer.assessment.assess import Assessment
-from designer.assessment.by_architecture import failure_words_of
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind
 from designer.assessment.failure_lines import TierLine, failure_lines
 from designer.assessment.failure_names import happening
 from designer.assessment.main_failures import (
-    backup_provisos,
-    server_failure_text,
-    site_loss_text,
     worst_site_loss,
 )
 from designer.assessment.recovery import Certainty, LostData, Means, Recovery
 from designer.assessment.recovery_texts import loss_cell, loss_clause, outage_cell, outage_clause
-from designer.assessment.risk_texts import provisos
-from designer.assessment.takeover_texts import takeovers_clause, takeovers_note
+from designer.assessment.takeover_texts import takeovers_note
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
 from designer.base.record import record
-from designer.base.texts import Message, capitalised, msg, msg_in, msg_n, sentence_of, sentences, with_semicolons
+from designer.base.texts import Message, capitalised, msg, msg_in, msg_n, sentence_of, sentences
 from designer.costs.bill import money_text
 from designer.help.role_texts import role_counts
 from designer.model.design import Design
@@ -35,12 +30,9 @@ from designer.model.tiers import ranked_tiers
 from designer.report.sections.budget import period_text
 from designer.report.sections.story.headlines import needed_case
 from designer.report.sections.story.site_names import named_sites
-from designer.report.sections.story.told_risks import MAIN_FAILURES
 from designer.report.stated_cost import CostForm, StatedCost
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.storage.racks import SiteText, worded_for
-
-_CLEARLY_SOONER_S = 60
 
 
 @record
@@ -82,11 +74,7 @@ def cost_figure(cost: StatedCost) -> HeadlineFigure:
 
 def servers_figure(design: Design) -> HeadlineFigure:
     servers = msg_n("{n} server", "{n} servers", len(design.nodes))
-    production = failure_words_of(design).production_vms(design)
-    vms = role_counts(production, spelled_out=True)
-    if standby_count := len(design.vms) - len(production):
-        return HeadlineFigure(servers, msg("to run {vms}, and {n} more at the standby", vms=vms, n=standby_count))
-    return HeadlineFigure(servers, msg("to run {vms}", vms=vms))
+    return HeadlineFigure(servers, msg("to run {vms}", vms=role_counts(design.vms, spelled_out=True)))
 
 
 def downtime_figure(chosen: Assessment) -> HeadlineFigure | None:
@@ -103,8 +91,9 @@ def downtime_figure(chosen: Assessment) -> HeadlineFigure | None:
 
     if _has_known_time(recovery):
         figure = capitalised(outage_cell(recovery))
-        of_vms = None if recovery.of_vms.means is Means.UNAFFECTED else _how(recovery.of_vms, vms)
-        how = _with_leading_time(design, line, with_semicolons(of_vms, takeovers_note(recovery.takeovers)))
+        how = _how(recovery.of_vms, _uncounted(design, line, vms))
+        if recovery.of_vms.means is Means.UNAFFECTED:
+            how = takeovers_note(recovery.takeovers) or how
         meaning = msg("of downtime if {cause}; {how}", cause=cause, how=how)
     else:
         figure = _without_time(recovery)
@@ -139,22 +128,10 @@ def data_loss_figure(chosen: Assessment) -> HeadlineFigure | None:
     return HeadlineFigure(loss.figure, meaning)
 
 
-def outcomes_text(chosen: Assessment, *, with_improvements: bool) -> Message | None:
-    """Tell what a failed server and a lost site do beyond the figures, and which change of the design would help."""
+def main_failure_kind(chosen: Assessment) -> FailureKind | None:
+    """Return the kind of failure whose downtime is a key figure."""
     told = None if chosen.idle_count else _main_failure(chosen)
-    parts: list[Message | None] = []
-    if told is not None:
-        parts += _beside_figure(chosen.design, told)
-    if told is None or told.kind is not FailureKind.SITE:
-        parts.append(site_loss_text(chosen))
-    if any(risk.is_repetition and risk.kind is FailureKind.ARRAY for risk in chosen.risks):
-        parts.append(msg("A failed storage array has much the same effect as a lost site."))
-    if told is None or (told.kind is not FailureKind.NODE and _is_server_failure_notable(chosen, told)):
-        parts.append(server_failure_text(chosen))
-    if with_improvements:
-        parts += _improvements(chosen)
-    texts = dict.fromkeys(filter(None, parts))
-    return sentences(*texts) if texts else None
+    return None if told is None else told.kind
 
 
 def restored_tiers_text(chosen: Assessment) -> Message | None:
@@ -197,6 +174,13 @@ def _cause(design: Design, worst: WorstCase) -> Message:
     return cause
 
 
+def _uncounted(design: Design, line: TierLine, vms: Message) -> Message:
+    """Leave out the number of VMs that an administrator restarts, which would read as that of a whole tier."""
+    if line.recovery.of_vms.means is not Means.MANUAL or line.recovery.count == len(design.vms):
+        return vms
+    return msg("the {tiers} VMs", tiers=line.tiers) if line.tiers and all(line.tiers) else msg("the VMs")
+
+
 def _has_known_time(recovery: Recovery) -> bool:
     return 0 < recovery.time_s < inf and recovery.certainty is not Certainty.AFTER_DELIVERY
 
@@ -207,17 +191,6 @@ def _how(recovery: Recovery, vms: Message) -> Message:
     if recovery.needs_backup:
         return msg_n("{vms} is restored from backup", "{vms} are restored from backup", recovery.count, vms=vms)
     return msg("an administrator restarts {vms}", vms=vms)
-
-
-def _with_leading_time(design: Design, line: TierLine, how: Message) -> Message:
-    """Add the time of the most important tier if it is back clearly sooner. It would seem to miss its target."""
-    tier = ranked_tiers(design)[0]
-    if not tier or line.is_left_out:
-        return how
-    own = line.worst.of_tiers((tier,)).recovery
-    if not _has_known_time(own) or line.recovery.time_s - own.time_s < _CLEARLY_SOONER_S:
-        return how
-    return msg("{how} ({tier}: {time})", how=how, tier=tier, time=outage_cell(own))
 
 
 def _without_time(recovery: Recovery) -> Message:
@@ -277,36 +250,3 @@ def _loss_figure(design: Design, line: TierLine) -> HeadlineFigure:
         return HeadlineFigure(msg_in("key figure", "Seconds"), can_be_lost)
     what = loss_clause(recovery) or outage_clause(recovery, line.vms(design))
     return HeadlineFigure(msg_in("key figure", "Data at risk"), msg("if {cause}: {what}", cause=cause, what=what))
-
-
-def _beside_figure(design: Design, told: _ToldFailure) -> Iterator[Message | None]:
-    """Tell of the VMs that fare otherwise than the figure says, and on what the figure depends."""
-    cause = _cause(design, told.worst)
-    own_provisos = tuple(filter(None, provisos(design, told.leading)))
-    lines = (told.leading, *told.others) if own_provisos else told.others
-    takeovers = () if own_provisos else told.leading.recovery.takeovers
-    if takeovers:
-        yield msg("If {cause}, {what}.", cause=cause, what=takeovers_clause(takeovers))
-    for line in lines:
-        clause = line.clause(design)
-        is_first = line is lines[0] and not takeovers
-        yield msg("If {cause}, {what}.", cause=cause, what=clause) if is_first else sentence_of(clause)
-        yield from provisos(design, line)
-    yield from backup_provisos(told.worst, (told.leading, *told.others))
-
-
-def _improvements(chosen: Assessment) -> Iterator[Message]:
-    cause_by_change = {
-        risk.remedy: risk.cause for risk in chosen.risks if risk.kind in MAIN_FAILURES and risk.needs_redesign
-    }
-    for change, cause in cause_by_change.items():
-        yield msg("Possible improvement in case {cause}, not included: {change}", cause=cause, change=change)
-
-
-def _is_server_failure_notable(chosen: Assessment, site_loss: _ToldFailure) -> bool:
-    """A failed server needs no words if its VMs return by themselves, no later than after a lost site."""
-    worst = chosen.singles.worst_case(FailureKind.NODE)
-    if worst is None:
-        return False
-    is_harmless = not any(effect.is_harmful or effect.left_out for effect in worst.effects)
-    return not is_harmless or worst.rto_s > site_loss.leading.recovery.time_s

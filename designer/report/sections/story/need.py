@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 
-from designer.assessment.by_architecture import failure_words_of
 from designer.base.texts import Message, msg, msg_n, sentence_of, sentences
 from designer.base.units import US_PER_S, exact_duration_text
 from designer.help.role_texts import has_only_vms, role_counts
@@ -15,7 +14,7 @@ from designer.storage.racks import SiteText
 
 
 def need_text(design: Design) -> Message:
-    vms = failure_words_of(design).production_vms(design)
+    vms = design.vms
     case = needed_case(design)
     groups = {group.name: group for group in tier_groups(design)} or {"": TierGroup(None, vms)}
     required = {name: tier_targets(design, group.tier, case) for name, group in groups.items()}

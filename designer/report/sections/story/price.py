@@ -1,11 +1,8 @@
 """A variant's stated cost as a sentence, and as a cell beside other variants."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from designer.assessment.assess import Assessment
-from designer.assessment.failure_answers import OverviewAnswer
-from designer.assessment.outcome_words import joined
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import percent_text
 from designer.comparison.summary import answers
@@ -28,33 +25,33 @@ class ComparedCosts:
     def stated(self, variant: Assessment) -> StatedCost | None:
         return stated_cost(variant, with_budget=self._with_budget, in_earlier_form=self._in_earlier_form)
 
-    def is_quoted(self, variant: Assessment) -> bool:
+    @property
+    def title(self) -> Message:
+        """The title of their row."""
+        title = msg_n("Cost, {n} year", "Cost, {n} years", self._reference.total.years)
+        if any(variant.total.is_estimated and not self._is_quoted(variant) for variant in self._variants):
+            return msg("{value} ({origin})", value=title, origin=msg("estimated"))
+        return title
+
+    def _is_quoted(self, variant: Assessment) -> bool:
         """Whether the cost itself says which part of it is estimated."""
         cost = self.stated(variant)
         return cost is not None and cost.form is CostForm.QUOTED
 
     def text(self, variant: Assessment) -> Message:
         """Give the cost alone. Beside a reference of "100 %", an amount needs its percentage to be comparable."""
-        text = self.answer(variant).text
-        if self.stated(variant) and not self.stated(self._reference):
-            return msg("{value} ({origin})", value=text, origin=self._share(variant))
-        return text
-
-    def answer(self, variant: Assessment) -> OverviewAnswer:
-        """Give the cost with a second line that says what it is."""
-        in_percent = answers.cost(variant, self._reference, self._variants, with_rest=not self._in_earlier_form)
         cost = self.stated(variant)
         if cost is None:
-            return in_percent
-        has_estimates = any(other.total.is_estimated for other in self._variants)
-        needs_share = has_estimates and not (self._with_budget and variant is self._reference)
-        note = joined(
-            self._share(variant) if needs_share else None,
-            msg("indicative") if cost.is_budget else None,
-            msg_n("over {n} year", "over {n} years", cost.years),
-            msg("example prices") if cost.is_example else None,
-        )
-        return replace(in_percent, text=cost.text, note=note)
+            return answers.cost(variant, self._reference, self._variants).text
+        if not self.stated(self._reference):
+            return msg("{value} ({origin})", value=cost.text, origin=self._share(variant))
+        return cost.text
+
+    def compared_text(self, variant: Assessment) -> Message:
+        """Give a budget only for the reference. The ranges of the others would overlap it, and hide the difference."""
+        cost = self.stated(variant)
+        is_budget = cost is not None and cost.is_budget and self.stated(self._reference) is not None
+        return self._share(variant) if is_budget and variant is not self._reference else self.text(variant)
 
     def _share(self, variant: Assessment) -> Message:
         if variant is self._reference:

@@ -1,27 +1,28 @@
-"""The few risks that a director is told of. Any other way to lose data, or single failure, is at least named.
+"""The few risks that a director is told of. A note says whether there are others.
 
 The program chooses the three gravest risks. Ransomware and removed votes then each displace one of them, though never
 a loss of data or a single failure. The architect may choose others instead, also from the register.
 """
 
-from collections.abc import Sequence
 from math import inf
 
 from designer.analysis.rules.backup import PROTECT_A_BACKUP
 from designer.assessment.assess import Assessment
 from designer.assessment.effects import FailureKind
 from designer.assessment.ransomware import Attack
+from designer.assessment.recovery import Recovery
 from designer.assessment.recovery_texts import outage_cell
 from designer.assessment.risks import Risk, main_risks
-from designer.assessment.stopped_replication import lone_replicators_text
+from designer.assessment.targets import tier_text
 from designer.base.record import record
 from designer.base.texts import Message, capitalised, msg, msg_n, sentence_of, sentences
 from designer.comparison.automatic_failover import nodes_with_removed_votes
+from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.model.site import SiteRole
+from designer.model.tiers import ranked_tiers
 from designer.report.content import Text
-from designer.report.sections.by_architecture.lookup import writer_of
 
 ATTACK = msg("ransomware encrypts the data")
 ATTACK_KEY = "ransomware"
@@ -31,19 +32,11 @@ _MOST_RISKS = 3
 
 
 @record
-class ToldRisks:
-    """``further`` names the risks that are not told in full."""
-
-    risks: tuple[Risk, ...]
-    further: tuple[Message, ...]
-
-
-@record
 class OfferedRisk:
-    """A risk that can lead. The slide has its ``title`` and ``consequence``, the summary its ``label`` and ``text``.
+    """A risk that can lead. Its row has the ``title`` and the ``recovery``, which is that of ``tier`` if named.
 
-    One that ``is_main_failure`` is left out of the summary's risks, since the key figures tell it.
-    One that ``is_own`` comes from the architect's register.
+    The architect rewords ``consequence`` on the slide, and ``label`` and ``text`` in the summary. A risk without a
+    recovery is told in those words. One that ``is_own`` comes from the architect's register.
     """
 
     key: str
@@ -52,8 +45,14 @@ class OfferedRisk:
     label: Text
     text: Text
     loses_data: bool = False
-    is_main_failure: bool = False
+    kind: FailureKind | None = None
     is_own: bool = False
+    recovery: Recovery | None = None
+    tier: Text = ""
+
+    @property
+    def is_main_failure(self) -> bool:
+        return self.kind in MAIN_FAILURES
 
     @property
     def passage(self) -> str:
@@ -61,21 +60,8 @@ class OfferedRisk:
         return "main-failures" if self.is_main_failure else f"risk-{self.key}"
 
 
-def told_risks(assessment: Assessment, chosen_keys: Sequence[str] | None = None) -> ToldRisks:
-    """Return the design's risks that are told in full: those with the ``chosen_keys``, or else the gravest."""
-    risks = [risk for risk in assessment.risks if not risk.is_repetition]
-    if chosen_keys is None:
-        told = main_risks(risks, _MOST_RISKS)
-    else:
-        told = tuple(risk for risk in risks if risk.key in chosen_keys)
-    remarks = []
-    if causes := [risk.cause for risk in risks if risk.data_rank and risk not in told]:
-        remarks.append(writer_of(assessment.design).other_data_losses(causes))
-    singles = [risk for risk in risks if risk.kind not in {None, *MAIN_FAILURES} and risk not in told]
-    remarks += [msg("VMs also stay down if {cause}.", cause=risk.cause) for risk in singles if not risk.data_rank]
-    if exposure := lone_replicators_text(assessment.design, assessment.singles.of()):
-        remarks.append(exposure)
-    return ToldRisks(told, tuple(remarks))
+def gravest_risks(assessment: Assessment) -> tuple[Risk, ...]:
+    return main_risks(assessment.risks, _MOST_RISKS)
 
 
 def leading_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]:
@@ -85,7 +71,7 @@ def leading_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]
     """
     details = project.document
     left_out = {*details.declined_risks, *_displaced_keys(assessment)}
-    gravest = (*(risk.key for risk in told_risks(assessment).risks), VOTES_KEY, ATTACK_KEY)
+    gravest = (*(risk.key for risk in gravest_risks(assessment)), VOTES_KEY, ATTACK_KEY)
     keys = (*(details.leading_risks or ()), *(key for key in gravest if key not in left_out))
     offered = {risk.key: risk for risk in offered_risks(project, assessment)}
     return [offered[key] for key in dict.fromkeys(keys) if key in offered]
@@ -99,26 +85,31 @@ def displaced_risks(project: Project, assessment: Assessment) -> list[OfferedRis
 
 
 def other_risks_text(project: Project, assessment: Assessment) -> Message | None:
-    """Name the losses of data and the single failures that do not lead."""
-    further, other_tiers = further_risks(project, assessment), other_tiers_text(project, assessment)
-    return sentences(*further, other_tiers) if further or other_tiers else None
-
-
-def further_risks(project: Project, assessment: Assessment) -> tuple[Message, ...]:
-    return told_risks(assessment, _keys_with_passage(project, assessment)).further
+    """Say what the table of the risks leaves out, so that it is not taken for complete."""
+    keys = {risk.key for risk in leading_risks(project, assessment)}
+    others = [risk for risk in assessment.risks if not risk.is_repetition and risk.key not in keys]
+    loses_data = any(risk.data_rank and risk.kind not in MAIN_FAILURES for risk in others)
+    stops_vms = any(risk.kind not in {None, *MAIN_FAILURES} for risk in others)
+    notes = (
+        other_tiers_text(project, assessment),
+        msg("Other failures can lose data too.") if loses_data else None,
+        msg("Other single failures keep VMs down too.") if stops_vms else None,
+    )
+    return sentences(*notes) if any(notes) else None
 
 
 def other_tiers_text(project: Project, assessment: Assessment) -> Message | None:
-    """Return the last sentence of ``other_risks_text``, without which the lesser tiers would seem to be spared."""
-    told = told_risks(assessment, _keys_with_passage(project, assessment)).risks
-    if any(risk.other_tiers for risk in told):
-        return msg("In each of these failures, less critical VMs can be down for longer.")
-    return None
+    """Say whose figures the risks give, without which the lesser tiers would seem to be spared."""
+    keys = {risk.key for risk in leading_risks(project, assessment)}
+    if not any(risk.other_tiers for risk in assessment.risks if risk.key in keys):
+        return None
+    tier = tier_text(ranked_tiers(assessment.design)[0] or "")
+    return msg("The figures are for {tier}; the other tiers can fare worse.", tier=tier)
 
 
 def offered_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]:
     """Return the design's risks, the gravest first, and then those of the register."""
-    offered = [_of_design(risk) for risk in assessment.risks if not risk.is_repetition]
+    offered = [_of_design(assessment.design, risk) for risk in assessment.risks if not risk.is_repetition]
     if votes := votes_risk(assessment):
         offered.append(votes)
     if assessment.attack:
@@ -147,7 +138,7 @@ def own_risks(project: Project) -> list[OfferedRisk]:
 
 def _displaced_keys(assessment: Assessment) -> list[str]:
     """A failed failover, which is the same assumption in any design, goes first, and then the least grave risk."""
-    gravest = [risk for risk in told_risks(assessment).risks if risk.kind not in MAIN_FAILURES]
+    gravest = [risk for risk in gravest_risks(assessment) if risk.kind not in MAIN_FAILURES]
     further = [risk for risk in (assessment.attack, votes_risk(assessment)) if risk is not None]
     surplus = max(len(gravest) + len(further) - _MOST_RISKS, 0)
     dispensable = [risk for risk in reversed(gravest) if not risk.data_rank and risk.kind is None]
@@ -155,11 +146,7 @@ def _displaced_keys(assessment: Assessment) -> list[str]:
     return [risk.key for risk in dispensable[:surplus]]
 
 
-def _keys_with_passage(project: Project, assessment: Assessment) -> list[str]:
-    return [risk.key for risk in (*leading_risks(project, assessment), *displaced_risks(project, assessment))]
-
-
-def _of_design(risk: Risk) -> OfferedRisk:
+def _of_design(design: Design, risk: Risk) -> OfferedRisk:
     improvement = risk.advice if risk.needs_redesign else None  # the chapter on failures has the precautions
     return OfferedRisk(
         risk.key,
@@ -168,7 +155,9 @@ def _of_design(risk: Risk) -> OfferedRisk:
         label=sentence_of(risk.cause),
         text=sentences(risk.consequence, improvement),
         loses_data=bool(risk.data_rank),
-        is_main_failure=risk.kind in MAIN_FAILURES,
+        kind=risk.kind,
+        recovery=risk.recovery,
+        tier=tier_text(ranked_tiers(design)[risk.tier_rank] or "") if risk.tier_rank else "",
     )
 
 
@@ -183,7 +172,9 @@ def _of_attack(attack: Attack) -> OfferedRisk:
         text = sentences(text, msg("Changes since the last clean backup are lost."))
     else:
         text = sentences(text, PROTECT_A_BACKUP)
-    return OfferedRisk(ATTACK_KEY, capitalised(ATTACK), text, sentence_of(ATTACK), text, loses_data=True)
+    return OfferedRisk(
+        ATTACK_KEY, capitalised(ATTACK), text, sentence_of(ATTACK), text, loses_data=True, recovery=attack.recovery
+    )
 
 
 def _of_register(entry: RegisterEntry) -> OfferedRisk:

@@ -4,24 +4,17 @@ import re
 from collections.abc import Sequence
 
 from designer.assessment.assess import Assessment
-from designer.assessment.conclusion import has_unsupported_nodes, targets_label
-from designer.assessment.effects import FailureKind
-from designer.assessment.failure_answers import brief_answer
-from designer.assessment.failure_rating import rate_worst
-from designer.assessment.target_texts import target_names
-from designer.base.texts import Message, msg, msg_n
+from designer.base.texts import Message, msg
 from designer.comparison.ranking.order import can_be_ranked, ranked
 from designer.costs.bill import excluded_text
 from designer.costs.parts import listed_parts
-from designer.report.content import Cell, Tone
 from designer.report.left_out import bill_has_own_items, further_needs
 from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.story.advice import ClientAdvice
-from designer.report.sections.story.price import ComparedCosts
+from designer.report.sections.story.price import chosen_cost
 from designer.report.stated_cost import StatedCost
-from designer.report.terms import JUDGEMENT
 from designer.requirements.equipment_texts import uncounted_cost_text
-from designer.storage.racks import SiteText, is_campus_among_sites, worded_for
+from designer.storage.racks import is_campus_among_sites
 
 _MOST_VARIANTS = 3
 _MOST_EXTRAS = 3
@@ -48,20 +41,7 @@ class VariantFigures:
         self.variants: Sequence[Assessment] = (chosen, *(rival for rival in rivals if rival.design.id in shown_ids))
         self.omitted = tuple(rival.design.label for rival in rivals if rival.design.id not in shown_ids)
         self._chosen = chosen
-        self.costs = ComparedCosts(evidence, self.variants)
-        self._names_amount = self.costs.stated(chosen) is not None
-
-    @property
-    def cost_title(self) -> Message:
-        title = msg_n("Cost, {n} year", "Cost, {n} years", self._chosen.total.years)
-        if any(variant.total.is_estimated and not self.costs.is_quoted(variant) for variant in self.variants):
-            return msg("{value} ({origin})", value=title, origin=msg("estimated"))
-        return title
-
-    @property
-    def site_loss_title(self) -> Message:
-        designs = [variant.design for variant in self.variants]
-        return worded_for(SiteText(msg("A site is lost"), msg("A rack is lost")), *designs)
+        self._names_amount = chosen_cost(evidence) is not None
 
     @property
     def legend(self) -> Message | None:
@@ -98,9 +78,6 @@ class VariantFigures:
             notes.append(excluded)
         return tuple(notes)
 
-    def cost(self, variant: Assessment) -> Cell:
-        return Cell(self.costs.text(variant))
-
 
 def price_caveats(chosen: Assessment, price: StatedCost) -> tuple[Message, ...]:
     """Say what the price of one variant leaves out."""
@@ -118,22 +95,3 @@ def _extras_note(chosen: Assessment) -> Message:
     if bill_has_own_items(chosen):
         return msg("Items outside the bill are extra.")
     return msg("Items such as {item} are extra.", item=further_needs(chosen.design)[:_MOST_EXTRAS])
-
-
-def targets_cell(variant: Assessment) -> Cell:
-    text = targets_label(variant)
-    if variant.missed_targets and not variant.idle_count:
-        names = target_names(variant.design, variant.missed_targets, plainly=True)
-        text = msg("Missed: {targets}", targets=names)
-    if not variant.meets_targets or has_unsupported_nodes(variant):
-        return Cell(text, Tone.BAD)
-    return Cell(text, Tone.CAUTION if variant.errors else Tone.PLAIN)
-
-
-def outcome_cell(variant: Assessment, kind: FailureKind) -> Cell:
-    """The colour is Compare's, where only what is doubtful or bad has one."""
-    worst = variant.singles.worst_case(kind)
-    if worst is None or not worst.recovery.time_s:
-        return Cell("–")
-    tone = JUDGEMENT[rate_worst(variant.design, worst.effects).tone]
-    return Cell(brief_answer(kind, worst), Tone.PLAIN if tone is Tone.GOOD else tone)

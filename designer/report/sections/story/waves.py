@@ -12,7 +12,6 @@ from collections.abc import Sequence
 from math import ceil, fsum
 
 from designer.analysis.figures.replication_link import link_loads, rack_loads
-from designer.assessment.by_architecture import failure_words_of
 from designer.base.grouping import group_by
 from designer.base.record import record
 from designer.base.texts import Message, msg
@@ -166,7 +165,7 @@ def _groups(design: Design, moves: dict[str, VmMove]) -> list[tuple[Message, Seq
 def _vm_moves(design: Design) -> dict[str, VmMove]:
     """Return the moves by VM id. A VM's disks are divided evenly among its volumes."""
     # A clustered role that is no VM has no disks to copy.
-    vms = [vm for vm in failure_words_of(design).production_vms(design) if vm.is_vm]
+    vms = [vm for vm in design.vms if vm.is_vm]
     disks_gib = write_load(design).disks_gib
     with_replica = {vm.id for vm in replicated_vms(design)}
     copied = [lun for lun in design.luns if has_second_copy(design, lun)]

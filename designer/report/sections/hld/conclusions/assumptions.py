@@ -11,7 +11,7 @@ from designer.model.tiers import tier_targets
 def assumptions_conclusion(assessment: Assessment) -> Message:
     need = assessment.link_need
     return sentences(
-        msg("The times and the availability in this document are estimates from the values below, not measurements."),
+        msg("The times in this document are estimates from the values below, not measurements."),
         _recovery_margin(assessment),
         msg("The write rate is assumed too, and the bandwidth needed rises in step with it.")
         if need is not None and need.is_assumed

@@ -20,6 +20,7 @@ from designer.planning.sizing.links import wan_need_mbit, with_sized_links
 from designer.replica.links import replica_links
 from designer.replica.sizing import replica_load
 from designer.report.content import Paragraph
+from designer.report.sections.hld.route_traffic import route_traffic_table
 from designer.report.sections.passage_names import link_passage
 from designer.topology.carriers import carriers_of
 
@@ -30,13 +31,22 @@ def link_paragraphs(assessment: Assessment) -> Iterator[Paragraph]:
     for load in assessment.demand.links:
         if load.replication_required_mbit:
             text = sentences(_mirror_need(load), *_mirror_link(design, load))
-            yield Paragraph(text, name=link_passage("link", load, assessment.demand.links))
+            name = link_passage("link", load, assessment.demand.links)
+            yield Paragraph(text, name=name, is_optional=_is_in_table_of_route(design, load))
     if assessment.link_need is not None and not assessment.demand.links:
         need = _need(assessment.link_need.mbit)
         if inter_site_backup_mbit(design):
             rate = estimated_rate_text(wan_need_mbit(design))
             need = msg("Replication and backup need about {rate}, margins included.", rate=rate)
         yield Paragraph(sentences(need, *_wan(design)), name="link")
+
+
+def _is_in_table_of_route(design: Design, load: LinkLoad) -> bool:
+    """Whether the link shares the routes and has no weakness, so that the table of their traffic says it all."""
+    links = [link for link in design.replication_links if link.id in load.links]
+    is_shared = bool(links) and all(carriers_of(design, link) for link in links)
+    is_ample = load.required_mbit <= load.surviving_mbit and load.required_mbit <= load.replication_required_mbit
+    return is_shared and is_ample and route_traffic_table(design) is not None
 
 
 def _have_derived_rates(design: Design, links: Sequence[NetworkLink | ReplicationLink]) -> bool:

@@ -1,0 +1,56 @@
+"""The table of the services that protect themselves, such as domain controllers (docs/services.md)."""
+
+from designer.backup.restore import estimate_text
+from designer.base.texts import Message, msg, msg_in, sentences
+from designer.help.choice_labels import name_of_choice
+from designer.model.design import Design
+from designer.model.services import (
+    ASYNC_GROUP_LOSS_S,
+    DIRECTORY_LOSS_S,
+    GROUP_TAKEOVER_S,
+    MarkedService,
+    services_of,
+    spans_sites,
+)
+from designer.model.workload import ServiceKind
+from designer.report.content import Cell, Column, Table
+from designer.resilience.evaluation.name_lists import abbreviated_list
+
+
+def services_table(design: Design) -> Table | None:
+    services = services_of(design)
+    if not services:
+        return None
+    titles = (msg("Service"), msg("Kind"), msg("VMs"), msg("Takeover"), msg("Data lost"))
+    rows = tuple(
+        (
+            Cell(service.name, strong=True),
+            name_of_choice(service.kind),
+            msg("{items}", items=abbreviated_list([vm.name for vm in service.members])),
+            *_takeover(design, service),
+        )
+        for service in services
+    )
+    at_one_site = tuple(service.name for service in services if not spans_sites(design, service.members))
+    note = sentences(
+        msg("These figures are assumed. A takeover counts only for a VM that would stay off or miss its targets."),
+        msg("All members run at one site: {services}.", services=at_one_site) if at_one_site else None,
+    )
+    return Table(msg("Services that protect themselves"), tuple(map(Column, titles)), rows, note, name="services")
+
+
+def group_witness_text(design: Design) -> Message | None:
+    """Say what the synchronous availability groups need from the client in order to take over by themselves."""
+    names = tuple(service.name for service in services_of(design) if service.kind is ServiceKind.SYNC_GROUP)
+    if not names:
+        return None
+    return msg("For {services}: a witness of the guests' own cluster, at a third site.", services=names)
+
+
+def _takeover(design: Design, service: MarkedService) -> tuple[Message, Message]:
+    if service.kind is ServiceKind.CONTROLLERS:
+        return msg("at once"), estimate_text(DIRECTORY_LOSS_S)
+    if service.kind is ServiceKind.SYNC_GROUP:
+        return estimate_text(GROUP_TAKEOVER_S), msg_in("loss of data", "none")
+    time_s = design.cluster.timings.manual_decision_ms / 1000 + GROUP_TAKEOVER_S
+    return msg("{time}, manual", time=estimate_text(time_s)), estimate_text(ASYNC_GROUP_LOSS_S)

@@ -1,0 +1,78 @@
+"""The summary's two tables: what a lost site does to each tier, and what can still go wrong."""
+
+from collections.abc import Iterator
+
+from designer.assessment.assess import Assessment
+from designer.assessment.effect import WorstCase
+from designer.assessment.failure_lines import TierLine, failure_lines
+from designer.assessment.main_failures import backup_provisos, worst_site_loss
+from designer.assessment.recovery import Recovery
+from designer.assessment.recovery_texts import loss_cell, outage_cell
+from designer.base.texts import Message, msg, sentences
+from designer.model.design import Design
+from designer.model.tiers import tier_groups
+from designer.report.content import Align, Cell, Column, Row, Table, Text
+from designer.report.sections.recovery_cells import how_cell, judged_loss, judged_outage
+from designer.report.sections.story.told_risks import OfferedRisk
+from designer.storage.racks import SiteText
+
+_RESULTS = (
+    Column(msg("Recovery"), share=2),
+    Column(msg("Downtime"), share=1.5),
+    Column(msg("Data lost"), share=1.5),
+)
+RISK_COLUMNS = (Column(msg("Event"), share=4), *_RESULTS)
+
+
+def risk_cells(risk: OfferedRisk) -> tuple[Cell, ...]:
+    """Return a cell for each of the ``RISK_COLUMNS``; none for a risk that is told in words."""
+    if risk.recovery is None:
+        return ()
+    event = msg("{value} ({origin})", value=risk.title, origin=risk.tier) if risk.tier else risk.title
+    return Cell(event, strong=True), *_plain_cells(risk.recovery)
+
+
+def tiers_table(chosen: Assessment) -> Table | None:
+    """Return None if all VMs fare alike after the loss of a site, so that the key figures say it all."""
+    worst, design = None if chosen.idle_count else worst_site_loss(chosen), chosen.design
+    if worst is None:
+        return None
+    parts = list(_parts(design, worst))
+    if len(parts) < 2:
+        return None
+    rows: list[Row] = []
+    for title, count, line in parts:
+        cells = _plain_cells(line.recovery) if line.is_left_out else _judged_cells(design, line)
+        rows.append((Cell(title, strong=True, capital=True), str(count), *cells))
+    first = msg("Tier") if tier_groups(design) else msg("Group")
+    columns = (Column(first, share=3), Column(msg("VMs"), Align.RIGHT, share=0.3), *_RESULTS)
+    notes = tuple(filter(None, backup_provisos(worst, [line for *_, line in parts])))
+    return Table("", columns, tuple(rows), sentences(*notes) if notes else "", name="tiers", has_marks=True)
+
+
+def tiers_title(design: Design) -> Message:
+    return SiteText(msg("If a site is lost"), msg("If a rack is lost")).in_document(design)
+
+
+def _parts(design: Design, worst: WorstCase) -> Iterator[tuple[Text, int, TierLine]]:
+    """Yield each group of VMs that fares alike, with its size. Together they are all the VMs."""
+    groups = [(group.title, len(group.vms), worst.of_tiers((group.name,))) for group in tier_groups(design)]
+    for title, count, own in groups or [(msg("protected VMs"), len(design.vms), worst)]:
+        lines = failure_lines(design, own)
+        left_out = lines[-1]
+        if len(lines) == 1 or left_out.effect.planned_off_count:
+            yield title, count, left_out
+            continue
+        bare_count = len(left_out.effect.left_out)
+        if count > bare_count:
+            yield title, count - bare_count, lines[0]
+        bare = msg("without a replica")
+        yield (msg("{value} ({origin})", value=title, origin=bare) if groups else bare), bare_count, left_out
+
+
+def _plain_cells(recovery: Recovery) -> tuple[Cell, Cell, Cell]:
+    return how_cell(recovery), Cell(outage_cell(recovery)), Cell(loss_cell(recovery))
+
+
+def _judged_cells(design: Design, line: TierLine) -> tuple[Cell, Cell, Cell]:
+    return how_cell(line.recovery), judged_outage(design, line, outage_cell(line.recovery)), judged_loss(design, line)
