@@ -52,9 +52,9 @@ class MigrationMoment:
     is_copying: bool = False
 
 
-def variant_sketch(design: Design, lettering: Lettering) -> Scene:
+def variant_sketch(design: Design, lettering: Lettering, width: float = WIDTH) -> Scene:
     """Draw the design's miniature, and the witness above it. The nodes are named if all their names fit."""
-    box = Rect(0, 0, WIDTH, _VARIANT_HEIGHT)
+    box = Rect(0, 0, width, _VARIANT_HEIGHT)
     miniature = _with_node_labels(Miniature(design, lettering, box, TEXT_SIZE).with_room_for_names())
     marks = [*miniature.sites(), *miniature.servers(), *miniature.storage(miniature.copies), *miniature.replication()]
     if miniature.label_ems:
@@ -62,7 +62,7 @@ def variant_sketch(design: Design, lettering: Lettering) -> Scene:
     for cluster in each_cluster(design):
         marks += _witness(cluster, miniature)
     shift = box.centre.x - around(miniature.frames.values()).centre.x if design.is_single_site else 0
-    return _scene((Group(tuple(marks), translation(shift, _ABOVE_SITES)),), _ABOVE_SITES + miniature.box.height)
+    return _scene((Group(tuple(marks), translation(shift, _ABOVE_SITES)),), _ABOVE_SITES + miniature.box.height, width)
 
 
 def migration_sketch(design: Design, nodes: tuple[Node, Node], moment: MigrationMoment, lettering: Lettering) -> Scene:
@@ -105,9 +105,9 @@ def _rows_below_fronts(nodes: Sequence[Node], lettering: Lettering) -> list[tupl
     return [lettering.rows(node.name, _NAME, _HOST_ROOM) for node in nodes]
 
 
-def _scene(marks: Sequence[Mark], height: float) -> Scene:
+def _scene(marks: Sequence[Mark], height: float, width: float = WIDTH) -> Scene:
     """Every sketch of a kind has the same width, so that they line up."""
-    return Scene((placed("sketch", tuple(marks), Rect(0, 0, WIDTH, height), 0, element_id=""),))
+    return Scene((placed("sketch", tuple(marks), Rect(0, 0, width, height), 0, element_id=""),))
 
 
 def _inside(side: int, top: float, height: float) -> Rect:

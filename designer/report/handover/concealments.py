@@ -54,6 +54,7 @@ ON_DATA_LOSS = frozenset(
         "summary/variants",
         "summary/data-loss",
         "summary/outcomes",
+        "summary/tiers",
         "summary/other-risks",
         "registers/tiers",
         "variants/comparison",
@@ -76,7 +77,7 @@ def concealments(project: Project, chosen: Assessment, states: Sequence[PassageS
     if not hidden and project.document.leading_risks is None:
         return
     lossy_risks = [risk for risk in offered_risks(project, chosen) if risk.loses_data]
-    on_data_loss = {f"summary/{risk.passage}" for risk in lossy_risks} | {
+    on_data_loss = {f"summary/{name}" for risk in lossy_risks for name in (risk.passage, f"risk-{risk.key}")} | {
         f"slides/risks/{it.key}" for it in lossy_risks
     }
     if any(risk.key != ATTACK_KEY for risk in lossy_risks):

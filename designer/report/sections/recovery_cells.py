@@ -7,7 +7,7 @@ from designer.assessment.failure_lines import TierLine
 from designer.assessment.failure_rating import rate_worst, with_missed_rto
 from designer.assessment.outcome_words import Judgement
 from designer.assessment.recovery import Certainty, LostData, Means, Recovery
-from designer.assessment.recovery_texts import loss_cell, means_cell, outage_cell
+from designer.assessment.recovery_texts import loss_cell, outage_cell
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
 from designer.base.texts import Message, msg
 from designer.model.design import Design
@@ -24,10 +24,10 @@ def recovery_cells(recovery: Recovery) -> tuple[Cell, Cell]:
     return Cell(outage_cell(recovery), tone), Cell(loss_cell(recovery), loss_tone)
 
 
-def how_cell(recovery: Recovery) -> Cell:
-    """Say how the VMs come back. Where the sites race for the witness, that is the worse ending."""
-    how = means_cell(recovery)
-    return Cell(msg("{result}, at worst", result=how) if recovery.certainty in _IN_RACE else how)
+def worse_outage_text(recovery: Recovery) -> Message:
+    """Give the outage, and say so if it is the worse ending of a race for the witness."""
+    time = outage_cell(recovery)
+    return msg("{time} at worst", time=time) if recovery.certainty in _IN_RACE else time
 
 
 def judged_outage(design: Design, line: TierLine, time: Message, tone: Tone = Tone.PLAIN) -> Cell:

@@ -21,12 +21,19 @@ from designer.report.sections.story.key_figures import (
     data_loss_figure,
     downtime_figure,
     main_failure_kind,
+    provisos_text,
     servers_figure,
 )
 from designer.report.sections.story.need import need_text
 from designer.report.sections.story.outcome_tables import RISK_COLUMNS, risk_cells, tiers_table, tiers_title
 from designer.report.sections.story.price import price_sentence, printed_price
-from designer.report.sections.story.told_risks import OfferedRisk, displaced_risks, leading_risks, other_risks_text
+from designer.report.sections.story.told_risks import (
+    OfferedRisk,
+    displaced_risks,
+    leading_risks,
+    offered_risks,
+    other_risks_text,
+)
 from designer.report.sections.story.variant_figures import price_caveats
 from designer.report.sections.variants import overview_figure
 from designer.report.versions.history import changed_recommendation
@@ -129,19 +136,22 @@ def _tiers(advice: ClientAdvice) -> Iterator[Block]:
     if table := tiers_table(advice.chosen):
         yield Paragraph("", Look.LEAD, label=tiers_title(advice.chosen.design), name="tiers-title")
         yield table
+    if provisos := provisos_text(advice.chosen):
+        yield Paragraph(provisos, name="provisos")
 
 
 def _risks(advice: ClientAdvice) -> Iterator[Paragraph]:
-    """The failure whose downtime is a key figure, or that has a table of its own, gets no row."""
+    """A harmful loss of a server or a site has a row, unless the key figures or the table of the tiers tell it."""
     project, chosen = advice.evidence.project, advice.chosen
     told_kinds = {main_failure_kind(chosen), FailureKind.SITE if tiers_table(chosen) else None} - {None}
-    risks = [risk for risk in leading_risks(project, chosen) if risk.kind not in told_kinds]
+    main = (risk for risk in offered_risks(project, chosen) if risk.is_main_failure)
+    risks = [risk for risk in dict.fromkeys((*main, *leading_risks(project, chosen))) if risk.kind not in told_kinds]
     remarks = other_risks_text(project, chosen)
     if risks:
         yield Paragraph("", Look.LEAD, label=msg("What can still go wrong"), name="risks")
     yield from map(_risk_row, risks)
     yield from (replace(_risk_row(risk), is_optional=True) for risk in displaced_risks(project, chosen))
-    yield Paragraph(remarks, Look.NOTE, name="other-risks") if risks and remarks else cut_passage("other-risks")
+    yield Paragraph(remarks, Look.NOTE, name="other-risks") if remarks else cut_passage("other-risks")
 
 
 def _risk_row(risk: OfferedRisk) -> Paragraph:

@@ -1,11 +1,13 @@
 """The slide on the risks that the client accepts."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from designer.base.texts import msg
 from designer.drawing.graphics.geometry import Rect
-from designer.report.content import Text
+from designer.report.content import Cell, Text, Tone
 from designer.report.sections.story.advice import ClientAdvice
+from designer.report.sections.story.outcome_tables import RISK_COLUMNS, risk_cells
 from designer.report.sections.story.told_risks import (
     ATTACK_KEY,
     displaced_risks,
@@ -13,32 +15,53 @@ from designer.report.sections.story.told_risks import (
     offered_risks,
     other_risks_text,
 )
-from designer.report.slides.deck import BODY_BOX, Slide, SlideText, SlideTopic
-from designer.report.slides.typesetter import SlideTypesetter
+from designer.report.slides.deck import BODY_BOX, Slide, SlidePart, SlideTable, SlideText, SlideTopic
+from designer.report.slides.typesetter import SlideTypesetter, below
 from designer.report.slides.wording import SlideWording
 
 _RISKS = Rect(BODY_BOX.x, 116, BODY_BOX.width, 380)
-_WIDE_SPACE = 24.0
+_WIDE_SPACE, _GAP, _ROW_HEIGHT = 24.0, 16.0, 56.0
+_COLUMN_SHARES, _TABLE_SHARE = (0.4, 0.18, 0.2, 0.22), 0.65
 
 
 def risks_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTypesetter) -> Slide | None:
-    """The remedies and the lesser risks are left to the speaker's notes."""
+    """Show the summary's table. A risk in words follows it; the remedies and the lesser risks are in the notes."""
     project, chosen = advice.evidence.project, advice.chosen
+    rows: list[tuple[Cell, ...]] = []
     paragraphs: list[SlideText] = []
     reworded = [risk for risk in displaced_risks(project, chosen) if wording.is_reworded(f"risks/{risk.key}")]
     for risk in (*leading_risks(project, chosen), *reworded):
+        if (cells := risk_cells(risk)) and not wording.has_own_text(f"slides/risks/{risk.key}"):
+            rows.append(cells)
+            continue
         lines = wording.lines(f"risks/{risk.key}")
         paragraphs += [
             replace(typesetter.heading(line), has_bullet=True, space_before=_WIDE_SPACE) for line in lines[:1]
         ]
         paragraphs += [replace(typesetter.aside(line), is_indented=True, space_before=4) for line in lines[1:]]
     title = wording.title(SlideTopic.RISKS)
-    if title is None or not paragraphs:
+    if title is None or not (rows or paragraphs):
         return None
     for line in wording.lines("risks/other-tiers"):
         paragraphs.append(replace(typesetter.aside(line), space_before=_WIDE_SPACE))
-    risks = typesetter.area(typesetter.frame.placed(_RISKS), paragraphs)
-    return typesetter.slide(SlideTopic.RISKS, title, (risks,), _risk_notes(advice, wording))
+    room = typesetter.frame.placed(_RISKS)
+    parts: list[SlidePart] = []
+    if rows:
+        parts.append(table := _table(rows, room, typesetter, has_room_below=bool(paragraphs)))
+        room = below(table.box, room, _GAP)
+    if paragraphs:
+        parts.append(typesetter.area(room, paragraphs))
+    return typesetter.slide(SlideTopic.RISKS, title, parts, _risk_notes(advice, wording))
+
+
+def _table(
+    rows: Sequence[tuple[Cell, ...]], room: Rect, typesetter: SlideTypesetter, *, has_room_below: bool
+) -> SlideTable:
+    head = [Cell(column.title, Tone.FAINT) for column in RISK_COLUMNS]
+    widths = [room.width * share for share in _COLUMN_SHARES]
+    most_height = room.height * (_TABLE_SHARE if has_room_below else 1)
+    box = replace(room, height=min(_ROW_HEIGHT * (1 + len(rows)), most_height))
+    return typesetter.table(box, widths, (head, *rows), msg("Risks"), most_height=most_height)
 
 
 def _risk_notes(advice: ClientAdvice, wording: SlideWording) -> list[Text]:

@@ -11,15 +11,14 @@ from designer.report.typesetting.styles import CELL_PADDING
 _WIDE_WORD = 120.0
 _MOST_OF_ROOM = 0.6
 _SHORT_TEXT, _MOST_FOR_SHORT_TEXTS = 76.0, 0.8
-_BESIDE_PICTURES = 104.0
 
 
 def pictured_widths(table: Table, widths: list[float]) -> list[float]:
-    """Make the columns under pictures equally wide, so that the pictures have one scale."""
+    """Make the columns under pictures equally wide, and the others as narrow as they may be."""
     count = len(table.pictures)
     if not count:
         return widths
-    first = [min(width, _BESIDE_PICTURES) for width in widths[:-count]]
+    first = [column.least for column in table.columns[:-count]]
     return [*first, *[(fsum(widths) - fsum(first)) / count] * count]
 
 

@@ -24,12 +24,15 @@ _HIDDEN_WITH = {
     "summary/data-loss": ("summary/main-failures",),
     "summary/tiers-title": (*_OUTCOMES, "summary/tiers"),
     "summary/tiers": _OUTCOMES,
+    "summary/provisos": _OUTCOMES,
     "summary/risk-server": _OUTCOMES,
     "summary/risk-site": _OUTCOMES,
     "networks/traffic": ("networks/route-rate",),
     "networks/addresses": ("networks/routing",),
 }
 """A passage is left out if the architect has hidden one of those that said it before."""
+_DOWNTIME = "outages/downtime/"
+"""A section that is optional as a whole, and printed under a reworded heading."""
 _PRICE, _SERVERS = "summary/price", "summary/servers"
 
 
@@ -55,7 +58,7 @@ def is_left_out(block: Block, states: Mapping[str, PassageState], printed_before
     if isinstance(block, Table) and block.is_optional:
         return not own_text(note_name(name))
     if isinstance(block, Paragraph | Figure) and block.is_optional:
-        return True
+        return not (name.startswith(_DOWNTIME) and own_text(f"{_DOWNTIME}heading"))
     if name.startswith("variants/description-"):
         return hides_miniatures(states)  # they stood under the pictures
     if name in _HIDDEN_WITH:

@@ -74,11 +74,17 @@ def passages_in(blocks: tuple[Block, ...], translator: Translator) -> list[Gener
         name = name_of(block)
         if name and not chapter_of_text(name):
             found = list(_passages_of(block, name, translator))
-            if isinstance(block, Paragraph | Table | Figure) and block.is_optional:
+            if _is_optional(block):
                 found = [replace(passage, is_optional=True) for passage in found]
             passages += [_joined(passages.pop(), found[0])] if continues_passage(previous, block) else found
         previous = block
     return [passage for passage in passages if name_in_document(passage.name) != _FINGERPRINT_NOTE]
+
+
+def _is_optional(block: Block) -> bool:
+    if isinstance(block, Section):
+        return bool(block.blocks) and all(map(_is_optional, block.blocks))
+    return isinstance(block, Paragraph | Table | Figure) and block.is_optional
 
 
 def with_former_texts(

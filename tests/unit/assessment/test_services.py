@@ -19,7 +19,9 @@ from designer.model.workload import ServiceKind
 from designer.planning.generate import generate
 from designer.planning.sizing.route_need import route_sums
 from designer.replica.sizing import replica_load, replicated_vms
-from designer.report.sections.story.key_figures import data_loss_figure, downtime_figure, outcomes_text
+from designer.report.content import texts_in
+from designer.report.sections.services import services_table
+from designer.report.sections.story.key_figures import data_loss_figure, downtime_figure
 from designer.requirements.service_marks import MarkService
 from designer.resilience.cluster.fault_syntax import parse_target
 from designer.revision.revise import revise
@@ -162,7 +164,7 @@ def test_the_summary_tells_the_takeover_and_restarts_no_member():
     assert str(downtime.meaning).endswith("VM-02 takes over")
     assert "restarts" not in str(downtime.meaning)
     assert "if the primary site is lost" in str(loss.meaning)
-    assert "an administrator lets VM-02 take over" in str(outcomes_text(variant, with_improvements=False))
+    assert "31\u00a0min, manual" in map(str, texts_in((services_table(variant.design),)))  # 30 min to decide, and 60 s
 
 
 def test_the_summary_does_not_hide_what_the_directory_loses_behind_no_data_lost():

@@ -99,7 +99,7 @@ def test_the_table_gives_required_and_achieved(replica):
 
     assert (erp.is_met, standard.is_met, test.is_met) == (False, True, None)
     assert plain(standard.required) == "may be manual, RTO 4 h, RPO 15 min"
-    assert (plain(test.required), plain(test.achieved)) == ("restored from backup", "4 VMs stay off as planned")
+    assert (plain(test.required), plain(test.recovery)) == ("restored from backup", "from backup")
     assert "Test (restored from backup)" in str(targets_text(replica.design))
 
 

@@ -267,7 +267,7 @@ def test_a_policy_changes_the_targets_but_no_verdict_or_downtime():
 def test_a_document_says_that_every_backup_is_lost_only_without_offline_media(offline_days, is_all_lost):
     design = two_tiers(copy_place=CopyPlace.NONE, offline_days=offline_days)
 
-    assert ("every backup" in str(writer_of(design).phrases(design).option)) == is_all_lost
+    assert ("every backup" in str(writer_of(design).phrases(design).extent)) == is_all_lost
 
 
 @pytest.mark.parametrize(

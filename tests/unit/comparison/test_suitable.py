@@ -14,7 +14,7 @@ from designer.model.era import Era
 from designer.model.note import Waiver
 from designer.model.project import Project
 from designer.planning.storage_choice import excluded_storage
-from designer.report.sections.story.told_risks import told_risks
+from designer.report.sections.story.told_risks import gravest_risks
 from designer.requirements.table import ACCEPTED_STORAGE, DISTANCE, RESTART_ON_SITE
 from tests.support.designs import changed_all, with_settings
 from tests.support.storage_findings import on
@@ -47,7 +47,7 @@ def test_unsuitable_storage_is_ruled_out_and_is_no_step(facts, winner, reason):
 def test_two_sites_in_one_location_can_be_lost_together(product, distance_km):
     design = DISTANCE.write(on(product, (2, 0) if product == "none" else (2, 2)), {"": distance_km})
 
-    causes = [str(risk.cause) for risk in told_risks(Assessment(design)).risks]
+    causes = [str(risk.cause) for risk in gravest_risks(Assessment(design))]
 
     is_told = "a disaster strikes the campus that holds both sites" in causes
     assert is_told is (distance_km == 0 and product != "none")

@@ -15,7 +15,8 @@ from designer.model.requirements import FactOrigin
 from designer.persistence.codec import decode, encode
 from designer.planning.generate import generate
 from designer.planning.sizing.route_need import least_route_mbit, route_needs
-from designer.report.sections.hld.conclusions.route_rate import route_rate_blocks
+from designer.report.content import texts_in
+from designer.report.sections.hld.route_traffic import route_traffic_table
 from designer.requirements.commands import SetFact
 from designer.requirements.table import VM_TRAFFIC
 from designer.revision.revise import revise
@@ -48,7 +49,7 @@ def need_of(design):
 
 
 def explanation(design):
-    return str(route_rate_blocks(design)[0].text).replace("\u00a0", " ")
+    return " | ".join(map(str, texts_in((route_traffic_table(design),)))).replace("\u00a0", " ")
 
 
 def test_a_few_vms_get_the_least_rate_of_live_migration():
@@ -71,9 +72,9 @@ def test_the_document_calls_the_vms_traffic_our_assumption_until_it_is_confirmed
     assumed = estate(vms=60)
     confirmed = with_vm_traffic(assumed, 10)
 
-    assert "adds 600 Mbit/s; we assume 10 Mbit/s for each. The sum is 753 Mbit/s." in explanation(assumed)
+    assert "10 Mbit/s for each of the 60 VMs that can move (assumed) | 600 | Needed |  | 753" in explanation(assumed)
     assert VM_TRAFFIC.origin(confirmed) is FactOrigin.STATED
-    assert "adds 600 Mbit/s, at 10 Mbit/s for each." in explanation(confirmed)
+    assert "for each of the 60 VMs that can move | 600" in explanation(confirmed)
 
 
 def test_vms_that_never_leave_the_primary_site_add_no_traffic():
@@ -83,21 +84,16 @@ def test_vms_that_never_leave_the_primary_site_add_no_traffic():
     design = design.evolve(vms=tuple(vm.evolve(kept_local=vm.id in staying) for vm in design.vms))
 
     assert need_of(design).vm_mbit == 50 * 10
-    assert "adds 500 Mbit/s; we assume 10 Mbit/s for each. 10 VMs stay at the primary site" in explanation(design)
-
-
-def test_the_document_gives_the_shorter_estimate_beside_the_time_of_the_sum():
-    """A site's 30 VMs of 4 GiB take 46 minutes at the 400 Mbit/s that the VMs' traffic leaves, at 94 % goodput."""
-    text = explanation(estate(vms=60))
-
-    assert "the copy takes 46 min." in text
-    assert "That is the worst case; for today's VMs we estimate" in text
+    assert "for each of the 50 VMs that can move (assumed) | 500" in explanation(design)
 
 
 def test_the_document_says_when_the_vms_traffic_fills_the_lower_rate():
     design = with_vm_traffic(estate(vms=60), 20)
 
-    assert "The VMs' own traffic would leave no room for that at 1 Gbit/s." in explanation(design)
+    slow = changed_all(design, "network_links", rate_mbit=1000)
+
+    assert "One route | too slow | 1,000 | The other traffic can leave no room" in explanation(slow)
+    assert "too slow" not in explanation(design)
 
 
 def test_a_busy_vm_gets_the_lowest_rate_at_which_it_converges():

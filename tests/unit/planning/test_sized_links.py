@@ -3,6 +3,7 @@
 import pytest
 
 from designer.analysis.figures.replication_link import link_loads
+from designer.assessment.assess import Assessment
 from designer.editing.commands.connections import Connect
 from designer.editing.commands.equal_routes import set_on_routes
 from designer.editing.commands.properties import with_setting
@@ -11,7 +12,7 @@ from designer.model.set_values import with_automatic
 from designer.persistence.files import load
 from designer.planning.sizing.links import with_sized_links
 from designer.replica.sizing import replica_load
-from designer.report.sections.hld.bandwidth import bandwidth_table
+from designer.report.sections.hld.bandwidth import bandwidth_tables
 from designer.report.sections.hld.core_network import client_topics
 from tests.support.commands import in_process
 from tests.support.designs import changed_all
@@ -71,7 +72,7 @@ def test_a_set_route_stays_whether_or_not_it_is_enough(peak_mib_s):
 def test_the_document_states_the_need_and_accepts_the_size():
     design = writing(on("activecluster"), 100)
     assert rates(design.replication_links) == [16_000]
-    assert "times the bandwidth" not in str(bandwidth_table(design, link_loads(design)[0]).note)
+    assert "times the bandwidth" not in str(bandwidth_tables(Assessment(design))[0].note)
     assert "otherwise 1,510\u00a0Mbit/s" in str(client_topics(design).billed[0][1])
 
 

@@ -160,10 +160,11 @@ def test_the_comparison_shows_the_minutes_of_every_variant_as_bars(with_criteria
 @pytest.mark.every_case
 def test_the_options_sketch_every_variant_and_the_architecture_draws_the_chosen_one(high_level: Document) -> None:
     chapters = {block.chapter: block.blocks for block in high_level.blocks if isinstance(block, Section)}
-    (sketches,) = (block for block in chapters["variants"] if isinstance(block, Storyboard))
+    (table,) = (block for block in chapters["variants"] if isinstance(block, Table))
     (figure,) = (block for block in chapters["architecture"] if isinstance(block, Figure))
 
-    assert [shown(frame.title) for frame in sketches.frames] == ["1+1", "2+2", "2+1 (recommended)"]
+    assert len(table.pictures) == 3
+    assert [shown(column.title) for column in table.columns[1:]] == ["1+1", "2+2", "2+1 (recommended)"]
     assert shown(figure.alt).startswith("Variant 2+1")
 
 

@@ -55,7 +55,7 @@ def test_a_link_that_loses_data_misses_the_rpo_in_every_chapter(replica: Evidenc
     summary = text_of(summary_section(replica, ()))
 
     assert "The design misses the target for data loss after a failed component." in summary
-    assert "seconds of data are assumed to be lost" in summary.partition("The LAN link fails.\n")[2].splitlines()[0]
+    assert summary.partition("The LAN link fails\n")[2].splitlines()[2] == "seconds (assumed)"
     assert "seconds (assumed), target missed" in text_of(outages_chapter(replica))
     assert rpo[-2:] == [test.id, "not met"]
     assert cut[3].endswith("target missed")

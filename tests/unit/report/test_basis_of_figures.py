@@ -20,13 +20,14 @@ from designer.planning.advice import todays_blueprint
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.generate import generate
 from designer.planning.storage_choice import StorageChoice
+from designer.report.content import Section
 from designer.report.sections.failures import failure_list, recovery_section
 from designer.report.sections.hld.backup import backup_chapter
 from designer.report.sections.hld.conclusions.cloud_witness import cloud_witness_conclusion
 from designer.report.sections.hld.conclusions.servers import servers_conclusion
 from designer.report.sections.hld.outages import outages_chapter
-from designer.report.sections.hld.servers import servers_section
-from designer.report.sections.story.told_risks import told_risks
+from designer.report.sections.hld.servers import workload_table
+from designer.report.sections.story.told_risks import other_risks_text
 from tests.support.designs import changed_all, with_settings
 from tests.support.shipped import compared
 from tests.support.storage_findings import on
@@ -49,7 +50,9 @@ def test_the_fullest_node_has_all_vms_of_its_site_when_its_neighbour_fails():
     design = build(Blueprint(2, 2, WitnessPlace.THIRD, vms=6))
     landing = [vm for vm in design.vms if vm.node in {"p1", "p2"}]
     needed_gib = sum(vm.memory.startup_mib + vm.memory.overhead_mib for vm in landing) / 1024
-    nodes, _, needed, *_ = rows(servers_section(Assessment(design)), "Capacity")["Fullest node if P1 fails"]
+    nodes, _, needed, *_ = rows(Section("", (workload_table(Assessment(design), in_detail=True),)), "Capacity")[
+        "Fullest node if P1 fails"
+    ]
 
     assert (nodes, float(needed)) == ("1", pytest.approx(needed_gib, abs=0.1))
     assert max(room.pool.vcpus for room in node_loads(design)) == sum(vm.vcpus for vm in landing)
@@ -119,8 +122,8 @@ def test_a_backup_tier_is_not_repeated_for_each_sequence_with_a_lost_site():
     text = text_of(outages_chapter(two_clusters()))
     _, several = text.split("Several failures")
 
-    assert "Recovery is from backup" not in several
-    assert "fares as under “A site”" in text
+    assert "Recovery is from backup" not in several.partition("A ransomware attack")[0]
+    assert "the tiers that are not listed can stay off for longer" in text
 
 
 @pytest.mark.slow
@@ -183,6 +186,6 @@ def test_a_lone_node_that_carries_the_replication_is_told_with_what_it_risks(pro
     evidence = evidence_of(build(replace(blueprint, no_votes=("p2",))))
     chapter = text_of(outages_chapter(evidence))
 
-    assert ("whenever S1 is down" in " ".join(map(str, told_risks(evidence.chosen.assessment).further))) == is_exposed
+    assert ("whenever S1 is down" in str(other_risks_text(evidence.project, evidence.chosen.assessment))) == is_exposed
     assert ("whenever S1 is down" in chapter) == is_exposed
     assert ("recent writes, if the site is destroyed" in chapter) == is_exposed

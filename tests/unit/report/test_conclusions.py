@@ -3,17 +3,13 @@
 import pytest
 
 from designer.assessment.assess import Assessment
-from designer.base.texts import ENGLISH, msg
 from designer.model.era import Era
-from designer.model.project_data.estate import ClusterSummary, EstateSummary
 from designer.model.set_values import as_set, with_automatic
 from designer.model.value_kind import ValueKind
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.sizing.links import with_set_rate, with_sized_links
 from designer.planning.sizing.nodes import with_sized_nodes
-from designer.report.abbreviations import with_abbreviations_explained
-from designer.report.content import Bullets, Paragraph, Section, Table
-from designer.report.sections.glossary import glossary_section
+from designer.report.content import Tone
 from designer.report.sections.hld.conclusions.assumptions import assumptions_conclusion
 from designer.report.sections.hld.conclusions.links import link_paragraphs
 from designer.report.sections.hld.conclusions.networks import network_conclusion
@@ -21,7 +17,6 @@ from designer.report.sections.hld.conclusions.requirements import requirements_c
 from designer.report.sections.hld.conclusions.servers import servers_conclusion
 from designer.report.sections.hld.conclusions.storage import storage_conclusion
 from designer.report.sections.hld.options import options_chapter
-from designer.report.sections.hld.scope import current_state_section
 from designer.report.sections.registers import registers_section
 from tests.support.designs import changed_all, with_settings
 from tests.support.shipped import gathered, sample_project
@@ -132,35 +127,7 @@ def test_tests_are_cited_only_beside_the_test_plan_and_ids_only_if_a_text_refers
 
 @pytest.mark.every_case
 def test_an_amber_failover_has_its_reason():
-    node_fails = rows(options_chapter(gathered("three-variants")), "Criterion")["A node fails"]
+    _, table, *_ = options_chapter(gathered("three-variants")).blocks
+    (one_plus_one,) = (row[1] for row in table.rows if str(row[0].text) == "A server fails")
 
-    assert node_fails[0].startswith("Restarts at the other site")
-    assert node_fails[0].endswith("misses restart on site")
-
-
-def test_an_inventory_without_clusters_says_nothing_about_them_and_empty_columns_are_left_out():
-    unknown = current_state_section(EstateSummary(clusters=(ClusterSummary(running=3),)))
-    named = current_state_section(EstateSummary(clusters=(ClusterSummary(name="A", running=3),)))
-    (table,) = (block for block in named.blocks if isinstance(block, Table))
-
-    assert "cluster" not in text_of(unknown).lower()
-    assert [shown(column.title) for column in table.columns] == ["Cluster", "Running VMs"]
-
-
-def test_rto_and_rpo_are_explained_once_before_the_first_list_after_the_summary():
-    uses = Section("Title", (Paragraph("Opening"), Bullets((msg("Recovery time (RTO)"),))))
-
-    chapters = with_abbreviations_explained(dict.fromkeys(("summary", "variants", "outages"), (uses,)), ENGLISH)
-
-    assert chapters["summary"] == chapters["outages"] == (uses,)
-    assert "longest acceptable outage" in shown(chapters["variants"][0].blocks[1].text)
-
-
-def test_s2d_is_explained_where_it_is_first_used_and_in_the_glossary():
-    uses = Section("Title", (Paragraph("2+1 Replica S2D"),))
-
-    (section,) = with_abbreviations_explained({"variants": (uses,)}, ENGLISH)["variants"]
-    glossary = dict(glossary_section(["2+1 Replica S2D"]).blocks[1].items)
-
-    assert "Storage Spaces Direct" in shown(section.blocks[1].text)
-    assert "Storage Spaces Direct" in shown(glossary["S2D"])
+    assert (one_plus_one.tone, str(one_plus_one.text).split(", ")[1]) == (Tone.CAUTION, "other site")

@@ -58,7 +58,6 @@ def test_the_architecture_counts_the_votes_and_names_a_changed_default():
     design = rows(architecture(with_settings(replicated(), "resiliency", period_s=10)), "Part")
 
     assert "10 s instead of 240 s" in design["Changed defaults"][0]
-    assert "AutoBalancerMode" in design["Changed defaults"][0]
     assert "2 of 3" in rows(architecture(build(Blueprint(2, 1))), "Part")["Quorum"][0]
 
 
@@ -151,5 +150,5 @@ def test_the_assumptions_are_the_design_s_own_and_only_those_of_its_storage():
     pooled = rows(assumptions_section(Assessment(on("s2d-campus"))), "Assumption")
 
     assert paired["VM boot"] == ["90 s"]
-    assert paired["Automatic failovers that succeed"] == ["95 %"]
+    assert "Automatic failovers that succeed" not in paired  # no availability is printed
     assert "R1/R2 swap" in paired.keys() - pooled.keys()

@@ -15,8 +15,9 @@ from designer.film.joint.deciding import deciding_event
 from designer.film.joint.events import joint_failure
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
-from designer.report.content import Figure, Storyboard, Table, texts_in
+from designer.report.content import Figure, Table, texts_in
 from designer.report.evidence import gather
+from designer.report.sections.comparison import failure_chart
 from designer.report.sections.hld.options import options_chapter
 from tests.support.shipped import gathered
 
@@ -51,10 +52,10 @@ def test_the_cheaper_of_two_that_miss_the_same_targets_is_not_called_closer_to_t
 def test_the_overview_says_what_compare_says():
     evidence, chapter = chapter_of((1, 1), (2, 1))
     (table,) = only(Table, chapter)
-    (node,) = (row for row in table.rows if str(row[0].text) == "A node fails")
+    (node,) = (row for row in table.rows if str(row[0].text) == "A server fails")
 
     assert [str(column.title) for column in table.columns[1:]] == ["1+1", "2+1", "Suggested: 2+1 with a witness"]
-    assert [cell.strong for cell in node[1:3]] == [False, True]
+    assert [str(cell.text).split(", ")[1] for cell in node[1:3]] == ["manual", "on site"]
     assert [cell.highlighted for cell in node[1:]] == [False, True, False]
     assert str(chapter.blocks[0].text) == "2+1 comes closest to the targets."
     assert str(evidence.compared.suggestion.sentence) in text_of(chapter)
@@ -67,7 +68,7 @@ def test_a_choice_against_the_figures_says_what_it_gives_up():
     _, chapter = chapter_of((1, 1), (2, 1), recommended="one-plus-one")
 
     assert "What this choice gives up.\nCompared with “1+1”, “2+1” " in text_of(chapter)
-    assert [str(frame.title) for frame in only(Storyboard, chapter)[0].frames] == ["1+1 (recommended)", "2+1"]
+    assert [str(column.title) for column in only(Table, chapter)[0].columns[1:3]] == ["1+1 (recommended)", "2+1"]
 
 
 @pytest.mark.slow
@@ -75,7 +76,7 @@ def test_five_variants_and_a_suggestion_take_two_tables():
     _, chapter = chapter_of((1, 1), (2, 1), (2, 2), (3, 1), (3, 2))
 
     assert [len(table.columns) for table in only(Table, chapter)] == [4, 4]
-    assert [len(row) for row in only(Storyboard, chapter)[0].rows] == [3, 2]
+    assert [len(table.pictures) for table in only(Table, chapter)] == [3, 3]
 
 
 @pytest.mark.parametrize(("count", "shown"), [(3, "S3"), (8, "S8"), (12, "12\u00a0×")])
@@ -91,13 +92,13 @@ def test_a_sketch_names_its_nodes_or_counts_them(count, shown):
 @pytest.mark.parametrize(
     ("sample", "event", "row"),
     [
-        ("article", "A node fails (P1)", "A node fails"),
+        ("article", "A node fails (P1)", "A server fails"),
         ("stretch-or-replicate", "The primary site is lost", "A site is lost"),
     ],
 )
 def test_the_chart_shows_the_deciding_failure_with_the_times_of_the_table(sample, event, row):
     chapter = options_chapter(gathered(sample))
-    _costs, figure = only(Figure, chapter)
+    (figure,) = failure_chart(gathered(sample))
     (table,) = only(Table, chapter)
     (cells,) = (cells[1:] for cells in table.rows if str(cells[0].text) == row)
     times = [found[0] for cell in cells if (found := re.search(r"[\d.]+\smin", str(cell.text)))]
@@ -113,7 +114,7 @@ def test_the_chart_shows_the_deciding_failure_with_the_times_of_the_table(sample
 def test_the_chart_runs_no_simulation(monkeypatch):
     monkeypatch.delattr("designer.film.joint.courses.run")
 
-    assert "VMs running" in str(only(Figure, chapter_of((1, 1), (2, 1))[1])[-1].caption)
+    assert "VMs running" in str(next(failure_chart(chapter_of((1, 1), (2, 1))[0])).caption)
 
 
 @pytest.mark.parametrize("witness", [WitnessPlace.THIRD, WitnessPlace.NONE])

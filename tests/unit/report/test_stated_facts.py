@@ -10,7 +10,8 @@ from designer.model.products import product_named
 from designer.model.project import Project
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.storage_choice import StorageChoice
-from designer.report.sections.hld.servers import servers_section
+from designer.report.content import Section
+from designer.report.sections.hld.servers import servers_section, workload_table
 from designer.report.sections.registers import registers_section
 from designer.report.stated_facts import printed_entries, stated_facts, text_warnings
 from designer.requirements.stored_texts import current_description, is_source
@@ -71,8 +72,10 @@ def test_the_standby_array_must_hold_the_grown_replicas():
 
 
 def test_the_capacity_table_has_the_sums_of_today_and_after_growth():
-    table = list(rows(servers_section(Assessment(loaded(50, 3))), "Capacity").values())
+    variant = Assessment(loaded(50, 3))
+    table = list(rows(Section("", (workload_table(variant, in_detail=True),)), "Capacity").values())
 
+    assert ["2", "64.9", "48.7", "25.0 %", "at least 10 %"] in rows(servers_section(variant), "Capacity").values()
     assert ["2", "64.9", "32.4", "50.0 %", "48.7", "25.0 %", "at least 10 %"] in table
     assert ["2", "8", "16", "2", "24", "3", "at most 3"] in table
     assert ["", "1,600", "800", "50.0 %", "1,200", "75.0 %", "within capacity"] in table

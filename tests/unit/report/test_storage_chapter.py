@@ -12,7 +12,7 @@ from designer.model.storage.product import HostPaths
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.planning.storage_choice import MediatorPlace, StorageChoice
 from designer.report.assemble import assemble
-from designer.report.content import Facts, Storyboard, walk
+from designer.report.content import Facts, Table, walk
 from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.sections.inventory.products import product_blocks
@@ -67,5 +67,5 @@ def test_variants_with_different_products_share_a_document() -> None:
 
     document = assemble(gather(Project(designs=(first, second)), ENGLISH, BundledRuler()), Profile.HLD, "")
 
-    variants = next(block for block in walk(document.blocks) if isinstance(block, Storyboard))
-    assert [str(frame.time) for frame in variants.frames] == ["Pure ActiveCluster", "Storage Spaces Direct campus"]
+    variants = next(block for block in walk(document.blocks) if isinstance(block, Table) and block.pictures)
+    assert [str(cell.text) for cell in variants.rows[-1][1:]] == ["Pure ActiveCluster", "Storage Spaces Direct campus"]

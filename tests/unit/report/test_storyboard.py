@@ -38,7 +38,11 @@ def test_the_frames_follow_the_storage_and_their_times_add_up(sample, count, fir
 
     lead, story, *_ = migration_section(evidence, briefly=True).blocks
 
-    longest_pause, total, pause = seconds_in(lead.text)
+    *_, total = seconds_in(lead.text)
+    pause, longest_pause = (
+        evidence.chosen.migration.blackout_us / 10**6,
+        evidence.chosen.assessment.site_switch.downtime_s,
+    )
     times = [(seconds_in(frame.time)[0], "VM paused" in labels(frame)) for frame in story.frames]
     assert [frame.number for frame in story.frames] == list(range(1, count + 1))
     assert sum(time for time, _ in times) == pytest.approx(total, rel=0.02)

@@ -16,7 +16,7 @@ from designer.model.requirements import Tier
 from designer.planning.blueprint import Blueprint, WitnessPlace, build
 from designer.report.assemble import assemble
 from designer.report.chapter import Chapter
-from designer.report.content import Cell, Look, Paragraph, Section, Table, texts_in
+from designer.report.content import Cell, Section, Table, texts_in
 from designer.report.document import report
 from designer.report.evidence import gather
 from designer.report.profile import Profile
@@ -60,28 +60,27 @@ def test_the_article_starts_with_why_then_its_price_and_then_the_cure():
     summary = summary_section(gathered("article"))
     text = text_of(summary)
 
-    assert tables(summary) == []
+    assert [row[1:3] for row in tables(summary)[0]] == [["manual", "34 min"], ["manual", "62 min"]]
     assert "62 min\nof downtime if the primary site is lost; an administrator restarts 6 VMs" in text
     assert "does not suit the storage.\nSRDF/CE does not support these arrays" in text
     assert text.index("(variant 2+1)") < text.index("least costly") < text.index("an administrator restarts")
-    assert "not included: Add a witness at a third site, and give both sites equal votes." in text
+    assert "not included: Add a witness at a third site, and give both sites equal votes." in text_of(
+        outages_chapter(gathered("article"))
+    )
     assert "the primary site is lost while replication is down" in text.lower()
 
 
 @pytest.mark.slow
-def test_every_loss_of_data_in_the_failure_table_is_in_the_summary_in_normal_print():
+def test_the_failure_table_has_every_loss_of_data_and_the_summary_says_that_it_has_not():
     evidence = gathered("storage-replica")
     assessment = evidence.chosen.assessment
-    paragraphs = [block for block in summary_section(evidence).blocks if isinstance(block, Paragraph)]
-    summary = " ".join(text_of(block) for block in paragraphs if block.look is Look.BODY).lower()
     lossy = [failure.name for failure in assessment.failure_classes if failure.worst.rpo_s]
-    causes = {risk.name: str(risk.cause) for risk in assessment.risks}
 
     assert [row[0] for table in tables(outages_chapter(evidence)) for row in table if row[3] != "none"] == list(
         map(str, lossy)
     )
     assert len(lossy) > 1
-    assert [name for name in lossy if causes[name] not in summary] == []
+    assert "Other failures can lose data too." in text_of(summary_section(evidence))
 
 
 @pytest.mark.every_case
@@ -148,7 +147,7 @@ def test_one_storage_path_is_told_from_all_paths_of_a_server():
     chapter = outages_chapter(of(SMALL))
     rows = {row[0]: row[1] for table in tables(chapter) for row in table}
 
-    assert "a path to the storage" in str(chapter.blocks[0].text).partition("without affecting a VM")[2]
+    assert rows["a path to the storage"] == "The VMs keep running."
     assert "restart" in rows["a server's whole storage connection"]
 
 
@@ -233,7 +232,7 @@ def test_a_part_of_the_total_never_stands_above_percentages():
 
     evidence = of(changed_all(first, "nodes", cost=10_000), second)
 
-    costs = next(row for row in tables(options_chapter(evidence))[0] if row[0] == "Cost")
+    costs = next(row for row in tables(options_chapter(evidence))[0] if row[0].startswith("Cost"))
     assert costs[1].startswith("100 %")
     assert "% more" in costs[2]
     assert "EUR" not in text_of(summary_section(evidence))
@@ -256,7 +255,7 @@ def test_the_architects_opening_gets_no_addition_about_the_backup_tier():
     summary = summary_section(of(design, document=DocumentDetails(summary=opening)))
 
     assert [plain(block.text) for block in summary.blocks if block.name == "need"] == [opening]
-    assert text_of(summary).count("Test VM") == 1
+    assert [row[:3] for row in tables(summary)[0] if "Test" in row[0]] == [["Test", "1", "from backup"]]
 
 
 @pytest.mark.every_case

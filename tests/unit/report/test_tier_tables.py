@@ -39,7 +39,7 @@ def test_one_table_judges_the_tiers():
     erp, standard, test = map(cells, tiers.rows[-3:])
 
     assert [(*row[:2], row[-1]) for row in (erp, standard)] == [("ERP", "1", "not met"), ("Standard", "3", "met")]
-    assert test == ["Test", "2", "restored from backup", "2 VMs stay off as planned", "–"]
+    assert test == ["Test", "2", "restored from backup", "from backup", "until restored", "since the last backup", "–"]
     assert "RTO" not in words(*others)
 
 
@@ -49,7 +49,7 @@ def test_the_summary_asks_only_for_what_must_survive():
 
     assert "The ERP tier, with 1 of the 6 virtual machines (VMs), must run again within 15 min if a site is" in text
     assert "No data may be lost." in text
-    assert "The 2 Test VMs must be restored from a backup" in text
+    assert "Test 2 from backup until restored" in text
     assert "This design does not assess that backup." in text
     assert "all vms" not in text.lower()
 

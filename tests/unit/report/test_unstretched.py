@@ -90,7 +90,7 @@ def test_the_summary_of_one_site_says_what_its_loss_means():
 
     assert "Long outage\nif the site is lost: 4 VMs stay off until the repair" in summary
     assert "Data at risk\nif the site is lost: the data may have to be restored from a backup" in summary
-    assert "A failed storage array has much the same effect as a lost site." in summary
+    assert "Other single failures keep VMs down too." in summary
 
 
 @pytest.mark.slow
@@ -218,8 +218,8 @@ def test_the_summary_of_the_sample_says_that_failover_is_manual():
     text = rendered(texts_of(assemble(evidence, Profile.HLD, "")))
 
     words = " ".join(text.split())
-    assert "49 min of downtime if the primary site is lost; an administrator restarts the 80 ERP and Standard" in words
-    assert "VMs (ERP: 37 min)" in words
+    assert "49 min of downtime if the primary site is lost; an administrator restarts the ERP and Standard VMs" in words
+    assert "ERP 6 manual 37 min" in words
     assert "7.4 min of data can be lost if the primary site is lost" in words
 
 

@@ -6,7 +6,7 @@ from functools import cache
 
 import pytest
 
-from designer.analysis.caveats import caveats
+from designer.analysis.caveats import Result, caveats
 from designer.base.texts import ENGLISH, msg, sentences
 from designer.drawing.graphics.ruler import BundledRuler
 from designer.model.products import product_named
@@ -68,7 +68,9 @@ def test_no_long_sentence_is_repeated_many_times(sample: str):
 
 @pytest.mark.parametrize("sample", SAMPLES)
 def test_every_caveat_stands_once(sample: str):
-    counts = {caveat.id: text(sample).count(str(caveat.text)) for caveat in caveats(evidence(sample).chosen.design)}
+    """The high-level design gives no annual downtime, and so has no caveat on that alone."""
+    printed = (it for it in caveats(evidence(sample).chosen.design) if it.affects != (Result.AVAILABILITY,))
+    counts = {caveat.id: text(sample).count(str(caveat.text)) for caveat in printed}
 
     assert counts == dict.fromkeys(counts, 1)
 

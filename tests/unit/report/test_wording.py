@@ -34,7 +34,7 @@ def test_the_split_brain_of_storage_replica_is_admitted_and_marked_as_assumed():
     replica = gather(project.evolve(designs=tuple(designs)), ENGLISH, BundledRuler())
 
     assert "a brief split brain is possible" in text_of(architecture_section(replica.chosen))
-    assert "are assumed to be lost" in text_of(summary_section(replica, ()))
+    assert "seconds (assumed)" in text_of(summary_section(replica, ()))
     assert "split brain" not in text_of(architecture_section(gathered("s2d-campus").chosen))
 
 

@@ -42,6 +42,6 @@ def test_io_pauses_where_a_path_in_use_fails(make, event, pause_s):
 
     assert (verdict.outcome, timeline.outcome) == ("N", "unaffected")
     assert verdict.io_pause_us == timeline.io_pause_us == pause_s * 1_000_000
-    assert ("(assumed) until MPIO" in str(verdict.reason)) is bool(pause_s)
+    assert ("(assumed) until it takes another path" in str(verdict.reason)) is bool(pause_s)
     assert ("assumed" in str(impact_of(design, verdict).text)) is bool(pause_s)
     assert "arbitrate" not in str(verdict.reason)

@@ -172,10 +172,8 @@ def _about_times(design: Design) -> Message:
     copy_rate = copy_mbit(design)
     rate = rate_text(copy_rate)
     if copy_rate < SOURCE_MBIT:
-        copying = msg("The copy time counts whole disks at the {rate} of a node's management network.", rate=rate)
-    else:
-        copying = msg("The copy time counts whole disks, and assumes that the old platform delivers {rate}.", rate=rate)
-    return sentences(copying, msg("Time the pilot, with any conversion, before you fix the batches."))
+        return msg("The copy time counts whole disks at the {rate} of a node's management network.", rate=rate)
+    return msg("The copy time counts whole disks, and assumes that the old platform delivers {rate}.", rate=rate)
 
 
 def _about_data(design: Design, *, has_inventory: bool) -> Message:

@@ -12,7 +12,7 @@ from designer.comparison.recommend import architects_choice
 from designer.comparison.summary.key_rows import (
     design_caveats,
 )
-from designer.drawing.diagram.sketch import variant_sketch
+from designer.drawing.diagram.sketch import WIDTH, variant_sketch
 from designer.drawing.graphics.lettering import Lettering
 from designer.model.design import Design
 from designer.report.chapter import Chapter
@@ -28,6 +28,7 @@ from designer.report.content import (
     Text,
 )
 from designer.report.evidence import Evidence
+from designer.report.paper import PORTRAIT
 from designer.report.sections.comparison import failure_chart
 from designer.report.sections.hld.alternatives import storage_alternatives
 from designer.report.sections.hld.conclusions.requirements import errors_sentence
@@ -42,7 +43,7 @@ from designer.requirements.stored_texts import current_description
 from designer.storage.racks import is_campus_among_sites
 
 _MOST_COLUMNS = 4
-_TITLE_WIDTH = 84.0
+_TITLE_WIDTH, _SKETCH_GAP = 96.0, 8.0
 
 
 def options_chapter(evidence: Evidence) -> Block | None:
@@ -111,6 +112,7 @@ def _comparison(evidence: Evidence) -> Iterator[Table]:
     chosen = column_ids.index(evidence.chosen.design.id)
     rows, lettering = option_rows(evidence, variants), Lettering(evidence.ruler, evidence.translator)
     step = ceil(len(titles) / ceil(len(titles) / _MOST_COLUMNS))
+    sketch_width = min(WIDTH, ((evidence.sheet or PORTRAIT).room_width - _TITLE_WIDTH) / step - _SKETCH_GAP)
     for start in range(0, len(titles), step):
         places = range(start, min(start + step, len(titles)))
         cells = (
@@ -125,7 +127,7 @@ def _comparison(evidence: Evidence) -> Iterator[Table]:
             whole=True,
             name=f"comparison-from-{column_ids[start]}" if start else "comparison",
             has_marks=True,
-            pictures=tuple(variant_sketch(variants[at].design, lettering) for at in places),
+            pictures=tuple(variant_sketch(variants[at].design, lettering, sketch_width) for at in places),
         )
 
 

@@ -33,7 +33,6 @@ from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.hld.removed_votes import removed_votes_note
 from designer.report.sections.recovery_cells import judged_loss, judged_outage, recovery_cells
 from designer.report.sections.requirements import errors_note
-from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.headlines import as_sentence, failure_headline
 from designer.report.sections.story.told_risks import MAIN_FAILURES, leading_risks
 from designer.report.terms import JUDGEMENT
@@ -53,7 +52,7 @@ def outages_chapter(evidence: Evidence) -> Section | None:
     blocks: tuple[Block, ...] = (
         Paragraph(sentences(as_sentence(failure_headline(assessment)), *_further_risks(assessment)), name="conclusion"),
         _table(assessment, shown),
-        *_precautions(assessment, leading, with_changes=ClientAdvice(evidence).suggestion is None),
+        *_precautions(assessment, leading),
         *removed_votes_note(assessment.design),
         Paragraph(
             writer_of(assessment.design).failback_after_loss(assessment), label=msg("Failback."), name="failback"
@@ -83,11 +82,11 @@ def _further_risks(assessment: Assessment) -> Iterator[Message]:
             yield sentences(msg("One risk that remains is that {cause}.", cause=risk.cause), risk.consequence)
 
 
-def _precautions(assessment: Assessment, leading: Sequence[Risk], *, with_changes: bool) -> Iterator[Paragraph]:
-    """Say what lessens the risks of the summary, and ``with_changes`` which other design would."""
+def _precautions(assessment: Assessment, leading: Sequence[Risk]) -> Iterator[Paragraph]:
+    """Say what lessens the risks of the summary, and which other design would."""
     risks = [*leading, *(risk for risk in assessment.risks if risk.kind in MAIN_FAILURES)]
     remedies = dict.fromkeys(risk.remedy for risk in risks if not risk.needs_redesign)
-    causes = {risk.remedy: risk.cause for risk in reversed(risks) if risk.needs_redesign and with_changes}
+    causes = {risk.remedy: risk.cause for risk in reversed(risks) if risk.needs_redesign}
     changes = [
         msg("Possible improvement in case {cause}, not included: {change}", cause=cause, change=change)
         for change, cause in reversed(causes.items())

@@ -13,7 +13,6 @@ from designer.report.evidence import Evidence
 from designer.report.paper import PORTRAIT
 from designer.report.sections.story import scenario_texts as texts
 from designer.report.ticked_scenarios import ToldScenario
-from designer.report.wording.cut_passages import cut_passage
 
 _REDUCED = msg(
     "Protection is reduced while one more failure of the kind named would end worse than in the healthy design."
@@ -33,7 +32,8 @@ def scenarios_chapter(evidence: Evidence) -> Section | None:
     )
     if not sections:
         return None
-    return Section(Chapter.SCENARIOS.heading, (cut_passage("introduction"), *sections))
+    opening = msg("A scenario follows the design through a series of events, and shows what each does to the VMs.")
+    return Section(Chapter.SCENARIOS.heading, (Paragraph(opening, name="introduction"), *sections))
 
 
 def _blocks(evidence: Evidence, told: ToldScenario) -> Iterator[Block]:

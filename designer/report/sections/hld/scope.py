@@ -28,8 +28,7 @@ def scope_section(design: Design) -> Section | None:
     if not design.nodes:
         return None
     covered = writer_of(design).phrases(design).scope
-    limit = msg("Its recovery times apply to the infrastructure; applications need their own time to start.")
-    return Section(msg("Scope"), (Paragraph(sentences(covered, limit), name="covered"),))
+    return Section(msg("Scope"), (Paragraph(covered, name="covered"),))
 
 
 def current_state_section(estate: EstateSummary | None, removed: Message | None = None) -> Section | None:

@@ -94,6 +94,7 @@ def workload_table(assessment: Assessment, *, in_detail: bool) -> Table:
     fullest_memory = tuple(_fullest_memory_rows(design, stages)) if in_detail else ()
     use_rows = tuple(_cpu_use_rows(design, stages))
     method = (
+        msg("The targets apply to the sum over the nodes that may run the VMs."),
         msg("A single node's row includes the VMs that restart on it, before any are moved.")
         if fullest_memory
         else None,
@@ -101,7 +102,6 @@ def workload_table(assessment: Assessment, *, in_detail: bool) -> Table:
         msg("Needed memory includes the Dynamic Memory buffers.") if has_buffers else None,
     )
     note = sentences(
-        msg("The targets apply to the sum over the nodes that may run the VMs."),
         on_site_note(design) if on_site_headrooms(design) else None,
         *(method if in_detail else ()),
         capacity_note(assessment),

@@ -14,10 +14,12 @@ from designer.assessment.effects import FailureKind
 from designer.assessment.failure_lines import TierLine, failure_lines
 from designer.assessment.failure_names import happening
 from designer.assessment.main_failures import (
+    backup_provisos,
     worst_site_loss,
 )
 from designer.assessment.recovery import Certainty, LostData, Means, Recovery
 from designer.assessment.recovery_texts import loss_cell, loss_clause, outage_cell, outage_clause
+from designer.assessment.risk_texts import provisos
 from designer.assessment.takeover_texts import takeovers_note
 from designer.assessment.targets import exceeds_rpo, exceeds_rto
 from designer.base.record import record
@@ -132,6 +134,15 @@ def main_failure_kind(chosen: Assessment) -> FailureKind | None:
     """Return the kind of failure whose downtime is a key figure."""
     told = None if chosen.idle_count else _main_failure(chosen)
     return None if told is None else told.kind
+
+
+def provisos_text(chosen: Assessment) -> Message | None:
+    """Say on what the figure of the downtime depends: a race for the witness, new hardware, or an unassessed backup."""
+    told = None if chosen.idle_count else _main_failure(chosen)
+    if told is None:
+        return None
+    texts = (*provisos(chosen.design, told.leading), *backup_provisos(told.worst, (told.leading, *told.others)))
+    return sentences(*texts) if any(texts) else None
 
 
 def restored_tiers_text(chosen: Assessment) -> Message | None:

@@ -19,6 +19,7 @@ from designer.comparison.ranking.measures import FAILURE_OUTCOMES, OUTCOME_TIMES
 from designer.model.tiers import tier_groups
 from designer.report.content import Cell, Tone
 from designer.report.evidence import Evidence
+from designer.report.sections.by_architecture.lookup import writer_of
 from designer.report.sections.recovery_cells import loss_tone, outage_tone
 from designer.report.sections.story.price import ComparedCosts
 from designer.storage.racks import SiteText, worded_for
@@ -62,6 +63,8 @@ def option_rows(evidence: Evidence, variants: Sequence[Assessment]) -> list[Opti
         (SiteText(msg("A site, then a server"), msg("A rack, then a server")), _site_then_server),
         (msg("Writes"), _writes),
     ]
+    if any(str(name) not in design.label for design in designs for name in writer_of(design).product_names(design)):
+        further.append((msg("Replication"), _replication))
     if _differ_when_a_link_fails(variants):
         further.insert(2, (msg("A link or switch fails"), partial(_outage, FailureKind.LINK)))
     candidates = (row(title, cell_of, is_main=False) for title, cell_of in further)
@@ -146,6 +149,11 @@ def _site_then_server(variant: Assessment) -> Cell:
     if count := effect.protected_off_count:
         return Cell(msg_n("{n} VM stays off", "{n} VMs stay off", count), Tone.CAUTION)
     return Cell(msg("VMs run again"), Tone.GOOD)
+
+
+def _replication(variant: Assessment) -> Cell:
+    names = writer_of(variant.design).product_names(variant.design)
+    return Cell(msg("{items}", items=names) if names else msg("No replication"))
 
 
 def _writes(variant: Assessment) -> Cell:

@@ -5,14 +5,14 @@ from collections.abc import Iterator
 from designer.assessment.assess import Assessment
 from designer.assessment.effect import WorstCase
 from designer.assessment.failure_lines import TierLine, failure_lines
-from designer.assessment.main_failures import backup_provisos, worst_site_loss
+from designer.assessment.main_failures import worst_site_loss
 from designer.assessment.recovery import Recovery
-from designer.assessment.recovery_texts import loss_cell, outage_cell
-from designer.base.texts import Message, msg, sentences
+from designer.assessment.recovery_texts import loss_cell, means_cell
+from designer.base.texts import Message, msg
 from designer.model.design import Design
 from designer.model.tiers import tier_groups
 from designer.report.content import Align, Cell, Column, Row, Table, Text
-from designer.report.sections.recovery_cells import how_cell, judged_loss, judged_outage
+from designer.report.sections.recovery_cells import judged_loss, judged_outage, worse_outage_text
 from designer.report.sections.story.told_risks import OfferedRisk
 from designer.storage.racks import SiteText
 
@@ -46,8 +46,7 @@ def tiers_table(chosen: Assessment) -> Table | None:
         rows.append((Cell(title, strong=True, capital=True), str(count), *cells))
     first = msg("Tier") if tier_groups(design) else msg("Group")
     columns = (Column(first, share=3), Column(msg("VMs"), Align.RIGHT, share=0.3), *_RESULTS)
-    notes = tuple(filter(None, backup_provisos(worst, [line for *_, line in parts])))
-    return Table("", columns, tuple(rows), sentences(*notes) if notes else "", name="tiers", has_marks=True)
+    return Table("", columns, tuple(rows), name="tiers", has_marks=True)
 
 
 def tiers_title(design: Design) -> Message:
@@ -71,8 +70,12 @@ def _parts(design: Design, worst: WorstCase) -> Iterator[tuple[Text, int, TierLi
 
 
 def _plain_cells(recovery: Recovery) -> tuple[Cell, Cell, Cell]:
-    return how_cell(recovery), Cell(outage_cell(recovery)), Cell(loss_cell(recovery))
+    return Cell(means_cell(recovery)), Cell(worse_outage_text(recovery)), Cell(loss_cell(recovery))
 
 
 def _judged_cells(design: Design, line: TierLine) -> tuple[Cell, Cell, Cell]:
-    return how_cell(line.recovery), judged_outage(design, line, outage_cell(line.recovery)), judged_loss(design, line)
+    return (
+        Cell(means_cell(line.recovery)),
+        judged_outage(design, line, worse_outage_text(line.recovery)),
+        judged_loss(design, line),
+    )

@@ -18,7 +18,7 @@ class ComparedCosts:
 
     def __init__(self, evidence: Evidence, variants: Sequence[Assessment]) -> None:
         self._reference = printed_reference(evidence)
-        self._variants = variants
+        self._chosen, self._variants = evidence.chosen.assessment, variants
         self._with_budget = evidence.project.document.indicative_budget
         self._in_earlier_form = evidence.has_earlier_cost_form
 
@@ -48,10 +48,11 @@ class ComparedCosts:
         return cost.text
 
     def compared_text(self, variant: Assessment) -> Message:
-        """Give a budget only for the reference. The ranges of the others would overlap it, and hide the difference."""
+        """Give a budget only for the reference and the chosen variant. Overlapping ranges would hide the difference."""
         cost = self.stated(variant)
         is_budget = cost is not None and cost.is_budget and self.stated(self._reference) is not None
-        return self._share(variant) if is_budget and variant is not self._reference else self.text(variant)
+        is_other = variant is not self._reference and variant is not self._chosen
+        return self._share(variant) if is_budget and is_other else self.text(variant)
 
     def _share(self, variant: Assessment) -> Message:
         if variant is self._reference:

@@ -13,6 +13,7 @@ from designer.assessment.ransomware import Attack
 from designer.assessment.recovery import Recovery
 from designer.assessment.recovery_texts import outage_cell
 from designer.assessment.risks import Risk, main_risks
+from designer.assessment.stopped_replication import lone_replicators_text
 from designer.assessment.targets import tier_text
 from designer.base.record import record
 from designer.base.texts import Message, capitalised, msg, msg_n, sentence_of, sentences
@@ -87,13 +88,14 @@ def displaced_risks(project: Project, assessment: Assessment) -> list[OfferedRis
 def other_risks_text(project: Project, assessment: Assessment) -> Message | None:
     """Say what the table of the risks leaves out, so that it is not taken for complete."""
     keys = {risk.key for risk in leading_risks(project, assessment)}
-    others = [risk for risk in assessment.risks if not risk.is_repetition and risk.key not in keys]
+    others = [risk for risk in assessment.risks if risk.key not in keys]
     loses_data = any(risk.data_rank and risk.kind not in MAIN_FAILURES for risk in others)
     stops_vms = any(risk.kind not in {None, *MAIN_FAILURES} for risk in others)
     notes = (
         other_tiers_text(project, assessment),
         msg("Other failures can lose data too.") if loses_data else None,
         msg("Other single failures keep VMs down too.") if stops_vms else None,
+        lone_replicators_text(assessment.design, assessment.singles.of()),
     )
     return sentences(*notes) if any(notes) else None
 

@@ -51,7 +51,8 @@ def test_status_follows_the_playhead_and_a_card_adds_its_failure_after_the_line(
     status = page.view.status
 
     page.column.go_to_line(1)
-    qtbot.waitUntil(lambda: protection(page) == ["reduced: node, site, storage", "as designed"])
+    drained, off = "reduced: node, site, storage", "reduced: node, site, link, storage, witness"
+    qtbot.waitUntil(lambda: protection(page) == [drained, off, drained, "as designed"])
 
     values = ["10 of 10 running", "2 of 3 votes", "0 of 4 volumes", "none"]
     assert [str(row.value) for row in status.rows] == values

@@ -8,7 +8,6 @@ from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 
 from designer.assessment.assess import assess
-from designer.assessment.effects import FailureKind
 from designer.assessment.outcome_words import Judgement
 from designer.base.texts import ENGLISH
 from designer.comparison.summary.key_rows import OverviewTopic, key_rows
@@ -26,7 +25,7 @@ from designer.report.evidence import gather
 from designer.report.profile import Profile
 from designer.report.sections.hld.purchase import purchase_section
 from designer.report.sections.story.headlines import failure_headline
-from designer.report.sections.story.variant_figures import outcome_cell
+from designer.report.sections.story.option_rows import option_rows
 from designer.report.sections.summary import summary_section
 from designer.report.slides.compose import build_deck
 from designer.report.slides.deck import SlideTable, SlideTextBox, SlideTopic
@@ -57,7 +56,7 @@ def body(slide):
 
 
 def columns(slide):
-    """Return each variant's cells below its label: targets, cost, a server fails, a site is lost."""
+    """Return each variant's cells below its label: targets, cost, servers, a failed server, a lost site, lost data."""
     (table,) = (part for part in slide.parts if isinstance(part, SlideTable))
     _, *variants = zip(*([plain(cell.text) for cell in row] for row in table.rows), strict=True)
     return {label: cells for label, *cells in variants}
@@ -89,22 +88,22 @@ def test_slides_summary_and_compare_give_the_same_figures(name):
     cards = {block.name: plain(block.label) for block in summary_section(gathered(name)).blocks if is_card(block)}
     rows = {row.topic: row.answers for row in key_rows(compared(name))}
 
-    _, chosen_cost, _, chosen_site = on_slide[gathered(name).chosen.design.label]
-    assert chosen_site.split(", ")[1] == cards["downtime"]
+    _, chosen_cost, _, _, chosen_site, _ = on_slide[gathered(name).chosen.design.label]
+    assert chosen_site.split(", ")[0] == cards["downtime"]
     assert chosen_cost == cards.get("price", "100 %")
     for place, variant in enumerate(compared(name).assessments):
-        _, cost, server, site = on_slide[variant.design.label]
+        _, cost, _, server, site, _ = on_slide[variant.design.label]
         assert cost == plain(rows[OverviewTopic.COST][place].text)
         for cell, topic in ((server, OverviewTopic.NODE), (site, OverviewTopic.SITE)):
             if "min" in cell:
-                assert cell.split(", ")[1] in plain(rows[topic][place].note)
+                assert cell.split(", ")[0] in plain(rows[topic][place].note)
 
 
 @pytest.mark.every_case
 @pytest.mark.parametrize("name", SAMPLES)
 def test_the_title_of_the_site_loss_has_the_time_of_the_options_and_of_its_film(name):
     slides, label = slides_of(name), gathered(name).chosen.design.label
-    time = columns(slides[SlideTopic.OPTIONS])[label][-1].split(", ")[1]
+    time = columns(slides[SlideTopic.OPTIONS])[label][-2].split(", ")[0]
     failure = slides[SlideTopic.FAILURE]
 
     assert time in plain(failure.headline)
@@ -131,23 +130,21 @@ def test_each_title_opens_its_chapter_of_the_document(name):
 
 @pytest.mark.slow
 def test_the_risk_slide_says_once_that_the_other_tiers_are_not_spared():
-    assert body(slides_of("stretch-or-replicate")[SlideTopic.RISKS]).count("VMs can be down for longer") == 1
-    assert "less critical" not in body(slides_of("three-variants")[SlideTopic.RISKS])
+    assert body(slides_of("stretch-or-replicate")[SlideTopic.RISKS]).count("the other tiers can fare worse") == 1
+    assert "other tiers" not in body(slides_of("three-variants")[SlideTopic.RISKS])
 
 
 @pytest.mark.every_case
 @pytest.mark.parametrize("name", SAMPLES)
 def test_the_summary_tells_every_risk_of_the_slide(name):
-    (risks,) = slides_of(name)[SlideTopic.RISKS].parts
-    summary = " ".join(map(plain, texts_in((summary_section(gathered(name)),))))
+    table, *_ = slides_of(name)[SlideTopic.RISKS].parts
+    summary = " | ".join(map(plain, texts_in((summary_section(gathered(name)),))))
 
-    assert risks.paragraphs
-    for title, consequence in zip(risks.paragraphs[::2], risks.paragraphs[1::2], strict=False):
-        assert plain(title.text).lower() in summary.lower()
-        if plain(title.text) == "The primary site is lost":  # the key figures tell it
-            assert all(time in summary for time in re.findall(r"[\d.]+ min", plain(consequence.text)))
-        else:
-            assert plain(consequence.text) in summary
+    assert table.rows[1:]
+    for row in table.rows[1:]:
+        event, *results = (plain(cell.text) for cell in row)
+        is_told_by_tier = event == "The primary site is lost"
+        assert " | ".join(results if is_told_by_tier else (event, *results)) in summary
 
 
 @pytest.mark.every_case
@@ -238,7 +235,8 @@ def test_a_manual_failover_that_the_client_accepts_has_the_same_colour_as_in_com
     in_compare = next(row for row in key_rows(compared("article")) if row.topic is OverviewTopic.SITE).answers[place]
 
     assert in_compare.tone is Judgement.DOUBTFUL
-    assert outcome_cell(gathered("article").chosen.assessment, FailureKind.SITE).tone is Tone.CAUTION
+    rows = {str(row.title): row for row in option_rows(gathered("article"), [gathered("article").chosen.assessment])}
+    assert rows["A site is lost"].cells[0].tone is Tone.CAUTION
 
 
 @pytest.mark.slow

@@ -114,6 +114,8 @@ def test_the_pages_are_legible_and_well_filled(case, profile, language, monkeypa
 
 
 def is_diagram(block):
+    if isinstance(block, Table):
+        return bool(block.pictures)
     return isinstance(block, Figure | Storyboard) and not block.name.endswith(CHARTS)
 
 

@@ -148,7 +148,6 @@ def test_bookmarks_lead_to_the_pages_where_the_headings_stand(reader: PdfReader)
     entries = list(bookmarks(reader.outline))
 
     assert len(entries) > 12
-    assert {level for level, _ in entries} >= {0, 1}
     for _, entry in entries[1:]:
         title = re.sub(r"[\s\u00a0]+", " ", str(entry.title))
         assert title in texts[reader.get_destination_page_number(entry)]

@@ -5,6 +5,8 @@ import pytest
 from designer.base.texts import ENGLISH
 from designer.editing.commands.authoring import SetChapterText
 from designer.model.project import Project
+from designer.model.project_data.authoring import Outline
+from designer.model.project_data.register import DocumentDetails
 from designer.report.assemble import assemble
 from designer.report.content import Landscape, PageBreak, Paragraph, Section, sections_with_levels, texts_in
 from designer.report.profile import Profile
@@ -51,7 +53,8 @@ def chapter_numbers(project):
 
 @pytest.mark.slow
 def test_later_chapters_move_up_until_the_passage_is_shown_again_or_the_chapter_gets_a_text():
-    project = Project(designs=(estate("active-active", (2, 2), 4),))
+    ticked = DocumentDetails(outlines=(Outline(profile="hld", order=("directory",)),))
+    project = Project(designs=(estate("active-active", (2, 2), 4),), document=ticked)
     names = [name for name in states_of(project) if name.startswith("directory/") and name != "directory/heading"]
     hidden = reworded(project, dict.fromkeys(names, ""))
     before = chapter_numbers(project)

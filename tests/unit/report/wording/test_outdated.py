@@ -262,7 +262,7 @@ class TestPassages:
         assert to_check(edited(project, SetFact("gold", "distance", 60))) == {"outages/downtime/limits"}
 
     def test_a_templates_passage_is_to_check_until_it_is_confirmed(self):
-        own = {"security/conclusion": "We supply Dell R660 servers."}
+        own = {"implementation/way-back": "We supply Dell R660 servers."}
         first = reworded(self.alone(), own)
         (entry,) = template_entries(first)
 
