@@ -95,9 +95,7 @@ def _with_counted_votes(state: ClusterState, step: Step) -> ClusterState:
         return state
     held = next((side.gathered for side in count.standings if side.nodes == quorum.living), quorum.votes_held)
     counted = replace(quorum, votes=count.votes.nodes, witness_votes=count.votes.witness, votes_held=held)
-    if place and state.replica is not None:
-        return replace(state, replica=replace(state.replica, standby=counted))
-    return replace(state, quorum=counted)
+    return state.with_quorum(place, counted)
 
 
 def is_told_by_action(timeline: Timeline) -> bool:

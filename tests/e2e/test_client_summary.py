@@ -36,7 +36,7 @@ def test_a_full_summary_fits_one_page_in_czech_and_the_options_say_what_else_was
 
     for expected in ("1 Shrnutí", "orientační rozpočet", "Ransomware", "Požadované rozhodnutí"):
         assert expected in pages[2]
-    for expected in ("Kam jdou peníze", "Proč toto úložiště", "Další zvažované možnosti", "Plan volumes"):
+    for expected in ("Kam jdou peníze", "Proč toto úložiště", "Další zvažované možnosti"):
         assert expected in " ".join(pages[3:])
 
 

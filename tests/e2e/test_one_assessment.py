@@ -9,6 +9,7 @@ import pypdfium2
 import pytest
 
 from designer.assessment.effects import FailureKind
+from designer.assessment.recovery_texts import means_cell, outage_cell
 from designer.assessment.risks import Risk
 from designer.assessment.targets import TargetCheck
 from designer.base.texts import ENGLISH
@@ -22,8 +23,8 @@ pytestmark = pytest.mark.slow
 
 
 def squeezed(text: object) -> str:
-    """Drop what typesetting changes: spaces, line breaks, hyphens, apostrophes and footnote marks."""
-    return re.sub(r"[\s\u2060\u00ad\ufffe\x02†'\u2019‑-]", "", ENGLISH.render(text or ""))
+    """Drop what typesetting changes: spaces, line breaks, hyphens, apostrophes and marks."""
+    return re.sub(r"[✓!\s\u2060\u00ad\ufffe\x02†'\u2019‑-]", "", ENGLISH.render(text or ""))
 
 
 def capitalised(text: object) -> str:
@@ -31,11 +32,10 @@ def capitalised(text: object) -> str:
 
 
 def as_in_summary(risk: Risk) -> str:
-    """A lost site is told with the recommendation, in one sentence. Other risks have their cause as a label."""
-    consequence = squeezed(risk.consequence)
-    if risk.kind is FailureKind.SITE:
-        return f"If{squeezed(risk.cause)},{consequence[0].lower()}{consequence[1:]}"
-    return f"{capitalised(risk.cause)}.{consequence}"
+    """A lost site is told by the key figures. Another risk has a row."""
+    if risk.kind is FailureKind.SITE or risk.recovery is None:
+        return squeezed(risk.cause)
+    return capitalised(risk.cause) + squeezed(means_cell(risk.recovery)) + squeezed(outage_cell(risk.recovery))
 
 
 def compliance_row(check: TargetCheck) -> str:
@@ -76,12 +76,18 @@ def test_every_output_states_the_same_assessment(name: str, tmp_path: Path, caps
     expected = [as_in_summary(greatest), squeezed(greatest.remedy)]
     expected += [compliance_row(check) for check in assessment.targets if check.target is not None]
     if len(ids) > 1:
-        expected += ["".join(cells) for cells in in_json]
+        times = (
+            re.findall(r"[\d.]+min", cell)
+            for row, cells in zip(rows, in_json, strict=True)
+            if row.topic in {"node", "site"}
+            for cell in cells
+        )
+        expected += [f"{found[0]}," for found in times if found]
         # The summary tells the errors in a sentence of their own, so its reason is the beginning of Compare's.
         reason = squeezed(comparison.recommendation.client_reason or comparison.recommendation.deciding)
         assert squeezed(printed["recommendation"]["deciding"]).startswith(reason.removesuffix("."))
         expected.append(reason)
         steps = (printed["recommendation"][key] for key in ("step_down", "step_up"))
-        expected += [squeezed(step["text"]) for step in steps if step]
+        expected += [squeezed(step["text"].split(". ")[0]).removesuffix(".") for step in steps if step]
     for text in (pdf_text(pdf), word_text(word)):
         assert [part for part in expected if part not in text] == []

@@ -12,15 +12,24 @@ from pathlib import Path
 import pytest
 
 from designer.base.texts import ENGLISH, Message
+from designer.model.project_data.authoring import OwnPassage
 from designer.report import slides
 from designer.report.chapter import Chapter
-from designer.report.content import Commands, Landscape, PageBreak, Paragraph, Section, texts_in
+from designer.report.content import Commands, Landscape, PageBreak, Paragraph, Section, Table, texts_in
 from designer.report.handover.concealments import ON_DATA_LOSS, ON_ERRORS, ON_TARGETS
 from designer.report.profile import Profile
 from designer.report.sections.story.advice import ClientAdvice, step_name
 from designer.report.wording.names import chapter_of_text, name_in_document
 from designer.report.wording.states import STORED_FIELDS
-from tests.support.documented_projects import GUARDED, PROJECTS, assembled, evidence_of, slide_passages
+from tests.support.documented_projects import (
+    GUARDED,
+    PROJECTS,
+    assembled,
+    evidence_of,
+    project_named,
+    slide_passages,
+    writer_for,
+)
 
 LISTED = Path(__file__).with_name("passages.txt")
 FULL_NAME = re.compile(r"[a-z0-9-]+(/[a-z0-9-]+)+")
@@ -42,10 +51,18 @@ def nameable(blocks, procedures):
                 yield from nameable(block.blocks, procedures)
             case Paragraph(text=Message(text=text)) if text == APPENDIX_REFERENCE:
                 continue
+            case Table(row_names=names) if names:
+                yield from (Paragraph("", name=name) for name in names)
             case Commands() | PageBreak():
                 continue
             case _:
                 yield block
+
+
+def _with_own_caption(name):
+    project = project_named("article")
+    passage = OwnPassage(name=name, language="en", text="Ours")
+    return project.evolve(document=project.document.evolve(passages=(passage,)))
 
 
 def check_names(case, document):
@@ -124,6 +141,8 @@ def test_no_name_disappears(golden):
     states += [state for case in GUARDED for state in slide_passages(case)]
     # These chapters differ where they are printed without those on failure modes and on networks.
     states += assembled("article", Profile.HLD, (Chapter.SINGLE_POINTS, Chapter.SITES)).passages
+    # The chart stays among the options only under a caption of the architect's.
+    states += writer_for(_with_own_caption("variants/failure-chart"), Profile.HLD).passages(Profile.HLD)
     names = {state.name for state in states}
 
     assert sorted(listed_names() - names) == []

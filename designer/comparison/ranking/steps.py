@@ -70,7 +70,10 @@ def step_up(first: Assessment, rivals: Sequence[Assessment]) -> CostStep | None:
 
 def _gain_sentence(rival: Assessment, first: Assessment) -> Message:
     gain = next(better_outcomes(rival, first)).advantage(rival, first)
-    return msg("It {cost}, and in return {gain}.", cost=_cost_clause(rival, first), gain=gain)
+    sentence = msg("It {cost}, and in return {gain}.", cost=_cost_clause(rival, first), gain=gain)
+    return sentences(
+        sentence, *(msg("It also {gain}.", gain=more) for more in islice(_protection_gains(rival, first), 1))
+    )
 
 
 def _main_gain_text(rival: Assessment, first: Assessment) -> Message:

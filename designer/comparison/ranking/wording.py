@@ -57,7 +57,7 @@ def deciding_sentence(order: Sequence[Assessment]) -> tuple[OverviewTopic, Messa
     if not ruled_out and not unsupported:
         return _deciding(rest)
     topic, reason = _deciding(rest, ruled_out, unsupported)
-    return topic, sentences(*_ruling_out(ruled_out), _unsupported_text(unsupported), reason)
+    return topic, sentences(*_ruling_out(ruled_out), reason, _unsupported_text(unsupported))
 
 
 def _split_by_support(order: Sequence[Assessment]) -> tuple[list[Assessment], list[Assessment]]:
@@ -115,7 +115,7 @@ def _ruling_out(ruled_out: Sequence[Assessment]) -> Iterator[Message]:
 def _deciding(
     order: Sequence[Assessment], ruled_out: Sequence[Assessment] = (), unsupported: Sequence[Assessment] = ()
 ) -> tuple[OverviewTopic, Message]:
-    """Word the lead over the rivals in ``order``. The caller has said why the others are behind."""
+    """Word the lead over the rivals in ``order``. The caller says why the others are behind."""
     first, *rivals = order
     label = first.design.label
     if not rivals:
@@ -132,7 +132,9 @@ def _deciding(
     if have_different_targets(variant.design for variant in order):
         return _by_strictest_targets(order)
     if missed_counts(first) < missed_counts(rival):
-        return OverviewTopic.TARGETS, _by_targets(first, rivals, (*ruled_out, *unsupported))
+        only = msg("Of the supported variants, only {label} meets every target.", label=label)
+        is_only = unsupported and first.meets_targets
+        return OverviewTopic.TARGETS, only if is_only else _by_targets(first, rivals, (*ruled_out, *unsupported))
     return _among_equals(first, rivals, is_of_rest=bool(unsupported))
 
 
@@ -166,18 +168,20 @@ def _least_cost_claim(first: Assessment, rivals: Sequence[Assessment], *, is_of_
             "Of those compared, {label} meets every target with the fewest errors and at the least cost", label=label
         )
         of_rest = msg(
-            "Of the rest, {label} meets every target with the fewest errors and at the least cost", label=label
+            "Of the supported variants, {label} meets every target with the fewest errors and at the least cost",
+            label=label,
         )
     elif cheaper:
         of_all = msg(
             "Of those that do not rely on one location, {label} meets every target at the least cost", label=label
         )
         of_rest = msg(
-            "Of the others that do not rely on one location, {label} meets every target at the least cost", label=label
+            "Of the supported variants that do not rely on one location, {label} meets every target at the least cost",
+            label=label,
         )
     else:
         of_all = msg("Of those compared, {label} is the least costly variant that meets every target", label=label)
-        of_rest = msg("Of the rest, {label} is the least costly variant that meets every target", label=label)
+        of_rest = msg("Of the supported variants, {label} is the least costly that meets every target", label=label)
     return of_rest if is_of_rest else of_all
 
 

@@ -778,6 +778,12 @@ class ClusterState:
         """The quorum of each cluster."""
         return (self.quorum,) if self.replica is None else (self.quorum, self.replica.standby)
 
+    def with_quorum(self, place: int, quorum: QuorumState) -> "ClusterState":
+        """Return the state with another quorum for the cluster at this place of ``quorums``."""
+        if place and self.replica is not None:
+            return replace(self, replica=replace(self.replica, standby=quorum))
+        return replace(self, quorum=quorum)
+
     @property
     def replica_losses(self) -> tuple[tuple[str, int | None], ...]:
         """Each unplanned failover of a VM between two clusters so far, with the time of changes that it lost."""

@@ -77,7 +77,8 @@ class TwoClusterRules(ActionRules):
     def _cluster_actions(self, state: ClusterState) -> Iterator[Action]:
         yield Action(kind=ActionKind.PLANNED_FAILOVER)
         yield Action(kind=ActionKind.FAILOVER)
-        yield Action(kind=ActionKind.REVERSE)
+        if state.replica is None or state.replica.unreversed or not state.replica.at_standby:
+            yield Action(kind=ActionKind.REVERSE)  # after a planned failover it would do nothing
         yield from super()._cluster_actions(state)
 
     def _element_actions(self, state: ClusterState, element: Element) -> Iterator[Action]:

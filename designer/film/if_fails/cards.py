@@ -104,7 +104,7 @@ def _label(design: Design, result: TrialResult) -> Message:
         return RESTORE
     if result.recovery is RecoveryMode.NONE:
         if result.down_count:
-            return stay_off_note(design, result.down_count)
+            return stay_off_note(design, _off_count(result) or result.down_count)
         return msg("No restart") if result.pauses_io else OUTCOME_WORDS[Outcome.N].label
     if result.needs_administrator:
         return OUTCOME_WORDS[Outcome.M_T if result.moved_count or result.switches_storage else Outcome.Q].label
@@ -132,7 +132,7 @@ def _note(design: Design, result: TrialResult) -> Message | None:
         result
     )
     off = stay_off_note(design, off_count) if off_count and not is_counted_by_label else None
-    notes = joined(off, _data_note(design, result), _planned_note(result))
+    notes = joined(_data_note(design, result), off, _planned_note(result))
     name = _name(design, result)
     return name if notes is None else msg("{name}: {note}", name=name, note=notes)
 

@@ -23,6 +23,7 @@ _REWRITTEN = (
     "variants/comparison*",
     "variants/diagrams",
     "variants/storage-drawbacks",
+    "variants/why-storage",
     "variants/step-*",
     "variants/runner-up",
     "capacity/workload*",

@@ -53,7 +53,7 @@ def test_a_cheaper_pool_ranks_second_and_every_reason_names_the_support():
 
     assert advice.design == ARRAYS
     assert str(advice.deciding) == (
-        "s2d-stretch ranks lower until the server vendor confirms its support. storage-replica meets every target."
+        "storage-replica meets every target. s2d-stretch ranks lower until the server vendor confirms its support."
     )
     assert str(advice.step_down.text).endswith("but needs the server vendor's support, which is not confirmed.")
 
@@ -73,7 +73,7 @@ def test_the_winner_is_called_the_least_costly_only_of_the_rest():
     dearer = variant_on(ARRAYS, (4, 4)).evolve(id="larger", label="larger")
     project = project_of(variant_on(POOL), variant_on(ARRAYS), dearer, array=60_000)
 
-    assert "Of the rest, storage-replica is the least costly" in str(advice_on(project).deciding)
+    assert "Of the supported variants, storage-replica is the least costly" in str(advice_on(project).deciding)
 
 
 def test_a_pool_that_is_clearly_dearer_loses_on_cost_and_nothing_is_asked():

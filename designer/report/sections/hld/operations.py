@@ -35,7 +35,9 @@ def operating_needs(design: Design) -> Iterator[tuple[Message, Message]]:
     """Yield what this design requires of the client's services, security and monitoring, for the prerequisites."""
     if witness := group_witness_text(design):
         yield msg("Availability groups"), witness
-    is_open = len(cluster_sites(design)) > 1 and design.is_stretched and not _encrypts_every_migration(design)
+    is_open = any(
+        len(cluster_sites(cluster)) > 1 for cluster in real_clusters(design)
+    ) and not _encrypts_every_migration(design)
     exposures = (_migration_exposure(design) if is_open else None, writer_of(design).replication_exposure(design))
     if any(exposures):
         yield msg("Security"), sentences(*exposures)

@@ -51,7 +51,7 @@ def outages_chapter(evidence: Evidence) -> Section | None:
     shown = [failure for failure in classes if _is_shown(assessment.design, failure, leading)]
     blocks: tuple[Block, ...] = (
         Paragraph(sentences(as_sentence(failure_headline(assessment)), *_further_risks(assessment)), name="conclusion"),
-        _table(assessment, shown),
+        _table(assessment, shown, is_complete=len(shown) == len(classes)),
         *_precautions(assessment, leading),
         *removed_votes_note(assessment.design),
         Paragraph(
@@ -101,7 +101,7 @@ def _is_in_table(effect: Effect | None, classes: Sequence[FailureClass]) -> bool
     return any(effect is member for failure in classes for member in failure.worst.effects)
 
 
-def _table(assessment: Assessment, classes: Sequence[FailureClass]) -> Table:
+def _table(assessment: Assessment, classes: Sequence[FailureClass], *, is_complete: bool) -> Table:
     design = assessment.design
     has_tiers = bool(tier_groups(design))
     groups = (
@@ -140,8 +140,10 @@ def _table(assessment: Assessment, classes: Sequence[FailureClass]) -> Table:
     if has_tiers:
         columns.insert(1, Column(msg("Tier"), share=0.2, least=68))
     note = sentences(
-        msg("Recovery is automatic unless the outage says otherwise."),
-        msg("A restore from backup is always manual.") if attack else None,
+        None
+        if is_complete
+        else msg("Other combinations of failures can stop VMs too; the low-level design lists them."),
+        msg("Recovery is automatic unless the row says otherwise."),
         writer_of(design).outages_note(assessment),
         msg("Tiers that share a line show the longest outage among them.") if has_tiers else None,
         msg("After several failures, the tiers that are not listed can stay off for longer.")

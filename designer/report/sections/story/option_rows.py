@@ -137,7 +137,7 @@ def _memory(variant: Assessment) -> Cell:
         return _NOTHING
     if (fit := memory_fit(variant)) is not Fit.ENOUGH:
         return _MEMORY[fit]
-    if tightest.memory.pool is not None and tightest.memory.pool.free_percent < 0:
+    if tightest.memory.is_overcommitted:
         return Cell(msg("enough with Dynamic Memory"), Tone.CAUTION)
     return Cell(msg_in("memory", "enough"), Tone.GOOD)
 

@@ -7,7 +7,13 @@ from designer.base.texts import Message, msg, sentences
 from designer.comparison.proposal.considered import current_options, has_lapsed_options, products_in
 from designer.comparison.proposal.products import has_own_disks, is_accepted, storage_of
 from designer.comparison.proposal.start import counts_of, product_of
-from designer.comparison.ranking.order import can_be_ranked, difference_of, is_clearly_cheaper, is_close_call
+from designer.comparison.ranking.order import (
+    can_be_ranked,
+    difference_of,
+    is_clearly_cheaper,
+    is_close_call,
+    lacks_only_support,
+)
 from designer.model.design import Design
 from designer.model.equipment import EquipmentKind
 from designer.model.products import is_vendor_neutral, products_of
@@ -90,6 +96,8 @@ def _constraint(design: Design, product: StorageProduct) -> Message | None:
 
 def _against_rivals(chosen: Assessment, rivals: Sequence[Assessment]) -> Message:
     sound = [rival for rival in rivals if rival.meets_targets]
+    if labels := tuple(rival.design.label for rival in sound if lacks_only_support(rival, chosen)):
+        return msg("Unlike {labels}, it needs no confirmation of support from the server vendor.", labels=labels)
     if not sound:
         return msg("Among these variants, none with other storage or replication meets every target.")
     similar, cheaper = [], []

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from designer.assessment.assess import Assessment
 from designer.base.texts import Message, msg
-from designer.comparison.ranking.order import can_be_ranked, ranked
+from designer.comparison.ranking.order import can_be_ranked, lacks_only_support, ranked
 from designer.costs.bill import excluded_text
 from designer.costs.parts import listed_parts
 from designer.report.left_out import bill_has_own_items, further_needs
@@ -29,14 +29,16 @@ _LABEL_TERMS = {
 
 
 class VariantFigures:
-    """``variants`` are the chosen one and then the best others, among which its steps down and up have a place."""
+    """``variants`` are the chosen one and then the best others, above all those that the reason and the steps name."""
 
     def __init__(self, advice: ClientAdvice) -> None:
         evidence, chosen = advice.evidence, advice.chosen
         step_ids = {step.design for step in advice.steps}
         rankable = [variant.assessment for variant in evidence.designs if can_be_ranked(variant.assessment)]
         rivals = [variant for variant in ranked(rankable) if variant is not chosen]
-        steps_first = sorted(rivals, key=lambda rival: rival.design.id not in step_ids)
+        steps_first = sorted(
+            rivals, key=lambda rival: (not lacks_only_support(rival, chosen), rival.design.id not in step_ids)
+        )
         shown_ids = {rival.design.id for rival in steps_first[: _MOST_VARIANTS - 1]}
         self.variants: Sequence[Assessment] = (chosen, *(rival for rival in rivals if rival.design.id in shown_ids))
         self.omitted = tuple(rival.design.label for rival in rivals if rival.design.id not in shown_ids)

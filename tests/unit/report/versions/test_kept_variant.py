@@ -53,7 +53,7 @@ def test_the_document_and_compare_tell_both_variants_alike():
     as_issued, ranking = map(str, advice.reasons())
 
     assert as_issued == str(choice.as_issued) == "This is the variant that was issued as version 1.0."
-    assert ranking.startswith("Our ranking puts storage-replica first: s2d-stretch ranks lower until the server vendor")
+    assert ranking.startswith("Our ranking puts storage-replica first: storage-replica meets every target. s2d-stretch")
     assert str(options_headline(evidence)) == "We recommend s2d-stretch, although storage-replica ranks first"
     assert "does not depend on a vendor's unconfirmed support" in str(choice.worse[0])
     assert (advice.to_confirm, advice.steps) == ((), ())

@@ -184,8 +184,6 @@ class StateChoices:
     def _is_pointless(self, action: Action) -> bool:
         if action.kind in _ONLY_IF_ALLOWED:
             return self._is_refused(action)
-        if action.kind is ActionKind.REVERSE:
-            return self.state.replica is not None and not self.state.replica.unreversed and not self._is_refused(action)
         match self.design.find(action.target):
             case VirtualMachine():
                 return self._is_pointless_for_vm(action)
