@@ -62,6 +62,13 @@ class Miniature:
     name_lines: int = 1
     off: Down = field(default_factory=Down)
 
+    def width_for_whole_words(self) -> float:
+        """Return the least width of the box at which no word of a site's name is broken."""
+        style = Style(self.text_size, Face.SEMIBOLD)
+        words = (word for site in self.frames for word in self.lettering.shown(site.name).split())
+        widest = max((self.lettering.width(word, style) for word in words), default=0.0)
+        return (widest + 0.5) * _USUAL_WIDTH / ((_USUAL_WIDTH - _SITE_GAP) / 2 - 1.5 * _PADDING)
+
     def with_room_for_names(self) -> "Miniature":
         """Return a miniature that is taller by the further lines that its sites' names need."""
         lines = max((len(self._name_rows(site)) for site in self.frames), default=1)

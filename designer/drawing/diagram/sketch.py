@@ -53,7 +53,12 @@ class MigrationMoment:
 
 
 def variant_sketch(design: Design, lettering: Lettering, width: float = WIDTH) -> Scene:
-    """Draw the design's miniature, and the witness above it. The nodes are named if all their names fit."""
+    """Draw the design's miniature, and the witness above it. The nodes are named if all their names fit.
+
+    It is wider than a narrow ``width``, up to the usual one, where a word of a site's name would not fit.
+    """
+    usual = Miniature(design, lettering, Rect(0, 0, WIDTH, _VARIANT_HEIGHT), TEXT_SIZE)
+    width = max(width, min(usual.width_for_whole_words(), WIDTH))
     box = Rect(0, 0, width, _VARIANT_HEIGHT)
     miniature = _with_node_labels(Miniature(design, lettering, box, TEXT_SIZE).with_room_for_names())
     marks = [*miniature.sites(), *miniature.servers(), *miniature.storage(miniature.copies), *miniature.replication()]

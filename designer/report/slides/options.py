@@ -26,8 +26,8 @@ _TEXT_SIZE, _NOTE_SIZE = 16.0, 12.0
 _GAP = 10
 _MOST_RESERVED_HEIGHT = 150
 """A text of the architect's may be of any length, and must not crowd out the table."""
-_MINIATURES = Rect(BODY_BOX.x + _TITLES_WIDTH, BODY_BOX.y, BODY_BOX.width - _TITLES_WIDTH, 124)
-_TABLE = Rect(BODY_BOX.x, _MINIATURES.bottom + 6, BODY_BOX.width, 190)
+_MINIATURES = Rect(BODY_BOX.x + _TITLES_WIDTH, BODY_BOX.y, BODY_BOX.width - _TITLES_WIDTH, 96)
+_TABLE = Rect(BODY_BOX.x, _MINIATURES.bottom + 6, BODY_BOX.width, 224)
 
 
 def options_slide(advice: ClientAdvice, wording: SlideWording, typesetter: SlideTypesetter) -> Slide | None:

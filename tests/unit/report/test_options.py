@@ -136,3 +136,11 @@ def test_one_variant_with_vms_gets_no_chart_of_a_failure():
     (figure,) = only(Figure, options_chapter(gather(project, ENGLISH, BundledRuler())))
 
     assert str(figure.caption).startswith("Where the money goes")
+
+
+@pytest.mark.slow
+def test_four_miniatures_break_no_word_of_a_site():
+    (table,) = only(Table, chapter_of((1, 1), (2, 1), (2, 2))[1])
+
+    assert len(table.pictures) == 4  # with the suggestion
+    assert all(any(text.text.startswith("Secondary") for text, _ in texts_of(scene.marks)) for scene in table.pictures)

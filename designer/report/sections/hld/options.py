@@ -43,7 +43,7 @@ from designer.requirements.stored_texts import current_description
 from designer.storage.racks import is_campus_among_sites
 
 _MOST_COLUMNS = 4
-_TITLE_WIDTH, _SKETCH_GAP = 96.0, 8.0
+_TITLE_WIDTH, _NARROW_TITLE_WIDTH, _SKETCH_GAP = 96.0, 80.0, 8.0
 
 
 def options_chapter(evidence: Evidence) -> Block | None:
@@ -112,7 +112,8 @@ def _comparison(evidence: Evidence) -> Iterator[Table]:
     chosen = column_ids.index(evidence.chosen.design.id)
     rows, lettering = option_rows(evidence, variants), Lettering(evidence.ruler, evidence.translator)
     step = ceil(len(titles) / ceil(len(titles) / _MOST_COLUMNS))
-    sketch_width = min(WIDTH, ((evidence.sheet or PORTRAIT).room_width - _TITLE_WIDTH) / step - _SKETCH_GAP)
+    title_width = _TITLE_WIDTH if step < _MOST_COLUMNS else _NARROW_TITLE_WIDTH
+    sketch_width = min(WIDTH, ((evidence.sheet or PORTRAIT).room_width - title_width) / step - _SKETCH_GAP)
     for start in range(0, len(titles), step):
         places = range(start, min(start + step, len(titles)))
         cells = (
@@ -121,7 +122,7 @@ def _comparison(evidence: Evidence) -> Iterator[Table]:
         )
         yield Table(
             msg("The variants compared, continued") if start else msg("The variants compared"),
-            (Column("", share=0.5, least=_TITLE_WIDTH), *(Column(titles[at]) for at in places)),
+            (Column("", share=0.5, least=title_width), *(Column(titles[at]) for at in places)),
             tuple(cells),
             _note(variants) if places.stop == len(titles) else "",
             whole=True,

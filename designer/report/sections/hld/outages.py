@@ -132,10 +132,10 @@ def _table(assessment: Assessment, classes: Sequence[FailureClass], *, is_comple
         rows.append((Cell(RANSOMWARE, strong=True), *tier, what, *recovery_cells(attack.recovery)))
 
     columns = [
-        Column(msg("What fails"), share=1, least=92 if has_tiers else 118),
+        Column(msg("What fails"), share=1, least=92 if has_tiers else 104),
         Column(msg("What happens"), share=6),
-        Column(msg("Outage (RTO)"), share=0.2, least=84),
-        Column(msg("Data lost (RPO)"), share=0.2, least=92),
+        Column(msg("Outage (RTO)"), share=0.2, least=80),
+        Column(msg("Data lost (RPO)"), share=0.2, least=84),
     ]
     if has_tiers:
         columns.insert(1, Column(msg("Tier"), share=0.2, least=68))

@@ -30,6 +30,12 @@ ATTACK_KEY = "ransomware"
 VOTES_KEY = "removed-votes"
 MAIN_FAILURES = (FailureKind.NODE, FailureKind.SITE)
 _MOST_RISKS = 3
+_OTHER_FAILURES = {
+    (True, False): msg("Other failures can lose data too."),
+    (False, True): msg("Other single failures keep VMs down too."),
+    (True, True): msg("Other failures can also keep VMs down or lose data."),
+}
+"""By whether one of the risks that are not told loses data, and whether one is a single failure."""
 
 
 @record
@@ -93,8 +99,7 @@ def other_risks_text(project: Project, assessment: Assessment) -> Message | None
     stops_vms = any(risk.kind not in {None, *MAIN_FAILURES} for risk in others)
     notes = (
         other_tiers_text(project, assessment),
-        msg("Other failures can lose data too.") if loses_data else None,
-        msg("Other single failures keep VMs down too.") if stops_vms else None,
+        _OTHER_FAILURES.get((loses_data, stops_vms)),
         lone_replicators_text(assessment.design, assessment.singles.of()),
     )
     return sentences(*notes) if any(notes) else None
