@@ -8,7 +8,7 @@ from designer.assessment import risk_texts
 from designer.assessment.effect import Effect, WorstCase
 from designer.assessment.effects import FailureKind, evaluated, single_kind
 from designer.assessment.failure_classes import FailureClass
-from designer.assessment.failure_lines import TierLine, failure_lines
+from designer.assessment.failure_lines import TierLine
 from designer.assessment.failure_names import PartClass, happening
 from designer.assessment.likelihood import Likelihood
 from designer.assessment.recovery import Means, Recovery, recovery_by
@@ -59,7 +59,7 @@ class Risk:
     key: str = ""
     """What fails, such as ``site-then-server``. Projects store it, with the architect's wording and choice of risks."""
     recovery: Recovery | None = None
-    """What becomes of the tier that it is told of, if that has figures."""
+    """What becomes of the worst hit among all VMs that the design covers, if that has figures."""
 
     @property
     def advice(self) -> Message:
@@ -141,7 +141,7 @@ def _risk(design: Design, failure: FailureClass, likelihood: Likelihood) -> Risk
         tier_rank=tiers.index(tier),
         other_tiers=_other_tiers_text(of_all, [name for name in tiers if name != tier]),
         key=_failure_key(failure),
-        recovery=failure_lines(design, line.worst)[0].recovery,
+        recovery=of_all.recovery,
     )
 
 

@@ -26,6 +26,7 @@ from designer.requirements.backup_texts import setting_text
 from designer.requirements.equipment_texts import equipment_text, owned_items
 from designer.requirements.fact import ClientFact
 from designer.requirements.stored_texts import (
+    is_as_imported,
     is_source,
     left_out_text,
     outdated_entries,
@@ -47,6 +48,14 @@ _USUAL_DIRTY_RATE = "During a live migration, each VM changes 10 MiB of its memo
 """Every import stores this sentence. The assumptions chapter gives the design's own rate instead."""
 _POOL_RESERVE = "Storage Spaces Direct is assumed to take "
 """Begins the sentence that an import stores if any of its variants has a pool."""
+_OF_IMPORTED_VARIANT = (
+    "The inventory lists no hosts;",
+    "Nodes of unknown size have ",
+    "Nodes run ",
+    "Unless the inventory specifies them,",
+    "Each VM has one dedicated LUN,",
+)
+"""They begin the sentences on the variant that an import has built, which are untrue of one that was added later."""
 _SIZED_BY = {"growth": GROWTH, "ratio": VCPU_RATIO}
 
 
@@ -88,9 +97,10 @@ def printed_entries(project: Project, design: Design) -> tuple[RegisterEntry, ..
     still_true = {entry_id for entry_id, holds in _only_records(project, design).items() if holds}
     hidden = sizing_entries(project).keys() - still_true
     english = project.document.own_words("en")
+    is_added_later = not is_as_imported(design) and any(map(is_as_imported, project.designs))
     printed: dict[object, RegisterEntry] = {}
     for entry in project.registers:
-        if entry.id in hidden:
+        if entry.id in hidden or (is_added_later and _is_of_imported_variant(entry, english)):
             continue
         is_imported = entry.reason and is_source(entry.reason)
         if not is_imported:
@@ -117,6 +127,11 @@ def _origin_text(origins: Iterable[WriteOrigin]) -> Message:
     if not others:
         return first
     return msg("partly {first}, otherwise {others}", first=first, others=tuple(others))
+
+
+def _is_of_imported_variant(entry: RegisterEntry, english: Mapping[str, str]) -> bool:
+    is_untouched = bool(entry.reason) and is_source(entry.reason) and not (entry.owner or entry.status)
+    return is_untouched and english.get(entry.text, entry.text).startswith(_OF_IMPORTED_VARIANT)
 
 
 def _is_worth_printing(imported: RegisterEntry, english_text: str, design: Design) -> bool:

@@ -30,6 +30,7 @@ _SOURCES = (
     "", "CSV", "XLSX", "Nutanix Collector", "RVTools", "Live Optics", "Azure Migrate", "NetBox",
     "draw.io", "GraphML", "Visio", "Hyper-V",
 )  # fmt: skip
+_IMPORTED_FROM = re.compile(r"(?:Imported from|Importováno z) [^:]+: \d[^.]* VMs?\.")
 _NUMBER = r"\d{1,3}(?:[,\s]\d{3})+|\d+(?:[.,]\d+)?"
 
 
@@ -69,6 +70,11 @@ def current_description(design: Design) -> str:
     count = re.search(_NUMBER, generated[0]) if generated else None
     is_wrong = count is not None and _value(count[0]) not in _today("vms", (design,))
     return SIZED_FOR.sub("", design.description) if is_wrong else design.description
+
+
+def is_as_imported(design: Design) -> bool:
+    """Whether the variant's description is only the sentence in which an import has counted what it read."""
+    return _IMPORTED_FROM.fullmatch(design.description.strip()) is not None
 
 
 def removals(project: Project) -> tuple[Command, ...]:

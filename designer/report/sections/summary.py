@@ -14,6 +14,7 @@ from designer.report.chapter import Chapter
 from designer.report.content import Block, Callout, Figure, Look, PageBreak, Paragraph, Section, TableRow, Text
 from designer.report.evidence import Evidence
 from designer.report.sections.former_summary import cut_passages
+from designer.report.sections.hld.route_traffic import slow_route_text
 from designer.report.sections.story.advice import ClientAdvice
 from designer.report.sections.story.key_figures import (
     HeadlineFigure,
@@ -82,6 +83,8 @@ def _reasons(advice: ClientAdvice, given_reasons: tuple[Text, ...]) -> Iterator[
     yield Paragraph(sentences(*reasons, remedy, advice.support_note), name="reasons")
     if errors := advice.open_errors:
         yield Paragraph(errors.explanation, label=errors.statement, name="reasons")
+    if slow_route := slow_route_text(advice.chosen.design):
+        yield Paragraph(slow_route, name="slow-route")
     if advice.cheap_step_up:
         yield Paragraph(advice.cheap_step_up, label=msg("Worth considering."), name="step-up")
     if advice.ranking_caveats:

@@ -8,6 +8,7 @@ from designer.inventory.formats import FORMATS
 from designer.model.era import Era
 from designer.model.products import product_named
 from designer.model.project import Project
+from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.planning.blueprint import Blueprint, build
 from designer.planning.storage_choice import StorageChoice
 from designer.report.content import Section
@@ -147,3 +148,13 @@ def test_an_imports_assumption_about_pools_is_printed_only_for_a_design_with_one
     design = build(Blueprint(2, 2, storage=StorageChoice(product_named(product)), era=Era.W2025))
 
     assert (sentence in printed(with_sentences(design, (sentence, "–")))) is is_printed
+
+
+def test_what_an_import_assumed_for_its_own_variant_is_not_printed_for_another():
+    imported = loaded(0, None).evolve(id="imported", description="Imported from CSV: 0 hosts and 45 VMs.")
+    proposed = imported.evolve(id="proposed", description="")
+    text = "The inventory lists no hosts; 2 nodes are planned at each site."
+    entry = RegisterEntry(id="asm-1", kind=RegisterKind.ASSUMPTION, text=text, reason="CSV")
+    project = Project(designs=(imported, proposed), registers=(entry,))
+
+    assert [len(printed_entries(project, design)) for design in project.designs] == [1, 0]

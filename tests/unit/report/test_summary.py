@@ -30,7 +30,7 @@ from tests.support.documented_projects import project_named
 from tests.support.restores import with_policy
 from tests.support.shipped import gathered, sample_project
 from tests.support.storage_findings import on
-from tests.support.tiers import STANDARD, TEST, tiered
+from tests.support.tiers import ERP, STANDARD, TEST, tiered
 from tests.support.unstretched import replicated
 
 SMALL = build(Blueprint(2, 1, vms=2))
@@ -274,3 +274,21 @@ def test_a_step_up_is_told_with_its_drawback_if_it_costs_little():
     assert "2+1 with a witness costs " in cheap
     assert "and fails over automatically when a site is lost. But the cheaper variant keeps all VMs running" in cheap
     assert "Worth considering" not in a_server_more
+
+
+@pytest.mark.every_case
+def test_a_route_that_is_too_slow_is_told_in_the_summary_too():
+    design = build(Blueprint(2, 2, vms=8, witness=WitnessPlace.THIRD))
+    slow = changed_all(design, "network_links", rate_mbit=100)
+
+    assert "has 100 Mbit/s, which is less than" in text_of(summary_section(of(slow))).replace("\u00a0", " ")
+    assert "should carry" not in text_of(summary_section(of(design)))
+
+
+@pytest.mark.every_case
+def test_a_risk_counts_the_vms_of_every_tier_that_stay_off():
+    design = tiered(replicated(2, 1, vms=4), (ERP, slice(1)), (STANDARD, slice(1, 4)))
+
+    rows = [row for table in tables(summary_section(of(design))) for row in table]
+
+    assert ["A server fails while the primary site is down", "4 VMs stay off"] in [row[:2] for row in rows]

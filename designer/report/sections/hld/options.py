@@ -39,7 +39,7 @@ from designer.report.sections.story.option_rows import option_rows, tier_notes
 from designer.report.wording.cut_passages import cut_passage
 from designer.requirements.equipment_texts import uncounted_cost_text
 from designer.requirements.like_for_like.unequal import unequal_note
-from designer.requirements.stored_texts import current_description
+from designer.requirements.stored_texts import current_description, is_as_imported
 from designer.storage.racks import is_campus_among_sites
 
 _MOST_COLUMNS = 4
@@ -86,9 +86,9 @@ def _title(evidence: Evidence, design: Design) -> Text:
 
 
 def _description(evidence: Evidence, design: Design) -> str:
-    """A description that all variants share, as after an import, says nothing about this one."""
+    """A description that all variants share, or an import's count of what it read, says nothing about this one."""
     is_shared = all(other.design.description == design.description for other in evidence.designs)
-    return "" if is_shared else current_description(design)
+    return "" if is_shared or is_as_imported(design) else current_description(design)
 
 
 def _descriptions(evidence: Evidence) -> Iterator[Paragraph]:

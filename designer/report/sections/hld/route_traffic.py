@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from math import ceil
 
+from designer.analysis.figures.replication_link import estimated_rate_text
 from designer.assessment.site_link import longest_evacuation_s
 from designer.base.texts import Message, msg, msg_n, sentences
 from designer.base.units import (
@@ -21,7 +22,7 @@ from designer.model.write_load import write_load
 from designer.planning.network.circuit_speeds import next_lower_mbit
 from designer.planning.sizing.distance import is_own_fibre
 from designer.planning.sizing.links import ethernet_speeds
-from designer.planning.sizing.route_need import RouteNeed, route_needs, vms_that_cross
+from designer.planning.sizing.route_need import RouteNeed, route_needs, route_sums, vms_that_cross
 from designer.replica.links import site_links
 from designer.report.content import Align, Cell, Column, Row, Table, Tone
 from designer.requirements.table import EVACUATION, VM_TRAFFIC
@@ -55,6 +56,19 @@ def route_traffic_table(design: Design) -> Table | None:
     )
     note = sentences(*notes) if any(notes) else ""
     return Table(msg("What one route must carry"), columns, rows, note, name="traffic", has_marks=True)
+
+
+def slow_route_text(design: Design) -> Message | None:
+    """Say in the summary what the table marks, if a route is too slow for its traffic."""
+    route = min(site_links(design), key=lambda link: link.rate_mbit, default=None)
+    need = None if route is None else route_sums(design)[route.id]
+    if route is None or need is None or not need.memory_mib or route.rate_mbit >= need.sum_mbit:
+        return None
+    return msg(
+        "A route between the sites has {rate}, which is less than the {need} that it should carry.",
+        rate=rate_text(route.rate_mbit),
+        need=estimated_rate_text(need.sum_mbit),
+    )
 
 
 def _traffic(design: Design, need: RouteNeed) -> Iterator[_Traffic]:

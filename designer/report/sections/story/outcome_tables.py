@@ -28,8 +28,7 @@ def risk_cells(risk: OfferedRisk) -> tuple[Cell, ...]:
     """Return a cell for each of the ``RISK_COLUMNS``; none for a risk that is told in words."""
     if risk.recovery is None:
         return ()
-    event = msg("{value} ({origin})", value=risk.title, origin=risk.tier) if risk.tier else risk.title
-    return Cell(event, strong=True), *_plain_cells(risk.recovery)
+    return Cell(risk.title, strong=True), *_plain_cells(risk.recovery)
 
 
 def tiers_table(chosen: Assessment) -> Table | None:

@@ -14,15 +14,13 @@ from designer.assessment.recovery import Recovery
 from designer.assessment.recovery_texts import outage_cell
 from designer.assessment.risks import Risk, main_risks
 from designer.assessment.stopped_replication import lone_replicators_text
-from designer.assessment.targets import tier_text
 from designer.base.record import record
 from designer.base.texts import Message, capitalised, msg, msg_n, sentence_of, sentences
 from designer.comparison.automatic_failover import nodes_with_removed_votes
-from designer.model.design import Design
 from designer.model.project import Project
 from designer.model.project_data.register import RegisterEntry, RegisterKind
 from designer.model.site import SiteRole
-from designer.model.tiers import ranked_tiers
+from designer.model.tiers import tier_groups
 from designer.report.content import Text
 
 ATTACK = msg("ransomware encrypts the data")
@@ -40,7 +38,7 @@ _OTHER_FAILURES = {
 
 @record
 class OfferedRisk:
-    """A risk that can lead. Its row has the ``title`` and the ``recovery``, which is that of ``tier`` if named.
+    """A risk that can lead. Its row has the ``title`` and the ``recovery``.
 
     The architect rewords ``consequence`` on the slide, and ``label`` and ``text`` in the summary. A risk without a
     recovery is told in those words. One that ``is_own`` comes from the architect's register.
@@ -55,7 +53,6 @@ class OfferedRisk:
     kind: FailureKind | None = None
     is_own: bool = False
     recovery: Recovery | None = None
-    tier: Text = ""
 
     @property
     def is_main_failure(self) -> bool:
@@ -106,17 +103,17 @@ def other_risks_text(project: Project, assessment: Assessment) -> Message | None
 
 
 def other_tiers_text(project: Project, assessment: Assessment) -> Message | None:
-    """Say whose figures the risks give, without which the lesser tiers would seem to be spared."""
+    """Name the tiers that the risks' figures leave out, which would otherwise seem to be spared."""
     keys = {risk.key for risk in leading_risks(project, assessment)}
-    if not any(risk.other_tiers for risk in assessment.risks if risk.key in keys):
+    tiers = tuple(group.title for group in tier_groups(assessment.design) if group.is_from_backup)
+    if not tiers or not any(risk.other_tiers for risk in assessment.risks if risk.key in keys):
         return None
-    tier = tier_text(ranked_tiers(assessment.design)[0] or "")
-    return msg("The figures are for {tier}; the other tiers can fare worse.", tier=tier)
+    return msg("What relies on backup can fare worse: {tiers}.", tiers=tiers)
 
 
 def offered_risks(project: Project, assessment: Assessment) -> list[OfferedRisk]:
     """Return the design's risks, the gravest first, and then those of the register."""
-    offered = [_of_design(assessment.design, risk) for risk in assessment.risks if not risk.is_repetition]
+    offered = [_of_design(risk) for risk in assessment.risks if not risk.is_repetition]
     if votes := votes_risk(assessment):
         offered.append(votes)
     if assessment.attack:
@@ -153,7 +150,7 @@ def _displaced_keys(assessment: Assessment) -> list[str]:
     return [risk.key for risk in dispensable[:surplus]]
 
 
-def _of_design(design: Design, risk: Risk) -> OfferedRisk:
+def _of_design(risk: Risk) -> OfferedRisk:
     improvement = risk.advice if risk.needs_redesign else None  # the chapter on failures has the precautions
     return OfferedRisk(
         risk.key,
@@ -164,7 +161,6 @@ def _of_design(design: Design, risk: Risk) -> OfferedRisk:
         loses_data=bool(risk.data_rank),
         kind=risk.kind,
         recovery=risk.recovery,
-        tier=tier_text(ranked_tiers(design)[risk.tier_rank] or "") if risk.tier_rank else "",
     )
 
 
