@@ -77,7 +77,8 @@ class TwoClusterRules(ActionRules):
     def _cluster_actions(self, state: ClusterState) -> Iterator[Action]:
         yield Action(kind=ActionKind.PLANNED_FAILOVER)
         yield Action(kind=ActionKind.FAILOVER)
-        if state.replica is None or state.replica.unreversed or not state.replica.at_standby:
+        replication = self._situation(state).replication
+        if replication.unreversed or not replication.at_standby:
             yield Action(kind=ActionKind.REVERSE)  # after a planned failover it would do nothing
         yield from super()._cluster_actions(state)
 

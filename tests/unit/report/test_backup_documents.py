@@ -146,8 +146,8 @@ def test_the_data_of_a_single_site_leaves_it_with_the_copy():
 @pytest.mark.slow
 def test_the_slide_of_the_risks_has_a_line_on_ransomware_in_place_of_the_general_one():
     slide = next(slide for slide in build_deck(two_clusters()).slides if slide.topic is SlideTopic.RISKS)
-    lines = [plain(paragraph.text) for paragraph in slide.parts[0].paragraphs]
-    line = lines[lines.index("Ransomware encrypts the data") + 1]
+    rows = (plain(*(cell.text for cell in row)) for row in slide.parts[0].rows)
+    (line,) = (row for row in rows if row.startswith("Ransomware encrypts the data"))
 
     assert "at least 6.5 h" in line
     assert "Replication is not a backup" not in plain(line, *slide.notes)

@@ -16,19 +16,19 @@ def test_the_hidden_passage_of_a_chapter_that_is_left_out_can_be_shown_again(qtb
     panel = page.settings.text
     qtbot.waitUntil(lambda: page.is_current, timeout=60_000)
     for state in panel.passages.in_reading_order():
-        if state.name.startswith("directory/") and state.name != "directory/heading":
+        if state.name.startswith("assumptions/") and state.name != "assumptions/heading":
             panel.select(state.name)
             panel.passage.hide_link.click()
     panel.select("summary/need")
     qtbot.waitUntil(lambda: page.is_current, timeout=60_000)
-    assert not page.preview.go_to_chapter("directory")
+    assert not page.preview.go_to_chapter("assumptions")
 
-    page.chapters.show_current("directory")
-    page.chapters.picked.emit("directory")
+    page.chapters.show_current("assumptions")
+    page.chapters.picked.emit("assumptions")
     assert panel.hidden_link.isVisible()
     panel.hidden_link.click()
     panel.passage.show_link.click()
     qtbot.waitUntil(lambda: page.is_current, timeout=60_000)
 
-    assert page.preview.go_to_chapter("directory")
+    assert page.preview.go_to_chapter("assumptions")
     page.hide()

@@ -143,8 +143,10 @@ def test_the_summary_tells_every_risk_of_the_slide(name):
     assert table.rows[1:]
     for row in table.rows[1:]:
         event, *results = (plain(cell.text) for cell in row)
-        is_told_by_tier = event == "The primary site is lost"
-        assert " | ".join(results if is_told_by_tier else (event, *results)) in summary
+        if event == "The primary site is lost":  # the key figures tell it
+            assert results[1] in summary
+        else:
+            assert " | ".join((event, *results)) in summary
 
 
 @pytest.mark.every_case

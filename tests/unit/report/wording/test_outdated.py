@@ -13,9 +13,9 @@ from designer.editing.commands.templates import LoadTemplate
 from designer.model.note import Note, Waiver
 from designer.model.prices import NamedCost, Price
 from designer.model.project import Project
-from designer.model.project_data.authoring import ChapterText
+from designer.model.project_data.authoring import ChapterText, Outline
 from designer.model.project_data.company_template import CompanyTemplate
-from designer.model.project_data.register import RegisterEntry, RegisterKind, Revision, Translation
+from designer.model.project_data.register import DocumentDetails, RegisterEntry, RegisterKind, Revision, Translation
 from designer.model.surroundings import ExternalBox
 from designer.persistence.codec import decode, encode
 from designer.report.templates.contents import template_entries
@@ -273,7 +273,8 @@ class TestPassages:
         assert to_check(reworded(second, own)) == set()
 
     def test_an_english_heading_is_not_printed_in_czech_although_the_generated_ones_are_equal(self):
-        project = reworded(self.alone(), {"monitoring/heading": "Keeping watch"})
+        ticked = DocumentDetails(outlines=(Outline(profile="hld", order=("monitoring",)),))
+        project = reworded(self.alone().evolve(document=ticked), {"monitoring/heading": "Keeping watch"})
 
         state = states_of(project, "cs")["monitoring/heading"]
 
