@@ -39,6 +39,7 @@ TOTALS = (
     r"of the (\d+) virtual machines",
     r"[Aa]ll (\d+) virtual machines",
     r"\d+ of (\d+) VMs must survive",
+    r"\d+ of (\d+), with ",
 )
 
 

@@ -83,7 +83,7 @@ def _topics(design: Design, history: Message, own: Iterable[Topic]) -> Iterator[
     count = msg(
         "{n} of {total}, with {size} of disks.",
         n=len(replicated),
-        total=len(production_vms(design)),
+        total=len(design.vms),
         size=msg("{size}\u00a0GB", size=Decimal(load.data_gb, 0)),
     )
     restored = msg("After a site loss, these must be restored from a backup: {vms}.", vms=named(design, bare))
