@@ -102,7 +102,7 @@ class Simulation:
         return self.results[played:]
 
     def branch(self) -> "Simulation":
-        """Return a copy that goes on by itself, to try what would happen next. Both must stay in one thread.
+        """Return an independent copy, to try what would happen next. Both must stay in one thread.
 
         The copy keeps the results so far, but its timeline starts now, and it checks no invariants.
         """

@@ -63,7 +63,8 @@ def _marks(pings: Sequence[Ping], row: Rect, sent_count: int) -> Iterator[Mark]:
     width = min(_DOT, max(0.7 * pitch, row.width / _MOST_COUNT * 0.7))
     boxes: dict[Role, list[Rect]] = {}
     for place, ping in enumerate(pings):
-        role = Role.LINE if place >= sent_count else Role.ONLINE if ping.is_answered else Role.FAILED
+        answer = Role.ONLINE if ping.is_answered else Role.FAILED
+        role = answer if place < sent_count else Role.LINE
         height = _BAR_HEIGHT if role is Role.FAILED else _DOT
         boxes.setdefault(role, []).append(Rect(row.x + place * pitch, row.centre.y - height / 2, width, height))
     for role, own in boxes.items():

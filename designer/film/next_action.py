@@ -367,7 +367,7 @@ class _Administrator:
 
     @cached_property
     def _placed(self) -> set[tuple[str, str | None]]:
-        """Each VM that was moved by itself, with the node to which it went."""
+        """Each VM that an administrator has moved singly, with the node to which it went."""
         requests = (result for result in self._results if result.action.kind in KINDS_WITH_DESTINATION)
         return {(vm_id, result.action.to) for result in requests for vm_id in result.moved}
 

@@ -31,7 +31,7 @@ class RunningClusters(Protocol):
     def has_settled(self) -> bool: ...
 
     def branch(self) -> "RunningClusters":
-        """Return a copy of settled clusters that goes on by itself, with the present state as its ``start``."""
+        """Return an independent copy of settled clusters, with the present state as its ``start``."""
 
     def look_around(self) -> Iterable[Step]:
         """Tell what follows from the events so far. It is called before the schedule is asked for the next action."""
