@@ -25,7 +25,7 @@ from designer.model.design import Design
 from designer.model.era import Era, facts
 from designer.model.node import MOST_NODE_MIB, Nic, Node
 from designer.model.project_data.last_import import ImportAnswers
-from designer.model.set_values import as_set, automatic_values, with_set
+from designer.model.set_values import as_set, automatic_values, with_automatic, with_set
 from designer.model.site import SiteRole
 from designer.model.value_kind import ValueKind
 from designer.planning.auto_layout import arrange
@@ -51,7 +51,7 @@ def compose(estate: Inventory, wishes: ImportOptions, name: str, answers: Import
     draft = _as_it_is(part, wishes) if wishes.target is None else sized_draft(part, wishes)
     first, *others = (with_declared_tiers(design, part.tiers.names) for design in draft.designs)
     if wishes.target is None:
-        first = with_kept_values(with_set(first, automatic_values(first, [ValueKind.NODE])))
+        first = _as_imported(first)
     draft = with_warnings(replace(draft, design=first, others=tuple(others)), part, wishes)
     origin = replace(estate.origin, server="") if wishes.pseudonyms else estate.origin
     last = None if wishes.pseudonyms else record_of(part, draft, wishes, answers or ImportAnswers())
@@ -83,6 +83,13 @@ def _as_it_is(estate: Inventory, options: ImportOptions) -> Draft:
         *workload.assumptions,
     )
     return Draft(estate.origin, design, (*mapping.lines, *workload.lines), assumptions)
+
+
+def _as_imported(design: Design) -> Design:
+    """Keep the hosts and the VMs as they are. No inventory states the links' bandwidth, so that follows the VMs."""
+    design = with_automatic(design, [ValueKind.BANDWIDTH])
+    design = with_set(design, automatic_values(design, [ValueKind.NODE]))
+    return with_kept_values(design, set(ValueKind) - {ValueKind.BANDWIDTH})
 
 
 def _on_pool(design: Design, copies: Literal[2, 4], options: ImportOptions) -> Design:

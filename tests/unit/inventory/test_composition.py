@@ -217,3 +217,12 @@ def test_nodes_of_unknown_memory_can_start_the_largest_vm():
     design = draft(Machine("a", host="north1", memory_mib=524_288), hosts=hosts).design
 
     assert all(node.available_mib > 524_288 for node in design.nodes)
+
+
+def test_the_links_of_hosts_taken_as_they_are_follow_the_vms():
+    """No inventory states a bandwidth. A default that counted as typed would pass to every proposal."""
+    machines = [Machine(f"vm-{n}", host="north1.lan", processors=1, memory_mib=2048) for n in range(150)]
+    design = draft(*machines).design
+    (lan,) = design.network_links
+    assert [link.set_values for link in (lan, *design.replication_links)] == [(), ()]
+    assert lan.rate_mbit >= 150 * 10  # the VMs' own traffic, at the default of 10 Mbit/s each
