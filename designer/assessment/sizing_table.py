@@ -29,7 +29,7 @@ from designer.base.units import (
 from designer.costs.bill import cost_reason, costs
 from designer.costs.licences import licence_counts, processor_count, quantity_text
 from designer.costs.materials import drives, mediator_host
-from designer.model.defaults.names import link_text
+from designer.model.defaults.names import link_text, mediator_title
 from designer.model.design import Design
 from designer.model.drives import drive_text
 from designer.model.measured_use import cpu_use_text, used_space_gib, used_space_text
@@ -212,7 +212,7 @@ def _storage_parts(design: Design) -> Iterator[SizingRow]:
     host = mediator_host(design)
     if design.mediator is not None and host is not None:
         reason = msg("It arbitrates between the arrays and must not depend on them.")
-        yield SizingRow(design.mediator.name, host, reason, (design.mediator.id,))
+        yield SizingRow(mediator_title(design.mediator.name), host, reason, (design.mediator.id,))
 
 
 def _licences(design: Design) -> Iterator[SizingRow]:

@@ -60,7 +60,7 @@ def memory(controller):
 def test_one_notice_tells_of_the_sizes_and_keeps_them_in_the_same_step(controller, notices, project):
     controller.run(SetFact(controller.design_id, "growth", 100))
     (notice,) = notices
-    assert "N2: 512 → 1,024\u00a0GiB a server" in str(notice.message)
+    assert "N2: 512 → 1,024\u00a0GiB per node" in str(notice.message)
     assert "Sizes also changed in N3. In N2, the quotation no longer applies to the changed servers." in str(
         notice.message
     )

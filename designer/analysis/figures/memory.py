@@ -186,15 +186,14 @@ def _reason(
         )
     if ease is PressureLevel.STEADY:
         return msg(
-            "Every VM gets its target memory ({wanted} of {available}), but not all can reach their maximum at once.",
+            "Every VM gets what it requires ({wanted} of {available}), but not all can reach their maximum at once.",
             wanted=memory_text(wanted),
             available=available,
         )
     hardest = highest_pressure(shares)
     name = next(vm.name for vm in vms if vm.id == hardest.vm)
     return msg(
-        "The VMs' target memory is {wanted} and {available} is available. {vm} has the highest memory pressure: "
-        "{pressure}.",
+        "The VMs require {wanted} and {available} is available. {vm} has the highest memory pressure: {pressure}.",
         wanted=memory_text(wanted),
         available=available,
         vm=name,

@@ -8,6 +8,7 @@ from designer.analysis.rule import VOTES, Observation, Rule
 from designer.base.texts import msg
 from designer.base.units import milliseconds_text
 from designer.help.choice_labels import name_of_choice
+from designer.model.defaults.names import mediator_title
 from designer.model.design import Design
 from designer.model.link import PLAIN_IP_PROTOCOLS, LinkProtocol, NetworkLink, WitnessPath
 from designer.model.products import product_of
@@ -64,7 +65,7 @@ def mediator_beside_array(design: Design) -> Iterator[Observation]:
             msg(
                 "{mediator} is at {site}, together with one of the arrays that it arbitrates. If that site fails, the "
                 "other array cannot reach it and stops too.",
-                mediator=mediator.name,
+                mediator=mediator_title(mediator.name),
                 site=design.name_of(mediator.site),
             ),
             msg("Move the mediator to a third site."),
@@ -86,7 +87,7 @@ def mediator_without_path(design: Design) -> Iterator[Observation]:
                 "{site} has no path of its own to {mediator}. If the other site fails, the array at {site} cannot "
                 "take over automatically.",
                 site=design.name_of(site),
-                mediator=mediator.name,
+                mediator=mediator_title(mediator.name),
             ),
             msg("Add a witness path from {site} that is independent of the other site.", site=design.name_of(site)),
         )
@@ -107,7 +108,7 @@ def mediator_too_far(design: Design) -> Iterator[Observation]:
                     msg(
                         "The latency (RTT) from {site} to {mediator} is {rtt}; {product} allows {most}.",
                         site=design.name_of(site),
-                        mediator=mediator.name,
+                        mediator=mediator_title(mediator.name),
                         rtt=milliseconds_text(best.rtt_us),
                         product=product.label,
                         most=milliseconds_text(most.value),
@@ -127,7 +128,7 @@ def no_cloud_mediator(design: Design) -> Iterator[Observation]:
                 (mediator.id,),
                 msg(
                     "{mediator} has no site, so it counts as a cloud service. No such service is known for {product}.",
-                    mediator=mediator.name,
+                    mediator=mediator_title(mediator.name),
                     product=product.label,
                 ),
                 msg("Run the mediator at a third site, or ask the vendor whether it is supported in a cloud VM."),
@@ -149,7 +150,7 @@ def mediator_on_its_own_storage(design: Design) -> Iterator[Observation]:
             msg(
                 "{mediator} runs in {vm}, whose disks ({luns}) are on the arrays that it arbitrates. It cannot answer "
                 "while they wait for its decision.",
-                mediator=mediator.name,
+                mediator=mediator_title(mediator.name),
                 vm=host.name,
                 luns=named(design, luns),
             ),

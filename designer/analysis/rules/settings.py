@@ -7,6 +7,7 @@ from designer.analysis.rule import Observation, Rule
 from designer.base.grouping import multimap
 from designer.base.texts import msg, msg_n
 from designer.help.field_labels import field_label
+from designer.model.defaults.names import mediator_title
 from designer.model.design import Design
 from designer.model.products import products_of
 from designer.model.reference.limits import Standing
@@ -34,9 +35,10 @@ def setting_without_effect(design: Design) -> Iterator[Observation]:
             msg("Restore the default, or choose a product that has the setting."),
         )
     if products and design.mediator is not None and not any(kind.has_mediator for kind in kinds_of(design)):
+        title = mediator_title(design.mediator.name)
         yield Observation(
             (design.mediator.id,),
-            msg("{mediator} has no effect with {products}.", mediator=design.mediator.name, products=products),
+            msg("{mediator} has no effect with {products}.", mediator=title, products=products),
             msg("Remove the mediator; only active-active arrays use one."),
         )
 

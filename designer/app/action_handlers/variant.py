@@ -77,7 +77,7 @@ class VariantHandlers(WindowPart):
 
         design = self._controller.design
         if design is not None and self._controller.run(KeepValues((design.id,), sets_all=True)):
-            text = msg("The sizes and VM placement of {label} are set, and no longer follow edits.", label=design.label)
+            text = msg("The sizes and VM placement of {label} are frozen.", label=design.label)
             self._controller.notify(Notice(text))
 
     def release_values(self) -> None:

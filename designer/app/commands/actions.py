@@ -356,7 +356,7 @@ _TABLE: tuple[ActionSpec, ...] = (
     ),
     ActionSpec(
         "variant.set_values",
-        msg("Set all values"),
+        msg("Freeze sizing"),
         (),
         "pinned",
         needs_design,
@@ -364,7 +364,7 @@ _TABLE: tuple[ActionSpec, ...] = (
     ),
     ActionSpec(
         "variant.release_values",
-        msg("Make all values automatic"),
+        msg("Resume automatic sizing"),
         (),
         "refresh",
         needs_design,

@@ -12,6 +12,7 @@ from designer.base.texts import Message, msg, sentences
 from designer.base.units import MIB_PER_GIB, duration_text, gib_text, memory_text, microseconds
 from designer.costs.bill import part_name
 from designer.costs.lost_prices import LostPrice, lost_prices
+from designer.costs.short_names import capacity_text
 from designer.model.design import Design
 from designer.model.drives import drive_size_text
 from designer.model.node import Node
@@ -27,12 +28,12 @@ SizeChanges = Mapping[str, tuple[Message, ...]]
 
 
 def size_phrases(before: Design, after: Design, known_ids: Container[str]) -> tuple[Message, ...]:
-    """Return phrases such as "512 → 768 GiB a server" for the elements with these ids, which ``before`` must have."""
+    """Return phrases such as "512 → 768 GiB per node" for the elements with these ids, which ``before`` must have."""
     phrases = [*_server_phrases(before, after, known_ids), *_array_phrases(before, after, known_ids)]
     old_rates = _circuit_rates(before)
     for link_id, rate in _circuit_rates(after).items():
         if link_id in known_ids and old_rates.get(link_id, rate) != rate:
-            phrases.append(msg("{before} → {after} a link", before=old_rates[link_id], after=rate))
+            phrases.append(msg("{before} → {after} per link", before=old_rates[link_id], after=rate))
     phrases += _interval_phrases(before, after)
     return tuple(dict.fromkeys(phrases))
 
@@ -55,7 +56,7 @@ def _server_phrases(before: Design, after: Design, known_ids: Container[str]) ->
         if not changes:
             continue
         if len(by_change) == 1:
-            yield msg("{changes} a server", changes=changes)
+            yield msg("{changes} per node", changes=changes)
         else:
             yield msg("{title} ({subject})", title=changes, subject=named(after, [node.id for node in alike]))
 
@@ -67,11 +68,17 @@ def _array_phrases(before: Design, after: Design, known_ids: Container[str]) -> 
     for (old_gib, new_gib), alike in by_change.items():
         if old_gib == new_gib:
             continue
+        change = _capacity_change(old_gib, new_gib)
         if len(by_change) == 1:
-            yield msg("{before} → {after} an array", before=old_gib, after=gib_text(new_gib))
+            yield change
         else:
-            change = msg("{before} → {after}", before=old_gib, after=gib_text(new_gib))
             yield msg("{title} ({subject})", title=change, subject=tuple(array.name for array in alike))
+
+
+def _capacity_change(old_gib: int, new_gib: int) -> Message:
+    """Give the capacities in TiB, as the bill does, unless rounding would hide the change."""
+    size_text = gib_text if str(capacity_text(old_gib)) == str(capacity_text(new_gib)) else capacity_text
+    return msg("array capacity {before} → {after}", before=size_text(old_gib), after=size_text(new_gib))
 
 
 def _interval_phrases(before: Design, after: Design) -> Iterator[Message]:

@@ -40,7 +40,7 @@ class CapacityTable(QWidget):
         self._controller = controller
         self._context = context
         self.table = FactTable(context, "capacity", msg_in("section", "Capacity"))
-        figures = msg("Installed"), msg("Host reserve"), msg("Available to VMs"), msg("Target memory"), msg("VMs")
+        figures = msg("Installed"), msg("Host reserve"), msg("Available to VMs"), msg("Required by VMs"), msg("VMs")
         self.table.show_headings(
             msg("Node"), msg("Site"), *figures, msg("After a site failure"), numeric=range(2, _LAST)
         )

@@ -176,7 +176,7 @@ class SearchIndex(QObject):
         design = self._controller.design
         if design is None:
             return
-        icon = self._context.icon("alert-octagon")
+        icon = self._context.icon("circle-x")
         witness = () if design.witness is None else (design.witness,)
         for element in (*design.sites, *design.nodes, *design.arrays, *design.mediators, *witness, *design.links()):
             fault = failing((element,))

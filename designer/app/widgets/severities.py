@@ -9,7 +9,7 @@ from designer.base.texts import Message, msg_in
 from designer.drawing.graphics.ink import Role
 
 SEVERITY_ROLE = {Severity.ERROR: Role.FAILED, Severity.WARNING: Role.PENDING, Severity.INFO: Role.PRIMARY}
-_ICONS = {Severity.ERROR: "alert-octagon", Severity.WARNING: "alert-triangle", Severity.INFO: "info-circle"}
+_ICONS = {Severity.ERROR: "circle-x", Severity.WARNING: "alert-circle", Severity.INFO: "info-circle"}
 
 
 def severity_pixmap(context: AppContext, severity: Severity) -> QPixmap:

@@ -78,11 +78,11 @@ def _question(cost: PartCost, deciding: DecidingPrice, *, is_of_rival: bool) -> 
     if cost.kind is EstimateKind.ARRAYS:
         title = msg("What do arrays cost?")
         about_rival = msg("Would storage arrays be cheaper?")
-        unit_price = msg("{price} an array", price=deciding.price_text)
+        unit_price = msg("{price} per array", price=deciding.price_text)
     else:
         title = msg("What do servers with drives cost?")
         about_rival = msg("Would servers with their own drives be cheaper?")
-        unit_price = msg("{price} a server", price=deciding.price_text)
+        unit_price = msg("{price} per server", price=deciding.price_text)
     return OpenQuestion(
         QuestionTopic.STORAGE,
         title,

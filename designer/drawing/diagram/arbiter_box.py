@@ -18,7 +18,7 @@ from designer.drawing.graphics.scene import SITE_Z, SceneItem, placed
 from designer.drawing.symbols.display_state import DisplayState, Health, down_word
 from designer.drawing.symbols.pictograms import scales, target
 from designer.drawing.symbols.site import RADIUS, title_text
-from designer.drawing.symbols.witness import arbiter_sign, kind_name, mediator_facts
+from designer.drawing.symbols.witness import arbiter_sign, kind_name, mediator_hint
 from designer.model.defaults.typed_names import is_typed
 from designer.model.design import Design
 from designer.model.mediator import Mediator
@@ -44,9 +44,9 @@ class ArbiterBox:
 
     @property
     def typed_name(self) -> str:
-        """The witness's own name, which stands below the title; empty if the program named it."""
-        first = self.arbiters[0]
-        return first.name if isinstance(first, Witness) and is_typed(first.name) else ""
+        """The first arbiter's own or product name, which stands below the title; empty if it only says the kind."""
+        name = self.arbiters[0].name
+        return name if is_typed(name) else ""
 
     @property
     def place(self) -> Message | str:
@@ -172,7 +172,7 @@ def _names(box: ArbiterBox, rect: Rect, condition: DisplayState, lettering: Lett
         part = Rect(left, middle - 0.6 * style.size, width, 1.2 * style.size) if number else rect
         own = replace(style, role=condition.health_of(arbiter.id).role_or(style.role))
         at = Point(left - part.x, baseline(middle, style.size) - part.y)
-        hint = msg("{name} – {facts}", name=arbiter.name, facts=_facts(arbiter))
+        hint = _hint(arbiter)
         yield placed(
             arbiter.id, (lettering.line(text, at, own, room=width + 1),), part, 4 if number else RADIUS, hint=hint
         )
@@ -182,17 +182,17 @@ def _names(box: ArbiterBox, rect: Rect, condition: DisplayState, lettering: Lett
 def _words(box: ArbiterBox) -> tuple[Message | str, ...]:
     if box.is_shared:
         return msg_in("before “mediator”", "Witness and"), msg_in("after “Witness and”", "mediator")
-    return (msg("Witness") if box.typed_name else box.arbiters[0].name,)
+    return (_kind(box.arbiters[0]) if box.typed_name else box.arbiters[0].name,)
 
 
 def _kind(arbiter: Witness | Mediator) -> Message:
     return msg("Witness") if isinstance(arbiter, Witness) else msg("Mediator")
 
 
-def _facts(arbiter: Witness | Mediator) -> Message:
+def _hint(arbiter: Witness | Mediator) -> Message:
     if isinstance(arbiter, Witness):
-        return kind_name(arbiter.kind, mirrored=arbiter.mirrored)
-    return mediator_facts(in_cloud=arbiter.site is None)
+        return msg("{name} – {facts}", name=arbiter.name, facts=kind_name(arbiter.kind, mirrored=arbiter.mirrored))
+    return mediator_hint(arbiter.name, in_cloud=arbiter.site is None)
 
 
 def _name_style(lettering: Lettering) -> Style:

@@ -257,7 +257,7 @@ class _SceneBuilder:
         return own if cluster == each_cluster(self.design)[0] else standby_key(own)
 
     def _witness_votes(self, cluster: Design) -> tuple[int, int]:
-        """Return the vote of a cluster's witness, and the one that it has or holds in reserve if a node reaches it."""
+        """Return the vote of a cluster's witness, and the one that it is assigned if a node reaches it."""
         votes = self.condition.votes
         usual = witness_vote_configured(cluster) if votes else reachable_witness_vote(cluster)
         configured = 0 if is_witness_unreachable(cluster) else witness_vote_configured(cluster)

@@ -19,7 +19,7 @@ from designer.drawing.symbols import array as arrays
 from designer.drawing.symbols import pool as pools
 from designer.drawing.symbols.display_state import DisplayState, Health, down_word
 from designer.drawing.symbols.volume_look import look_of
-from designer.drawing.symbols.witness import mediator_card, mediator_facts
+from designer.drawing.symbols.witness import mediator_card, mediator_hint
 from designer.model.array import Array, LunPair, model_name
 from designer.model.design import Design
 from designer.model.pool import StoragePool
@@ -66,7 +66,7 @@ class StorageCards:
                 self.lettering,
                 in_cloud=in_cloud,
             )
-            hint = msg("{name} – {facts}", name=mediator.name, facts=mediator_facts(in_cloud=in_cloud))
+            hint = mediator_hint(mediator.name, in_cloud=in_cloud)
             yield placed(mediator.id, marks, self.placing.cards[mediator.id], 8, hint=hint, title=mediator.name)
 
     def access_shown(self) -> set[bool]:

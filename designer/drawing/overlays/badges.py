@@ -11,7 +11,7 @@ from designer.drawing.graphics.lettering import Lettering
 from designer.drawing.graphics.marks import Group, Mark, bounds_of
 from designer.drawing.graphics.ruler import TextRuler
 from designer.drawing.graphics.scene import BADGE_Z, LABEL_Z, Scene, SceneItem
-from designer.drawing.symbols.badge import BADGE_RADIUS, LETTER_SIZE, SEVERITIES, badge
+from designer.drawing.symbols.badge import BADGE_RADIUS, LEAST_TEXT, SEVERITIES, badge
 from designer.model.array import LunPair
 from designer.model.design import Design
 from designer.model.node import Node
@@ -110,7 +110,7 @@ def _badge(key: str, findings: Sequence[FindingLike]) -> Badge:
 
 def _badge_item(scene: Scene, item_badge: Badge, lettering: Lettering, least_text: float) -> SceneItem:
     item = scene.by_key[item_badge.key]
-    factor = max(_SMALL if item.part_of else 1.0, least_text / LETTER_SIZE)
+    factor = max(_SMALL if item.part_of else 1.0, least_text / LEAST_TEXT)
     drawn = _badge_shape(item_badge.severity, _corner(item, factor), factor, lettering)
     hint = reduce(lambda above, below: msg("{above}\n\n{below}", above=above, below=below), item_badge.messages)
     key, is_error = f"badge:{item_badge.key}", item_badge.severity == SEVERITIES[0]

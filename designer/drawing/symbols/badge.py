@@ -1,32 +1,23 @@
-"""Severity badges: octagon E, triangle W, circle i, so that they do not rely on colour."""
+"""The badge of a finding: a disc with the sign that Compare uses, so that it does not rely on colour."""
 
-from math import cos, pi, sin
-
-from designer.drawing.graphics.geometry import Point, circle, polyline
+from designer.drawing.graphics.geometry import Point, circle
 from designer.drawing.graphics.ink import Face, Role, Stroke
 from designer.drawing.graphics.lettering import Lettering, Style, baseline
 from designer.drawing.graphics.marks import Mark, Path
 
 BADGE_RADIUS = 9.0
-LETTER_SIZE = 10.5
+LEAST_TEXT = 10.5
+"""A badge grows with the diagram's least text size from this size on."""
 SEVERITIES = ("error", "warning", "info")
 """Most severe first."""
+_SIGNS = {"error": ("×", 17.0, Role.FAILED), "warning": ("!", 13.0, Role.PENDING), "info": ("i", 12.0, Role.PRIMARY)}
+"""The sign, its font size and the disc's colour. The font's cross is small, and needs the larger size."""
 
 
 def badge(severity: str, lettering: Lettering) -> tuple[Mark, ...]:
     """Draw a badge centred on the origin, outlined in the panel colour for contrast."""
-    ring = Stroke(Role.PANEL, 1.5)
-    middle = Point(0, 0)
-    if severity == "error":
-        angles = [(2 * number + 1) * pi / 8 for number in range(8)]
-        corners = [Point(cos(angle) * BADGE_RADIUS, sin(angle) * BADGE_RADIUS) for angle in angles]
-        return (Path(polyline(corners, closed=True), Role.FAILED, ring), _letter("E", middle, lettering))
-    if severity == "warning":
-        triangle = polyline((Point(0, -12), Point(12, 9), Point(-12, 9)), closed=True)
-        return (Path(triangle, Role.PENDING, ring), _letter("W", Point(0, 3.2), lettering))
-    return (Path(circle(middle, BADGE_RADIUS - 0.5), Role.PRIMARY, ring), _letter("i", middle, lettering))
-
-
-def _letter(letter: str, middle: Point, lettering: Lettering) -> Mark:
-    style = Style(LETTER_SIZE, Face.BOLD, Role.ON_SOLID)
-    return lettering.line(letter, Point(middle.x, baseline(middle.y, LETTER_SIZE)), style, anchor="middle")
+    sign, size, role = _SIGNS[severity]
+    disc = Path(circle(Point(0, 0), BADGE_RADIUS), role, Stroke(Role.PANEL, 1.5))
+    # The cross is centred on the small letters, and the other signs on the capitals.
+    at = Point(0, 0.31 * size if severity == "error" else baseline(0, size))
+    return disc, lettering.line(sign, at, Style(size, Face.BOLD, Role.ON_SOLID), anchor="middle")

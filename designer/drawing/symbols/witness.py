@@ -11,6 +11,7 @@ from designer.drawing.graphics.marks import Group, Mark, card
 from designer.drawing.symbols.display_state import Health, down_word
 from designer.drawing.symbols.node import votes_text
 from designer.drawing.symbols.pictograms import cross, scales, target
+from designer.model.defaults.names import is_typed_mediator
 from designer.model.defaults.typed_names import is_typed
 from designer.model.witness import WitnessKind
 from designer.planning.auto_layout import WITNESS_HEIGHT, WITNESS_WIDTH
@@ -50,14 +51,9 @@ def mediator_card(name: str, health: Health, lettering: Lettering, *, in_cloud: 
     """The marks of a mediator, corner at the origin."""
     down = health.is_down
     role = health.role_or(Role.REPLICATION)
-    facts = down_word(health) if down else mediator_facts(in_cloud=in_cloud)
-    return _small_card(
-        (name, msg("Mediator")),
-        (facts,) if down else (facts, mediator_facts(in_cloud=False)),
-        role,
-        target,
-        lettering=lettering,
-    )
+    names = (name, msg("Mediator")) if is_typed_mediator(name) else (msg("Mediator"),)
+    facts = (down_word(health),) if down else _mediator_facts(name, in_cloud=in_cloud)
+    return _small_card(names, facts, role, target, lettering=lettering)
 
 
 def arbiter_sign(sign: Sign, box: Rect, role: Role) -> tuple[Mark, ...]:
@@ -67,12 +63,25 @@ def arbiter_sign(sign: Sign, box: Rect, role: Role) -> tuple[Mark, ...]:
     return (Group((*sign(box, Role.OFFLINE), cross(box.centre, 0.3 * box.height))),)
 
 
-def mediator_facts(*, in_cloud: bool) -> Message:
-    return msg("array arbiter · cloud") if in_cloud else msg("array arbiter")
+def mediator_hint(name: str, *, in_cloud: bool) -> Message:
+    title = name if is_typed_mediator(name) else msg("Mediator")
+    return msg("{name} – {facts}", name=title, facts=_mediator_facts(name, in_cloud=in_cloud)[0])
+
+
+def _mediator_facts(name: str, *, in_cloud: bool) -> tuple[Message | str, ...]:
+    """Explain a mediator's title, longest first: a typed name by the kind, and the kind by the vendor's product."""
+    explanation: Message | str = msg("for the arrays")
+    if is_typed_mediator(name):
+        explanation = msg_in("kind", "mediator")
+    elif is_typed(name):
+        explanation = name
+    if not in_cloud:
+        return (explanation,)
+    return msg("{name} · {facts}", name=explanation, facts=msg_in("kind of witness", "cloud")), explanation
 
 
 def _small_card(
-    names: tuple[str, Message | str], facts: tuple[Message, ...], role: Role, sign: Sign, *, lettering: Lettering
+    names: Sequence[Message | str], facts: Sequence[Message | str], role: Role, sign: Sign, *, lettering: Lettering
 ) -> tuple[Mark, ...]:
     """Draw the card; ``names`` and ``facts`` are longest first, and only a brief card uses the shorter names."""
     box = Rect(0, 0, WITNESS_WIDTH, WITNESS_HEIGHT)

@@ -12,9 +12,10 @@ from designer.editing.layout.spacing import kept_apart
 from designer.editing.support.by_architecture import editing_of
 from designer.editing.support.variant_labels import with_following_label
 from designer.editing.undo.command import refusal
-from designer.model.defaults.names import box_name
+from designer.model.defaults.names import box_name, mediator_title
 from designer.model.design import COLLECTION_TYPES, Design, Element
 from designer.model.link import NetworkLink, ReplicationLink, SanLink, WitnessPath
+from designer.model.mediator import Mediator
 from designer.model.note import Note
 from designer.model.project import Project
 from designer.model.surroundings import Arrow, ExternalBox
@@ -128,6 +129,8 @@ def caption(design: Design, element_id: str) -> Message | str:
             return msg("{a} → {b}", a=caption(design, a), b=caption(design, b))
         case ExternalBox():
             return box_name(element)
+        case Mediator(name=name):
+            return mediator_title(name)
         case Note(text=text) if text.strip():
             return shortened(text)
         case _:

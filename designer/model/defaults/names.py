@@ -5,8 +5,11 @@ from collections.abc import Iterable
 from designer.base.record import record
 from designer.base.texts import Message, Translator, msg, msg_in
 from designer.model.site import SiteRole
+from designer.model.storage.catalogue import PRODUCTS
 from designer.model.surroundings import BoxIcon, ExternalBox
 
+_MEDIATOR = "Mediator"
+_MEDIATOR_PRODUCTS = frozenset(product.arbitration.mediator for product in PRODUCTS if product.arbitration)
 BOX_NAMES = {
     BoxIcon.SERVER: msg_in("name", "Server"),
     BoxIcon.BACKUP: msg_in("name", "Backup server"),
@@ -111,9 +114,22 @@ def box_name(box: ExternalBox) -> Message | str:
     return REPOSITORY_NAMES.get(box.name, box.name) if box.is_repository else box.name
 
 
+def mediator_title(name: str) -> Message | str:
+    """Name a mediator by its kind, with the vendor's product as the explanation. A typed name stands alone."""
+    if name == _MEDIATOR:
+        return msg("Mediator")
+    hides_kind = name in _MEDIATOR_PRODUCTS and _MEDIATOR not in name
+    return msg("Mediator ({product})", product=name) if hides_kind else name
+
+
 def mediator_text(name: str) -> Message:
-    """Name a mediator inside a sentence: "Pure1", but "the mediator" for the default name."""
-    return msg_in("in a sentence", "the mediator") if name == "Mediator" else msg("{name}", name=name)
+    """Name a mediator inside a sentence: a typed name such as "Pure1", or else "the mediator"."""
+    return msg("{name}", name=name) if is_typed_mediator(name) else msg_in("in a sentence", "the mediator")
+
+
+def is_typed_mediator(name: str) -> bool:
+    """Whether the architect named the mediator. The program gives it the name of the vendor's product."""
+    return name != _MEDIATOR and name not in _MEDIATOR_PRODUCTS
 
 
 def link_text(name: str) -> Message:

@@ -1,11 +1,13 @@
-"""Tell a name that the architect typed for a link or a witness from one that the program gave it.
+"""Tell a name that the architect typed for a link, a witness or a mediator from one that the program gave it.
 
 The program's names only say what the thing is, such as "LAN B" or "File share witness", so a diagram need not add them.
 """
 
 import re
 
-_GENERATED = re.compile(r"(LAN|WAN|Replication|File share witness|Cloud witness|Witness disk|Witness)( [AB])?( \d+)?")
+_GENERATED = re.compile(
+    r"(LAN|WAN|Replication|File share witness|Cloud witness|Witness disk|Witness|Mediator)( [AB])?( \d+)?"
+)
 
 
 def is_typed(name: str) -> bool:

@@ -7,6 +7,7 @@ from designer.base.grouping import group_by
 from designer.base.texts import Message, msg, sentences
 from designer.help.choice_labels import name_of_choice
 from designer.model.array import LunPair
+from designer.model.defaults.names import mediator_title
 from designer.model.design import Design
 from designer.model.link import PLAIN_IP_PROTOCOLS
 from designer.model.mediator import Mediator
@@ -275,12 +276,13 @@ def _port_points(design: Design, lun: LunPair) -> Iterator[Message]:
 
 
 def _mediator_points(design: Design, mediator: Mediator) -> Iterator[Message]:
+    title = mediator_title(mediator.name)
     if mediator.site is None:
-        yield msg("{mediator} runs outside both sites.", mediator=mediator.name)
+        yield msg("{mediator} runs outside both sites.", mediator=title)
     else:
-        yield msg("{mediator}: install it at {site}.", mediator=mediator.name, site=design.name_of(mediator.site))
+        yield msg("{mediator}: install it at {site}.", mediator=title, site=design.name_of(mediator.site))
     if mediator.hosted_by is not None:
-        yield msg("{mediator} runs on {host}.", mediator=mediator.name, host=design.name_of(mediator.hosted_by))
+        yield msg("{mediator} runs on {host}.", mediator=title, host=design.name_of(mediator.hosted_by))
     yield msg("The mediator does not run on the volumes that it arbitrates.")
 
 

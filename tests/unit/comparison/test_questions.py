@@ -160,7 +160,7 @@ def test_the_price_of_an_array_at_which_the_winner_changes_is_given():
 
     question = asked(project)["storage"]
 
-    assert plain(question.text).startswith(f"storage-replica wins at or below {price // 1000:.0f},000 EUR an array.")
+    assert plain(question.text).startswith(f"storage-replica wins at or below {price // 1000:.0f},000 EUR per array.")
     assert "EUR" not in plain(question.client_paragraph)
 
 

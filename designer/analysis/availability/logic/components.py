@@ -16,6 +16,7 @@ from designer.base.ids import natural_key
 from designer.base.lazy import cached_property
 from designer.base.record import record
 from designer.base.texts import Message, msg
+from designer.model.defaults.names import mediator_title
 from designer.model.design import Design
 from designer.model.link import NetworkLink, ReplicationLink, SanLink
 from designer.model.node import Node
@@ -371,7 +372,7 @@ def _add_witness(builder: _Builder) -> None:
     if mediator is not None:
         # No figures of its own are known: it counts as a small server, or as a cloud service.
         kind = PartKind.CLOUD if mediator.site is None and mediator.hosted_by is None else PartKind.SHARE
-        builder.single(mediator.id, msg("{name}", name=mediator.name), kind, Loss(LossKind.MEDIATOR))
+        builder.single(mediator.id, msg("{name}", name=mediator_title(mediator.name)), kind, Loss(LossKind.MEDIATOR))
     if witness is not None and witness.kind is not WitnessKind.DISK:
         kind = PartKind.CLOUD if witness.kind is WitnessKind.CLOUD else PartKind.SHARE
         builder.single(witness.id, msg("{name}", name=witness.name), kind, Loss(LossKind.WITNESS))

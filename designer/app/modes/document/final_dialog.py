@@ -22,7 +22,7 @@ class FinalDialog(Dialog):
         self.list.setSpacing(3)
         self.list.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         for texts, icon in (
-            (points.errors, context.icon("alert-octagon", Role.FAILED)),
+            (points.errors, context.icon("circle-x", Role.FAILED)),
             (points.placeholders, context.icon("pencil", Role.DIM)),
         ):
             for text in texts:

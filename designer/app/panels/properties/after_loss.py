@@ -100,17 +100,17 @@ def _node_load(design: Design, node: Node, lost: str) -> _NodeLoad:
 def sentences(design: Design, node: Node, shares: tuple[Share, ...], waiting: tuple[str, ...]) -> tuple[Message, ...]:
     """Describe the load: VM count, memory, VMs under pressure and VMs that cannot start."""
     target_mib = sum(share.target_mib + design.vm(share.vm).memory.overhead_mib for share in shares)
-    memory = {"available": memory_text(node.available_mib), "target": memory_text(target_mib)}
+    memory = {"available": memory_text(node.available_mib), "required": memory_text(target_mib)}
     if has_only_vms(design):
         load = msg_n(
-            "{n} VM runs here; {available} available, {target} target memory.",
-            "{n} VMs run here; {available} available, {target} target memory.",
+            "{n} VM runs here; memory: {required} required, {available} available.",
+            "{n} VMs run here; memory: {required} required, {available} available.",
             len(shares),
             **memory,
         )
     else:
         roles = role_counts(design.vm(share.vm) for share in shares)
-        load = msg("Running here: {roles}; {available} available, {target} target memory.", roles=roles, **memory)
+        load = msg("Running here: {roles}; memory: {required} required, {available} available.", roles=roles, **memory)
     messages = [load]
     squeezed = tuple(
         msg("{vm} at {pressure}", vm=design.name_of(share.vm), pressure=percent_text(share.pressure_percent))

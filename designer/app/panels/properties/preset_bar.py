@@ -58,7 +58,7 @@ class PresetBar(QWidget):
         self.more.setMenu(self._menu())
         self._description = styled_label(role="faint", wrap=True)
         choice = row(grows(self.choice), self.more, spacing=8)
-        self.spread = QPushButton(context.text(msg("Use this server for")))
+        self.spread = QPushButton(context.text(msg("Copy hardware to")))
         self.spread.setMenu(scopes := QMenu(self))
         for scope, title in _SCOPES.items():
             scopes.addAction(context.text(title), partial(self._use_for, scope))

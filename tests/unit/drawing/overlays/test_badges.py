@@ -104,21 +104,12 @@ def test_subjects_no_picture_shows_are_passed_over():
     assert badges(Judgement("error", ("cluster", "net-client"))) == {}
 
 
-@pytest.mark.parametrize(("severity", "letter"), [("error", "E"), ("warning", "W")])
-def test_a_badge_is_a_letter_on_top_of_everything(severity, letter):
+@pytest.mark.parametrize(("severity", "sign"), [("error", "×"), ("warning", "!")])
+def test_a_badge_has_the_sign_of_compare_on_top_of_everything(severity, sign):
     (item,) = findings_overlay(DESIGN, SCENE, [Judgement(severity, ("p1",))], ruler=RULER, translator=ENGLISH)
 
-    assert [text.text for text, _ in texts_in(item)] == [letter]
+    assert [text.text for text, _ in texts_in(item)] == [sign]
     assert item.z == BADGE_Z
     assert item.element_id == "p1"
     assert SCENE.with_items([item]).items[-1] == item
     assert str(item.hint) == "RAM"
-
-
-def test_the_shapes_differ_without_colour():
-    shapes = set()
-    for severity in ("error", "warning"):
-        (item,) = findings_overlay(DESIGN, SCENE, [Judgement(severity, ("p1",))], ruler=RULER, translator=ENGLISH)
-        shapes.add(item.marks[0].marks[0].marks[0].curve.verbs)
-
-    assert len(shapes) == 2

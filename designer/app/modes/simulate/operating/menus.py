@@ -10,6 +10,7 @@ from designer.app.modes.simulate.operating.choices import Choice, StateChoices
 from designer.app.modes.simulate.operating.wording import FAIL, entry_text, verb_of
 from designer.app.services.context import AppContext
 from designer.base.texts import Message, msg
+from designer.editing.support.lookups import caption
 from designer.engine.kernel.state import CLUSTER
 from designer.model.design import Element
 from designer.model.link import NetworkLink
@@ -111,7 +112,7 @@ class ActionMenus:
             )
 
     def _add_element(self, menu: QMenu, element_id: str) -> None:
-        submenu = self._submenu(menu, self._design.name_of(element_id))
+        submenu = self._submenu(menu, caption(self._design, element_id))
         submenu.aboutToShow.connect(partial(self._fill_once, submenu, element_id))
 
     def _fill_list(self, menu: QMenu, element_ids: Sequence[str], add: Callable[[QMenu, str], None]) -> None:
