@@ -20,6 +20,8 @@ from designer.model.design import Design
 from designer.model.prices import NO_PRICES, PriceList
 from designer.model.project import Project
 from designer.model.project_data.reliability import TypedReliability
+from designer.model.set_values import with_automatic
+from designer.model.value_kind import ValueKind
 from designer.planning.reshape import Shape
 from designer.planning.variants import variant_of
 from designer.requirements.upgrade import upgrade
@@ -85,7 +87,9 @@ def evaluate_shape(
 ) -> SweepPoint:
     """Evaluate the design in this configuration, with the user's MTTF and MTTR overrides and prices."""
     project = upgrade(Project(designs=(design,), prices=prices))
-    reshaped = variant_of(project.designs[0], shape, exact_votes=True)
+    # Every configuration has its VMs balanced anew, or a larger one would leave its further nodes empty.
+    released = with_automatic(project.designs[0], [ValueKind.NODE])
+    reshaped = variant_of(released, shape, exact_votes=True)
     prices = with_kept_quotations(project, project.evolve(designs=(reshaped,))).prices
     prices = candidate_prices(reshaped, prices)
     errors = sum(finding.severity is Severity.ERROR for finding in analyse(reshaped))

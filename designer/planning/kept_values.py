@@ -21,6 +21,11 @@ def with_kept_values(design: Design, kinds: Collection[ValueKind] = tuple(ValueK
     return generate(with_set(design, values_to_keep(design, kinds)))
 
 
+def with_kept_volumes(design: Design) -> Design:
+    """Return the design with its present values, and with each VM set to its volumes."""
+    return with_kept_values(with_set(design, automatic_values(design, [ValueKind.VOLUMES])))
+
+
 def values_to_keep(design: Design, kinds: Collection[ValueKind] = tuple(ValueKind)) -> set[ValueKey]:
     """Return the values that must be set for generating to change none of these kinds; empty if it changes none."""
     values: set[ValueKey] = set()

@@ -1,11 +1,12 @@
-"""A design on other node counts or another product, as if it had been made so. Set sizes stay."""
+"""A design on other node counts or another product, as if it had been made so. Set sizes and placed VMs stay."""
 
 from dataclasses import replace
 
+from designer.base.ids import replace_by_id
 from designer.model.defaults.names import ENGLISH_NAMES, DefaultNames
 from designer.model.design import Design
 from designer.model.products import product_named
-from designer.model.set_values import PLACEMENT, is_fixed, with_automatic, with_set
+from designer.model.set_values import PLACEMENT, as_set, is_fixed, with_automatic
 from designer.model.storage.catalogue import CHOICES, CLASSIC_ARRAY
 from designer.model.storage.product import StorageProduct
 from designer.model.stored_prices import stored_price
@@ -30,7 +31,7 @@ def variant_of(
     Its votes are automatic, unless the shape removes some or ``exact_votes`` asks for the shape's in any case.
     """
     variant = keeping_owned(with_automatic(design, PLACEMENT), lambda planned: reshape(planned, shape, words))
-    variant = _with_vms_drawn_at_standby(design, variant)
+    variant = _with_placed_vms(design, variant)
     # The description and the costs that were entered for the original stay with it.
     shared_costs = variant.cluster.costs.evolve(named_costs=())
     variant = variant.evolve(description="", cluster=variant.cluster.evolve(costs=shared_costs))
@@ -58,21 +59,30 @@ def with_product(design: Design, choice: StorageChoice, words: DefaultNames = EN
         if changed.witness or changed.is_stretched:
             shape = replace(shape_of(changed), storage=choice.product.id)
             changed = with_witness_at(changed, witness_after(design, shape), words)
-        changed = with_automatic(changed.evolve(waivers=()), PLACEMENT)
+        changed = _with_placed_vms(design, with_automatic(changed.evolve(waivers=()), PLACEMENT))
 
     changed = _with_defaults_of(design, changed, choice.product)
     changed = generate(with_automatic(changed, (ValueKind.VOLUMES, ValueKind.SECOND_COPY, ValueKind.DIRECTION)))
     return changed.evolve(layout=carried_layout(design, changed))
 
 
-def _with_vms_drawn_at_standby(original: Design, variant: Design) -> Design:
-    """Set on the variant's lone standby the VMs that were dragged to its site. Generating would move them away."""
-    is_drawn = original.platform is not None
-    standby = lone_standby(variant)
-    if standby is None or not is_drawn or variant.cluster.spreads_vms:
-        return variant
-    dragged_ids = {vm.id for vm in original.vms if is_fixed(vm, ValueKind.NODE)}
-    return with_set(variant, [(vm.id, ValueKind.NODE) for vm in variant.vms_on(standby.id) if vm.id in dragged_ids])
+def _with_placed_vms(original: Design, variant: Design) -> Design:
+    """Put each VM whose node is set back on that node, if the variant has it and the VM is still at its site.
+
+    A VM that has lost its node stays set on a lone standby, because generating would move it to the other site.
+    """
+    set_nodes = {vm.id: vm.node for vm in original.vms if is_fixed(vm, ValueKind.NODE)}
+    standby = None if variant.cluster.spreads_vms else lone_standby(variant)
+    placed = []
+    for vm in variant.vms:
+        if vm.id not in set_nodes:
+            continue
+        neighbour_ids = {node.id for node in variant.nodes_in(variant.node(vm.node).site)}
+        if set_nodes[vm.id] in neighbour_ids:
+            placed.append(as_set(vm.evolve(node=set_nodes[vm.id]), ValueKind.NODE))
+        elif standby is not None and vm.node == standby.id:
+            placed.append(as_set(vm, ValueKind.NODE))
+    return variant.evolve(vms=replace_by_id(variant.vms, *placed)) if placed else variant
 
 
 def _with_defaults_of(before: Design, design: Design, product: StorageProduct) -> Design:

@@ -7,7 +7,7 @@ Where the other variants disagree, a new value stays if any of them has it. Othe
 wins. Callers pass the ``others`` in that order; ``revise`` puts the variant on the screen first.
 """
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from designer.editing.support.lookups import with_element
 from designer.editing.support.naming import next_node_name
@@ -37,6 +37,7 @@ from designer.requirements.table import (
     TIER_TARGETS,
     VM_TRAFFIC,
 )
+from designer.requirements.typed_names import with_typed_names, with_typed_standby_name, with_typed_volume_names
 from designer.requirements.vms import VmEdit, can_hold_vms, with_workload_of
 
 _ALWAYS_KEPT = (*SIZING, HOST_PEAK, HOST_NAME, ERA, OWNED)
@@ -56,7 +57,14 @@ def is_rebuilt(before: Design, after: Design) -> bool:
 
 
 def as_new_variant(design: Design, others: Sequence[Design]) -> Design:
-    """Give a new variant the facts and the VMs of the others, and generate it again if its sizes depend on them."""
+    """Give a new variant the facts, the VMs and the typed names of the others."""
+    variant = with_facts_of_others(design, others)
+    is_copy = any(design.by_id == other.by_id for other in others)
+    return variant if is_copy else _with_names(variant, others, variant.by_id)
+
+
+def with_facts_of_others(design: Design, others: Sequence[Design]) -> Design:
+    """Give a design the facts and the VMs of the others, and generate it again if its sizes depend on them."""
     variant = _with_surroundings_and_free_vlans(design, others)
     for fact in FACTS:
         variant = _with_inherited_values(fact, variant, fact.settled(variant), _offered_values(fact, others))
@@ -79,7 +87,8 @@ def as_variant_with_own_facts(design: Design, others: Sequence[Design]) -> Desig
         kept_keys = _kept_keys(fact, variant, others)
         replaceable = {key: value for key, value in fact.settled(variant).items() if key not in kept_keys}
         variant = _with_inherited_values(fact, variant, replaceable, _offered_values(fact, others))
-    return variant if variant.vms else _with_workload(variant, others)
+    variant = variant if variant.vms else _with_workload(variant, others)
+    return variant if _has_given_hosts(variant) else _with_names(variant, others, variant.by_id)
 
 
 def with_inherited_facts(before: Design, design: Design, others: Sequence[Design]) -> Design:
@@ -114,12 +123,27 @@ def with_inherited_facts(before: Design, design: Design, others: Sequence[Design
     return _with_known_disks(before, design, others)
 
 
+def with_inherited_names(before: Design, design: Design, others: Sequence[Design]) -> Design:
+    """Give the elements that an edit added, or that a rebuild replaced, the names that were typed for them."""
+    if not is_rebuilt(before, design):
+        added_ids = design.by_id.keys() - before.by_id.keys()
+        return with_typed_names(design, others, added_ids) if added_ids else design
+    old_names = {key: getattr(element, "name", "") for key, element in before.by_id.items()}
+    new_ids = {key for key, element in design.by_id.items() if getattr(element, "name", "") != old_names.get(key)}
+    return _with_names(design, (before, *others), new_ids)
+
+
 def with_kept_equipment(before: Design, design: Design) -> Design:
     """Adding, deleting or replacing elements does not change what the client owns. Only an edit of an element does."""
     owned = owned_equipment(before)
     if any(owned.values()) and (is_rebuilt(before, design) or _hardware_ids(before) != _hardware_ids(design)):
         return with_owned_equipment(design, owned)
     return with_edited_equipment(before, design)
+
+
+def _with_names(design: Design, others: Sequence[Design], element_ids: Collection[str]) -> Design:
+    design = with_typed_standby_name(with_typed_names(design, others, element_ids), others)
+    return with_typed_volume_names(design, others)
 
 
 def _hardware_ids(design: Design) -> set[str]:

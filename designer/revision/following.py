@@ -16,10 +16,10 @@ from designer.costs.listed_sizes import with_listed_sizes
 from designer.editing.layout.spacing import kept_apart
 from designer.model.design import ANNOTATIONS, COLLECTIONS, Design
 from designer.model.project import Project
-from designer.model.set_values import SIZES, ValueKey, automatic_values, with_set
+from designer.model.set_values import SIZES, ValueKey, with_set
 from designer.model.stored_prices import STORED_PRICE_FIELDS
 from designer.model.value_kind import ValueKind
-from designer.planning.kept_values import values_to_keep, with_kept_values
+from designer.planning.kept_values import values_to_keep, with_kept_values, with_kept_volumes
 from designer.planning.sizing.csv_packing import has_generated_name
 from designer.requirements.out_of_date import brought_up_to_date
 
@@ -76,7 +76,7 @@ def _around_values_that_stay(old: Design, design: Design, stale: set[ValueKey], 
     """Set the values that must not follow the edit, and generate the others around them. None if all may follow."""
     if _reserves_other_volumes(old, design):
         # The remaining CSVs would be packed anew, but a name must move no disk and change no size.
-        return with_kept_values(with_set(design, automatic_values(design, [ValueKind.VOLUMES])))
+        return with_kept_volumes(design)
     if keeps_sizes:
         return with_kept_values(with_set(design, stale), (*SIZES, ValueKind.INTERVAL))
     if stale:

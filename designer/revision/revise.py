@@ -36,6 +36,7 @@ from designer.requirements.inheritance import (
     as_new_variant,
     as_variant_with_own_facts,
     with_inherited_facts,
+    with_inherited_names,
     with_kept_equipment,
 )
 from designer.requirements.like_for_like.commands import MakeEqual
@@ -222,6 +223,7 @@ def _complete_edited_design(before: Design, design: Design, others: Sequence[Des
         design = with_inherited_facts(before, design, others)
     if not before.nodes:
         design = _with_common_servers(design, others)
+    design = with_inherited_names(before, design, others)
     design = with_kept_equipment(before, design)
     design = with_settled_tiers(before, design, others)
     if known_distance_km(before) != known_distance_km(design):

@@ -97,7 +97,7 @@ def is_too_small(variant: Assessment) -> bool:
 
 def _with_counts_of(proposal: Design, design: Design, words: DefaultNames) -> Design:
     """Keep the design's arrays, switches and own costs, so that what is saved comes from the nodes."""
-    released = with_automatic(design, (ValueKind.MEMORY, ValueKind.CPU, ValueKind.DRIVES))
+    released = with_automatic(design, (ValueKind.MEMORY, ValueKind.CPU, ValueKind.DRIVES, ValueKind.NODE))
     reshaped = variant_of(released, Shape(*counts_of(proposal), witness_place(proposal)), words=words)
     return reshaped.evolve(cluster=reshaped.cluster.evolve(costs=design.cluster.costs))
 

@@ -38,7 +38,7 @@ from designer.planning.storage_plans import plan_for
 from designer.planning.structure.era_change import with_servers_of
 from designer.requirements.differences import has_same_vms
 from designer.requirements.equipment_texts import owned_items
-from designer.requirements.inheritance import as_new_variant
+from designer.requirements.inheritance import with_facts_of_others
 from designer.requirements.table import DISTANCE, ERA
 from designer.revision.link_rates import with_typed_rates
 
@@ -113,7 +113,7 @@ def search_start(
     design = _with_product_settings(design, designs, product)
     design = _with_typed_latency(design, designs)
     design = with_typed_rates(design, designs)
-    return as_new_variant(design, [_with_plain_roles(model), *designs[1:]])
+    return with_facts_of_others(design, [_with_plain_roles(model), *designs[1:]])
 
 
 def _blueprint(designs: Sequence[Design], product: StorageProduct, named_copies: Copies | None) -> Blueprint:

@@ -71,14 +71,19 @@ def with_second_route(design: Design) -> Design:
     if len(between) != 1:
         return design
     only = between[0]
-    stem = only.name.removesuffix(" A").removesuffix(" B")[:118]
+    stem = only.name.removesuffix(" A").removesuffix(" B")
     side, other = "BA" if only.name.endswith(" B") else "AB"
-    first = only.evolve(name=f"{stem} {side}", route=only.route or side)
+    if only.name == stem != "LAN":
+        # A typed name stays as it is, and says nothing about the second route.
+        first_name, second_name = only.name, f"LAN {other}"
+    else:
+        first_name, second_name = f"{stem} {side}", f"{stem} {other}"
+    first = only.evolve(name=first_name, route=only.route or side)
     second = only.evolve(
         id=_free_id(design, only.id.removesuffix("-b") if side == "B" else f"{only.id[:56]}-b"),
         owned=False,
         set_values=() if only.owned else only.set_values,
-        name=f"{stem} {other}",
+        name=second_name,
         route=side if first.route == other else other,
         switches=(),
     )

@@ -150,6 +150,12 @@ def remote_paths(
     ]
 
 
+def is_named_after_hardware(array: Array) -> bool:
+    """Whether a word of the array's name is its family or its model, as in "PowerStore Leeds"."""
+    hardware = {array.family.value, *array.model.casefold().split()[:1]}
+    return not hardware.isdisjoint(array.name.casefold().split())
+
+
 class _Change:
     """One change of product. Each method returns one part of the new design."""
 
@@ -227,11 +233,9 @@ class _Change:
 
     def _array_name(self, array: Array) -> str:
         """Keep a replaced array's name, unless it names the old hardware."""
-        old = {array.family.value, *array.model.casefold().split()[:1]}
         letter = next((letter for letter, site in self._ends.items() if site == array.site), None)
         is_only = len(self._design.arrays_in(array.site)) == 1
-        outdated = not old.isdisjoint(array.name.casefold().split())
-        return self._words.array_at(letter) if letter and is_only and outdated else array.name
+        return self._words.array_at(letter) if letter and is_only and is_named_after_hardware(array) else array.name
 
     def _licensed(self, arrays: tuple[Array, ...], volumes: Volumes) -> tuple[Array, ...]:
         if self._same_product:
